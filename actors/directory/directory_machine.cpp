@@ -71,6 +71,7 @@ DirectoryMachine::DirectoryMachine(Config config, const WallClock& clock)
     : config_(std::move(config)), clock_(clock) {}
 
 Effects<ToGroup> DirectoryMachine::start(Instant now) {
+  presence_.await_reports(config_.nodes, now);
   refresh_map();
   Effects<Command> effects;
   review_service(now, effects);
@@ -190,6 +191,11 @@ Result<Envelope> DirectoryMachine::answer(const Delivered& input, Instant now,
                         [&](const std::string& typed) { return homes_named(typed, now); });
       if (answered && header.value().kind == MessageKind::introduce_edge) {
         review_service(now, effects);
+      }
+      const bool is_unlocated = header.value().kind == MessageKind::locate_home && !answered &&
+                                answered.error().code == ErrorCode::home_offline;
+      if (const auto whole = is_unlocated ? require_whole_presence() : Result<void>(); !whole) {
+        return whole.error();
       }
       return answered;
     }

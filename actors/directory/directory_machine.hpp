@@ -150,6 +150,8 @@ class DirectoryMachine {
   /// Nothing: what is known here is too old.
   std::optional<Result<Envelope>> answer_recent(const Question& question, Instant now);
   [[nodiscard]] bool is_recent(GroupId group, Instant now) const;
+  /// Call it before saying that a home is attached nowhere.
+  [[nodiscard]] Result<void> require_whole_presence() const;
   Result<Envelope> answer_from(const chain::AccountChain& account, const Question& question,
                                Instant now);
   [[nodiscard]] Result<HomesListed> list_homes(const chain::AccountChain& account);

@@ -43,6 +43,18 @@ bool DirectoryMachine::is_recent(GroupId group, Instant now) const {
   return since != Instant{} && now - since <= recent;
 }
 
+/// Callers return to a restarted directory as soon as super-peers do. One that heard "nowhere"
+/// would believe it for seconds, whereas a refusal sends it to the next directory at once.
+Result<void> DirectoryMachine::require_whole_presence() const {
+  if (presence_.is_filling() &&
+      std::ranges::count(config_.nodes.nodes, Role::directory, &seal::ListedNode::role) > 1) {
+    HEARTH_PROBE(true, "directory: it has just started, and cannot say where a home is");
+    return Error{ErrorCode::unreachable,
+                 "this directory has not heard from all super-peers yet: ask another"};
+  }
+  return {};
+}
+
 /// Rows that cannot be read vouch for nobody: the account's group is asked.
 bool DirectoryMachine::signs(const AccountId& account, const SigningKey& key, Instant now) {
   const auto group = config_.map->get()->group_of(bucket_of(account.view()));
@@ -102,7 +114,14 @@ Result<Envelope> DirectoryMachine::answer_from(const chain::AccountChain& accoun
                    : Result<Envelope>(message.error());
   };
   switch (header.kind) {
-    case MessageKind::list_homes: return answer_envelope(header, list_homes(account));
+    case MessageKind::list_homes: {
+      const auto listed = list_homes(account);
+      const auto is_nowhere = [](const HomeRecord& home) { return home.super_peers.empty(); };
+      const auto whole = listed && std::ranges::any_of(listed.value().homes, is_nowhere)
+                             ? require_whole_presence()
+                             : Result<void>();
+      return whole ? answer_envelope(header, listed) : whole.error();
+    }
     case MessageKind::fetch_chain:
       return with(std::type_identity<FetchChain>{},
                   [&](const auto& m) { return fetch_chain(account, asker, m, now); });
@@ -182,6 +201,9 @@ Result<TicketIssued> DirectoryMachine::issue_ticket(const chain::AccountChain& a
   }
   auto super_peers = presence_.super_peers_of(request.home);
   if (super_peers.empty()) {
+    if (const auto whole = require_whole_presence(); !whole) {
+      return whole.error();
+    }
     HEARTH_PROBE(true, "directory: a ticket is asked for a home that is away");
     return Error{ErrorCode::home_offline, "home is attached to no super-peer"};
   }

@@ -6,6 +6,15 @@
 
 namespace hearth::directory {
 
+void PresenceTable::await_reports(const seal::NodeList& nodes, Instant now) {
+  for (const auto& node : nodes.nodes) {
+    if (node.role == Role::super_peer) {
+      awaited_.insert(node.id());
+    }
+  }
+  awaited_until_ = now + first_report_patience;
+}
+
 PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const ReportPresence& report,
                                              Instant now) {
   auto& entry = *super_peers_.try_emplace(super_peer).first;
@@ -35,7 +44,13 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
   if (known.telling && report.arrivals.size() < limits::presence_homes_max) {
     end_round(entry);
   }
-  return !report.all || *report.all == known.digest ? Outcome::taken : Outcome::differs;
+  if (report.all && *report.all != known.digest) {
+    return Outcome::differs;
+  }
+  if (!known.telling) {
+    awaited_.erase(super_peer);
+  }
+  return Outcome::taken;
 }
 
 void PresenceTable::arrive(KnownSuperPeer& known, const NodeId& home, bool takes_name) {
@@ -103,6 +118,11 @@ void PresenceTable::keep_listed(const seal::NodeList& nodes) {
 }
 
 void PresenceTable::expire(Instant now) {
+  // One that has begun to report is awaited until it has finished, or its lease is over.
+  std::erase_if(awaited_, [this, now](const NodeId& id) {
+    const auto known = super_peers_.find(id);
+    return now >= (known == super_peers_.end() ? awaited_until_ : known->second.lease_end);
+  });
   std::erase_if(departed_, [now](const auto& each) { return each.second <= now; });
   for (auto& known : super_peers_) {
     if (known.second.lease_end <= now) {

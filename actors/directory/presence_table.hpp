@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace hearth::directory {
@@ -23,9 +24,17 @@ class PresenceTable {
   /// For so long after it has left a super-peer, edges are told to expect a home back.
   static constexpr Millis expected_back{5000};
 
+  /// How long a new table waits for a super-peer's first report. They dial at least every 5 s.
+  static constexpr Millis first_report_patience{6000};
+
   PresenceTable() = default;
   PresenceTable(const PresenceTable&) = delete;
   PresenceTable& operator=(const PresenceTable&) = delete;
+
+  /// Call it when the directory starts.
+  void await_reports(const seal::NodeList& nodes, Instant now);
+  /// Whether some super-peer that may be alive has yet to tell all its homes for the first time.
+  [[nodiscard]] bool is_filling() const { return !awaited_.empty(); }
 
   enum class Outcome {
     taken,
@@ -90,6 +99,8 @@ class PresenceTable {
   /// through.
   std::map<NodeId, std::vector<const NodeId*>> places_;
   std::map<NodeId, Instant> departed_;  ///< Until when each is expected back.
+  std::set<NodeId> awaited_;
+  Instant awaited_until_{};
 };
 
 }  // namespace hearth::directory

@@ -52,6 +52,7 @@ class DirectoryPlace {
     front_ = std::make_unique<DirectoryMachine>(std::move(front), clock);
   }
 
+  void start() { take_front(front_->start(now)); }
   /// Of all groups.
   void step(const LeadershipChanged& change) {
     leader = change.leader;

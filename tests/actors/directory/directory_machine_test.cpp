@@ -220,6 +220,45 @@ TEST_F(DirectoryMachineTest, AHomeWhoseSuperPeerFellSilentIsOffline) {
   EXPECT_EQ(refused.error().code, ErrorCode::home_offline);
 }
 
+/// It has a household, and no super-peer has reported to it yet.
+class StartedDirectory : public DirectoryMachineTest {
+ protected:
+  void SetUp() override {
+    DirectoryMachineTest::SetUp();
+    enrol_household();
+    bench->start();
+  }
+  ErrorCode ticket_refusal() {
+    const auto issued = ask<TicketIssued>(gateway, Role::client, RequestTicket{home.id});
+    return issued ? ErrorCode::none : issued.error().code;
+  }
+  bool lists_homes() { return ask<HomesListed>(gateway, Role::client, ListHomes{}).ok(); }
+};
+
+TEST_F(StartedDirectory, CallsNoHomeOfflineUntilTheSuperPeersHaveReported) {
+  EXPECT_EQ(ticket_refusal(), ErrorCode::unreachable);
+  EXPECT_FALSE(lists_homes());
+  ASSERT_TRUE(ask<Accepted>(super_peer, Role::super_peer, ReportPresence{1, true, {}, {}}).ok());
+  EXPECT_EQ(ticket_refusal(), ErrorCode::home_offline);
+  EXPECT_TRUE(lists_homes());
+}
+
+TEST_F(StartedDirectory, StopsWaitingForASuperPeerThatIsDown) {
+  bench->now += PresenceTable::first_report_patience;
+  bench->step(TimerFired{1});
+  EXPECT_EQ(ticket_refusal(), ErrorCode::home_offline);
+}
+
+TEST_F(StartedDirectory, SaysWhatItKnowsIfItIsTheOnlyOne) {
+  const auto all = node_list();
+  seal::NodeList nodes;
+  nodes.nodes.push_back(all.nodes.front());
+  nodes.nodes.push_back(all.nodes.back());
+  bench->step(NodesListed{nodes});
+  EXPECT_EQ(ticket_refusal(), ErrorCode::home_offline);
+  EXPECT_TRUE(lists_homes());
+}
+
 TEST_F(DirectoryMachineTest, ASilentSuperPeerIsKnownForTwoRenewalsAndGoneBefore15Seconds) {
   enrol_household();
   attach_home();

@@ -164,6 +164,21 @@ TEST(PresenceTable, ToldInPartsAHomeThatStaysIsNeverAway) {
   EXPECT_FALSE(table.super_peers_of(stays).empty()) << "a full list of changes tells no more";
 }
 
+TEST(PresenceTable, IsFillingWhileASuperPeerTellsItsHomesInParts) {
+  directory::PresenceTable table;
+  seal::NodeList nodes;
+  nodes.nodes.push_back(three_regions().nodes.front());
+  const auto super_peer = nodes.nodes.front().id();
+  const auto late = Instant{} + directory::PresenceTable::first_report_patience;
+  table.await_reports(nodes, Instant{});
+  const std::vector<NodeId> full(limits::presence_homes_max, NodeId{{1}});
+  EXPECT_EQ(table.report(super_peer, {1, true, full, {}}, Instant{}), taken);
+  table.expire(late);
+  EXPECT_TRUE(table.is_filling());
+  EXPECT_EQ(table.report(super_peer, {1, false, {}, {}}, late), taken);
+  EXPECT_FALSE(table.is_filling());
+}
+
 TEST(PresenceTable, ANewEpochBeginsEmpty) {
   directory::PresenceTable table;
   const NodeId home{{1}};

@@ -35,6 +35,16 @@ TEST_P(ShippedDrill, Holds) {
   }
 }
 
+/// Phones come to the edge that has returned before its directory knows any home.
+TEST(LongShippedDrill, RegionLossPhonesHoldsWithPlainDns) {
+  auto drill = drill::load_drill("region-loss-phones", suite::shipped_folders()).value();
+  drill.topology.dns = drill::Dns::plain;
+  for (const std::uint64_t seed : {4U, 10U, 19U}) {
+    const auto outcome = run_drill(drill, seed).outcome;
+    EXPECT_TRUE(drill::failures_of(drill, outcome).empty()) << seed;
+  }
+}
+
 INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill,
                          ::testing::ValuesIn(suite::played_names(suite::FaultGrain::kind)),
                          suite::drill_test_name);
