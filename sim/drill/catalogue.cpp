@@ -131,6 +131,9 @@ constexpr CatalogueEntry entries[] = {
     {52, "ca-outage", "The homes' first certificate authority is down for forty days.", within},
     {53, "domain-mistyped",
      "An edge starts again with a mistyped domain, and then the homes restart.", within},
+    {54, "region-loss-rested",
+     "A region dies while its clients rest, and their tickets have expired by their next page.",
+     within},
 };
 
 }  // namespace

@@ -27,11 +27,8 @@ using mutants::Mutant;
 /// Behind it, what is to hold without a mistake.
 constexpr std::string_view no_mutant = "none/";
 
-constexpr std::string_view drills_folder = HEARTH_SOURCE_DIR "/tests/mutants/drills";
-
 drill::Drill load(std::string_view name) {
-  const std::vector<std::filesystem::path> folders{drills_folder};
-  auto drill = drill::load_drill(std::string(name), folders);
+  auto drill = drill::load_drill(mutants::drill_file(name), {});
   if (!drill) {
     fmt::print(stderr, "hearth-mutants: {}\n", drill.error().detail);
     std::exit(2);
@@ -129,7 +126,7 @@ int replay(const Mutant& mutant, std::uint64_t seed) {
     return 2;
   }
   sim::ReplaySettings settings;
-  settings.drill = fmt::format("{}/{}.toml", drills_folder, mutant.drill);
+  settings.drill = mutants::drill_file(mutant.drill);
   settings.seed = seed;
   return static_cast<int>(sim::replay_drill(settings));
 }

@@ -41,6 +41,13 @@ void read_table(const std::filesystem::path& file, std::vector<Mutant>& mutants)
 
 }  // namespace
 
+std::string drill_file(std::string_view name) {
+  const auto own = fmt::format("{}/tests/mutants/drills/{}.toml", HEARTH_SOURCE_DIR, name);
+  return std::filesystem::exists(own)
+             ? own
+             : fmt::format("{}/sim/drills/{}.toml", HEARTH_SOURCE_DIR, name);
+}
+
 const std::vector<Mutant>& all() {
   static const auto mutants = [] {
     const std::filesystem::directory_iterator folder(HEARTH_SOURCE_DIR "/tests/mutants/table");

@@ -30,4 +30,7 @@ inline constexpr std::uint64_t raft_swarm_seeds = 50'000;
 /// Every mutant there is, by file and name. Exits if the table cannot be read.
 [[nodiscard]] const std::vector<Mutant>& all();
 
+/// The path of a drill of `drills/`, or else of the shipped one with that name.
+[[nodiscard]] std::string drill_file(std::string_view name);
+
 }  // namespace hearth::mutants

@@ -38,12 +38,11 @@ TEST(Mutants, AreListedOnce) {
 }
 
 TEST(Mutants, AreHuntedWithDrillsThatCanRun) {
-  const std::vector<path> folders{path(HEARTH_SOURCE_DIR) / "tests/mutants/drills"};
   for (const auto& mutant : all()) {
     if (mutant.drill == raft_swarm) {
       continue;
     }
-    const auto drill = drill::load_drill(mutant.drill, folders);
+    const auto drill = drill::load_drill(drill_file(mutant.drill), {});
     ASSERT_TRUE(drill.ok()) << drill.error().detail;
     EXPECT_TRUE(drill.value().runnable()) << mutant.drill;
     EXPECT_LE(drill.value().sim.seeds, 1000U) << mutant.drill;

@@ -26,7 +26,7 @@ constexpr std::uint64_t seeds = 30;
 
 /// What found a bug once, as it was drawn then, and the seed that played it.
 struct Found {
-  const char* drill;  ///< In found/.
+  const char* drill;  ///< In found/, or shipped.
   std::uint64_t seed;
 };
 constexpr Found found_something[] = {{"ticket-in-hand", 28},
@@ -43,7 +43,7 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
                                      {"read-errors-telling-a-chain", 607632},
                                      {"operator-who-asks-everybody", 710000059},
                                      {"leaderless-neighbour", 1},
-                                     {"rested-clients", 1},
+                                     {"region-loss-rested", 1},
                                      {"dormant-homes", 1}};
 
 const std::filesystem::path found_folder =
@@ -69,7 +69,7 @@ TEST(Swarm, EverySeedKeepsThePromises) {
 }
 
 TEST(Swarm, WhatFoundSomethingStillHolds) {
-  const std::filesystem::path folders[] = {found_folder};
+  const std::filesystem::path folders[] = {found_folder, HEARTH_SOURCE_DIR "/sim/drills"};
   for (const auto& [name, seed] : found_something) {
     const auto drill = drill::load_drill(name, folders);
     ASSERT_TRUE(drill) << drill.error().detail;
@@ -104,11 +104,9 @@ TEST(Swarm, EveryDrillThatFoundSomethingIsPlayed) {
   for (const auto& found : found_something) {
     played.insert(fmt::format("{}.toml", found.drill));
   }
-  std::set<std::string> files;
   for (const auto& file : std::filesystem::directory_iterator(found_folder)) {
-    files.insert(file.path().filename());
+    EXPECT_TRUE(played.contains(file.path().filename())) << file.path();
   }
-  EXPECT_EQ(files, played);
 }
 
 TEST(Swarm, EverySeedDrawsAnotherDrillThatCanBeReplayed) {
