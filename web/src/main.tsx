@@ -30,8 +30,10 @@ import {
   signedIn,
   watchLogin,
 } from "./state/session";
+import { keepWifiChecked } from "./state/wifi";
 import { closeDialogs, Overlays } from "./ui/dialog";
 import { Failure, lazy, Loading, Solo } from "./ui/states";
+import { WifiOffer } from "./ui/wifi_offer";
 import "./styles/base.css";
 import "./styles/layout.css";
 import "./styles/library.css";
@@ -47,7 +49,9 @@ function SignedIn() {
   const isAtSignIn = route.value.parts[0] === "signin";
   useEffect(() => {
     if (!isAtSignIn) return;
+    const { continues } = route.peek().query;
     replace("#/");
+    if (continues) return;
     // The code may be meant for another person than the one who is signed in.
     tell("This browser is signed in already. To use the code, first sign out under Settings.");
   }, [isAtSignIn]);
@@ -73,6 +77,7 @@ function App() {
     return (
       <Solo title="Hearth">
         {error ? <Failure error={error} retry={loadSession} /> : <Loading />}
+        <WifiOffer />
       </Solo>
     );
   }
@@ -103,6 +108,7 @@ connectMediaSession();
 connectSpaceBar();
 keepMixFilled();
 redirectFilms();
+keepWifiChecked();
 if (!linkSecret) keepOutputChosen();
 if (!linkSecret) keepQueueAtHome();
 render(

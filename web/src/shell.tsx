@@ -15,6 +15,7 @@ import { route } from "./state/router";
 import { can, connectionError, home, homeId, homes } from "./state/session";
 import { Icon } from "./ui/controls";
 import { Empty, Heading, lazy, Loading } from "./ui/states";
+import { WifiOffer } from "./ui/wifi_offer";
 
 const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
 
@@ -124,7 +125,9 @@ function Banner() {
   if (problem) {
     return (
       <p class="banner failed" role="alert">
-        {problem} This page keeps trying.
+        <span>
+          {problem} This page keeps trying. <WifiOffer />
+        </span>
       </p>
     );
   }

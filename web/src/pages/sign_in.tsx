@@ -1,13 +1,22 @@
 // Signing in at the public or LAN address: with the secret of a QR code, or with a short code.
 
 import { lastLogin } from "../state/preferences";
+import { route } from "../state/router";
 import { Form } from "../ui/controls";
-import { lazy, Solo } from "../ui/states";
-import { NameField, signIn } from "./sign_in_steps";
+import { lazy, Loaded, Solo } from "../ui/states";
+import { useLoad } from "../ui/use_load";
+import { deviceName, NameField, signIn } from "./sign_in_steps";
 
 const Request = lazy(async () => (await import("./sign_in_code")).Request);
 
+/** After "Continue on this wifi", the browser has invited itself, so nobody is asked anything. */
+function Continuation({ secret }: { secret: string }) {
+  const done = useLoad(() => signIn(secret, `${deviceName()}, on the wifi`), secret);
+  return <Loaded of={done}>{() => null}</Loaded>;
+}
+
 function Invitation({ secret }: { secret: string }) {
+  if (route.value.query.continues) return <Continuation secret={secret} />;
   return (
     <>
       <p>This signs the browser in to the library, until the login is revoked.</p>

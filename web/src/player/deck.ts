@@ -5,6 +5,7 @@ import { urlOf } from "../requests/client";
 import type { Item } from "../api/types";
 import { limitedKbps } from "../state/preferences";
 import { diagnose, retryDelay } from "../requests/diagnosis";
+import { isStranded, routed, wifiOrigin } from "../requests/wifi";
 import { sourceOf } from "../gapless/source";
 import { GaplessStream, type StreamEvents } from "../gapless/stream";
 
@@ -57,11 +58,13 @@ export class Deck {
     on("play", () => this.stream && this.onTime());
     on("playing", () => this.enter("playing"));
     on("waiting", () => this.state === "playing" && this.enter("loading"));
+    on("waiting", () => this.leaveWifi());
     on("progress", () => this.state === "loading" && this.watch());
     on("pause", () => this.onPause());
     on("ended", () => this.onEnded());
     on("error", () => this.state !== "paused" && void this.recover());
     addEventListener("online", () => this.state === "reconnecting" && void this.recover());
+    wifiOrigin.subscribe(() => this.leaveWifi());
   }
 
   get isConverted(): boolean {
@@ -104,15 +107,15 @@ export class Deck {
     }
     this.streamStart = this.convertsUrl ? position : 0;
     const query = { maxBitrateKbps: limitedKbps(item), startMs: Math.round(position * 1000) };
-    this.audio.src = this.convertsUrl
-      ? (urlOf(item, "transcode", query) ?? "")
-      : (urlOf(item, "media") ?? "");
+    const url = this.convertsUrl ? urlOf(item, "transcode", query) : urlOf(item, "media");
+    this.audio.src = routed(url ?? "");
     if (!this.convertsUrl && position > 0) this.audio.currentTime = position;
   }
 
   play(): void {
     if (!this.item) return;
-    if (!this.audio.getAttribute("src") || this.audio.error) this.preload();
+    const source = this.audio.getAttribute("src");
+    if (!source || this.audio.error || isStranded(source)) this.preload();
     if (this.state === "paused") this.enter("loading");
     else if (this.state !== "playing") this.watch();
     const { round } = this;
@@ -188,6 +191,14 @@ export class Deck {
     this.play();
   }
 
+  /** What is buffered is played first, because a reload can be heard. Returns whether it reloads. */
+  private leaveWifi(): boolean {
+    const isStuck = this.state !== "paused" && (this.state !== "playing" || !!this.audio.error);
+    if (!isStuck || !isStranded(this.audio.src)) return false;
+    this.reload();
+    return true;
+  }
+
   private enter(state: DeckState): void {
     this.state = state;
     clearTimeout(this.timer);
@@ -232,7 +243,7 @@ export class Deck {
   }
 
   private async recover(): Promise<void> {
-    if (!this.item) return;
+    if (!this.item || this.leaveWifi()) return;
     const round = (this.round += 1);
     const wasWaiting = this.tries > 0;
     const error = this.audio.error;

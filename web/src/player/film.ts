@@ -10,6 +10,7 @@ import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
 import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
 import { diagnose, retryDelay } from "../requests/diagnosis";
+import { isStranded, routed, wifiOrigin } from "../requests/wifi";
 import { showSubtitles, video } from "./film_element";
 import { askPlan, lookAhead, playlistLoader, type PlanQuestion } from "./film_lookahead";
 import { asVersion, chosenVersions } from "./film_versions";
@@ -79,6 +80,8 @@ export class Film {
   private hls: Hls | undefined;
   /** Of the stream in the element, until that fails. */
   private intactUrl: string | undefined;
+  /** Where that stream was fetched from last, which may be the home's wifi. */
+  private source = "";
   /** Rises when the browser fails with what it claimed to play. */
   private atLeast: PlaybackRequest["atLeast"];
   private savedAt: number;
@@ -114,10 +117,14 @@ export class Film {
     on("pause", () => !video.error && video.readyState > 0 && this.onPause());
     on("seeked", () => video.paused && this.save());
     on("error", () => this.recover(true));
-    on("waiting", () => this.watch());
+    on("waiting", () => this.changeWay() || this.watch());
     on("progress", () => video.readyState < 3 && !video.error && this.watch());
     on("canplay", () => clearTimeout(this.timer));
     document.addEventListener("visibilitychange", () => this.save(), { signal });
+    signal.addEventListener(
+      "abort",
+      wifiOrigin.subscribe(() => this.changeWay()),
+    );
   }
 
   /** Starts the film, or goes on from the same place with other choices. */
@@ -186,6 +193,7 @@ export class Film {
     clearTimeout(this.timer);
     this.hls?.destroy();
     this.hls = this.intactUrl = undefined;
+    this.source = "";
     video.removeAttribute("src");
     video.load();
   }
@@ -209,14 +217,31 @@ export class Film {
     if (filmUrl(plan) !== this.intactUrl) {
       this.unload();
       this.intactUrl = filmUrl(plan);
+      this.source = routed(this.intactUrl);
       this.loadedAt = this.position;
       this.starvedSeconds = 0;
       if (library) this.attach(library.default, plan);
-      else video.src = filmUrl(plan);
+      else video.src = this.source;
       if (library && this.startsLate) this.startAfterFirstPicture(library.default);
       else this.start();
     }
     showSubtitles(subtitlesUrl(plan));
+  }
+
+  /**
+   * An element cannot change its origin between two requests, so the film is loaded anew: at once
+   * when the wifi has come, and when the buffer has run dry after it has gone. Returns whether.
+   */
+  private changeWay(): boolean {
+    const mayReturn = routed(this.source) !== this.source;
+    const isStuck = isStranded(this.source) && (video.readyState < 3 || !this.intactUrl);
+    if (!mayReturn && !isStuck) return false;
+    if (video.seeking) this.position = video.currentTime;
+    if (mayReturn) this.automatic.value = qualityNow();
+    this.intactUrl = undefined;
+    this.source = "";
+    this.play();
+    return true;
   }
 
   /** If the browser wants a tap first, the play button stays on the screen. */
@@ -277,7 +302,7 @@ export class Film {
     hls.on(Library.Events.ERROR, (_, { fatal, frag, type }) => {
       if (fatal) void this.recover(type !== Library.ErrorTypes.NETWORK_ERROR, frag?.url);
     });
-    hls.loadSource(filmUrl(plan));
+    hls.loadSource(this.source);
     hls.attachMedia(video);
   }
 
@@ -356,6 +381,7 @@ export class Film {
     const round = (this.round += 1);
     const { plan } = this.status.peek();
     this.intactUrl = undefined;
+    if (this.changeWay()) return;
     clearTimeout(this.timer);
     const found = await diagnose(this.item, url ?? (plan ? filmUrl(plan) : ""));
     if (round !== this.round) return;

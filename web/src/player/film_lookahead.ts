@@ -3,6 +3,7 @@
 import type Hls from "hls.js";
 import type { HlsConfig, LoaderCallbacks, LoaderConfiguration, LoaderContext } from "hls.js";
 import { fetchMedia, filmUrl, send } from "../requests/client";
+import { routed } from "../requests/wifi";
 import type { PlaybackPlan, PlaybackRequest } from "../api/types";
 import { route } from "../state/router";
 
@@ -22,7 +23,7 @@ const ask = ({ path, request }: PlanQuestion) => send<PlaybackPlan>("POST", path
 async function keepPlaylist(url: string): Promise<string> {
   const answer = await fetchMedia(url);
   const text = answer.ok ? await answer.text() : "";
-  if (text) playlists.set(url, text);
+  if (text) playlists.set(routed(url), text);
   return text;
 }
 

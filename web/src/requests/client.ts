@@ -4,6 +4,8 @@
 import { signal } from "@preact/signals";
 import { stored } from "../browser/storage";
 import type { Item, PlaybackPlan, Problem } from "../api/types";
+import { doubt, doubtLater, noteAnswer, onReturn, pingPatienceMs } from "./silence";
+import { closeWifi, routed, untilWifiCloses } from "./wifi";
 
 export class ApiError extends Error {
   /** `status` is 0 if no answer came. */
@@ -30,6 +32,8 @@ export function lacksView(error: unknown): boolean {
 export const refusals = signal(0);
 
 const patienceMs = 30_000;
+/** A home that was only frozen answers its old requests within this time of its return. */
+const leftOverMs = 2000;
 
 /** Changes with every sign-in. All tabs of a browser share it, as they share the login's cookie. */
 const signInAtLoad = stored.get("sign-in");
@@ -99,6 +103,39 @@ interface Options {
   patienceMs?: number;
 }
 
+/** Without the cookie it gets a connection of its own, and waits for no library and no disk. */
+async function ping(): Promise<boolean> {
+  const abort = new AbortController();
+  const timer = setTimeout(() => abort.abort(), pingPatienceMs);
+  const options = { cache: "no-store", credentials: "omit", signal: abort.signal } as const;
+  const response = await fetch("/healthz", options).catch(() => undefined);
+  clearTimeout(timer);
+  return !!response && response.status < 500;
+}
+
+/** A question that is left over from a silence is asked again, as its connection may be dead. */
+async function fetchPatiently(url: string, init: RequestInit, waitMs: number): Promise<Response> {
+  const abort = new AbortController();
+  let timer = setTimeout(() => abort.abort(), waitMs);
+  let asksAgain = false;
+  const stopDoubting = doubtLater(ping);
+  const stopWatching = onReturn(() => {
+    if (init.method) return;
+    asksAgain = true;
+    clearTimeout(timer);
+    timer = setTimeout(() => abort.abort(), leftOverMs);
+  });
+  const response = await fetch(url, { ...init, signal: abort.signal }).catch(() => undefined);
+  stopWatching();
+  stopDoubting();
+  clearTimeout(timer);
+  if (!response && asksAgain) return fetchPatiently(url, init, waitMs);
+  // A reverse proxy gives these in place of a home that is down.
+  if (!response || [502, 504].includes(response.status)) void doubt(ping);
+  else noteAnswer();
+  return response ?? Promise.reject(unreachable());
+}
+
 export async function request(path: string, options: Options = {}): Promise<Response> {
   // What this tab holds, such as its queue, must not be saved for whoever has signed in since.
   if (stored.get("sign-in") !== signInAtLoad && !path.startsWith("/shared/")) {
@@ -107,12 +144,9 @@ export async function request(path: string, options: Options = {}): Promise<Resp
   }
   const body = options.body === undefined ? undefined : JSON.stringify(options.body);
   const pageKey = stored.get("page-key");
-  const abort = new AbortController();
-  const timer = setTimeout(() => abort.abort(), options.patienceMs ?? patienceMs);
-  const response = await fetch(`/api/v1${path}`, {
+  const init = {
     method: options.method,
     body: options.file ?? body,
-    signal: abort.signal,
     // A change made while the tab closes must still arrive. Browsers allow that up to 64 KiB.
     keepalive: document.hidden && body !== undefined && body.length < 60_000,
     headers: {
@@ -121,9 +155,8 @@ export async function request(path: string, options: Options = {}): Promise<Resp
       ...(body && { "Content-Type": "application/json" }),
       ...options.headers,
     },
-  })
-    .catch(() => Promise.reject(unreachable()))
-    .finally(() => clearTimeout(timer));
+  };
+  const response = await fetchPatiently(`/api/v1${path}`, init, options.patienceMs ?? patienceMs);
   if (response.ok) return response;
   if (response.status === 401 && !path.startsWith("/session")) refusals.value += 1;
   throw await problemOf(response);
@@ -182,5 +215,11 @@ export function subtitlesUrl(plan: PlaybackPlan): string | undefined {
 
 /** Fetches a URL of media, which carries its own permission. It fails as `fetch` does. */
 export function fetchMedia(url: string, options?: RequestInit): Promise<Response> {
-  return fetch(url, options);
+  const onWifi = routed(url);
+  if (onWifi === url) return fetch(url, options);
+  const signal = untilWifiCloses(options?.signal);
+  return fetch(onWifi, { ...options, signal }).catch(() => {
+    if (!signal.aborted) closeWifi();
+    return fetch(url, options);
+  });
 }

@@ -2,13 +2,16 @@
 
 import { get } from "../requests/client";
 import { homePath } from "../requests/library";
+import { wifiOrigin } from "../requests/wifi";
 import type { Home, StreamPath } from "../api/types";
 import { homeName } from "../text/format";
 import { pathName, rate, roundTrip } from "../text/path";
 import { useLoad } from "../ui/use_load";
 import { homes, signedIn } from "../state/session";
+import { mayUseWifi } from "../state/wifi";
 import { Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
+import { WifiPanel, wifiReason } from "./wifi";
 
 const refreshMs = 5000;
 
@@ -18,20 +21,23 @@ async function timed<T>(request: () => Promise<T>): Promise<[T, number]> {
   return [answer, performance.now() - began];
 }
 
+function browsersPath(): [path: string, reason: string] {
+  if (signedIn()?.kind === "local")
+    return [pathName("local"), "This page comes from the home, so no relay is needed."];
+  if (!mayUseWifi.value)
+    return [pathName("lan"), "You have opened the home's address in its own network."];
+  return [wifiOrigin.value ? "Over the home's wifi" : "Over the home's web address", wifiReason()];
+}
+
 /** A home cannot see the way to a browser, so the browser times its own request. */
 function FromHome({ ms }: { ms: number }) {
-  const isRemote = signedIn()?.kind !== "local";
-  const address = location.protocol === "https:" ? "Over the home's web address" : pathName("lan");
+  const [path, reason] = browsersPath();
   return (
     <dl>
       <dt>Path</dt>
-      <dd>{isRemote ? address : pathName("local")}</dd>
+      <dd>{path}</dd>
       <dt>Reason</dt>
-      <dd>
-        {isRemote
-          ? "A browser uses the address that you opened. Only a gateway can choose a direct path."
-          : "This page comes from the home, so no relay is needed."}
-      </dd>
+      <dd>{reason}</dd>
       <dt>Round trip</dt>
       <dd>{roundTrip(ms)}</dd>
     </dl>
@@ -71,6 +77,7 @@ export function ConnectionPage() {
           {home.online ? <PathOf home={home} /> : <p>This home is offline.</p>}
         </Panel>
       ))}
+      {mayUseWifi.value && <WifiPanel />}
     </>
   );
 }

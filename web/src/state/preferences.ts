@@ -21,6 +21,9 @@ export const quality = preference("quality", "original");
 export const limitsOnlyMobileData = preference("quality-on-mobile-data", "no");
 /** The TV or speaker that this browser plays on. See player/choice.ts. */
 export const chosenOutput = preference("output", "");
+export const usesWifi = preference("use-wifi", "no");
+/** The origin at which the home serves its own network, as the public address has last told it. */
+export const lanAddress = preference("lan-address", "");
 export const chosenHome = preference("home", "");
 /** The kind of this browser's last login at the public origin. Signing out clears it. */
 export const lastLogin = preference("last-login", "");

@@ -2,8 +2,9 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
-import { ApiError, get, refusals, withQuery } from "../requests/client";
+import { ApiError, get, refusals, unreachable, withQuery } from "../requests/client";
 import { linkSecret } from "../requests/library";
+import { isSilent, onReturn } from "../requests/silence";
 import type { Ability, Home, Homes, Item, Session } from "../api/types";
 import { chosenHome, lastLogin } from "./preferences";
 import { route } from "./router";
@@ -111,6 +112,8 @@ function watchHomes(): () => void {
 }
 
 if (!linkSecret) {
+  isSilent.subscribe((now) => now && (connectionError.value = unreachable()));
+  onReturn(() => void (isSignedIn.peek() ? loadHomes() : loadSession()));
   refusals.subscribe(() => void loadSession());
   effect(() => (isSignedIn.value ? watchHomes() : undefined));
   route.subscribe(({ query }) => query.home && (chosenHome.value = query.home));

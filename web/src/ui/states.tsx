@@ -3,7 +3,8 @@
 import { mdiAlertCircleOutline, mdiArrowLeft } from "@mdi/js";
 import type { ComponentChildren, FunctionComponent } from "preact";
 import { useEffect } from "preact/hooks";
-import { messageOf } from "../requests/client";
+import { ApiError, messageOf } from "../requests/client";
+import { onReturn } from "../requests/silence";
 import { useLoad, type Load } from "./use_load";
 import { back } from "../state/router";
 import { Button, Icon } from "./controls";
@@ -64,7 +65,10 @@ export function Empty({ icon, children }: { icon: string; children: ComponentChi
   );
 }
 
+/** What has failed for want of an answer is tried again by itself when the home is back. */
 export function Failure({ error, retry }: { error: unknown; retry?: () => unknown }) {
+  const isPassing = error instanceof ApiError && error.isPassing;
+  useEffect(() => (isPassing && retry ? onReturn(retry) : undefined), [isPassing, retry]);
   return (
     <div class="failure" role="alert">
       <Icon path={mdiAlertCircleOutline} />
