@@ -30,9 +30,9 @@ http::Response response_with_policy(std::string_view type, const char* caching,
   response.fields.add("content-type", std::string{type});
   response.fields.add("cache-control", caching);
   // hls.js hands its MediaSource to the video element as a blob: URL. Avatars are blobs too,
-  // because fetching one needs a header.
+  // because fetching one needs a header, and so are the songs that a phone keeps.
   response.fields.add("content-security-policy",
-                      "default-src 'self'; connect-src 'self'" + wifi +
+                      "default-src 'self'; connect-src 'self' blob:" + wifi +
                           "; media-src 'self' blob:" + wifi +
                           "; object-src 'none'; img-src 'self' blob:; "
                           "base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
