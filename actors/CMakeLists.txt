@@ -74,7 +74,7 @@ hearth_layer(machines FOLDER actors
     link/link_sessions.cpp link/node_list_gossip.cpp link/outbox.cpp link/parking_policy.cpp
     link/parking_wish.cpp link/peer_probe.cpp link/prelude.cpp link/reassembly.cpp
     link/request_table.cpp link/session_table.cpp link/spare_table.cpp link/time_sync.cpp
-    link/tunnel_table.cpp link/twin_arbiter.cpp
+    link/tunnel_table.cpp link/twin_arbiter.cpp link/handshake_queue.cpp
     raft/ballot.cpp raft/freshness.cpp raft/message_check.cpp raft/progress.cpp
     raft/raft_effects.cpp raft/raft_election.cpp raft/raft_follower.cpp raft/raft_leader.cpp
     raft/raft_log.cpp raft/raft_machine.cpp raft/raft_recall.cpp raft/raft_receive.cpp
@@ -166,7 +166,7 @@ hearth_layer(machines FOLDER actors
     library/views/sorted_list.hpp library/views/text_folding.hpp
     link/authorization.hpp link/channel_machine.hpp link/data_pool_machine.hpp link/data_preface.hpp
     link/detour_policy.hpp link/dial_plan.hpp link/failure_detector.hpp link/frame_sender.hpp
-    link/handshake_pace.hpp link/hello_work.hpp link/idle_policy.hpp link/inbound_table.hpp
+    link/handshake_queue.hpp link/hello_work.hpp link/idle_policy.hpp link/inbound_table.hpp
     link/keep_alive.hpp link/link_limits.hpp link/link_machine.hpp link/link_output.hpp
     link/link_self.hpp link/link_session.hpp link/name_history.hpp link/node_list_gossip.hpp
     link/outbox.hpp link/parking_policy.hpp link/parking_wish.hpp link/peer_probe.hpp

@@ -69,6 +69,19 @@ EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& sour
   return out;
 }
 
+/// The backlog after a pause is gone in a moment, and needs no refusals. Source: Nichols, Jacobson:
+/// Controlling queue delay, 2012.
+void EdgeEngineMachine::waited(ConnectionId id, Millis time, Instant now) {
+  if (now - std::exchange(accepted_at_, now) > 2 * limits_.standing_for ||
+      time < limits_.backlog_wait / 4) {
+    standing_since_ = now;
+  }
+  if (const auto found = browsers_.find(id); found != browsers_.end()) {
+    found->second.pending->is_late =
+        time > limits_.backlog_wait && now - standing_since_ > limits_.standing_for;
+  }
+}
+
 /// Old pending connections give way first, so a flood of silent ones keeps nobody out. A joined one
 /// gives way only if the edge is full and its source has clearly more than the newcomer's.
 bool EdgeEngineMachine::make_room(const std::string& source, EdgeEffects& out) {
@@ -157,6 +170,9 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
   const auto label = label_in(name, domain);
   if (!label) {
     return refuse(id, Refusal::name_unknown, out);
+  }
+  if (pending.is_late && !hello.value()->is_acme) {
+    return refuse(id, Refusal::overloaded, out);
   }
   if (!hellos_.take(browser.source, now)) {
     return refuse(id, Refusal::too_many, out);

@@ -31,6 +31,10 @@ struct EdgeLimits {
   std::uint32_t hellos_per_source_burst = 1000;
   Millis hello_interval{10};  ///< Between the hellos of one source, beyond its burst.
   Millis hello_deadline{10'000};
+  /// When browsers have waited about this long to be accepted for all of `standing_for`, the edge
+  /// is overloaded. It then refuses those that have waited longer, but serves its own site.
+  Millis backlog_wait{200};
+  Millis standing_for{1000};
   Millis first_attempt_deadline{3000};  ///< For a super-peer to bring the home.
   Millis later_attempt_deadline{8000};  ///< Longer, because the home's own line may be slow.
   Millis route_deadline{20'000};        ///< From the hello until no further attempt begins.
@@ -53,10 +57,11 @@ enum class Refusal : std::uint8_t {
   home_unreachable,
   quota_exceeded,
   proxy_header,
+  overloaded,
 };
-inline constexpr std::array<std::string_view, 7> refusal_names{
-    "not_tls",          "name_unknown",   "too_slow",    "too_many",
-    "home_unreachable", "quota_exceeded", "proxy_header"};
+inline constexpr std::array<std::string_view, 8> refusal_names{
+    "not_tls",          "name_unknown",   "too_slow",     "too_many",
+    "home_unreachable", "quota_exceeded", "proxy_header", "overloaded"};
 
 /// The source of a connection from a trusted proxy, whose PROXY header then names the real one.
 inline constexpr std::string_view proxy_source = "proxy";
@@ -92,6 +97,7 @@ class EdgeEngineMachine {
 
   /// Connection ids grow, and the ones given to `connected` are from the same series.
   [[nodiscard]] EdgeEffects accepted(ConnectionId id, const std::string& source, Instant now);
+  void waited(ConnectionId id, Millis time, Instant now);
   /// `upstream` is empty if the attempt failed.
   [[nodiscard]] EdgeEffects connected(std::uint64_t attempt, std::optional<ConnectionId> upstream,
                                       Instant now);
@@ -116,6 +122,7 @@ class EdgeEngineMachine {
     Instant gives_up_at{};
     std::uint64_t attempt = 0;  ///< Not 0 while the driver connects.
     bool is_for_site = false;
+    bool is_late = false;     ///< It came to an overloaded edge.
     Bytes proxy_header = {};  ///< So far, while the source is `proxy_source`.
   };
   struct Browser {
@@ -154,6 +161,8 @@ class EdgeEngineMachine {
   RateLimit hellos_;
   std::uint64_t last_attempt_ = 0;
   std::uint64_t refused_ = 0;
+  Instant standing_since_{};  ///< From then on no browser was accepted promptly.
+  Instant accepted_at_{};
   std::map<ConnectionId, Browser> browsers_;
   std::map<ConnectionId, ConnectionId> browser_by_upstream_;
   std::map<std::uint64_t, ConnectionId> browser_by_attempt_;

@@ -108,6 +108,10 @@ std::optional<ChannelEvent> ChannelMachine::next(const LinkTime& at, Bytes& out)
   if (stage_ == Stage::prelude && !may_begin_prelude(BytesView(inbox_).subspan(used_))) {
     return fail(Rejection::prelude);
   }
+  if (const auto after = stage_ == Stage::answer ? decode_refusal(inbox_) : std::nullopt) {
+    stage_ = Stage::failed;
+    return CallRefused{*after};
+  }
   while (stage_ != Stage::failed && inbox_.size() - used_ >= need_) {
     const auto unit = std::span(inbox_).subspan(used_, need_);
     used_ += need_;

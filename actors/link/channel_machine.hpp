@@ -58,7 +58,13 @@ struct ChannelFailed {
 /// The caller wants only the node list, and no channel. No event follows.
 struct ListRequested {};
 
-using ChannelEvent = std::variant<PeerProven, FrameReceived, ChannelFailed, ListRequested>;
+/// The server has no time for this call. No event follows.
+struct CallRefused {
+  Millis return_after;
+};
+
+using ChannelEvent =
+    std::variant<PeerProven, FrameReceived, ChannelFailed, ListRequested, CallRefused>;
 
 class ChannelMachine {
  public:
@@ -89,6 +95,10 @@ class ChannelMachine {
   /// once, and `answer_hello` takes it back when it has run. That returns false if the hello was
   /// wrong, and otherwise appends the answer to `out`.
   void defer_hello(bool is_deferred) { defers_hello_ = is_deferred; }
+  /// The role that the caller claims, while its hello has not been taken.
+  [[nodiscard]] std::optional<Role> waiting_caller() const {
+    return hello_ ? std::optional(peer_role_) : std::nullopt;
+  }
   [[nodiscard]] std::unique_ptr<HelloWork> take_hello() { return std::move(hello_); }
   [[nodiscard]] bool answer_hello(HelloWork& work, Bytes& out);
 

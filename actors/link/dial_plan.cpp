@@ -3,6 +3,7 @@
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 namespace hearth::link {
 
@@ -13,6 +14,13 @@ constexpr std::uint64_t pause_most_ms = 5000;
 /// A connection that breaks sooner is a try that failed: a peer that accepts and drops us must not
 /// be dialled in a tight loop.
 constexpr Millis held_after{2000};
+/// From so many tries on, the pause is the longest.
+constexpr std::uint32_t tries_of_an_outage = 7;
+/// A retry takes about this much of the budget's time.
+constexpr std::uint64_t retry_price_ms = 1100;
+constexpr Millis budget_most{12 * retry_price_ms};
+/// When one server is back, others probably are.
+constexpr Millis refund_for_success{4 * retry_price_ms};
 
 /// Source: Steele, Lea, Flood: Fast splittable pseudorandom number generators, 2014 (SplitMix64).
 std::uint64_t draw(std::uint64_t& state) {
@@ -25,8 +33,8 @@ std::uint64_t draw(std::uint64_t& state) {
 
 }  // namespace
 
-void DialPlan::want(const NodeId& node) {
-  targets_.emplace(node, Target{});
+void DialPlan::want(const NodeId& node, Role role) {
+  targets_.emplace(node, Target{.role = role});
   find_next();
 }
 
@@ -44,25 +52,49 @@ std::vector<NodeId> DialPlan::wanted() const {
 }
 
 Millis DialPlan::pause_after(std::uint32_t tries) {
-  const auto most = std::min(pause_most_ms, pause_least_ms << std::min(tries, 7U));
+  const auto most = std::min(pause_most_ms, pause_least_ms << std::min(tries, tries_of_an_outage));
   return Millis(static_cast<std::int64_t>(most / 2 + draw(chance_) % (most / 2 + 1)));
 }
 
-std::vector<DialPlan::Try> DialPlan::due(Instant now) {
-  std::vector<Try> tries;
-  if (!next_ || *next_ > now) {
-    return tries;
+bool DialPlan::must_pay(const Target& target) const {
+  return has_budget_ && target.tries > 0 && !target.has_refused;
+}
+
+Instant DialPlan::due_at(const Target& target) const {
+  if (target.phase != Phase::waiting) {
+    return Instant::max();
   }
-  for (auto& [node, target] : targets_) {
-    if (target.phase != Phase::waiting || target.next > now) {
-      continue;
+  const auto is_busy_neighbour = [&target](const auto& each) {
+    return each.second.has_refused && each.second.role == target.role;
+  };
+  const bool was_just_lost = target.since != Instant{} && target.tries < tries_of_an_outage;
+  if (has_budget_ && !target.has_refused && !was_just_lost &&
+      std::ranges::count_if(targets_, is_busy_neighbour) >= 2) {
+    return Instant::max();
+  }
+  return must_pay(target) ? std::max(target.next, budget_at_) : target.next;
+}
+
+/// A node that has just been lost gets the budget before those that have long been away.
+std::vector<DialPlan::Try> DialPlan::due(Instant now) {
+  const auto rank = [this, now](const auto& each) {
+    const Target& target = each.second;
+    return std::tuple(due_at(target) > now, std::min(target.tries, tries_of_an_outage),
+                      target.next);
+  };
+  std::vector<Try> tries;
+  while (next_ && *next_ <= now) {
+    auto& [node, target] = *std::ranges::min_element(targets_, {}, rank);
+    if (must_pay(target)) {
+      const Millis price(retry_price_ms * 3 / 4 + draw(chance_) % (retry_price_ms / 2));
+      budget_at_ = std::max<Instant>(budget_at_, now - budget_most) + price;
     }
     tries.push_back(Try{node, target.tries});
     target.phase = Phase::trying;
     target.next = now + pause_after(target.tries);
     ++target.tries;
+    find_next();
   }
-  find_next();
   return tries;
 }
 
@@ -71,6 +103,8 @@ void DialPlan::came(const NodeId& node, Instant now) {
   if (found != targets_.end()) {
     found->second.phase = Phase::connected;
     found->second.since = now;
+    found->second.has_refused = false;
+    budget_at_ = std::max<Instant>(budget_at_, now - budget_most) - refund_for_success;
     find_next();
   }
 }
@@ -94,6 +128,17 @@ void DialPlan::failed(const NodeId& node) {
   const auto found = targets_.find(node);
   if (found != targets_.end() && found->second.phase == Phase::trying) {
     found->second.phase = Phase::waiting;
+    found->second.has_refused = false;
+    find_next();
+  }
+}
+
+void DialPlan::refused(const NodeId& node, Instant until) {
+  const auto found = targets_.find(node);
+  if (found != targets_.end() && found->second.phase == Phase::trying) {
+    found->second.phase = Phase::waiting;
+    found->second.has_refused = true;
+    found->second.next = until;
     find_next();
   }
 }
@@ -101,9 +146,8 @@ void DialPlan::failed(const NodeId& node) {
 void DialPlan::find_next() {
   next_.reset();
   for (const auto& entry : targets_) {
-    const auto& target = entry.second;
-    if (target.phase == Phase::waiting && (!next_ || target.next < *next_)) {
-      next_ = target.next;
+    if (const auto due = due_at(entry.second); due < next_.value_or(Instant::max())) {
+      next_ = due;
     }
   }
 }

@@ -12,11 +12,16 @@ namespace hearth::link {
 
 /// Which nodes to keep connected, and when to try again: jittered back-off, doubling from 50 ms
 /// to 5 s, forgotten once a connection has held for a while. Pure; chance comes from a seed.
+///
+/// With a budget, all nodes together get a dozen retries, and then less than one a second. A node
+/// that has refused is called at the time that it named. While two of one role have, the others of
+/// that role are left alone, since they are probably as busy.
 class DialPlan {
  public:
-  explicit DialPlan(std::uint64_t seed) : chance_(seed) {}
+  explicit DialPlan(std::uint64_t seed, bool has_budget = false)
+      : chance_(seed), has_budget_(has_budget) {}
 
-  void want(const NodeId& node);
+  void want(const NodeId& node, Role role = Role::none);
   void forget(const NodeId& node);
   [[nodiscard]] bool wants(const NodeId& node) const { return targets_.count(node) != 0; }
   [[nodiscard]] std::vector<NodeId> wanted() const;
@@ -35,6 +40,8 @@ class DialPlan {
   void went(const NodeId& node, Instant now);
   /// The try came to nothing.
   void failed(const NodeId& node);
+  /// The try was refused, and the next one is due at `until`.
+  void refused(const NodeId& node, Instant until);
 
   /// When the next try is due.
   [[nodiscard]] std::optional<Instant> next() const { return next_; }
@@ -42,18 +49,24 @@ class DialPlan {
  private:
   enum class Phase : std::uint8_t { waiting, trying, connected };
   struct Target {
+    Role role = Role::none;
     Phase phase = Phase::waiting;
     Instant next{};
     Instant since{};  ///< Connected.
     std::uint32_t tries = 0;
+    bool has_refused = false;  ///< Its last try.
   };
 
   [[nodiscard]] Millis pause_after(std::uint32_t tries);
+  [[nodiscard]] bool must_pay(const Target& target) const;
+  [[nodiscard]] Instant due_at(const Target& target) const;
   void find_next();
 
   std::map<NodeId, Target> targets_;
   std::optional<Instant> next_;  ///< Asked for after every input of a link, and seldom another one.
   std::uint64_t chance_;
+  bool has_budget_;
+  Instant budget_at_ = Instant::min();  ///< From then on it pays for a retry.
 };
 
 }  // namespace hearth::link

@@ -37,6 +37,8 @@ class LinkCounters {
   std::atomic<std::shared_ptr<const Servers>> servers{std::make_shared<const Servers>()};
   /// A dormant home has left its directories, and has not failed to reach one since.
   std::atomic<bool> needs_no_directory = false;
+  /// See `HandshakeQueue`.
+  std::atomic<Instant> overloaded_until = Instant{};
 
  private:
   std::array<std::atomic<std::uint64_t>, link_count_count> counts_{};

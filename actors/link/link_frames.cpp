@@ -28,24 +28,59 @@ void LinkMachine::received(std::uint64_t connection, BytesView bytes, const Link
   }
 }
 
-/// Those that are not paced, such as clients, do not wait behind a full queue of hellos.
 void LinkMachine::take_hello(LinkSession& stranger, BytesView bytes, const LinkTime& at) {
   const auto number = stranger.number;
-  if (!pace_.admits(bytes, stranger.source, at.now)) {
-    return reject(number, Rejection::crowded, at);
-  }
-  stranger.channel.defer_hello(defer_hello_ && pace_.may_defer());
+  stranger.channel.defer_hello(defer_hello_ != nullptr);
   take(stranger, bytes, at);
-  auto* session = sessions_.find(number);
-  if (auto work = session == nullptr ? nullptr : session->channel.take_hello()) {
-    work->connection = number;
-    pace_.on_deferred();
-    defer_hello_(std::move(work));
+  const auto* session = sessions_.find(number);
+  const auto role = session == nullptr ? std::nullopt : session->channel.waiting_caller();
+  if (!role) {
+    return;
+  }
+  if (const auto after = hellos_.add({number, *role, session->source, session->called}, at.now)) {
+    send_away(number, *after, at);
+  }
+  serve_hellos(at);
+}
+
+void LinkMachine::serve_hellos(const LinkTime& at) {
+  while (const auto turn = hellos_.next(at.now)) {
+    auto* session = sessions_.find(turn->connection);
+    auto work = session == nullptr ? nullptr : session->channel.take_hello();
+    if (work && turn->return_after) {
+      send_away(turn->connection, *turn->return_after, at);
+    } else if (work) {
+      work->connection = turn->connection;
+      hellos_.on_begun(at.now);
+      defer_hello_(std::move(work));
+    }
   }
 }
 
+void LinkMachine::send_away(std::uint64_t number, Millis return_after, const LinkTime& at) {
+  count(LinkCount::shed);
+  outputs_.emplace_back(Rejected{Rejection::crowded});
+  if (auto* session = sessions_.find(number); session->via) {
+    sender_.transmit(*session, encode_refusal(return_after));
+  } else {
+    outputs_.emplace_back(CloseConnection{number, encode_refusal(return_after)});
+  }
+  forget(number, true, at);
+}
+
+/// A detour would lead to the same server.
+void LinkMachine::on_sent_away(const LinkSession& session, Millis return_after,
+                               const LinkTime& at) {
+  if (session.expected) {
+    plan_.refused(*session.expected, at.now + std::min(return_after, limits_.return_after_max));
+  }
+  detours_.remove(session.number);
+  drop(session.number, at);
+}
+
 void LinkMachine::hello_answered(HelloWork& work, const LinkTime& at) {
-  pace_.on_answered();
+  hellos_.on_answered(at.now);
+  serve_hellos(at);
   auto* session = sessions_.find(work.connection);
   if (session == nullptr) {
     return;
@@ -90,6 +125,8 @@ void LinkMachine::drain(std::uint64_t number, const LinkTime& at) {
       reject(number, failed->reason, at);
     } else if (const auto* proven = std::get_if<PeerProven>(&*event)) {
       on_proven(number, *proven, at);
+    } else if (const auto* refused = std::get_if<CallRefused>(&*event)) {
+      on_sent_away(*session, refused->return_after, at);
     } else if (std::holds_alternative<ListRequested>(*event)) {
       // It stays a stranger, with a stranger's deadline.
       sender_.transmit(*session, gossip_.download());

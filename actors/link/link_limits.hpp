@@ -40,8 +40,13 @@ struct LinkLimits {
   std::size_t sessions = 16'384;
   std::size_t sessions_per_source = 1024;
   Millis accept_deadline = limits::handshake_deadline;
-  Millis dial_deadline{5000};  ///< Names, connecting and handshake.
-  Millis ping_after{1500};     ///< Of about so much silence.
+  /// See `HandshakeQueue`. A caller is refused if it can expect to wait for longer than
+  /// `hello_wait`, and when it has waited twice as long.
+  std::size_t hellos_at_once = 4;
+  Millis hello_wait{400};
+  Millis return_after_max{25'000};  ///< Within the time of P6.
+  Millis dial_deadline{5000};       ///< Names, connecting and handshake.
+  Millis ping_after{1500};          ///< Of about so much silence.
   Millis silence_max{5000};
   /// Of a client or home that nobody uses. RFC 5382 wants routers to keep a connection for two
   /// hours, but some forget it after four minutes. Each connection lost at rest halves the period,

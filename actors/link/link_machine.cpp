@@ -23,7 +23,7 @@ LinkMachine::LinkMachine(LinkOptions options)
       is_clock_trusted_(std::move(options.is_clock_trusted)),
       defer_hello_(std::move(options.defer_hello)),
       limits_(options.limits),
-      plan_(options.seed) {
+      plan_(options.seed, !is_listed(self_.role)) {
   self_.features = feature_time | feature_views | feature_edge | feature_access | feature_fleet |
                    feature_service | feature_parking | feature_direct | feature_spares |
                    feature_small | feature_persons | feature_lan | feature_films | feature_idle |
@@ -164,7 +164,7 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
     if (nodes_.find(dial->node) == nullptr || idle_.is_parked(dial->node)) {
       idle_.defer(dial->node);
     } else if (dial->node != self_.identity.id) {
-      plan_.want(dial->node);
+      plan_.want(dial->node, nodes_.find(dial->node)->role);
       if (sessions_.of_peer(dial->node) != nullptr) {
         plan_.came(dial->node, at.now);
       }
@@ -349,6 +349,7 @@ void LinkMachine::sweep(const LinkTime& at) {
   for (const auto number : twins_.overdue(at.now)) {
     drop(number, at);
   }
+  serve_hellos(at);
   sweep_strangers(at);
   sweep_idle(at);
   if (const auto number = detours_.expired(at.now)) {

@@ -11,7 +11,7 @@
 #include "actors/link/dial_plan.hpp"
 #include "actors/link/failure_detector.hpp"
 #include "actors/link/frame_sender.hpp"
-#include "actors/link/handshake_pace.hpp"
+#include "actors/link/handshake_queue.hpp"
 #include "actors/link/idle_policy.hpp"
 #include "actors/link/keep_alive.hpp"
 #include "actors/link/link_limits.hpp"
@@ -47,7 +47,7 @@ struct LinkOptions {
   /// A server whose clock is refuted by the others does not tell the time again.
   std::function<bool()> is_clock_trusted = [] { return true; };
   /// Runs the work on another thread, and always hands it to `hello_answered` afterwards. Without
-  /// it, the link answers hellos itself.
+  /// it, the link answers each hello itself and at once.
   std::function<void(std::unique_ptr<HelloWork>)> defer_hello = {};
 };
 
@@ -77,8 +77,10 @@ class LinkMachine final {
 
   // ---- from the wire ----
 
-  /// The number of a new connection. `source` groups addresses that one party controls.
-  [[nodiscard]] std::uint64_t accepted(const std::string& source, const LinkTime& at);
+  /// The number of a new connection. `source` groups addresses that one party controls. `waited`
+  /// is its time in the kernel's queue.
+  [[nodiscard]] std::uint64_t accepted(const std::string& source, const LinkTime& at,
+                                       Millis waited = {});
   void received(std::uint64_t connection, BytesView bytes, const LinkTime& at);
   /// See `LinkOptions::defer_hello`.
   void hello_answered(HelloWork& work, const LinkTime& at);
@@ -105,6 +107,7 @@ class LinkMachine final {
   [[nodiscard]] const Bytes& signed_list() const { return gossip_.signed_list(); }
   /// See `LinkCounters`.
   [[nodiscard]] bool needs_no_directory() const { return idle_.needs_no_directory(); }
+  [[nodiscard]] Instant overloaded_until() const { return hellos_.overloaded_until(); }
 
   // ---- for tests and metrics ----
 
@@ -141,6 +144,9 @@ class LinkMachine final {
   // link_frames.cpp: what peers say
   void take(LinkSession& session, BytesView bytes, const LinkTime& at);
   void take_hello(LinkSession& stranger, BytesView bytes, const LinkTime& at);
+  void serve_hellos(const LinkTime& at);
+  void send_away(std::uint64_t number, Millis return_after, const LinkTime& at);
+  void on_sent_away(const LinkSession& session, Millis return_after, const LinkTime& at);
   void drain(std::uint64_t number, const LinkTime& at);
   void reject_if_flooded(std::uint64_t number, const LinkTime& at);
   void on_frame(LinkSession& session, const FrameReceived& frame, const LinkTime& at);
@@ -209,7 +215,7 @@ class LinkMachine final {
   std::vector<LinkOutput> outputs_;
   std::optional<Millis> clock_offset_;  ///< Of the wall clock from the steady one.
   DialPlan plan_;
-  HandshakePace pace_;
+  HandshakeQueue hellos_{limits_};
   SessionTable sessions_{limits_};
   RequestTable requests_{limits_};
   TunnelTable tunnels_{limits_};

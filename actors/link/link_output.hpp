@@ -31,6 +31,7 @@ struct SendBytes {
 /// Close at once; nothing is to be told about it.
 struct CloseConnection {
   std::uint64_t connection = 0;
+  Bytes refusal = {};  ///< The only bytes that a caller gets.
 };
 /// Stop taking bytes from the connection; those that come all the same are still taken.
 struct PauseReading {
@@ -70,9 +71,9 @@ enum class LinkCount : std::uint8_t {
   envelopes,      ///< Received whole: requests, answers and tells.
   tells_dropped,  ///< Sent or received: no connection, or too many.
   tunnels_overflowed,
+  shed,  ///< Callers that were told to return later.
 };
-inline constexpr std::size_t link_count_count =
-    static_cast<std::size_t>(LinkCount::tunnels_overflowed) + 1;
+inline constexpr std::size_t link_count_count = static_cast<std::size_t>(LinkCount::shed) + 1;
 
 struct Counted {
   LinkCount what = LinkCount::closed;

@@ -41,7 +41,8 @@ struct LinkSession {
   InboundTable inbound;
   Instant opened;
   Instant heard;
-  Instant spoke{};  ///< Of the handshake: when our last message left.
+  Instant called{};  ///< Of an accepted connection: when it reached this machine.
+  Instant spoke{};   ///< Of the handshake: when our last message left.
   Instant up_since{};
   std::optional<Instant> used_at;   ///< When it last carried a request that a user may wait for.
   std::optional<Instant> batch_at;  ///< On a slow line: when the next batch may leave.

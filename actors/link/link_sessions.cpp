@@ -17,7 +17,7 @@ LinkSession& LinkMachine::add_session(ChannelMachine channel, Instant now) {
   return sessions_.add(std::move(channel), now);
 }
 
-std::uint64_t LinkMachine::accepted(const std::string& source, const LinkTime& at) {
+std::uint64_t LinkMachine::accepted(const std::string& source, const LinkTime& at, Millis waited) {
   if (const auto oldest = sessions_.stranger_to_evict(source)) {
     HEARTH_PROBE(true, "link: a stranger makes room");
     reject(*oldest, Rejection::strangers, at);
@@ -25,6 +25,7 @@ std::uint64_t LinkMachine::accepted(const std::string& source, const LinkTime& a
   // A home's only callers are clients, with the channel that they would run in a tunnel.
   const auto purpose = self_.role == Role::home ? Purpose::tunnel : Purpose::control;
   auto& session = add_session(ChannelMachine(self_, purpose, nodes_, std::nullopt), at.now);
+  session.called = at.now - waited;
   sessions_.mark_stranger(session, source);
   count(LinkCount::accepted);
   return session.number;
@@ -157,6 +158,8 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
     drop(number, at);
     return;
   }
+  const auto is_overloaded = at.now < overloaded_until() ? sign_of_overload : 0;
+  self_.features = (self_.features & ~sign_of_overload) | is_overloaded;
   sender_.welcome(session, at);
   sessions_.prove(session, std::move(info));
   session.up_since = at.now;

@@ -52,8 +52,8 @@ caf::message_handler LinkShell::handlers() {
   };
 }
 
-std::uint64_t LinkShell::accepted(const std::string& source) {
-  const auto connection = machine_.accepted(source, now());
+std::uint64_t LinkShell::accepted(const std::string& source, Millis waited) {
+  const auto connection = machine_.accepted(source, now(), waited);
   settle();
   return connection;
 }
@@ -137,7 +137,8 @@ void LinkShell::carry_out(LinkOutput& output) {
         } else if constexpr (std::is_same_v<Wanted, SendBytes>) {
           wire.send(wanted.connection, wanted.bytes);
         } else if constexpr (std::is_same_v<Wanted, CloseConnection>) {
-          wire.close(wanted.connection);
+          wanted.refusal.empty() ? wire.close(wanted.connection)
+                                 : wire.refuse(wanted.connection, wanted.refusal);
         } else if constexpr (std::is_same_v<Wanted, PauseReading>) {
           wire.pause(wanted.connection);
         } else if constexpr (std::is_same_v<Wanted, ResumeReading>) {
@@ -154,6 +155,7 @@ void LinkShell::carry_out(LinkOutput& output) {
           parts_.counters->count(wanted.what);
         } else if constexpr (std::is_same_v<Wanted, Rejected>) {
           parts_.counters->count(wanted.reason);
+          parts_.counters->overloaded_until = machine_.overloaded_until();
         } else {
           announce(wanted);
         }

@@ -44,7 +44,7 @@ class LinkShell final {
   void take(const Tell& tell);
   void take(const Reply& reply);
 
-  [[nodiscard]] std::uint64_t accepted(const std::string& source);
+  [[nodiscard]] std::uint64_t accepted(const std::string& source, Millis waited = {});
   void received(std::uint64_t connection, BytesView bytes);
   void hello_answered(HelloWork& work);
   void written(std::uint64_t connection, std::size_t unsent);

@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/base/little_endian.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -11,6 +12,8 @@ namespace hearth::link {
 namespace {
 
 constexpr std::string_view magic = "HRTH";
+constexpr std::string_view refusal_magic = "HRTHBUSY";
+constexpr std::size_t refusal_bytes = refusal_magic.size() + sizeof(std::uint32_t);
 constexpr std::size_t version_at = 4;
 constexpr std::size_t pattern_at = 6;
 constexpr std::size_t initiator_role_at = 7;
@@ -106,6 +109,21 @@ Result<Prelude> decode_prelude(BytesView bytes) {
     return malformed("initiator");
   }
   return prelude;
+}
+
+Bytes encode_refusal(Millis return_after) {
+  Bytes bytes(refusal_bytes);
+  std::ranges::copy(refusal_magic, bytes.begin());
+  put_le(bytes.data() + refusal_magic.size(), static_cast<std::uint32_t>(return_after.count()));
+  return bytes;
+}
+
+std::optional<Millis> decode_refusal(BytesView bytes) {
+  if (bytes.size() < refusal_bytes ||
+      !std::equal(refusal_magic.begin(), refusal_magic.end(), bytes.begin())) {
+    return std::nullopt;
+  }
+  return Millis(get_le<std::uint32_t>(bytes.data() + refusal_magic.size()));
 }
 
 }  // namespace hearth::link

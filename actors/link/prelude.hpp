@@ -9,6 +9,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace hearth::link {
@@ -52,5 +53,10 @@ struct Prelude {
 /// zero, an initiator where there must be none or none where there must be one),
 /// `version_unsupported`.
 [[nodiscard]] Result<Prelude> decode_prelude(BytesView bytes);
+
+/// What a server sends in place of its handshake message when it has no time for the call.
+[[nodiscard]] Bytes encode_refusal(Millis return_after);
+/// Returns nothing unless `bytes` begin with a whole refusal.
+[[nodiscard]] std::optional<Millis> decode_refusal(BytesView bytes);
 
 }  // namespace hearth::link

@@ -23,6 +23,11 @@ class Wire {
   virtual void send(std::uint64_t connection, BytesView bytes) = 0;
   /// Ends the connection at once; unsent bytes may be lost. `closed` is not told.
   virtual void close(std::uint64_t connection) = 0;
+  /// Like `close`, for a connection that has been sent nothing. Its peer gets `bytes` first.
+  virtual void refuse(std::uint64_t connection, BytesView bytes) {
+    send(connection, bytes);
+    close(connection);
+  }
   virtual void pause(std::uint64_t connection) = 0;
   virtual void resume(std::uint64_t connection) = 0;
 };

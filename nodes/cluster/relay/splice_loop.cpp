@@ -17,7 +17,8 @@ namespace hearth {
 namespace {
 
 constexpr int events_max = 512;
-constexpr int accepts_per_turn = 64;
+/// Few, so that a slow loop finishes what it has begun, and its lag shows in the kernel's queue.
+constexpr int accepts_per_turn = 8;
 /// After so much the loop looks for events, so that a new stream does not wait for all others.
 constexpr std::uint64_t bytes_per_round = 4U << 20U;
 constexpr int turns_per_round = 256;
@@ -193,8 +194,10 @@ void SpliceLoop::accept_all(int listener) {
     }
     counters_.accepted.fetch_add(1, std::memory_order_relaxed);
     const auto source = name_source_(socket.get());
+    const auto waited = time_in_backlog(socket.get());
     if (const auto id = add_leg(std::move(socket))) {
       apply(machine_.accepted(*id, source, now_));
+      machine_.waited(*id, waited, now_);
     }
   }
 }

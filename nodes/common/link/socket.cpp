@@ -148,6 +148,13 @@ void break_connection(int fd) {
   static_cast<void>(::shutdown(fd, SHUT_RDWR));
 }
 
+Millis time_in_backlog(int fd) {
+  tcp_info info{};
+  socklen_t size = sizeof info;
+  static_cast<void>(::getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &size));
+  return Millis(info.tcpi_last_data_recv);
+}
+
 std::string peer_address(int fd) {
   SocketAddress address;
   address.size = sizeof address.bytes;

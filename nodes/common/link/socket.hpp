@@ -2,6 +2,7 @@
 // TCP sockets of a link, for IPv4 and IPv6 alike. No function blocks.
 
 #include "messages/base/result.hpp"
+#include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/network/address.hpp"
@@ -46,6 +47,9 @@ void tune_connection(int fd);
 
 /// Makes a socket fail now, even one that is still connecting. Whoever owns it closes it.
 void break_connection(int fd);
+
+/// How long a socket that was just accepted has waited since its first bytes, or its handshake.
+[[nodiscard]] Millis time_in_backlog(int fd);
 
 /// The IP address at the other end, or an empty text.
 [[nodiscard]] std::string peer_address(int fd);

@@ -4,6 +4,7 @@
 #include <caf/io/middleman.hpp>
 #include <caf/send.hpp>
 
+#include <array>
 #include <sys/socket.h>
 #include <utility>
 
@@ -18,6 +19,7 @@ constexpr std::size_t read_tokens = 32;
 /// CAF keeps a buffer of this size for every connection; it grows while one sends much.
 constexpr std::size_t read_bytes_small = link::idle_buffer_bytes;
 constexpr std::size_t read_bytes_large = 16U << 10U;
+constexpr int accepts_per_turn_max = 64;
 
 }  // namespace
 
@@ -33,7 +35,10 @@ TcpWire::~TcpWire() {
 
 caf::message_handler TcpWire::handlers() {
   return {
-      [this](const caf::io::new_connection_msg& m) { on_accept(m.handle); },
+      [this](const caf::io::new_connection_msg& m) {
+        on_accept(m.handle);
+        accept_waiting(static_cast<int>(m.source.id()));
+      },
       [this](caf::io::new_data_msg& m) { on_data(m.handle, m.buf); },
       [this](const caf::io::connection_closed_msg& m) { on_closed(m.handle); },
       [this](const caf::io::connection_passivated_msg& m) { on_out_of_tokens(m.handle); },
@@ -48,7 +53,7 @@ caf::message_handler TcpWire::handlers() {
       [this](const CloseTcp& m) { on_close(m); },
       [this](const StopTcp& m) { self_->quit(m.reason); },
       [this](const DialEnded& m) { on_dial_ended(m); },
-      [this](const AdoptTcp& m) { on_adopt(m); },
+      [this](const AdoptTcp& m) { take_over(std::move(*m.socket), m.first); },
   };
 }
 
@@ -94,17 +99,39 @@ void TcpWire::on_accept(Handle handle) {
   }
   const auto fd = static_cast<int>(handle.id());
   tune_connection(fd);
-  const auto number = shell_->accepted(source_of(fd));
+  const auto number = shell_->accepted(source_of(fd), time_in_backlog(fd));
+  connections_[number].accepted = fd;
   adopt(number, connections_[number], handle);
 }
 
-void TcpWire::on_adopt(const AdoptTcp& order) {
+/// CAF accepts one call in each turn. The others would wait in the kernel's queue, where the link
+/// can neither choose among them nor send them away.
+void TcpWire::accept_waiting(int listener) {
+  for (int i = 0; i < accepts_per_turn_max; ++i) {
+    UniqueFd socket(::accept4(listener, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+    if (!socket) {
+      return;
+    }
+    std::array<std::uint8_t, read_bytes_small> first{};
+    const auto count = ::recv(socket.get(), first.data(), first.size(), 0);
+    take_over(std::move(socket),
+              BytesView(first).first(count > 0 ? static_cast<std::size_t>(count) : 0));
+  }
+}
+
+/// CAF gets only the sockets that the link keeps, which makes a refusal cheap.
+void TcpWire::take_over(UniqueFd socket, BytesView first) {
   if (stopping_) {
     return;
   }
-  const auto handle = self_->add_scribe(order.socket->release());
-  on_accept(handle);
-  shell_->received(numbers_.at(handle), order.first);
+  const auto number = shell_->accepted(source_of(socket.get()), time_in_backlog(socket.get()));
+  connections_[number].accepted = socket.get();
+  shell_->received(number, first);
+  if (auto* kept = find(number)) {
+    tune_connection(socket.get());
+    adopt(number, *kept, self_->add_scribe(socket.release()));
+    send(number, std::exchange(kept->early, {}));
+  }
 }
 
 void TcpWire::on_data(Handle handle, std::vector<char>& bytes) {
@@ -210,6 +237,15 @@ void TcpWire::close(std::uint64_t number) {
     closing_[*handle] = number;
     in_next_turn(CloseTcp{number, *handle});
   }
+}
+
+/// The bytes leave in one packet with the connection's end.
+void TcpWire::refuse(std::uint64_t number, BytesView bytes) {
+  if (const auto* connection = find(number)) {
+    ::send(connection->accepted, bytes.data(), bytes.size(),
+           MSG_DONTWAIT | MSG_NOSIGNAL | MSG_MORE);
+  }
+  close(number);
 }
 
 /// CAF folds all that one turn of its loop asks for a socket into one change. A close() in the turn

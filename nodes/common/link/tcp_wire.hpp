@@ -60,6 +60,7 @@ class TcpWire final : public link::Wire {
   void dial(const link::OpenConnection& order) override;
   void send(std::uint64_t connection, BytesView bytes) override;
   void close(std::uint64_t connection) override;
+  void refuse(std::uint64_t connection, BytesView bytes) override;
   void pause(std::uint64_t connection) override;
   void resume(std::uint64_t connection) override;
 
@@ -67,6 +68,7 @@ class TcpWire final : public link::Wire {
   using Handle = caf::io::connection_handle;
   struct Connection {
     std::optional<Handle> handle;  ///< None while it connects.
+    int accepted = -1;             ///< The descriptor of a caller.
     Bytes early;                   ///< Sent before there was a handle.
     Connector::Job dial = 0;
     std::size_t queued = 0;  ///< Bytes that CAF has been given, and has not written.
@@ -79,7 +81,8 @@ class TcpWire final : public link::Wire {
   [[nodiscard]] Connection* find(std::uint64_t number);
   [[nodiscard]] std::optional<std::uint64_t> number_of(Handle handle) const;
   void on_accept(Handle handle);
-  void on_adopt(const AdoptTcp& order);
+  void accept_waiting(int listener);
+  void take_over(UniqueFd socket, BytesView first);
   void on_data(Handle handle, std::vector<char>& bytes);
   [[nodiscard]] std::size_t answer_at_once(std::uint64_t number, const Connection& connection,
                                            BytesView bytes);
