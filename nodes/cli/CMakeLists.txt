@@ -14,7 +14,7 @@ hearth_layer(cli FOLDER nodes/cli
     lan/visit_commands.cpp library_access.cpp local_nodes.cpp node_commands.cpp node_status.cpp
     quota_command.cpp recovery/recover_command.cpp recovery/stopped_folder.cpp role_commands.cpp
     autostart_commands.cpp remembered_choices.cpp role_flags.cpp backup/commands.cpp
-    doctor/data_steps.cpp doctor/browser_path.cpp
+    doctor/data_steps.cpp doctor/browser_path.cpp doctor/server_load.cpp
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
@@ -27,7 +27,7 @@ hearth_layer(cli FOLDER nodes/cli
     recovery/stopped_folder.hpp remembered_choices.hpp role_flags.hpp role_joining.hpp
     service/commands.hpp store_lookup.hpp backup/commands.hpp doctor/data_steps.hpp
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
-    doctor/browser_path.hpp outside_commands.hpp
+    doctor/browser_path.hpp doctor/server_load.hpp outside_commands.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::node_publish hearth::node_query hearth::node_stress fmt::fmt

@@ -2,6 +2,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/doctor/browser_path.hpp"
 #include "nodes/cli/doctor/network_steps.hpp"
+#include "nodes/cli/doctor/server_load.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
@@ -171,6 +172,8 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto known = newest_list_at(client.value().folders().front().string(), "");
   if (known) {
     add_address_problems(known.value().nodes.list, others, warnings);
+    std::ranges::move(doctor::overloaded_servers(known.value().nodes.list),
+                      std::back_inserter(others));
   }
   const auto folder = client.value().folders().front();
   const auto store = ask_event_store(folder);

@@ -8,6 +8,7 @@
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/link/local_subnets.hpp"
 #include "nodes/common/link/socket.hpp"
+#include "nodes/common/process/overload_health.hpp"
 #include "nodes/common/process/short_node.hpp"
 #include "nodes/common/support/network/public_address.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
@@ -103,6 +104,15 @@ Probe edge_probe(const seal::Endpoint& name) {
     }
     return page_probe("http://" + page)(target, patience);  // Only earlier releases answer this.
   };
+}
+
+/// An overloaded edge still answers 200, so that nobody takes it out of service.
+Probe keeps_up_probe(const seal::Endpoint& name) {
+  return
+      [url = "https://" + to_text(name) + "/healthz"](const std::string& target, Millis patience) {
+        const auto answer = fetch_at(url, target, patience, true);
+        return !answer || answer.value().head.retry_after_s == 0;
+      };
 }
 
 /// The public addresses of the servers on this machine that may be those of its router.
@@ -208,6 +218,14 @@ std::optional<Verdict> path_to_edges(const seal::NodeList& list) {
   const seal::Endpoint name{std::string(edge::check_label) + domain, port};
   const auto reach = try_each_address(name, edge_probe(name), routers);
   auto verdict = verdict_on_path(reach, "*." + domain);
+  const auto busy =
+      verdict.status == Status::ok ? try_each_address(name, keeps_up_probe(name), {}) : Reach{};
+  if (!busy.dead.empty()) {
+    return Verdict{Status::warning,
+                   fmt::format("the edge at {} is overloaded, and sends phones away",
+                               fmt::join(busy.dead, ", ")),
+                   overload_remedy("edge")};
+  }
   if (reach.tried > 0 && reach.dead.empty() && port == edge::EdgeService{}.port) {
     const auto more = short_address_remedy(domain, routers);
     verdict.remedy += (verdict.remedy.empty() || more.empty() ? "" : "; ") + more;

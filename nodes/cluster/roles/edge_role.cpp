@@ -11,6 +11,7 @@
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tunnel_server.hpp"
 #include "nodes/common/process/node_process.hpp"
+#include "nodes/common/process/overload_health.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/network/tunnel_routes.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
@@ -25,6 +26,7 @@ namespace hearth::cli {
 namespace {
 
 constexpr std::string_view permit_remedy = "issue a new one with `hearth cluster permit-edge`";
+constexpr Millis overload_shown_for{30'000};
 
 /// EdgeHealth reports whether an edge can pass browsers on.
 class EdgeHealth final : public HealthSource {
@@ -33,6 +35,12 @@ class EdgeHealth final : public HealthSource {
     const std::lock_guard lock(mutex_);
     status_ = status;
   }
+  void on_refused(edge::Refusal why) {
+    if (why == edge::Refusal::overloaded) {
+      overloaded_until_ = std::chrono::steady_clock::now() + overload_shown_for;
+    }
+  }
+  [[nodiscard]] bool is_overloaded() const { return overload_.fails(); }
 
   [[nodiscard]] HealthChecks checks() const override {
     const std::lock_guard lock(mutex_);
@@ -44,7 +52,7 @@ class EdgeHealth final : public HealthSource {
           "no super-peer has accepted this edge, so no browser reaches its home: check that the "
           "servers run, can be reached and are up to date");
     }
-    return {check};
+    return {check, overload_.checks().front()};
   }
 
   void publish(Metrics& metrics) const override {
@@ -58,6 +66,8 @@ class EdgeHealth final : public HealthSource {
  private:
   mutable std::mutex mutex_;
   edge::EdgeStatus status_;
+  std::atomic<Instant> overloaded_until_ = Instant{};
+  OverloadHealth overload_{"edge", overloaded_until_};
 };
 
 void show_edge_traffic(Metrics& metrics, const SpliceCounters& counters) {
@@ -97,8 +107,10 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   auto listeners = listen_as_edge(options);
   ActorInput<edge::EdgeMachine> input;
   const auto is_ready = [&process] { return process.is_ready(); };
-  const auto tunnels =
-      listeners ? TunnelServer::start(is_listed_server, is_ready) : listeners.error();
+  const auto health = std::make_shared<EdgeHealth>();
+  const auto is_overloaded = [health] { return health->is_overloaded(); };
+  const auto tunnels = listeners ? TunnelServer::start(is_listed_server, is_ready, is_overloaded)
+                                 : listeners.error();
   const auto find = [&input](edge::NameWanted wanted) { input.post(std::move(wanted)); };
   const auto site = tunnels ? start_edge_site(process, options, service, find) : tunnels.error();
   const auto dump = site ? EventDump::open(process, options.node, "edge") : site.error();
@@ -108,7 +120,8 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   auto& events = *dump.value();
   auto ports = site.value()->ports();
   ports.tunnels = tunnels.value()->port();
-  const auto count_refusal = [&metrics = process.metrics(), &events](edge::Refusal why) {
+  const auto count_refusal = [&metrics = process.metrics(), &events, health](edge::Refusal why) {
+    health->on_refused(why);
     const auto reason = edge::refusal_names.at(static_cast<std::size_t>(why));
     metrics.count("hearth_edge_refused_total", {{"reason", std::string(reason)}});
     events.tally({"refused", {{"kind", "browser"}, {"reason", std::string(reason)}}});
@@ -125,7 +138,6 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
     show_edge_traffic(metrics, engine.counters());
     show_parking(metrics, engine.parking());
   });
-  const auto health = std::make_shared<EdgeHealth>();
   process.watch(health);
   const auto command = [&engine, &site, health](edge::EdgeMachine::Command order) {
     if (auto* for_engine = std::get_if<edge::EdgeCommand>(&order)) {

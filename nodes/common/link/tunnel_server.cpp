@@ -37,8 +37,10 @@ bool use_throwaway_certificate(SSL_CTX* context) {
 
 class TunnelServer::Impl {
  public:
-  Impl(Permit permit, IsReady is_ready)
-      : permit_(std::move(permit)), is_ready_(std::move(is_ready)) {}
+  Impl(Permit permit, Check is_ready, Check is_overloaded)
+      : permit_(std::move(permit)),
+        is_ready_(std::move(is_ready)),
+        is_overloaded_(std::move(is_overloaded)) {}
   Impl(const Impl&) = delete;
   Impl& operator=(const Impl&) = delete;
   ~Impl() {
@@ -104,6 +106,7 @@ class TunnelServer::Impl {
     const std::string body(is_ready ? edge::check_answer : "This edge is not ready.\n");
     const auto answer = std::make_shared<const std::string>(
         std::string("HTTP/1.1 ") + (is_ready ? "200 OK" : "503 Service Unavailable") +
+        (is_overloaded_ && is_overloaded_() ? "\r\nRetry-After: 1" : "") +
         "\r\nConnection: close\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" +
         body);
     boost::asio::async_write(tunnel->tls, boost::asio::buffer(*answer),
@@ -132,7 +135,8 @@ class TunnelServer::Impl {
   }
 
   Permit permit_;
-  IsReady is_ready_;
+  Check is_ready_;
+  Check is_overloaded_;
   boost::asio::ssl::context context_{boost::asio::ssl::context::tls_server};
   http::EventLoop loop_;
   boost::asio::ip::tcp::acceptor acceptor_{loop_.context()};
@@ -144,8 +148,10 @@ class TunnelServer::Impl {
 TunnelServer::TunnelServer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 TunnelServer::~TunnelServer() = default;
 
-Result<std::unique_ptr<TunnelServer>> TunnelServer::start(Permit permit, IsReady is_ready) {
-  auto impl = std::make_unique<Impl>(std::move(permit), std::move(is_ready));
+Result<std::unique_ptr<TunnelServer>> TunnelServer::start(Permit permit, Check is_ready,
+                                                          Check is_overloaded) {
+  auto impl =
+      std::make_unique<Impl>(std::move(permit), std::move(is_ready), std::move(is_overloaded));
   if (auto started = impl->start(); !started) {
     return started.error();
   }

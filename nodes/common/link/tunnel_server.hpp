@@ -15,12 +15,13 @@ class TunnelServer final {
  public:
   /// Whether tunnels may lead there. It is called on the server's thread.
   using Permit = std::function<bool(const seal::Endpoint&)>;
-  /// Its answer to the checks that come by the way of a phone: see `edge::check_label`. It is
-  /// called on the same thread.
-  using IsReady = std::function<bool()>;
+  /// They decide its answer to the checks that come by the way of a phone: see `edge::check_label`.
+  /// They are called on the same thread.
+  using Check = std::function<bool()>;
 
   /// Errors: those of `listen_on`.
-  [[nodiscard]] static Result<std::unique_ptr<TunnelServer>> start(Permit permit, IsReady is_ready);
+  [[nodiscard]] static Result<std::unique_ptr<TunnelServer>> start(Permit permit, Check is_ready,
+                                                                   Check is_overloaded = {});
   TunnelServer(const TunnelServer&) = delete;
   TunnelServer& operator=(const TunnelServer&) = delete;
   ~TunnelServer();

@@ -92,6 +92,13 @@ void LinkHealth::publish(Metrics& metrics) const {
     metrics.set_gauge("hearth_servers_listed", labels, static_cast<double>(listed));
     metrics.set_gauge("hearth_servers_connected", labels, static_cast<double>(connected(role)));
   }
+  metrics.describe("hearth_link_calls_total", "Connections that came, and what became of them.");
+  for (const auto& [stage, count] : {std::pair{"accepted", link::LinkCount::accepted},
+                                     {"proven", link::LinkCount::proven},
+                                     {"shed", link::LinkCount::shed}}) {
+    metrics.set_counter("hearth_link_calls_total", {{"stage", stage}},
+                        static_cast<double>(link_.of(count)));
+  }
   metrics.describe("hearth_link_rejected_total", "Connections and frames turned away.");
   for (std::size_t i = 0; i < link::rejection_count; ++i) {
     const auto reason = static_cast<link::Rejection>(i);

@@ -13,6 +13,7 @@
 #include "nodes/common/process/link_health.hpp"
 #include "nodes/common/process/log_options.hpp"
 #include "nodes/common/process/node_list_keeper.hpp"
+#include "nodes/common/process/overload_health.hpp"
 #include "nodes/common/process/runtime_door.hpp"
 #include "nodes/common/process/server_room.hpp"
 #include "nodes/common/process/system_clock.hpp"
@@ -293,6 +294,10 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
     state->link_health = std::make_shared<LinkHealth>(role, *state->counters, state->clock,
                                                       state->lists->current().list);
     state->health.add(state->link_health);
+    if (link::is_listed(role)) {
+      state->health.add(
+          std::make_shared<OverloadHealth>(name_of(role), state->counters->overloaded_until));
+    }
   }
   state->metrics.observe([&health = state->health](Metrics& metrics) { health.publish(metrics); });
   if (options.store) {

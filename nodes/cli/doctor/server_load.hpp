@@ -1,0 +1,14 @@
+#pragma once
+
+#include "messages/seal/node_list.hpp"
+
+#include <string>
+#include <vector>
+
+namespace hearth::cli::doctor {
+
+/// Calls every server of `list` as a client does. Returns a cause and a remedy for each that says
+/// it is overloaded. It blocks for up to 3 s if one does not answer.
+[[nodiscard]] std::vector<std::string> overloaded_servers(const seal::NodeList& list);
+
+}  // namespace hearth::cli::doctor
