@@ -273,7 +273,8 @@ class Parser final {
                                                mechanism::link_probes,
                                                mechanism::time_sync,
                                                mechanism::node_list_renewal,
-                                               mechanism::spare_connections};
+                                               mechanism::spare_connections,
+                                               mechanism::shedding};
     reader.texts("without", without);
     for (const auto& word : without) {
       if (std::find(std::begin(all), std::end(all), word) == std::end(all)) {

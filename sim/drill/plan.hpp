@@ -116,6 +116,7 @@ inline constexpr std::string_view stream_authentication = "stream_authentication
 inline constexpr std::string_view syncs = "syncs";
 inline constexpr std::string_view link_probes = "link_probes";
 inline constexpr std::string_view spare_connections = "spare_connections";
+inline constexpr std::string_view shedding = "shedding";
 inline constexpr std::string_view time_sync = "time_sync";
 inline constexpr std::string_view node_list_renewal = "node_list_renewal";
 }  // namespace mechanism

@@ -25,7 +25,9 @@ struct Profile {
   std::string name = "built in";          ///< For reports: which machine, and when it was measured.
   std::uint64_t piece_ns = 640;           ///< Each piece of a connection's bytes, taken in.
   double byte_ns = 0.68;                  ///< On top, for each of its bytes.
-  std::uint64_t connection_ns = 186'600;  ///< A new one, with its handshake.
+  std::uint64_t connection_ns = 186'600;  ///< The cryptography of a new one.
+  std::uint64_t accept_ns = 30'000;       ///< Any call, also one that is refused.
+  std::uint64_t session_ns = 480'000;     ///< The rest of a call that is answered.
   std::uint64_t sync_least_us = 300;      ///< Of a log's disk; drawn evenly from here
   std::uint64_t sync_most_us = 1'500;     ///< to here,
   double slow_sync_ratio = 0.01;          ///< but for these,

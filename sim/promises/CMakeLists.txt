@@ -10,7 +10,7 @@ hearth_layer(sim_promises FOLDER sim
     promises/share_record.cpp promises/sharing.cpp
     promises/standby.cpp promises/standing.cpp promises/succession.cpp
     promises/tickets.cpp
-    promises/profiles.cpp
+    promises/profiles.cpp promises/overload.cpp
     promises/entitlements.cpp promises/fault_reach.cpp promises/home_contact.cpp
     promises/home_doors.cpp promises/list_renewal.cpp promises/offline_grace.cpp
     promises/quotas.cpp promises/shelf.cpp promises/grant_record.cpp

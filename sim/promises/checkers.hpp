@@ -24,6 +24,7 @@ namespace hearth::sim {
 [[nodiscard]] std::unique_ptr<Checker> content_checker(Scene& scene);          ///< P5.
 [[nodiscard]] std::unique_ptr<Checker> recovery_checker(Scene& scene);         ///< P6.
 [[nodiscard]] std::unique_ptr<Checker> standby_checker(Scene& scene);          ///< P6.
+[[nodiscard]] std::unique_ptr<Checker> overload_checker(Scene& scene);         ///< P6.
 [[nodiscard]] std::unique_ptr<Checker> list_renewal_checker(Scene& scene);     ///< P6.
 [[nodiscard]] std::unique_ptr<Checker> convergence_checker(Scene& scene);      ///< P8.
 [[nodiscard]] std::unique_ptr<Checker> metering_checker(Scene& scene);         ///< P9.

@@ -211,7 +211,7 @@ void Network::transmit(SocketId from, SocketEvent event) {
   const auto now = timers_.now();
   const auto size = event.bytes.size();
   const auto doubled = way.duplicates > 0 && random_.chance(way.duplicates) ? 2.0 : 1.0;
-  const auto handled = std::max(now, hosts_[index_of(end.host)].processor.busy_until);
+  const auto handled = std::max(now, processor_of(end.host).busy_until);
   const auto pause = std::max(end.line_free, handled) - end.line_free;
   end.line_free = std::max(end.line_free, handled) +
                   std::chrono::nanoseconds(static_cast<std::int64_t>(
@@ -291,14 +291,6 @@ std::size_t Network::under_way(SocketId socket) const {
 
 // ---- arrivals ----
 
-void Network::set_service(HostId host, const ServiceTimes& times) {
-  hosts_[index_of(host)].processor.service = times;
-}
-
-void Network::charge(HostId id, std::chrono::nanoseconds work) {
-  hosts_[index_of(id)].processor.charge(work, timers_.now());
-}
-
 bool Network::is_blocked(Pipe& pipe, SocketId to) {
   const auto from = peer_of(to);
   const auto& receiver = pipe.ends[index_of(to)];
@@ -310,7 +302,7 @@ bool Network::is_blocked(Pipe& pipe, SocketId to) {
 bool Network::admit_syn(SocketId to, Pipe& pipe) {
   auto& receiver = pipe.ends[index_of(to)];
   auto& dialler = pipe.ends[1 - index_of(to)];
-  auto& host = hosts_[index_of(receiver.host)];
+  auto& backlog = backlog_of(receiver.host);
   if (receiver.connected) {  // It comes from the backlog.
     resume(to);
     return receiver.open;
@@ -319,7 +311,12 @@ bool Network::admit_syn(SocketId to, Pipe& pipe) {
     forget_if_over(to);
     return false;
   }
-  if (is_blocked(pipe, to)) {
+  const bool is_lost = is_blocked(pipe, to);
+  const bool is_heard =
+      !is_lost && receiver.sink && hosts_[index_of(receiver.host)].listeners.contains(pipe.port);
+  backlog.calls[pipe.port] += is_heard ? 1 : 0;
+  if (is_lost || (is_heard && backlog.is_full())) {  // Linux ignores a SYN that finds no room.
+    receiver.paused = receiver.is_in_backlog = receiver.is_in_backlog || !is_lost;
     if (++dialler.tries < syn_tries_max) {
       receiver.sink = nullptr;
       const auto wait = syn_retry * (1U << (dialler.tries - 1));
@@ -333,33 +330,32 @@ bool Network::admit_syn(SocketId to, Pipe& pipe) {
     }
     return false;
   }
-  if (host.listeners.count(pipe.port) == 0 || !receiver.sink || host.backlog->is_full()) {
+  if (!is_heard) {
     fail(peer_of(to), way_from(to).latency);
     return false;
   }
   receiver.open = true;
   receiver.connected = true;
   dialler.connected = true;
-  const auto busy_for = host.processor.busy_until - timers_.now();
-  receiver.paused = host.backlog->holds_back(busy_for);
+  receiver.paused = receiver.is_in_backlog =
+      receiver.is_in_backlog || backlog.holds_back(timers_.now());
   if (receiver.paused) {
-    host.backlog->push(timers_, busy_for, [this, to] { return accept_from_backlog(to); });
+    backlog.push(timers_, [this, to](Millis waited) { accept_from_backlog(to, waited); });
   } else {
-    host.processor.charge_connection(timers_.now());
+    backlog.processor.charge_call(backlog.processor.service.accept, timers_.now());
   }
   transmit(to, {SocketEvent::Kind::connected, peer_of(to)});
   return !receiver.paused;
 }
 
-std::chrono::nanoseconds Network::accept_from_backlog(SocketId socket) {
-  auto* end = end_of(socket);
-  if (end == nullptr || !end->open) {
-    return 0ns;
+void Network::accept_from_backlog(SocketId socket, Millis waited) {
+  if (auto* end = end_of(socket); end != nullptr && end->open) {
+    end->is_in_backlog = false;
+    auto& processor = processor_of(end->host);
+    processor.charge_call(processor.service.accept, timers_.now());
+    end->sink(0ns,
+              {SocketEvent::Kind::accepted, socket, {}, static_cast<std::size_t>(waited.count())});
   }
-  auto& processor = hosts_[index_of(end->host)].processor;
-  processor.charge_connection(timers_.now());
-  end->sink(0ns, {SocketEvent::Kind::accepted, socket});
-  return processor.busy_until - timers_.now();
 }
 
 bool Network::admit(SocketEvent& event) {
@@ -386,13 +382,14 @@ bool Network::admit(SocketEvent& event) {
     }
     return false;
   }
-  if (!end.open) {
+  if (!end.open && !(end.is_in_backlog && !end.connected)) {
     if (event.kind == Kind::bytes) {
       transmit(event.socket, {Kind::closed, peer_of(event.socket)});
     }
     return false;
   }
-  if (event.kind == Kind::closed) {
+  // A caller that has hung up stays in the backlog, and so does what it has sent.
+  if (event.kind == Kind::closed && !end.is_in_backlog) {
     end.open = false;
     end.sink = nullptr;
     forget_if_over(event.socket);
@@ -402,7 +399,7 @@ bool Network::admit(SocketEvent& event) {
     end.held.push_back(std::move(event));
     return false;
   }
-  hosts_[index_of(end.host)].processor.charge_chunk(event.bytes.size(), timers_.now());
+  processor_of(end.host).charge_chunk(event.bytes.size(), timers_.now());
   take(event.socket, event);
   if (event.kind == Kind::bytes && tamper) {
     tamper(pipe->ends[1 - index_of(event.socket)].host, end.host, event.bytes);

@@ -44,7 +44,7 @@ struct SocketEvent {
   Kind kind = Kind::closed;
   SocketId socket = 0;
   Bytes bytes{};
-  std::size_t count = 0;
+  std::size_t count = 0;  ///< Of `accepted`: its milliseconds in the backlog.
 };
 
 /// Has `event` come to its owner `delay` from now, who then calls `Network::admit`.
@@ -101,9 +101,11 @@ class Network final {
   /// Call after every change of `routes()`.
   void routes_changed();
   /// What handling costs the host's processor: what it sends leaves when that is done.
-  void set_service(HostId host, const ServiceTimes& times);
-  /// The host's processor has so much more to do, after all that it has to do already.
-  void charge(HostId host, std::chrono::nanoseconds work);
+  void set_service(HostId host, const ServiceTimes& times) { processor_of(host).service = times; }
+  [[nodiscard]] Processor& processor_of(HostId host) { return backlog_of(host).processor; }
+  [[nodiscard]] AcceptQueue& backlog_of(HostId host) {
+    return *hosts_[static_cast<std::size_t>(host)].backlog;
+  }
 
   // ---- sockets ----
 
@@ -147,7 +149,6 @@ class Network final {
     bool powered = true;
     std::map<std::uint16_t, SocketSink> listeners;
     std::set<SocketId> sockets;  ///< Ends of pipes that are kept, in the order of dialling.
-    Processor processor{};
     int dns_faults = 0;
     link::NameHistory<HostId> names{};  ///< Of the process that runs.
     std::string address = {};
@@ -160,6 +161,7 @@ class Network final {
     bool open = true;  ///< The application has it.
     bool connected = false;
     bool paused = false;
+    bool is_in_backlog = false;     ///< Or it has found that full, and will call again.
     bool finished = false;          ///< Has shut its side down.
     std::size_t under_way = 0;      ///< Sent by this end.
     std::size_t untold = 0;         ///< Of these, taken and not told.
@@ -186,7 +188,7 @@ class Network final {
   void transmit(SocketId from, SocketEvent event);
   [[nodiscard]] bool is_blocked(Pipe& pipe, SocketId to);
   [[nodiscard]] bool admit_syn(SocketId to, Pipe& pipe);
-  std::chrono::nanoseconds accept_from_backlog(SocketId socket);
+  void accept_from_backlog(SocketId socket, Millis waited);
   void take(SocketId to, const SocketEvent& event);
   void hold(Pipe& pipe, SocketEvent event);
   void release(SocketId socket, std::chrono::nanoseconds delay);

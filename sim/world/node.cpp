@@ -166,7 +166,8 @@ void SimNode::start(storage::EventLog* log) {
   ports.failed = [this, weak = std::weak_ptr(life)](const Error& why) { stop_itself(weak, why); };
   life->root = spawn_node(world_.engine->system(), std::move(ports), std::move(built));
   world_.engine->name_tree(life->root, name(), [this](MessageKind kind) {
-    world_.network->charge(parts_.host, std::chrono::nanoseconds(world_.profile->cost_ns(kind)));
+    world_.network->processor_of(parts_.host)
+        .charge(std::chrono::nanoseconds(world_.profile->cost_ns(kind)), world_.engine->now());
   });
   life_ = std::move(life);
   if (steady_rate_ != 1) {
@@ -327,8 +328,10 @@ std::vector<NodeActor> SimNode::client_actors(const std::shared_ptr<Life>& life)
 }
 
 NodeActor SimNode::edge_actor(const std::shared_ptr<Life>& life) {
-  life->edge =
-      std::make_unique<SimEdge>(*world_.network, *world_.engine, parts_.host, edge_domain_);
+  edge::EdgeLimits limits;
+  limits.backlog_wait = world_.limits.edge_backlog_wait.value_or(limits.backlog_wait);
+  life->edge = std::make_unique<SimEdge>(*world_.network, *world_.engine, parts_.host,
+                                         edge::EdgeEngineMachine(edge_domain_, limits));
   return node_actor<edge::EdgeMachine>(
       std::make_shared<edge::EdgeMachine>(
           edge::EdgeMachine::Config{id(), edge_permit_, parts_.member.nodes}),

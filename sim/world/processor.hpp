@@ -12,7 +12,8 @@ namespace hearth::sim {
 /// What one processor needs for what arrives.
 struct ServiceTimes {
   std::chrono::nanoseconds chunk{};       ///< Each piece of a connection's bytes.
-  std::chrono::nanoseconds connection{};  ///< A new one, with its handshake.
+  std::chrono::nanoseconds accept{};      ///< Each call, also one that is refused or has gone.
+  std::chrono::nanoseconds connection{};  ///< On top, for a call that is answered.
   double nanoseconds_per_byte = 0;
   double factor = 1;  ///< Of a machine that is slow.
 };
@@ -21,13 +22,22 @@ struct ServiceTimes {
 struct Processor {
   ServiceTimes service;
   Instant busy_until;
+  std::chrono::nanoseconds other_work{};  ///< So far, without that of calls.
 
-  void charge(std::chrono::nanoseconds work, Instant now) {
-    const auto cost = service.factor * static_cast<double>(work.count());
-    busy_until =
-        std::max(busy_until, now) + std::chrono::nanoseconds(static_cast<std::int64_t>(cost));
+  [[nodiscard]] std::chrono::nanoseconds time_for(std::chrono::nanoseconds work) const {
+    return std::chrono::duration_cast<std::chrono::nanoseconds>(service.factor * work);
   }
-  void charge_connection(Instant now) { charge(service.connection, now); }
+  [[nodiscard]] std::chrono::nanoseconds busy_for(Instant now) const {
+    return std::max(busy_until, now) - now;
+  }
+
+  void charge_call(std::chrono::nanoseconds work, Instant now) {
+    busy_until = std::max(busy_until, now) + time_for(work);
+  }
+  void charge(std::chrono::nanoseconds work, Instant now) {
+    other_work += time_for(work);
+    charge_call(work, now);
+  }
   void charge_chunk(std::size_t bytes, Instant now) {
     const auto cost = service.nanoseconds_per_byte * static_cast<double>(bytes);
     charge(service.chunk + std::chrono::nanoseconds(static_cast<std::int64_t>(cost)), now);

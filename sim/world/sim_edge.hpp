@@ -20,8 +20,8 @@ inline constexpr const char* edge_domain = "homes.test";
 /// connections.
 class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
  public:
-  SimEdge(Network& network, Timers& timers, HostId host, const std::string& domain)
-      : MachineRules(edge::EdgeEngineMachine(domain, {})),
+  SimEdge(Network& network, Timers& timers, HostId host, edge::EdgeEngineMachine engine)
+      : MachineRules(std::move(engine)),
         splicer_(network, timers, host, edge_port, *this),
         pool_(network, timers, host, Role::client) {}
 
@@ -39,9 +39,13 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   SpliceEffects accepted(relay::ConnectionId id, const std::string& source, Instant now) override {
     return for_loop(machine().accepted(id, source, now));
   }
+  void waited(relay::ConnectionId id, Millis time, Instant now) override {
+    machine().waited(id, time, now);
+  }
   void carry_out(edge::RouteWanted wanted) { actor(std::move(wanted)); }
   void carry_out(link::ParkingWish wish) { pool_.want(std::move(wish)); }
   void carry_out(edge::OpenData order) {
+    splicer_.charge_connection();
     auto lease = pool_.open(std::move(order.request),
                             [this, attempt = order.attempt](Result<OpenedData> result) {
                               opened(attempt, std::move(result));

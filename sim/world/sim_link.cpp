@@ -16,6 +16,7 @@
 #include <vector>
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::sim::SocketEvent)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(std::shared_ptr<hearth::link::HelloWork>)
 
 namespace hearth::sim {
 
@@ -60,6 +61,13 @@ class SimWire final : public link::Wire {
       network_.close(*socket, true);
     }
   }
+  void refuse(std::uint64_t connection, BytesView bytes) override {
+    if (const auto socket = socket_of(connection)) {
+      lines_[connection] = {};
+      network_.send(*socket, {bytes.begin(), bytes.end()});
+      network_.close(*socket, false);
+    }
+  }
   void pause(std::uint64_t connection) override {
     if (const auto socket = socket_of(connection)) {
       network_.pause(*socket);
@@ -81,7 +89,8 @@ class SimWire final : public link::Wire {
     }
     if (event.kind == Kind::accepted) {
       const auto peer = network_.host_of(Network::peer_of(event.socket));
-      adopt(event.socket, shell_->accepted(std::to_string(static_cast<std::uint32_t>(peer))));
+      adopt(event.socket, shell_->accepted(std::to_string(static_cast<std::uint32_t>(peer)),
+                                           Millis(event.count)));
       return;
     }
     const auto connection = network_.label_of(event.socket);
@@ -187,6 +196,24 @@ caf::message_handler sieve(caf::event_based_actor* self, const std::shared_ptr<S
   };
 }
 
+/// A server gets a hello back when its processor has done that work and all before it.
+link::LinkOptions with_hello_thread(const SimLinkParts& parts, const caf::actor_addr& link) {
+  auto options = parts.link;
+  if (link::is_listed(options.self.role)) {
+    options.defer_hello = [&processor = parts.network->processor_of(parts.host),
+                           &timers = *parts.timers, link](std::shared_ptr<link::HelloWork> work) {
+      processor.charge_call(processor.service.connection, timers.now());
+      timers.after(processor.busy_for(timers.now()), [link, work = std::move(work)] {
+        if (const auto alive = caf::actor_cast<caf::actor>(link)) {
+          work->run();
+          caf::anon_send(alive, work);
+        }
+      });
+    };
+  }
+  return options;
+}
+
 caf::behavior sim_link(caf::stateful_actor<SimLinkState>* self,
                        const std::shared_ptr<SimLinkParts>& parts,
                        const std::function<void(const Error&)>& failed) {
@@ -195,13 +222,16 @@ caf::behavior sim_link(caf::stateful_actor<SimLinkState>* self,
       std::make_unique<SimWire>(*parts->network, parts->host, parts->link.limits.unsent_max);
   state.shell = std::make_unique<link::LinkShell>(
       link::LinkShell::Parts{self, state.wire.get(), parts->wall, parts->counters.get(), failed},
-      parts->link);
+      with_hello_thread(*parts, self->address()));
   state.wire->start(*state.shell, sink_of(*parts->timers, self), parts->listen);
   // What comes most is first: handlers are tried in their order.
   return caf::message_handler{
       [wire = state.wire.get()](SocketEvent& event) { wire->on_event(event); }}
       .or_else(sieve(self, parts, *state.shell))
-      .or_else(state.shell->handlers());
+      .or_else(state.shell->handlers())
+      .or_else([shell = state.shell.get()](const std::shared_ptr<link::HelloWork>& work) {
+        shell->hello_answered(*work);
+      });
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ constexpr std::size_t pair_holds = std::size_t{512} << 10U;
 
 SimSplicer::SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port,
                        SpliceRules& engine)
-    : network_(network), timers_(timers), engine_(engine) {
+    : network_(network), timers_(timers), engine_(engine), host_(host) {
   network_.listen(host, port, task_sink(network, timers, alive_, [this](SocketEvent& event) {
                     on_event(event);
                   }));
@@ -35,6 +35,11 @@ std::vector<IdleConnection> SimSplicer::idle() const {
     }
   }
   return all;
+}
+
+void SimSplicer::charge_connection() {
+  auto& processor = network_.processor_of(host_);
+  processor.charge(processor.service.connection, timers_.now());
 }
 
 void SimSplicer::post(Task task) {
@@ -80,6 +85,7 @@ void SimSplicer::on_event(SocketEvent& event) {
     const auto id = add_leg(event.socket);
     const auto source = std::to_string(static_cast<std::size_t>(legs_.at(id).host));
     apply(engine_.accepted(id, source, timers_.now()));
+    engine_.waited(id, Millis(event.count), timers_.now());
     return;
   }
   const auto found = by_socket_.find(event.socket);
@@ -194,6 +200,9 @@ void SimSplicer::perform(const relay::Join& effect) {
   auto* home = find(effect.home);
   if (client == nullptr || home == nullptr) {
     return;
+  }
+  if (!home->adopted) {  // An edge has paid when it began to call.
+    charge_connection();
   }
   client->other = effect.home;
   home->other = effect.client;

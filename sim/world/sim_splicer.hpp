@@ -33,6 +33,9 @@ class SimSplicer final {
   /// Takes over a connection of a pool.
   void adopt(OpenedData opened, const Adopted& adopted);
 
+  /// Charges the host for bringing two connections together.
+  void charge_connection();
+
   /// The connections that are not joined.
   [[nodiscard]] std::vector<IdleConnection> idle() const;
 
@@ -72,6 +75,7 @@ class SimSplicer final {
   Network& network_;
   Timers& timers_;
   SpliceRules& engine_;
+  HostId host_;
   std::map<relay::ConnectionId, Leg> legs_;
   std::map<SocketId, relay::ConnectionId> by_socket_;
   relay::ConnectionId last_ = 0;

@@ -243,7 +243,8 @@ ServiceTimes World::service_times() const {
   const auto& profile = options_.profile;
   ServiceTimes times;
   times.chunk = std::chrono::nanoseconds(profile.piece_ns);
-  times.connection = std::chrono::nanoseconds(profile.connection_ns);
+  times.accept = std::chrono::nanoseconds(profile.accept_ns);
+  times.connection = std::chrono::nanoseconds(profile.connection_ns + profile.session_ns);
   times.nanoseconds_per_byte = profile.byte_ns;
   return times;
 }
