@@ -134,6 +134,18 @@ constexpr CatalogueEntry entries[] = {
     {54, "region-loss-rested",
      "A region dies while its clients rest, and their tickets have expired by their next page.",
      within},
+    {55, "superpeer-herd",
+     "800 homes return at once to a super-peer that takes 30 of them a second, while clients "
+     "connect anew.",
+     within},
+    {56, "directory-herd",
+     "300 homes and their clients return at once to a directory that takes 14 of them a second.",
+     within},
+    {57, "edge-overload", "Three times as many phones come to an edge as it can pass on.", within},
+    {58, "capacity-restart",
+     "All super-peers of the capacity plan restart, with a hundredth of its homes and of its "
+     "processors' speed.",
+     within},
 };
 
 }  // namespace

@@ -118,6 +118,33 @@ void draw_direct_paths(Random random, Millis horizon, drill::Drill& drill) {
   }
 }
 
+/// Few nodes are a herd too, for a server that takes a tenth of a second or more for each.
+void draw_overload(Random random, Millis horizon, drill::Drill& drill) {
+  if (random.chance(0.75)) {
+    return;
+  }
+  constexpr std::array servers{drill::Role::directory, drill::Role::super_peer, drill::Role::edge};
+  const auto end = static_cast<std::uint64_t>(horizon.count());
+  drill::NodeChoice slowed;
+  slowed.role = servers.at(random.below(drill.topology.edges_per_region > 0 ? 3 : 2));
+  drill::Fault slow;
+  slow.at = Millis(random.below(end / 2));
+  slow.lasts = Millis(random.between(end / 4, end / 2));
+  slow.action = drill::SlowProcess{slowed, static_cast<double>(random.between(150, 600))};
+  const auto insert = [&method = drill.method](const drill::Fault& fault) {
+    method.insert(std::ranges::upper_bound(method, fault.at, {}, &drill::Fault::at), fault);
+  };
+  insert(slow);
+  for (const auto role : {drill::Role::home, drill::Role::client}) {
+    drill::NodeChoice callers;
+    callers.role = role;
+    drill::Fault herd;
+    herd.at = slow.at;
+    herd.action = drill::ReconnectHerd{callers};
+    insert(herd);
+  }
+}
+
 /// What a run is about, besides its short faults.
 enum class Theme : std::uint8_t {
   revocation,
@@ -242,6 +269,7 @@ drill::Drill draw_swarm(std::uint64_t seed) {
   drill.method = drill::draw_faults([&faults](std::uint64_t end) { return faults.below(end); },
                                     drill.topology, options);
   draw_direct_paths(all.fork("swarm paths"), options.horizon, drill);
+  draw_overload(all.fork("swarm overload"), options.horizon, drill);
   drill.objectives.rpo_events = 0;
   drill.objectives.hold = 1s;
   drill.verify.converge_within = 5s;
