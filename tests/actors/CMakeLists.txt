@@ -24,6 +24,7 @@ hearth_test(actors
     actors/link/link_authorization_test.cpp actors/link/link_channel_test.cpp
     actors/link/link_credit_test.cpp actors/link/link_dial_test.cpp actors/link/link_gossip_test.cpp
     actors/link/link_hostile_test.cpp actors/link/link_idle_test.cpp
+    actors/link/link_overload_test.cpp
     actors/link/link_machine_test.cpp actors/link/link_parts_test.cpp actors/link/link_rest_test.cpp
     actors/link/link_shell_test.cpp actors/link/link_tunnel_test.cpp actors/link/link_twins_test.cpp
     actors/relay/relay_drain_test.cpp actors/relay/relay_engine_machine_test.cpp

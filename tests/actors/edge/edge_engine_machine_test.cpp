@@ -299,5 +299,24 @@ TEST_F(EdgeEngine, ClosesEveryConnectionExactlyOnceWhateverHappens) {
   EXPECT_FALSE(machine.next_tick());
 }
 
+TEST_F(EdgeEngine, RefusesLateBrowsersOnlyWhileItsBacklogStands) {
+  const auto greet_after = [this](Millis waited) {
+    now += 400ms;
+    const auto id = arrive();
+    machine.waited(id, waited, now);
+    apply(machine.bytes(id, hello, now));
+    return open.contains(id);
+  };
+  EXPECT_TRUE(greet_after(5s)) << "after a pause";
+  EXPECT_TRUE(greet_after(1s));
+  EXPECT_TRUE(greet_after(1s));
+  EXPECT_FALSE(greet_after(1s));
+  EXPECT_EQ(refusals, std::vector{Refusal::overloaded});
+  EXPECT_TRUE(greet_after(150ms));
+  EXPECT_FALSE(greet_after(250ms));
+  EXPECT_TRUE(greet_after(0ms));
+  EXPECT_TRUE(greet_after(1s));
+}
+
 }  // namespace
 }  // namespace hearth::test

@@ -1,16 +1,17 @@
-// P6 after a restart of all super-peers, each of which had 60,000 homes. The homes' real choice and
-// back-off meet servers that manage 1,600 handshakes a second, as `./dev bench stress restart` has
-// measured. A lone super-peer needs four fifths of its pace. One home here stands for 200.
+// P6 after a restart of all super-peers, each of which had the homes of the capacity plan. The
+// homes' real choice and back-off meet the real queues of servers that have the plan's costs. A
+// lone super-peer has two thirds of the homes. One home here stands for 200.
 
 #include "actors/home/super_peer_choice.hpp"
 #include "actors/link/dial_plan.hpp"
-#include "actors/link/handshake_pace.hpp"
+#include "actors/link/handshake_queue.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/link/frame.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <random>
 #include <set>
@@ -22,14 +23,19 @@ namespace hearth::full_restart_test {
 namespace {
 
 using namespace std::chrono_literals;
-using link::HandshakePace;
 
 constexpr std::size_t weight = 200;
 constexpr std::size_t homes_each = 60'000;
 constexpr std::size_t homes_max = 120'000;
+constexpr auto handshake_cost = weight * 800us;
+constexpr auto refusal_cost = weight * 40us;
+constexpr Millis tick{50};
+const link::LinkLimits link_limits;
 
 struct Server {
-  std::size_t credit = 0;  ///< Handshakes that it can still begin.
+  link::HandshakeQueue queue{link_limits};
+  std::deque<std::uint64_t> working = {};  ///< A home's number is that of its connection.
+  std::chrono::microseconds credit{0};
   std::size_t homes = 0;
 };
 using Servers = std::map<NodeId, Server>;
@@ -37,7 +43,7 @@ using Servers = std::map<NodeId, Server>;
 class Home {
  public:
   Home(std::vector<PlacedNode> places, std::uint64_t seed)
-      : choice_(home::Neighbourhood(std::move(places))), plan_(seed) {}
+      : choice_(home::Neighbourhood(std::move(places))), plan_(seed, true) {}
 
   void review(Servers& servers, Instant now) {
     const auto is_up = [this](const NodeId& id) { return up_.contains(id); };
@@ -45,19 +51,28 @@ class Home {
     follow_choice(servers);
   }
 
-  void dial(Servers& servers, Instant now) {
+  void dial(Servers& servers, std::uint64_t number, bool are_up, Instant now) {
     for (const auto& attempt : plan_.due(now)) {
       auto& server = servers.at(attempt.node);
-      if (server.credit < weight) {
+      if (!are_up) {
         plan_.failed(attempt.node);
-        continue;
+      } else if (const auto after =
+                     server.queue.add({number, Role::home, std::to_string(number), now}, now)) {
+        be_refused(servers, attempt.node, now + *after);
       }
-      server.credit -= weight;
-      server.homes += weight;
-      up_.insert(attempt.node);
-      plan_.came(attempt.node, now);
-      const auto load = static_cast<std::uint16_t>(server.homes * link::load_full / homes_max);
-      choice_.met(attempt.node, 20ms, load, now);
+    }
+  }
+
+  void be_refused(Servers& servers, const NodeId& id, Instant until) {
+    servers.at(id).credit -= refusal_cost;
+    plan_.refused(id, until);
+  }
+
+  void be_answered(Servers& servers, const NodeId& id, Instant now) {
+    if (plan_.wants(id) && up_.insert(id).second) {
+      const auto homes = servers.at(id).homes += weight;
+      plan_.came(id, now);
+      choice_.met(id, 20ms, static_cast<std::uint16_t>(homes * link::load_full / homes_max), now);
       follow_choice(servers);
     }
   }
@@ -93,7 +108,7 @@ class FullRestart : public ::testing::TestWithParam<std::tuple<std::size_t, Mill
       servers[places.back().id] = {};
     }
     const auto known = std::min(count, limits::super_peers_per_home_max);
-    while (homes.size() * weight * wanted < count * homes_each) {
+    while (homes.size() * weight * wanted < count * homes_each * (count == 1 ? 2 : 3) / 3) {
       std::ranges::shuffle(places, chance);
       turns.push_back(homes.size());
       homes.emplace_back(
@@ -102,19 +117,38 @@ class FullRestart : public ::testing::TestWithParam<std::tuple<std::size_t, Mill
     }
   }
 
-  void pass(Millis time, std::size_t per_window) {
-    for (const auto end = now + time; now < end; now += HandshakePace::window, ++windows) {
-      for (auto& [id, server] : servers) {
-        // The spare credit makes up for homes that come 200 at a time.
-        server.credit = std::min(server.credit, 8 * weight) + per_window;
-        most = std::max(most, server.homes);
-      }
+  void pass(Millis time, bool are_up) {
+    for (const auto end = now + time; now < end; now += tick, ++ticks) {
       std::ranges::shuffle(turns, chance);
       for (const auto i : turns) {
-        if ((i + windows) % 5 == 0) {  // Twice a second, as a home does.
+        if ((i + ticks) % 10 == 0) {  // Twice a second, as a home does.
           homes[i].review(servers, now);
         }
-        homes[i].dial(servers, now);
+        homes[i].dial(servers, i, are_up, now);
+      }
+      for (auto& [id, server] : servers) {
+        work(id, server);
+        most = std::max(most, server.homes);
+      }
+    }
+  }
+
+  void work(const NodeId& id, Server& server) {
+    server.credit += tick;
+    if (server.working.empty()) {
+      server.credit = std::min(server.credit, 0us);
+    } else if (server.credit >= handshake_cost) {
+      server.credit -= handshake_cost;
+      homes[server.working.front()].be_answered(servers, id, now);
+      server.working.pop_front();
+      server.queue.on_answered(now);
+    }
+    while (const auto turn = server.queue.next(now)) {
+      if (turn->return_after) {
+        homes[turn->connection].be_refused(servers, id, now + *turn->return_after);
+      } else {
+        server.queue.on_begun(now);
+        server.working.push_back(turn->connection);
       }
     }
   }
@@ -131,16 +165,15 @@ class FullRestart : public ::testing::TestWithParam<std::tuple<std::size_t, Mill
   std::vector<std::size_t> turns;  ///< Of `homes`, in the order in which they reach the servers.
   std::mt19937_64 chance{count};
   Instant now{1h};
-  std::size_t windows = 0;
+  std::size_t ticks = 0;
   std::size_t most = 0;  ///< Homes on one super-peer.
 };
 
 TEST_P(FullRestart, EveryHomeIsBackInTimeAndNoSuperPeerIsCrowded) {
-  const auto per_window = count == 1 ? HandshakePace::homes_per_window * 4 / 5 : 160;
-  pass(std::get<1>(GetParam()), 0);
-  pass(28s, per_window);  // The rest is for the report to the directories.
+  pass(std::get<1>(GetParam()), false);
+  pass(28s, true);  // The rest is for the report to the directories.
   EXPECT_EQ(with_fewer_than(1), 0);
-  pass(42s, per_window);
+  pass(42s, true);
   EXPECT_EQ(with_fewer_than(wanted), 0);
   EXPECT_LT(most * link::load_full / homes_max, link::load_crowded);
 }

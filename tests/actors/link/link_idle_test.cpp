@@ -1,4 +1,4 @@
-// The link of a home that nobody uses, its detours, and servers to which many homes return.
+// The link of a home that nobody uses, and its detours.
 
 #include "actors/link/link_machine.hpp"
 #include "tests/support/link_world.hpp"
@@ -134,60 +134,6 @@ TEST_F(LinkIdle, AHomeHasFewDetours) {
   }
   EXPECT_EQ(greedy.frames.size(), 6U);
   EXPECT_EQ(greedy.frames.back().first.kind, FrameKind::tunnel_closed);
-}
-
-TEST_F(LinkIdle, ReturningHomesArePacedAndClientsAreNot) {
-  world.pass(1s);
-  const auto come = [this](int count, bool share_a_source) {
-    const LinkSelf self{identity_of(20), Role::home, ""};
-    int proven = 0;
-    for (int i = 0; i < count; ++i) {
-      proven += RawPeer(world, relay, self, share_a_source ? "one" : std::to_string(i)).is_proven();
-    }
-    return proven;
-  };
-  EXPECT_EQ(come(160, true), 150);
-  EXPECT_EQ(come(160, false), 150);
-  EXPECT_TRUE(RawPeer(world, relay, phone).is_proven());
-  world.pass(100ms);
-  EXPECT_EQ(come(10, true), 10);
-}
-
-TEST(DeferredHellos, AFullQueueTurnsHomesAwayAndClientsAreAnsweredAtOnce) {
-  std::vector<std::unique_ptr<HelloWork>> queue;
-  LinkOptions options;
-  options.self = super_peer;
-  options.defer_hello = [&queue](auto work) { queue.push_back(std::move(work)); };
-  LinkMachine server(std::move(options));
-  const LinkTime at{Instant{1h}, some_day};
-  const auto count_of = [&server]<class Output>(const Output&) {
-    return std::ranges::count_if(server.take_outputs(), [](const LinkOutput& output) {
-      return std::holds_alternative<Output>(output);
-    });
-  };
-  int sources = 0;
-  const auto greet = [&](const LinkSelf& who) {
-    Bytes hello;
-    ChannelMachine(who, Purpose::control, contact_of(super_peer)).open(hello);
-    server.received(server.accepted(std::to_string(++sources), at), hello, at);
-  };
-  for (std::size_t i = 0; i <= HandshakePace::deferred_max; ++i) {
-    greet(home_pc);
-  }
-  EXPECT_EQ(queue.size(), HandshakePace::deferred_max);
-  EXPECT_EQ(count_of(CloseConnection{}), 1);
-  greet(phone);
-  EXPECT_EQ(count_of(SendBytes{}), 1);
-
-  server.closed(queue[0]->connection, at);  // Its work comes back all the same.
-  queue[1]->hello.back() ^= 1U;
-  for (std::size_t i = 0; i < 3; ++i) {
-    queue[i]->run();
-    server.hello_answered(*queue[i], at);
-    EXPECT_EQ(count_of(SendBytes{}), i == 2 ? 1 : 0);
-  }
-  greet(home_pc);
-  EXPECT_EQ(queue.size(), HandshakePace::deferred_max + 1);
 }
 
 }  // namespace
