@@ -50,6 +50,14 @@ groups:
           summary: "Clients keep finding {{ $labels.instance }} slow."
           runbook: docs/operating/alerts.md#hearthsuperpeerslow
 
+      - alert: HearthOverloaded
+        expr: hearth_health_check_ok{check="overload"} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is overloaded: add a server of its role, and do not restart it."
+          runbook: docs/operating/alerts.md#hearthoverloaded
+
       # Needs the blackbox exporter: docs/operating/monitoring.md.
       - alert: HearthPhonesCannotConnect
         expr: probe_success{job="hearth-browser"} == 0
@@ -98,7 +106,7 @@ groups:
           runbook: docs/operating/alerts.md#hearthnodelistexpiring
 
       - alert: HearthCheckFailing
-        expr: hearth_health_check_ok{check!~"node_list|quorum|events|export"} == 0
+        expr: hearth_health_check_ok{check!~"node_list|quorum|events|export|overload"} == 0
         for: 5m
         labels: {severity: warning}
         annotations:

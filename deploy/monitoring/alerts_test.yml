@@ -103,6 +103,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: hearth_health_check_ok{instance="relay",check="overload"}
+        values: "1 0 1 1 0x10"
+    alert_rule_test:
+      - {alertname: HearthOverloaded, eval_time: 3m, exp_alerts: []}
+      - {alertname: HearthCheckFailing, eval_time: 12m, exp_alerts: []}
+      - alertname: HearthOverloaded
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: relay, check: overload}
+            exp_annotations:
+              summary: "relay is overloaded: add a server of its role, and do not restart it."
+              runbook: docs/operating/alerts.md#hearthoverloaded
+
+  - interval: 1m
+    input_series:
       - series: probe_success{job="hearth-browser",instance="192.0.2.1"}
         values: "1x4 0x10"
       - series: hearth_home_certificates_total{authority="default",outcome="first"}
