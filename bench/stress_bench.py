@@ -2,8 +2,8 @@
 
     machines  A full super-peer and a directory with all attachments, without sockets.
     idle      The memory and CPU time of a dormant home, with a tenth of the homes and with all.
-    return    What listeners notice when the homes of a lost super-peer go to theirs.
-    restart   How long the homes of one super-peer need to return after a restart of all servers.
+    overload  The useful work of a throttled super-peer, directory and edge beyond saturation, what
+              listeners notice meanwhile, and how often a home calls dead servers.
     traffic   An hour of the packets of dormant homes, which includes one refresh of each.
     soak      One long run. One client for every 250 homes browses and plays, and 2 % of the homes
               restart each minute.
@@ -19,11 +19,11 @@ from pathlib import Path
 from typing import Any
 
 from cluster import MEDIA, PROGRAM, Cluster
-from stress_bench_idle import households_of, idle, restart, returning, row, traffic
+from stress_bench_idle import households_of, idle, row, traffic
+from stress_bench_overload import overload
 
 OUTPUT = Path(os.environ["HEARTH_BENCH_OUTPUT"])
-DEFAULT_HOMES = {"machines": 0, "idle": 19_000, "return": 7600, "restart": 19_000, "traffic": 200,
-                 "soak": 5000}
+DEFAULT_HOMES = {"machines": 0, "idle": 19_000, "overload": 800, "traffic": 200, "soak": 5000}
 
 
 def stress(cluster: Cluster, name: str, *flags: object) -> Any:
@@ -60,10 +60,8 @@ def run_part(part: str, homes: int, duration: str) -> None:
         subprocess.run([Path(PROGRAM).parent / "bench/stress_bench"], check=True)
     elif part == "idle":
         idle(homes)
-    elif part == "return":
-        returning(homes)
-    elif part == "restart":
-        restart(homes)
+    elif part == "overload":
+        overload(homes)
     elif part == "traffic":
         traffic(homes)
     else:

@@ -2,8 +2,6 @@
 
 import contextlib
 import json
-import os
-import signal
 import subprocess
 import time
 from collections.abc import Iterator
@@ -40,13 +38,13 @@ class Households:
         self.cluster, self.homes = cluster, 0
         self.runs: list[subprocess.Popen[bytes]] = []
 
-    def start(self, homes: int, *flags: object) -> subprocess.Popen[bytes]:
+    def start(self, homes: int, *flags: object, churn: int = 0) -> subprocess.Popen[bytes]:
         """Returns when all are attached."""
         number = len(self.runs)
         # A run would scrape the servers, which costs them more than idle homes do.
         watched = self.cluster.one("home")["admin"]
         command = [PROGRAM, "stress", "--json", "--state", self.cluster.work / f"stress-{number}",
-                   "--metrics", watched, "--homes", homes, "--churn", 0,
+                   "--metrics", watched, "--homes", homes, "--churn", churn,
                    *(f"--source=127.1.{number}.{host}" for host in range(1, 5)),
                    *(flags or ("--clients", 0, "--for", "3h"))]
         log = self.cluster.work / f"stress-{number}.log"
@@ -129,91 +127,3 @@ def traffic(homes: int, seconds: int = 3600) -> None:
         listed = json.loads(subprocess.check_output(["nft", "-j", "list", "counters"]))
         counted = listed["nftables"][-1]["counter"]["bytes"]
         row("traffic.mb_in_30_days", counted / homes / seconds * 30 * 86400 / 1e6)
-
-
-def returning(homes: int) -> None:
-    """The super-peer of one region dies while 20 clients play in another."""
-    with households_of("eu,us,ap", homes + 100) as households:
-        cluster = households.cluster
-        households.grow_to(homes, 2)
-        listeners = households.start(20, "--clients", 20, "--region", "us", "--pause", "1s",
-                                     "--stream-rate", "1MB", "--for", "60s")
-        time.sleep(5)
-        assert cluster.process
-        cluster.process.send_signal(signal.SIGSTOP)  # It would start the super-peer again.
-        os.kill(cluster.one("super-peer", "eu")["pid"], signal.SIGKILL)
-        began = time.monotonic()
-        survivors = [cluster.one("super-peer", region) for region in ("us", "ap")]
-        wait_for("all homes at both survivors", lambda: all(
-            cluster.metrics(each)["hearth_relay_homes"] >= homes for each in survivors), pause=1)
-        row("return.seconds", time.monotonic() - began)
-        report = json.loads(listeners.communicate()[0])
-        row("return.listeners.errors", report["errors"])
-        for name in ("browse", "stream"):
-            for field in ("count", "p99Ms", "maxMs"):
-                row(f"return.listeners.{name}.{field}", report["operations"][name][field])
-
-
-def busiest_thread_seconds(pid: int) -> float:
-    threads = Path(f"/proc/{pid}/task").glob("*/schedstat")
-    return max(int(thread.read_text().split()[0]) for thread in threads) / 1e9
-
-
-def descriptors(pid: int) -> int:
-    return len(os.listdir(f"/proc/{pid}/fd"))
-
-
-def child_with(argument: bytes, parent: int) -> int | None:
-    for child in Path(f"/proc/{parent}/task/{parent}/children").read_text().split():
-        with contextlib.suppress(OSError):  # It has just ended.
-            if argument in Path(f"/proc/{child}/cmdline").read_bytes().split(b"\0"):
-                return int(child)
-    return None
-
-
-def restart(homes: int) -> None:
-    """The directory and the super-peer of all homes die, and start again 10 s later.
-
-    Only two generators call at a time. More of them overload the cores that they share, so that
-    each hello is seconds late and no handshake ends. Real homes have a processor each.
-    """
-    with households_of("eu", homes + 1) as households:
-        cluster = households.cluster
-        households.grow_to(homes, 1)
-        assert cluster.process
-        killed = cluster.one("super-peer", "eu")["pid"]
-        complete = descriptors(killed) - 4  # The demo household's sessions may take longer.
-        for run in households.runs[2:]:
-            run.send_signal(signal.SIGSTOP)
-        cluster.process.send_signal(signal.SIGSTOP)  # It would start them again at once.
-        for role in ("super-peer", "directory"):
-            os.kill(cluster.one(role, "eu")["pid"], signal.SIGKILL)
-        time.sleep(10)  # By now the homes' back-off is at its longest.
-        cluster.process.send_signal(signal.SIGCONT)
-        # The ready file names it only when the demo household is back, and with it most homes.
-        parent = cluster.process.pid
-        pid = wait_for("a new super-peer", lambda: child_with(b"super-peer", parent), pause=0.01)
-        began, others = time.monotonic(), [run.pid for run in households.runs]
-        others_before = sum(map(cpu_seconds, others))
-        complete_since: float | None = None
-        is_confirmed = False
-        while complete_since is None or not is_confirmed:
-            assert time.monotonic() - began < 300, "the homes do not return"
-            time.sleep(0.25)
-            held, server = descriptors(pid), cluster.one("super-peer", "eu")
-            for run in households.runs[:2 + held // HOMES_PER_GENERATOR]:
-                run.send_signal(signal.SIGCONT)
-            # The gauge of attached homes lags by up to 5 s, so the descriptors give the time.
-            is_confirmed = (held >= homes and server["pid"] == pid
-                            and cluster.metrics(server)["hearth_relay_homes"] >= homes)
-            if held < complete and not is_confirmed:
-                complete_since = None
-            elif complete_since is None:
-                complete_since = time.monotonic()
-                costs = {"busiest_thread": busiest_thread_seconds(pid),
-                         "super_peer": cpu_seconds(pid),
-                         "generators": sum(map(cpu_seconds, others)) - others_before}
-        row("restart.seconds", complete_since - began)
-        row("restart.refused_handshakes", cluster.metrics(server)["hearth_link_rejected_total"])
-        for name, seconds in costs.items():
-            row(f"restart.{name}.cpu_us_per_home", round(seconds / homes * 1e6))
