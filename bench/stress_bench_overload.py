@@ -109,7 +109,7 @@ def listen_during_herd(households: Households, port: str) -> None:
         run.send_signal(signal.SIGSTOP)
     herd = list(households.runs)
     with restarted(households, "super-peer"):
-        listeners = households.start(3, "--clients", 3, "--pause", "200ms", "--stream-size", "16kB",
+        listeners = households.start(3, "--clients", 3, "--pause", "0s", "--stream-size", "16kB",
                                      "--for", "20s", churn=1)
         for run in herd:
             run.send_signal(signal.SIGCONT)

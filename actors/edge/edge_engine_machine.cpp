@@ -69,19 +69,6 @@ EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& sour
   return out;
 }
 
-/// The backlog after a pause is gone in a moment, and needs no refusals. Source: Nichols, Jacobson:
-/// Controlling queue delay, 2012.
-void EdgeEngineMachine::waited(ConnectionId id, Millis time, Instant now) {
-  if (now - std::exchange(accepted_at_, now) > 2 * limits_.standing_for ||
-      time < limits_.backlog_wait / 4) {
-    standing_since_ = now;
-  }
-  if (const auto found = browsers_.find(id); found != browsers_.end()) {
-    found->second.pending->is_late =
-        time > limits_.backlog_wait && now - standing_since_ > limits_.standing_for;
-  }
-}
-
 /// Old pending connections give way first, so a flood of silent ones keeps nobody out. A joined one
 /// gives way only if the edge is full and its source has clearly more than the newcomer's.
 bool EdgeEngineMachine::make_room(const std::string& source, EdgeEffects& out) {
@@ -171,7 +158,7 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
   if (!label) {
     return refuse(id, Refusal::name_unknown, out);
   }
-  if (pending.is_late && !hello.value()->is_acme) {
+  if (!hello.value()->is_acme && !routing_.begin(id, now)) {
     return refuse(id, Refusal::overloaded, out);
   }
   if (!hellos_.take(browser.source, now)) {
@@ -283,6 +270,7 @@ EdgeEffects EdgeEngineMachine::connected(std::uint64_t attempt,
   }
   browser.upstream = *upstream;
   browser_by_upstream_.emplace(*upstream, entry.mapped());
+  routing_.end(entry.mapped(), now);
   join(entry.mapped(), out);
   return out;
 }
@@ -387,6 +375,7 @@ void EdgeEngineMachine::close(ConnectionId id, bool abort, EdgeEffects& out) {
 
 void EdgeEngineMachine::forget(ConnectionId id) {
   set_deadline(id, std::nullopt);
+  routing_.end(id, std::nullopt);
   all_.remove(id);
   pending_.remove(id);
   browsers_.erase(id);
@@ -436,7 +425,7 @@ void EdgeEngineMachine::expire(ConnectionId id, Instant now, EdgeEffects& out) {
   if (pending == nullptr) {
     close(id, false, out);
   } else if (pending->route) {
-    try_next(id, now, out);
+    routing_.is_shedding(now) ? refuse(id, Refusal::overloaded, out) : try_next(id, now, out);
   } else {
     refuse(id, Refusal::too_slow, out);
   }

@@ -3,6 +3,7 @@
 #include "actors/edge/client_hello.hpp"
 #include "actors/edge/edge_ports.hpp"
 #include "actors/edge/rate_limit.hpp"
+#include "actors/edge/routing_limit.hpp"
 #include "actors/link/data_pool_machine.hpp"
 #include "actors/relay/relay_engine_machine.hpp"
 #include "actors/runtime/source_table.hpp"
@@ -31,10 +32,7 @@ struct EdgeLimits {
   std::uint32_t hellos_per_source_burst = 1000;
   Millis hello_interval{10};  ///< Between the hellos of one source, beyond its burst.
   Millis hello_deadline{10'000};
-  /// When browsers have waited about this long to be accepted for all of `standing_for`, the edge
-  /// is overloaded. It then refuses those that have waited longer, but serves its own site.
-  Millis backlog_wait{200};
-  Millis standing_for{1000};
+  Millis accept_lag{10};                ///< See `RoutingLimit`.
   Millis first_attempt_deadline{3000};  ///< For a super-peer to bring the home.
   Millis later_attempt_deadline{8000};  ///< Longer, because the home's own line may be slow.
   Millis route_deadline{20'000};        ///< From the hello until no further attempt begins.
@@ -97,7 +95,7 @@ class EdgeEngineMachine {
 
   /// Connection ids grow, and the ones given to `connected` are from the same series.
   [[nodiscard]] EdgeEffects accepted(ConnectionId id, const std::string& source, Instant now);
-  void waited(ConnectionId id, Millis time, Instant now);
+  void waited(Millis time) { routing_.on_accepted(time); }
   /// `upstream` is empty if the attempt failed.
   [[nodiscard]] EdgeEffects connected(std::uint64_t attempt, std::optional<ConnectionId> upstream,
                                       Instant now);
@@ -122,7 +120,6 @@ class EdgeEngineMachine {
     Instant gives_up_at{};
     std::uint64_t attempt = 0;  ///< Not 0 while the driver connects.
     bool is_for_site = false;
-    bool is_late = false;     ///< It came to an overloaded edge.
     Bytes proxy_header = {};  ///< So far, while the source is `proxy_source`.
   };
   struct Browser {
@@ -159,10 +156,9 @@ class EdgeEngineMachine {
   EdgeLimits limits_;
   SitePorts site_;
   RateLimit hellos_;
+  RoutingLimit routing_{limits_.accept_lag};
   std::uint64_t last_attempt_ = 0;
   std::uint64_t refused_ = 0;
-  Instant standing_since_{};  ///< From then on no browser was accepted promptly.
-  Instant accepted_at_{};
   std::map<ConnectionId, Browser> browsers_;
   std::map<ConnectionId, ConnectionId> browser_by_upstream_;
   std::map<std::uint64_t, ConnectionId> browser_by_attempt_;

@@ -30,7 +30,7 @@ class SpliceRules {
   virtual SpliceEffects accepted(relay::ConnectionId id, const std::string& source,
                                  Instant now) = 0;
   /// Follows `accepted`, with the connection's time in the kernel's queue.
-  virtual void waited(relay::ConnectionId /*id*/, Millis /*time*/, Instant /*now*/) {}
+  virtual void waited(Millis /*time*/) {}
   virtual SpliceEffects bytes(relay::ConnectionId id, BytesView bytes, Instant now) = 0;
   virtual SpliceEffects drained(relay::ConnectionId id, Instant now) = 0;
   virtual SpliceEffects broken(relay::ConnectionId id, Instant now) = 0;

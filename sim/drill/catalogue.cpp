@@ -137,10 +137,10 @@ constexpr CatalogueEntry entries[] = {
     {55, "superpeer-herd",
      "800 homes return at once to a super-peer that takes 30 of them a second, while clients "
      "connect anew.",
-     within},
+     beyond},
     {56, "directory-herd",
      "300 homes and their clients return at once to a directory that takes 14 of them a second.",
-     within},
+     beyond},
     {57, "edge-overload", "Three times as many phones come to an edge as it can pass on.", within},
     {58, "capacity-restart",
      "All super-peers of the capacity plan restart, with a hundredth of its homes and of its "

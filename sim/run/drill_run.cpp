@@ -58,7 +58,7 @@ void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
   if (is_without(drill::mechanism::shedding)) {
     limits.link.hellos_at_once = limits.link.strangers;
     limits.link.hello_wait = year;
-    limits.edge_backlog_wait = year;
+    limits.edge_accept_lag = year;
   }
   if (sim.link_credit > 0) {
     limits.link.requests_in_flight = sim.link_credit;

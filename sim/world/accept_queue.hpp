@@ -3,10 +3,12 @@
 #include "sim/timers.hpp"
 #include "sim/world/processor.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <iterator>
 #include <list>
 #include <map>
 #include <utility>
@@ -14,7 +16,7 @@
 namespace hearth::sim {
 
 /// AcceptQueue is the listen backlog of a busy host. In each turn of its event loop, a real server
-/// accepts calls for a short time, and then does the work that they have brought. The queue must
+/// accepts some calls, and then does the work that they have brought. The queue must
 /// not move while it holds a connection.
 class AcceptQueue final {
  public:
@@ -34,7 +36,7 @@ class AcceptQueue final {
 
   void push(Timers& timers, Accept accept) {
     waiting_.emplace_back(timers.now(), std::move(accept));
-    if (waiting_.size() == 1) {
+    if (!std::exchange(has_turn_, true)) {
       await_turn(timers);
     }
   }
@@ -42,28 +44,28 @@ class AcceptQueue final {
  private:
   static constexpr std::size_t somaxconn = 4096;
   static constexpr std::chrono::milliseconds busy_least{20};
-  static constexpr int accepts_per_turn = 64;
-  /// By then the application has begun what a call brings.
+  static constexpr std::ptrdiff_t accepts_per_turn = 64;
+  /// By then the application has begun what the calls bring.
   static constexpr std::chrono::microseconds step{30};
 
   void await_turn(Timers& timers) {
     timers.after(processor.busy_for(timers.now()), [this, &timers] {
-      accept_until(timers, timers.now() + processor.busy_for(timers.now()) +
-                               processor.time_for(accepts_per_turn * processor.service.accept));
+      const auto end =
+          std::next(waiting_.begin(), std::min(accepts_per_turn, std::ssize(waiting_)));
+      std::for_each(waiting_.begin(), end, [&timers](const auto& each) {
+        each.second(std::chrono::duration_cast<Millis>(timers.now() - each.first));
+      });
+      waiting_.erase(waiting_.begin(), end);
+      timers.after(step, [this, &timers] {
+        has_turn_ = !waiting_.empty();
+        if (has_turn_) {
+          await_turn(timers);
+        }
+      });
     });
   }
 
-  void accept_until(Timers& timers, Instant end) {
-    const auto& [since, accept] = waiting_.front();
-    accept(std::chrono::duration_cast<Millis>(timers.now() - since));
-    timers.after(step, [this, &timers, end] {
-      waiting_.pop_front();
-      if (!waiting_.empty()) {
-        processor.busy_until < end ? accept_until(timers, end) : await_turn(timers);
-      }
-    });
-  }
-
+  bool has_turn_ = false;
   std::list<std::pair<Instant, Accept>> waiting_;
 };
 

@@ -211,7 +211,8 @@ void Network::transmit(SocketId from, SocketEvent event) {
   const auto now = timers_.now();
   const auto size = event.bytes.size();
   const auto doubled = way.duplicates > 0 && random_.chance(way.duplicates) ? 2.0 : 1.0;
-  const auto handled = std::max(now, processor_of(end.host).busy_until);
+  const bool is_kernels = event.kind == SocketEvent::Kind::connected;
+  const auto handled = is_kernels ? now : std::max(now, processor_of(end.host).busy_until);
   const auto pause = std::max(end.line_free, handled) - end.line_free;
   end.line_free = std::max(end.line_free, handled) +
                   std::chrono::nanoseconds(static_cast<std::int64_t>(

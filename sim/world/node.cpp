@@ -329,7 +329,7 @@ std::vector<NodeActor> SimNode::client_actors(const std::shared_ptr<Life>& life)
 
 NodeActor SimNode::edge_actor(const std::shared_ptr<Life>& life) {
   edge::EdgeLimits limits;
-  limits.backlog_wait = world_.limits.edge_backlog_wait.value_or(limits.backlog_wait);
+  limits.accept_lag = world_.limits.edge_accept_lag.value_or(limits.accept_lag);
   life->edge = std::make_unique<SimEdge>(*world_.network, *world_.engine, parts_.host,
                                          edge::EdgeEngineMachine(edge_domain_, limits));
   return node_actor<edge::EdgeMachine>(

@@ -49,7 +49,7 @@ struct NodeLimits {
   home::LibraryLimits library = {};
   Millis offline_grace = HomeSettings().offline_grace;
   std::uint64_t quota_bytes = 0;
-  std::optional<Millis> edge_backlog_wait = {};  ///< In place of that of `edge::EdgeLimits`.
+  std::optional<Millis> edge_accept_lag = {};  ///< In place of that of `edge::EdgeLimits`.
 };
 
 /// What a node is part of. Outlives it.

@@ -39,9 +39,7 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   SpliceEffects accepted(relay::ConnectionId id, const std::string& source, Instant now) override {
     return for_loop(machine().accepted(id, source, now));
   }
-  void waited(relay::ConnectionId id, Millis time, Instant now) override {
-    machine().waited(id, time, now);
-  }
+  void waited(Millis time) override { machine().waited(time); }
   void carry_out(edge::RouteWanted wanted) { actor(std::move(wanted)); }
   void carry_out(link::ParkingWish wish) { pool_.want(std::move(wish)); }
   void carry_out(edge::OpenData order) {

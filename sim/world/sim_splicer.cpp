@@ -85,7 +85,7 @@ void SimSplicer::on_event(SocketEvent& event) {
     const auto id = add_leg(event.socket);
     const auto source = std::to_string(static_cast<std::size_t>(legs_.at(id).host));
     apply(engine_.accepted(id, source, timers_.now()));
-    engine_.waited(id, Millis(event.count), timers_.now());
+    engine_.waited(Millis(event.count));
     return;
   }
   const auto found = by_socket_.find(event.socket);

@@ -39,9 +39,7 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
   SpliceEffects accepted(ConnectionId id, const std::string& source, Instant now) override {
     return for_loop(machine().accepted(id, source, now));
   }
-  void waited(ConnectionId id, Millis time, Instant now) override {
-    machine().waited(id, time, now);
-  }
+  void waited(Millis time) override { machine().waited(time); }
 
   void carry_out(RouteWanted wanted) const { ports_.route_wanted(std::move(wanted)); }
   void carry_out(Refusal why) const { ports_.refused(why); }

@@ -17,8 +17,10 @@ namespace hearth {
 namespace {
 
 constexpr int events_max = 512;
-/// Few, so that a slow loop finishes what it has begun, and its lag shows in the kernel's queue.
+/// Few, so that a slow loop finishes what it has begun.
 constexpr int accepts_per_turn = 8;
+constexpr Millis backlog_wait_max{1000};
+constexpr int backlog_short = 64;
 /// After so much the loop looks for events, so that a new stream does not wait for all others.
 constexpr std::uint64_t bytes_per_round = 4U << 20U;
 constexpr int turns_per_round = 256;
@@ -190,15 +192,25 @@ void SpliceLoop::accept_all(int listener) {
   for (int i = 0; i < accepts_per_turn; ++i) {
     UniqueFd socket(::accept4(listener, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
     if (!socket) {
-      return errno == EMFILE || errno == ENFILE ? shed(listener) : void();
+      return errno == EMFILE || errno == ENFILE ? shed(listener) : shorten_backlog(listener, false);
     }
     counters_.accepted.fetch_add(1, std::memory_order_relaxed);
     const auto source = name_source_(socket.get());
     const auto waited = time_in_backlog(socket.get());
+    if (waited > backlog_wait_max) {
+      shorten_backlog(listener, true);
+    }
     if (const auto id = add_leg(std::move(socket))) {
       apply(machine_.accepted(*id, source, now_));
-      machine_.waited(*id, waited, now_);
+      machine_.waited(waited);
     }
+  }
+}
+
+/// When even refusing takes too long, the kernel has to drop calls, which costs nothing.
+void SpliceLoop::shorten_backlog(int listener, bool is_short) {
+  if (is_short ? short_backlogs_.insert(listener).second : short_backlogs_.erase(listener) > 0) {
+    ::listen(listener, is_short ? backlog_short : SOMAXCONN);
   }
 }
 

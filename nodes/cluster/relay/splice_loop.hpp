@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <sys/epoll.h>
 #include <utility>
 #include <vector>
@@ -46,6 +47,7 @@ class SpliceLoop {
   bool take_orders();
   void accept_all(int listener);
   void shed(int listener);
+  void shorten_backlog(int listener, bool is_short);
 
   /// Carries out `effects`, then tells the machine of what broke meanwhile.
   void apply(SpliceEffects effects);
@@ -70,6 +72,7 @@ class SpliceLoop {
   [[nodiscard]] int wait_ms() const;
 
   std::vector<UniqueFd> listeners_;
+  std::set<int> short_backlogs_;
   SpliceRules& machine_;
   OrderQueue& queue_;
   SpliceCounters& counters_;

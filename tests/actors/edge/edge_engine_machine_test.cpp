@@ -299,23 +299,44 @@ TEST_F(EdgeEngine, ClosesEveryConnectionExactlyOnceWhateverHappens) {
   EXPECT_FALSE(machine.next_tick());
 }
 
-TEST_F(EdgeEngine, RefusesLateBrowsersOnlyWhileItsBacklogStands) {
-  const auto greet_after = [this](Millis waited) {
-    now += 400ms;
-    const auto id = arrive();
-    machine.waited(id, waited, now);
-    apply(machine.bytes(id, hello, now));
-    return open.contains(id);
+TEST_F(EdgeEngine, ShedsOnlyWhileItIsBothLateAndSlow) {
+  machine = edge::EdgeEngineMachine("homes.test", edge::EdgeLimits{});
+  const auto routed_of = [this](std::size_t browsers, Millis waited) {
+    wanted.clear();
+    for (std::size_t i = 0; i < browsers; ++i) {
+      machine.waited(waited);
+      greet("192.0.2." + std::to_string(last_id % 200));
+    }
+    return wanted.size();
   };
-  EXPECT_TRUE(greet_after(5s)) << "after a pause";
-  EXPECT_TRUE(greet_after(1s));
-  EXPECT_TRUE(greet_after(1s));
-  EXPECT_FALSE(greet_after(1s));
-  EXPECT_EQ(refusals, std::vector{Refusal::overloaded});
-  EXPECT_TRUE(greet_after(150ms));
-  EXPECT_FALSE(greet_after(250ms));
-  EXPECT_TRUE(greet_after(0ms));
-  EXPECT_TRUE(greet_after(1s));
+  EXPECT_EQ(routed_of(40, 5s), 40U) << "after a pause";
+  now += 600ms;
+  EXPECT_EQ(routed_of(10, 50ms), 0U);
+  EXPECT_EQ(refusals, std::vector(10, Refusal::overloaded));
+  now += 1500ms;
+  EXPECT_EQ(routed_of(40, 50ms), edge::RoutingLimit::at_once_least);
+  static_cast<void>(routed_of(60, 0ms));
+  now += 600ms;
+  EXPECT_EQ(routed_of(40, 0ms), 40U) << "its homes are slow";
+}
+
+TEST(RoutingLimit, LetsAsManyBeRoutedAtOnceAsWereJoinedInTheTimeThatEachMayTake) {
+  edge::RoutingLimit limit(10ms);
+  Instant now{1h};
+  ConnectionId begun = 0;
+  const auto fill = [&](ConnectionId most) {
+    while (begun < most && limit.begin(begun + 1, now)) {
+      ++begun;
+    }
+  };
+  limit.on_accepted(1s);
+  fill(40);
+  now += 600ms;
+  for (ConnectionId browser = 1; browser <= 30; ++browser) {
+    limit.end(browser, now);
+  }
+  fill(1000);
+  EXPECT_EQ(begun, 60U);
 }
 
 }  // namespace
