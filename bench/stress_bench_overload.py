@@ -222,10 +222,10 @@ def edge() -> None:
             row("overload.edge.best_per_s", best)
             for load in LOADS:
                 checks = in_background(lambda: failed_health_checks(
-                    address, name.split(".", 1)[1], 15))
+                    address, name.split(".", 1)[1], 60))
                 row(f"overload.edge.share_of_best_at_{load}_times",
-                    greet(address, hello, load * best, 15) / best)
-                row(f"overload.edge.failed_dns_checks_of_7_at_{load}_times", checks())
+                    greet(address, hello, load * best, 60) / best)
+                row(f"overload.edge.failed_dns_checks_of_30_at_{load}_times", checks())
 
 
 def calls_made() -> int:

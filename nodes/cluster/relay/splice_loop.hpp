@@ -12,7 +12,6 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
-#include <set>
 #include <sys/epoll.h>
 #include <utility>
 #include <vector>
@@ -47,7 +46,7 @@ class SpliceLoop {
   bool take_orders();
   void accept_all(int listener);
   void shed(int listener);
-  void shorten_backlog(int listener, bool is_short);
+  void fit_backlog(Millis waited);
 
   /// Carries out `effects`, then tells the machine of what broke meanwhile.
   void apply(SpliceEffects effects);
@@ -72,7 +71,9 @@ class SpliceLoop {
   [[nodiscard]] int wait_ms() const;
 
   std::vector<UniqueFd> listeners_;
-  std::set<int> short_backlogs_;
+  Instant late_since_ = Instant::max();  ///< From then on every call had waited too long.
+  Instant short_backlog_until_{};
+  bool is_backlog_short_ = false;
   SpliceRules& machine_;
   OrderQueue& queue_;
   SpliceCounters& counters_;
