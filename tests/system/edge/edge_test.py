@@ -21,7 +21,6 @@ from cluster import (FILMS, PROGRAM, EdgeCluster, alive, free_port, https_connec
 from servers.serve_test import CONFLICT, NOT_FOUND, USAGE, Machine
 from suite import PATIENCE, long_only, sweep
 
-FILM_MIB = 8
 ALERT, HANDSHAKE = 21, 22
 STRANGER = "127.0.0.2"
 SEGMENT_PAUSE_S = 0.02  # Lets the edge read a segment alone.
@@ -65,13 +64,29 @@ def first_answer(address, *segments):
     return None
 
 
+def start_ca(ca, edge_port):
+    """Runs the CA of `hearth up --edge`. Returns its root's path and a home's flags for it."""
+    port = free_port()
+    ca.data.mkdir(parents=True)
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-subj",
+                    "/CN=a", "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout",
+                    "server.key", "-out", "server.pem"], cwd=ca.data, capture_output=True,
+                   check=True)
+    ca.start("test-ca", "--acme", port, "--management", free_port(), "--dns", free_port(),
+             "--edge-host", "127.0.0.1", "--edge-port", edge_port, "--ready-fd", 1, until="ready")
+    return ca.data / "current_root.pem", ("--acme-directory", f"https://127.0.0.1:{port}/dir",
+                                          "--acme-ca", ca.data / "server.pem")
+
+
 class EdgeTest(unittest.TestCase):
     """Starts one `hearth up --edge` for the tests of a class."""
+
+    film_mib = 8
 
     @classmethod
     def setUpClass(cls):
         folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        cls.film = padded_film(folder / "Big.mp4", FILM_MIB).read_bytes()
+        cls.film = padded_film(folder / "Big.mp4", cls.film_mib).read_bytes()
         cls.cluster = EdgeCluster([folder], options=["--drills"])
         cls.clocks = Clocks(cls.cluster.work)
         cls.cluster.environment.update(cls.clocks.environment)
@@ -283,20 +298,6 @@ class CommandsTest(unittest.TestCase):
             self.assertRaises(ConnectionRefusedError, connect, f"127.0.0.1:{self.port}")
         self.assertEqual(len(self.wait_until_healthy(self.server)["nodes"]), 2)
 
-    def start_ca(self):
-        """Runs the CA of `hearth up --edge`. Returns its root's path and a home's flags for it."""
-        ca, port = self.machine("ca"), free_port()
-        ca.data.mkdir(parents=True)
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-subj",
-                        "/CN=a", "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout",
-                        "server.key", "-out", "server.pem"], cwd=ca.data, capture_output=True,
-                       check=True)
-        ca.start("test-ca", "--acme", port, "--management", free_port(), "--dns", free_port(),
-                 "--edge-host", "127.0.0.1", "--edge-port", self.port, "--ready-fd", 1,
-                 until="ready")
-        return ca.data / "current_root.pem", ("--acme-directory", f"https://127.0.0.1:{port}/dir",
-                                              "--acme-ca", ca.data / "server.pem")
-
     @long_only  # acme_test.py gets certificates through an edge too.
     def test_a_running_home_gets_its_name_when_the_server_gains_a_domain(self):
         def ready():
@@ -304,7 +305,7 @@ class CommandsTest(unittest.TestCase):
             return status["state"] == "ready" and status
 
         invitation = self.serve("--public", "127.0.0.1:21000")["invitation"]
-        root, acme = self.start_ca()
+        root, acme = start_ca(self.machine("ca"), self.port)
         home = self.machine("home")
         home.start("home", "--join", invitation, "--account", "ann", "--media", FILMS, "--admin",
                    "127.0.0.1:0", "--https", *acme, until="node.ready")
