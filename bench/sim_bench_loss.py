@@ -48,9 +48,11 @@ def main() -> None:
     rows = {"homes": options.homes, "cpu_s": round(usage.ru_utime + usage.ru_stime, 1),
             "memory_mib": usage.ru_maxrss // 1024}
     for part in ("users", "servers"):
-        rows |= {f"{part}.{name}": value for name, value in run[part].items()}
+        rows |= {f"{part}.{name}": value for name, value in run[part].items()
+                 if name not in ("byKind", "longest")}
     for name, value in rows.items():
         print(f"sim.large_region_loss.{name}  {'never' if value is None else value}  -  -  1")
+    print(f"sim_bench: the longest wait: {run['users'].get('longest')}", file=sys.stderr)
     for failure in run["failures"]:
         print(f"sim_bench: the drill fails: {failure}", file=sys.stderr)
 
