@@ -245,3 +245,15 @@ test("a failure says what happened, and can be tried again", async () => {
   await button(page, "Try again").waitFor({ state: "hidden" });
   await page.locator(".virtual a, .empty").first().waitFor();
 });
+
+test("a home that does not answer is named, and the list loads by itself when it is back", async () => {
+  const isOfHome = ({ pathname }: URL) => /^\/(api|healthz)/.test(pathname);
+  // As on a connection that a sleep has broken, these requests are never answered.
+  let isAsleep = true;
+  await page.route(isOfHome, (route) => (isAsleep ? undefined : route.fallback()));
+  await go(page, "#/artists");
+  await says(page, /(Hearth does not answer|This device is offline).*keeps trying/);
+  isAsleep = false;
+  await page.locator(".virtual a").first().waitFor();
+  await page.getByRole("alert").waitFor({ state: "hidden" });
+});

@@ -4,7 +4,16 @@
 import { signal } from "@preact/signals";
 import { stored } from "../browser/storage";
 import type { Item, PlaybackPlan, Problem } from "../api/types";
-import { doubt, doubtLater, noteAnswer, onReturn, pingPatienceMs } from "./silence";
+import {
+  doubt,
+  doubtLater,
+  isSilent,
+  noteAnswer,
+  noteRetryAfter,
+  onReturn,
+  pingPatienceMs,
+  takeTurn,
+} from "./silence";
 import { closeWifi, routed, untilWifiCloses } from "./wifi";
 
 export class ApiError extends Error {
@@ -110,11 +119,21 @@ async function ping(): Promise<boolean> {
   const options = { cache: "no-store", credentials: "omit", signal: abort.signal } as const;
   const response = await fetch("/healthz", options).catch(() => undefined);
   clearTimeout(timer);
-  return !!response && response.status < 500;
+  return isFromHome(response);
+}
+
+/** A reverse proxy answers in place of a home that is down, but not in the home's format. */
+function isFromHome(response: Response | undefined): boolean {
+  if (!response) return false;
+  noteRetryAfter(response);
+  return (
+    response.status < 500 || response.headers.get("Content-Type") === "application/problem+json"
+  );
 }
 
 /** A question that is left over from a silence is asked again, as its connection may be dead. */
 async function fetchPatiently(url: string, init: RequestInit, waitMs: number): Promise<Response> {
+  if (isSilent.peek() && !(await takeTurn())) throw unreachable();
   const abort = new AbortController();
   let timer = setTimeout(() => abort.abort(), waitMs);
   let asksAgain = false;
@@ -130,9 +149,8 @@ async function fetchPatiently(url: string, init: RequestInit, waitMs: number): P
   stopDoubting();
   clearTimeout(timer);
   if (!response && asksAgain) return fetchPatiently(url, init, waitMs);
-  // A reverse proxy gives these in place of a home that is down.
-  if (!response || [502, 504].includes(response.status)) void doubt(ping);
-  else noteAnswer();
+  if (isFromHome(response)) noteAnswer();
+  else void doubt(ping);
   return response ?? Promise.reject(unreachable());
 }
 
@@ -213,13 +231,21 @@ export function subtitlesUrl(plan: PlaybackPlan): string | undefined {
   return plan.subtitles?.url;
 }
 
+async function fetchInTurn(url: string, options?: RequestInit): Promise<Response> {
+  if (isSilent.peek() && !(await takeTurn())) throw unreachable();
+  const response = await fetch(url, options);
+  noteRetryAfter(response);
+  return response;
+}
+
 /** Fetches a URL of media, which carries its own permission. It fails as `fetch` does. */
 export function fetchMedia(url: string, options?: RequestInit): Promise<Response> {
   const onWifi = routed(url);
-  if (onWifi === url) return fetch(url, options);
+  if (onWifi === url)
+    return url.startsWith(`${location.origin}/`) ? fetchInTurn(url, options) : fetch(url, options);
   const signal = untilWifiCloses(options?.signal);
   return fetch(onWifi, { ...options, signal }).catch(() => {
     if (!signal.aborted) closeWifi();
-    return fetch(url, options);
+    return fetchInTurn(url, options);
   });
 }

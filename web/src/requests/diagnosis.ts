@@ -3,6 +3,7 @@
 
 import { fetchMedia, problemOf, unreachable, urlOf, type ApiError } from "./client";
 import { fetchItem } from "./library";
+import { quietMs } from "./silence";
 import type { Item } from "../api/types";
 
 export type Diagnosis =
@@ -44,5 +45,5 @@ export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
 
 /** Milliseconds until the next try. They stay short, because somebody is waiting for sound. */
 export function retryDelay(tries: number): number {
-  return Math.min(500 * 2 ** tries, 4000);
+  return Math.max(Math.min(500 * 2 ** tries, 4000), quietMs());
 }

@@ -10,14 +10,50 @@ export const isSilent = signal(false);
 const doubtMs = 2000;
 export const pingPatienceMs = 6000;
 
+/** During a silence, all calls of the page share one turn in this time, and up to half as much. */
+const turnMs = 1000;
+/** A call whose turn would come later than this fails instead. */
+const turnWaitMs = 3000;
+const retryAfterMaxS = 120;
+
 type Ping = () => Promise<boolean>;
 
 let answers = 0;
 let isAsking = false;
+let [nextTurnAt, quietUntil] = [0, 0];
 
 export function noteAnswer(): void {
   answers += 1;
   isSilent.value = false;
+}
+
+/** Notes the answer's Retry-After. It holds for tries that nobody has tapped for. */
+export function noteRetryAfter({ status, headers }: Response): void {
+  const value = headers.get("Retry-After");
+  if (status !== 503 || !value) return;
+  const seconds =
+    Number(value) || (Date.parse(value) - Date.parse(headers.get("Date") ?? "")) / 1000;
+  if (seconds > 0) quietUntil = performance.now() + 1000 * Math.min(seconds, retryAfterMaxS);
+}
+
+export const quietMs = (): number => Math.max(0, quietUntil - performance.now());
+
+/**
+ * Every phone of a region finds the same servers silent, and must not flood them as they return.
+ * Settles with whether a call may be made. Without a network, a call reaches nobody anyway.
+ */
+export async function takeTurn(): Promise<boolean> {
+  if (!isSilent.peek() || !navigator.onLine) return true;
+  const waitMs = Math.max(nextTurnAt - performance.now(), quietMs());
+  const hasTurn = waitMs <= turnWaitMs;
+  if (hasTurn) nextTurnAt = performance.now() + waitMs + turnMs * (1 + Math.random() / 2);
+  let stop = (): void => {};
+  await new Promise<void>((go) => {
+    stop = onReturn(go);
+    setTimeout(go, Math.min(waitMs, turnWaitMs));
+  });
+  stop();
+  return hasTurn || !isSilent.peek();
 }
 
 /** Pings until the home has answered anything. */
@@ -25,7 +61,7 @@ export async function doubt(ping: Ping): Promise<void> {
   if (isAsking) return;
   isAsking = true;
   for (const known = answers; answers === known;) {
-    if (await ping()) noteAnswer();
+    if ((await takeTurn()) && (await ping())) noteAnswer();
     if (answers !== known) break;
     isSilent.value = true;
     await new Promise((go) => setTimeout(go, document.hidden ? 15_000 : doubtMs));
