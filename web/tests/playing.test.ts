@@ -117,6 +117,15 @@ const cue = () =>
     );
 
 test("a film silences the music, seeks, and resumes where it was left", async () => {
+  // On a slow machine, the film of 20 s would count as watched before Back is clicked.
+  const slowness = await page.evaluateHandle(() => {
+    const end = new AbortController();
+    const slowDown = ({ target }: Event) => {
+      if (target instanceof HTMLVideoElement) target.playbackRate = 0.125;
+    };
+    document.addEventListener("playing", slowDown, { capture: true, signal: end.signal });
+    return end;
+  });
   await find(page, "Colours in Motion");
   await link("Play").click();
   assert.match((await plays(page, 0.1, "video")).source, /\.mp4$/);
@@ -131,6 +140,7 @@ test("a film silences the music, seeks, and resumes where it was left", async ()
   await button(page, "Back").click();
   await link("Start over").click();
   assert.ok((await plays(page, 0.1, "video")).time < 8);
+  await slowness.evaluate((end) => end.abort());
 });
 
 // evening.test.ts goes through a series too.
