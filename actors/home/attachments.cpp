@@ -9,7 +9,10 @@ namespace hearth::home {
 
 void Attachments::up(const PeerInfo& peer, Instant now) {
   up_.insert_or_assign(peer.node, peer);
-  choice_.met(peer.node, peer.round_trip, peer.load, now);
+  // A slow super-peer is busy with few homes.
+  const bool is_overloaded = (peer.features & link::sign_of_overload) != 0;
+  const auto load = is_overloaded ? std::max(peer.load, SuperPeerChoice::load_busy) : peer.load;
+  choice_.met(peer.node, peer.round_trip, load, now);
 }
 
 void Attachments::down(const PeerDown& peer) {
