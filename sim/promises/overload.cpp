@@ -4,6 +4,9 @@
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/fault_reach.hpp"
 
+#include <range/v3/algorithm/all_of.hpp>
+#include <range/v3/view/iota.hpp>
+
 #include <algorithm>
 #include <chrono>
 #include <deque>
@@ -15,7 +18,7 @@ namespace hearth::sim {
 
 namespace {
 
-constexpr std::chrono::seconds useful_window{10};
+constexpr std::chrono::seconds useful_window{15};
 constexpr double useful_share_least = 0.7;
 constexpr Millis listener_bound{5000};
 /// Nothing is promised of a server that needs longer for one handshake.
@@ -86,22 +89,30 @@ class Overload final : public Checker {
     looks.push_back({backlog.calls[control_port],
                      server.link_counters().of(link::LinkCount::proven), processor.other_work,
                      processor.service.factor});
-    if (std::ssize(looks) <= useful_window.count()) {
+    if (std::ssize(looks) > useful_window.count() + 1) {
+      looks.pop_front();
+    }
+    if (looks.size() < 3) {
       return;
     }
     const auto first = looks.front();
     const auto last = looks.back();
-    looks.pop_front();
     const auto each = processor.time_for(processor.service.accept + processor.service.connection);
-    if (first.factor != last.factor || each > handshake_most ||
-        (last.calls - first.calls) * each < useful_window) {
+    const auto is_saturated = [&](std::size_t look) {
+      return (looks[look].calls - looks[look - 2].calls) * each >= std::chrono::seconds(2);
+    };
+    if (each <= handshake_most && is_saturated(looks.size() - 1)) {
+      overloaded_at_ = scene_.now();
+    }
+    if (std::ssize(looks) <= useful_window.count() || first.factor != last.factor ||
+        each > handshake_most ||
+        !ranges::all_of(ranges::views::iota(std::size_t{2}, looks.size()), is_saturated)) {
       return;
     }
-    overloaded_at_ = scene_.now();
     const auto handshakes = last.handshakes - first.handshakes;
     if (handshakes * each + (last.other_work - first.other_work) <
         useful_share_least * useful_window) {
-      violate(server.name(), fmt::format("finished {} handshakes in 10 s, and has time for {}",
+      violate(server.name(), fmt::format("finished {} handshakes in 15 s, and has time for {}",
                                          handshakes, useful_window / each));
     }
   }

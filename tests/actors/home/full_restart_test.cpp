@@ -25,9 +25,9 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t weight = 200;
-constexpr std::size_t homes_each = 60'000;
+constexpr std::size_t homes_each = 45'000;
 constexpr std::size_t homes_max = 120'000;
-constexpr auto handshake_cost = weight * 800us;
+constexpr auto handshake_cost = weight * 830us;
 constexpr auto refusal_cost = weight * 40us;
 constexpr Millis tick{50};
 const link::LinkLimits link_limits;
