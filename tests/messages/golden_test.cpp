@@ -168,6 +168,14 @@ TEST(Golden, VersionFiveOfPersonalDataHasTheBytesItAlwaysHad) {
   expect_golden("personal_playlists_snapshot", home::PersonalSnapshot{{account}});
 }
 
+TEST(Golden, VersionSixOfPersonalDataHasTheBytesItAlwaysHad) {
+  const std::vector<home::ChangeStamp> stamps{
+      {home::MarkAspect::watched, ItemId{{1}}, 2, home::ChangeId{{3}}},
+      {home::MarkAspect::play, ItemId{{3}}, 2}};
+  expect_golden("personal_stamped", home::PersonalChanged{.stamps = stamps});
+  expect_golden("personal_stamps_snapshot", home::PersonalSnapshot{{{.stamps = stamps}}});
+}
+
 TEST(Golden, AnErasureOfPersonalDataHasTheBytesItAlwaysHad) {
   home::PersonalChanged record{AccountId{{1}}, 2, usual<home::ChangePersonal>()};
   record.erases = true;
