@@ -12,11 +12,13 @@ const layers = [
   ["pages"],
   ["player_controls"],
   ["items"],
+  ["keeping"],
   ["player"],
   ["library", "household", "gapless"],
   ["ui"],
   ["state"],
   ["requests", "tv"],
+  ["store", "worker"],
   ["text", "play_rules"],
   ["api", "browser", "styles", "hls.d.ts"],
 ];
@@ -108,7 +110,7 @@ export default typescript.config(
   },
   {
     files: ["src/**/*.{ts,tsx}"],
-    ignores: [client, "src/tv/*"],
+    ignores: [client, "src/tv/*", "src/worker/*"],
     rules: {
       "no-restricted-globals": ["error", ...network.map((name) => ({ name, message: useClient }))],
       "no-restricted-properties": [

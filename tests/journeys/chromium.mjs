@@ -12,14 +12,24 @@ export const PATIENCE_MS = 30_000;
 /**
  * Starts Chromium with a clean profile and certificate checks on. Each line of stdin is a JSON
  * array of a step's name and arguments, and is answered by one line with its `result` or `error`.
+ * With a folder in `profile`, the profile outlasts the browser.
  */
-export async function serveSteps(steps, flags = [], device = "Pixel 7", isAudible = false) {
-  const browser = await chromium.launch({
+export async function serveSteps(
+  steps,
+  flags = [],
+  device = "Pixel 7",
+  isAudible = false,
+  profile = "",
+) {
+  const options = {
     executablePath: "/usr/bin/chromium",
     args: flags,
     ignoreDefaultArgs: isAudible ? ["--mute-audio"] : [],
-  });
-  const page = await (await browser.newContext(devices[device])).newPage();
+  };
+  const context = profile
+    ? await chromium.launchPersistentContext(profile, { ...options, ...devices[device] })
+    : await (await chromium.launch(options)).newContext(devices[device]);
+  const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   const uncaught = [];
   page.on("pageerror", (error) => uncaught.push(error));
@@ -30,15 +40,25 @@ export async function serveSteps(steps, flags = [], device = "Pixel 7", isAudibl
       if (uncaught.length > 0) throw uncaught[0];
       console.log(JSON.stringify({ result: result ?? null }));
     } catch (error) {
-      const shown = await page.locator("body").ariaSnapshot({ timeout: 2000 }).catch(() => "");
+      const shown = await page
+        .locator("body")
+        .ariaSnapshot({ timeout: 2000 })
+        .catch(() => "");
       console.log(JSON.stringify({ error: `${error.stack}\nThe page shows:\n${shown}` }));
     }
   }
-  await browser.close();
+  await context.browser().close();
 }
 
 export function button(scope, name) {
   return scope.getByRole("button", { name, exact: true });
+}
+
+/** From the next page on, the app fetches no song ahead, so that all music is streamed. */
+export function saveData(page) {
+  const wish = () =>
+    Object.defineProperty(NetworkInformation.prototype, "saveData", { value: true });
+  return page.addInitScript(wish).then(() => {});
 }
 
 export async function signIn(page, invitation) {

@@ -1,6 +1,6 @@
 // What the phone journey does in Chromium. Each step returns what it saw, and phone.py judges that.
 
-import { button, serveSteps, signIn } from "./chromium.mjs";
+import { button, saveData, serveSteps, signIn } from "./chromium.mjs";
 
 const startingWith = (title) => new RegExp(`^${title}`);
 
@@ -140,7 +140,8 @@ await serveSteps({
   secondsAhead: (page) =>
     page.locator("audio[data-active]").evaluate(({ buffered, currentTime }) =>
       buffered.end(buffered.length - 1) - currentTime),
-  signIn,
+  // These journeys disturb a stream, which a song that was fetched ahead would not notice.
+  signIn: (page, invitation) => saveData(page).then(() => signIn(page, invitation)),
   openAlbum,
   play,
   heardUntil,

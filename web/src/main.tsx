@@ -18,6 +18,7 @@ import { connectSpaceBar } from "./player/space_bar";
 import { SharedPage } from "./pages/shared";
 import { LockedScreen, SignInScreen } from "./pages/sign_in";
 import { Shell } from "./shell";
+import { keepAppCopy, opensOffline } from "./state/app_copy";
 import { tell } from "./state/notices";
 import { go, replace, route } from "./state/router";
 import {
@@ -31,6 +32,8 @@ import {
   watchLogin,
 } from "./state/session";
 import { keepWifiChecked } from "./state/wifi";
+import { copies } from "./store/copies";
+import { keeps } from "./store/keeps";
 import { closeDialogs, Overlays } from "./ui/dialog";
 import { Failure, lazy, Loading, Solo } from "./ui/states";
 import { WifiOffer } from "./ui/wifi_offer";
@@ -101,6 +104,24 @@ const playsWithLogin = computed(
   () => !!signedIn()?.login && (player.isPlaying.value || !!film.value),
 );
 
+const hasKeeps = computed(() => keeps.value.length > 0);
+const usesStore = computed(
+  () => hasKeeps.value || copies.value.size > 0 || player.state.value === "playing",
+);
+
+/** Without a copy of the app, the parts that play what is kept must be loaded before a tunnel. */
+const loadOfflineParts = () =>
+  Promise.all([
+    import("./pages/kept"),
+    import("./pages/film"),
+    import("./pages/watch"),
+    import("./items/keep_dialog"),
+  ]);
+
+effect(() => void (usesStore.value && !linkSecret && import("./keeping/main").catch(() => {})));
+effect(
+  () => void (hasKeeps.value && !opensOffline && !linkSecret && loadOfflineParts().catch(() => {})),
+);
 effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectViewer(openViewer);
@@ -111,6 +132,7 @@ redirectFilms();
 keepWifiChecked();
 if (!linkSecret) keepOutputChosen();
 if (!linkSecret) keepQueueAtHome();
+if (!linkSecret && opensOffline) keepAppCopy(() => player.isPlaying.peek() || !!film.peek());
 render(
   <>
     {linkSecret ? <SharedPage /> : <App />}

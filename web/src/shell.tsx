@@ -1,8 +1,16 @@
 // The frame around the screens of a person who is signed in.
 
-import { mdiCog, mdiHome, mdiImage, mdiMagnify, mdiMovieOpen, mdiMusic } from "@mdi/js";
+import {
+  mdiCellphoneCheck,
+  mdiCog,
+  mdiHome,
+  mdiImage,
+  mdiMagnify,
+  mdiMovieOpen,
+  mdiMusic,
+} from "@mdi/js";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { messageOf } from "./requests/client";
+import { isOffline, messageOf } from "./requests/client";
 import { homeName } from "./text/format";
 import { PlayerBar } from "./player_controls/controls";
 import { ItemScreen } from "./pages/item";
@@ -13,11 +21,14 @@ import { places } from "./pages/places";
 import { FoundScreen, SearchScreen } from "./pages/search";
 import { route } from "./state/router";
 import { can, connectionError, home, homeId, homes } from "./state/session";
+import { keeps, wasEvicted } from "./store/keeps";
 import { Icon } from "./ui/controls";
 import { Empty, Heading, lazy, Loading } from "./ui/states";
 import { WifiOffer } from "./ui/wifi_offer";
 
 const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
+
+const KeptScreen = lazy(async () => (await import("./pages/kept")).KeptScreen);
 
 function NoHome() {
   if (!homes.value) return <Loading />;
@@ -39,6 +50,7 @@ function Screen() {
   if (name === "settings") return <SettingsScreen page={id} />;
   if (name === "pair") return <SettingsScreen page="account" />;
   if (name === "screens") return <SettingsScreen page="screens" />;
+  if (name === "kept") return <KeptScreen />;
   if (!homeId.value) return <NoHome />;
   if (name === "" || name === "signin") return <StartScreen />;
   if (name === "music" || name === "library") return <MusicScreen />;
@@ -108,6 +120,9 @@ function Navigation() {
         )}
       </div>
       <div class="wide-only">
+        {keeps.value.length > 0 && (
+          <Tab name="kept" title="On this device" icon={mdiCellphoneCheck} />
+        )}
         <Tab name="settings" title="Settings" icon={mdiCog} />
       </div>
     </nav>
@@ -122,6 +137,15 @@ function Banner() {
     !shown.online &&
     `${homeName(shown)} is offline. Check that its computer is on and connected.`;
   const problem = connectionError.value ? messageOf(connectionError.value) : offline;
+  if (problem && isOffline.value && keeps.value.length > 0) {
+    return (
+      <p class="banner" role="status">
+        <span>
+          {problem} What is <a href="#/kept">on this device</a> still plays. <WifiOffer />
+        </span>
+      </p>
+    );
+  }
   if (problem) {
     return (
       <p class="banner failed" role="alert">
@@ -129,6 +153,13 @@ function Banner() {
           {problem} This page keeps trying. <WifiOffer />
         </span>
       </p>
+    );
+  }
+  if (wasEvicted.value && route.value.parts[0] !== "kept") {
+    return (
+      <a class="banner" href="#/kept">
+        The browser has erased what was kept on this device.
+      </a>
     );
   }
   if (state !== "scanning") return null;

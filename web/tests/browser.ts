@@ -29,6 +29,8 @@ type SiteKey =
   | "later"
   | "key"
   | "token"
+  | "clocks"
+  | "chromiumFlag"
   | "data";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
 
@@ -67,6 +69,7 @@ const browser = await chromium.launch({
     "--disable-software-rasterizer",
     "--mute-audio",
     `--disable-features=${disabledFeatures.join()}`,
+    ...(site.chromiumFlag ? [site.chromiumFlag] : []),
   ],
   timeout: patienceMs,
 });
@@ -121,6 +124,14 @@ export async function open(url: string, viewport = desktop, hasTouch = false): P
     (line) => /Content.Security.Policy/i.test(line.text()) && faults.push(line.text()),
   );
   await page.goto(url);
+  return page;
+}
+
+/** The app fetches no song ahead then, so a test of streaming has the network to itself. */
+export async function saveData(page: Page): Promise<Page> {
+  const wish = () =>
+    void Object.defineProperty(navigator, "connection", { value: { saveData: true } });
+  await Promise.all([page.addInitScript(wish), page.evaluate(wish)]);
   return page;
 }
 

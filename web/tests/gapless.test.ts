@@ -35,7 +35,7 @@ async function split(demux: Demuxer, file: Buffer, seconds = 0, line = {}) {
   let breaks = 0;
   const pause = () => Promise.resolve(void (breaks += 1));
   const track = await demux(
-    new Reader(url, AbortSignal.timeout(patienceMs), pause),
+    new Reader(() => url, AbortSignal.timeout(patienceMs), pause),
     seconds,
     duration,
   );

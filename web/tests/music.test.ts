@@ -11,11 +11,12 @@ import {
   logIn,
   playback,
   plays,
+  saveData,
   says,
   until,
 } from "./browser";
 
-const page = await logIn();
+const page = await saveData(await logIn());
 const main = page.getByRole("main");
 const bar = page.getByRole("region", { name: "Player" });
 const player = page.getByRole("dialog", { name: "Now playing" });
@@ -190,7 +191,7 @@ test("an audiobook has chapters, jumps and a speed, and continues", async () => 
   await button(player, "Forward 30 seconds").click();
   assert.ok((await plays(page, 130)).time < 160);
   assert.equal(await audio.evaluate((one: HTMLAudioElement) => one.playbackRate), 1.5);
-  const saved = page.waitForResponse("**/position");
+  const saved = page.waitForResponse("**/position?*");
   await button(player, "Pause").click();
   await saved;
   await inspect(page, "music-audiobook");

@@ -10,12 +10,13 @@ import {
   phone,
   playback,
   plays,
+  saveData,
   says,
   until,
 } from "./browser";
 import { longTest } from "./suite";
 
-const page = await logIn();
+const page = await saveData(await logIn());
 const bar = page.getByRole("region", { name: "Player" });
 const seek = (seconds: number) => bar.getByRole("slider", { name: "Position" }).fill(`${seconds}`);
 const lockScreen = () => page.evaluate(() => navigator.mediaSession.metadata?.title);

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import type { Request } from "playwright-core";
 import type { Homes, Item, Page, PlaybackPlan } from "../src/api/types";
 import { button, go, heading, logIn, playback, plays, until } from "./browser";
+import { stored } from "./away_phone";
 import { sweep } from "./suite";
 
 interface Rules {
@@ -88,7 +89,10 @@ async function leave(): Promise<void> {
     await saved;
   }
   await api("homes");
-  await until("all changes are saved", () => unanswered.size === 0);
+  await until(
+    "all changes are saved",
+    async () => !(await stored(page))?.outbox.length && unanswered.size === 0,
+  );
 }
 
 async function forgetProgress(): Promise<void> {

@@ -14,10 +14,14 @@ export class Reader {
   private bytes = zeros(0);
   private body: ReadableStreamDefaultReader<Bytes> | undefined;
   private bodyOffset = 0;
+  private bodyUrl = "";
 
-  /** `pause` is called after each lost connection. The next try begins when it settles. */
+  /**
+   * `url` may come to name another place with the same bytes. `pause` is called after each lost
+   * connection, and the next try begins when it settles.
+   */
   constructor(
-    private readonly url: string,
+    private readonly url: () => string,
     private readonly signal: AbortSignal,
     private readonly pause: (tries: number) => Promise<void>,
   ) {}
@@ -46,10 +50,7 @@ export class Reader {
 
   moveTo(offset: number): void {
     const isBehind = offset < this.offset;
-    if (isBehind || offset > this.end + skipMax) {
-      this.body?.cancel().catch(() => {});
-      this.body = undefined;
-    }
+    if (isBehind || offset > this.end + skipMax) this.disconnect();
     this.bytes = isBehind ? zeros(0) : this.bytes.subarray(offset - this.offset);
     this.offset = offset;
   }
@@ -58,7 +59,13 @@ export class Reader {
     return this.offset + this.bytes.length;
   }
 
+  private disconnect(): void {
+    this.body?.cancel().catch(() => {});
+    this.body = undefined;
+  }
+
   private async receive(): Promise<void> {
+    if (this.bodyUrl !== this.url()) this.disconnect();
     this.body ??= await this.connect();
     const { value } = await this.body.read();
     if (!value) {
@@ -70,7 +77,8 @@ export class Reader {
   }
 
   private async connect(): Promise<ReadableStreamDefaultReader<Bytes>> {
-    const { url, signal, end } = this;
+    const { signal, end } = this;
+    const url = (this.bodyUrl = this.url());
     const headers = end > 0 ? { Range: `bytes=${end}-` } : undefined;
     const response = await fetchMedia(url, { headers, signal });
     if (!response.ok) throw await problemOf(response);

@@ -3,6 +3,7 @@
 import { urlOf, withQuery } from "../requests/client";
 import type { Item } from "../api/types";
 import { limitedKbps, limitNamed, qualityNow } from "../state/preferences";
+import { copyOf } from "../store/copies";
 import { demuxAac } from "./aac";
 import { demuxFlac } from "./flac";
 import { demuxMp3 } from "./mp3";
@@ -41,21 +42,42 @@ const mayJoin =
   !navigator.vendor.startsWith("Apple") &&
   !("webkitSetPresentationMode" in HTMLVideoElement.prototype);
 
-function sourceFor(item: Item): Source | undefined {
+function sourceFor(item: Item, quality: string): Source | undefined {
   const [mediaUrl, transcodeUrl] = [urlOf(item, "media"), urlOf(item, "transcode")];
   const format = formats[`${item.mime} ${item.audioCodec}`];
-  if (format && mediaUrl && !limitedKbps(item)) {
+  if (format && mediaUrl && !limitedKbps(item, quality)) {
     return { ...format, url: mediaUrl, isConverted: false };
   }
   if (!transcodeUrl) return undefined;
-  const maxBitrateKbps = limitNamed(qualityNow())?.audioKbps;
+  const maxBitrateKbps = limitNamed(quality)?.audioKbps;
   const url = withQuery(transcodeUrl, { format: maxBitrateKbps ? "opus" : "flac", maxBitrateKbps });
   return { ...(maxBitrateKbps ? opus : flac), url, isConverted: true };
 }
 
 /** Only the numbered tracks of albums are joined. All else plays from its URL. */
-export function sourceOf(item: Item): Source | undefined {
+function ifJoinable(item: Item, source: Source | undefined): Source | undefined {
   const isOfAlbum = item.track && item.durationMs && !item.audiobook;
-  const source = mayJoin && isOfAlbum ? sourceFor(item) : undefined;
-  return source && MediaSource.isTypeSupported(source.type) ? source : undefined;
+  return mayJoin && isOfAlbum && source && MediaSource.isTypeSupported(source.type)
+    ? source
+    : undefined;
+}
+
+export function streamedSourceOf(item: Item, quality: string): Source | undefined {
+  return ifJoinable(item, sourceFor(item, quality));
+}
+
+/** A copy on this device goes first. It is a whole file, even if the home has converted it. */
+export function sourceOf(item: Item): Source | undefined {
+  const { url, form } = copyOf(item) ?? {};
+  if (!url) return streamedSourceOf(item, qualityNow());
+  const codec = new URLSearchParams(form).get("format");
+  const name = Object.keys(formats).find((one) => one.endsWith(` ${codec}`));
+  const format = formats[name ?? `${item.mime} ${item.audioCodec}`];
+  return ifJoinable(item, format && { ...format, url, isConverted: false });
+}
+
+/** The same bytes as those of `source`, from this device if they have arrived there. */
+export function nearestOf(item: Item, source: Source): Source {
+  const isSame = copyOf(item)?.form === (source.url.split("?")[1] ?? "");
+  return (isSame && !source.url.startsWith("blob:") && sourceOf(item)) || source;
 }

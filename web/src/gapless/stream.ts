@@ -7,7 +7,7 @@ import { retryDelay } from "../requests/diagnosis";
 import { concat, type Bytes } from "./bytes";
 import { initSegment, mediaSegment } from "./fragments";
 import { Reader } from "./reader";
-import { sourceOf, type Source } from "./source";
+import { nearestOf, sourceOf, type Source } from "./source";
 import { check, type Frame, type Track } from "./track";
 
 /** Browsers also bound the buffer in bytes, which may be less. */
@@ -146,7 +146,10 @@ export class GaplessStream {
     const origin = this.end;
     const startMs = source.isConverted && seconds > 0 ? Math.floor(seconds * 1000) : undefined;
     const skipped = (startMs ?? 0) / 1000;
-    const url = withQuery(source.url, { startMs });
+    const url = () => {
+      if (startMs === undefined) span.source = nearestOf(item, span.source);
+      return withQuery(span.source.url, { startMs });
+    };
     const reader = new Reader(url, abort.signal, (tries) => this.pause(span, tries));
     const track = await source.demux(reader, seconds - skipped, (item.durationMs ?? 0) / 1000);
     const { rate, sampleEntry } = track;

@@ -13,6 +13,7 @@ import {
 import { useEffect, useRef, useState } from "preact/hooks";
 import { urlOf } from "../requests/client";
 import { pictureUrl } from "../requests/library";
+import { offlineUrl } from "../requests/offline";
 import type { Item } from "../api/types";
 import { Icon } from "../ui/controls";
 import { isWatched } from "../library/changes";
@@ -65,7 +66,8 @@ interface CoverProps {
 /** The item's picture, or else a sign of its kind. */
 export function Cover({ item, size, isPoster, hasMarks }: CoverProps) {
   // A size bounds the longer side, and a poster is half as tall again as a cover.
-  const poster = isPoster && urlOf(item, "poster", { size: size * 1.5 });
+  const poster =
+    isPoster && (offlineUrl(`${item.id} poster`) ?? urlOf(item, "poster", { size: size * 1.5 }));
   const url = poster || pictureUrl(item, isPoster ? 800 : size);
   const [failed, setFailed] = useState<string>();
   const tries = useRef(0);

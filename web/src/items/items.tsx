@@ -1,6 +1,12 @@
 // Items as rows, cards and tiles, and whole lists of them.
 
-import { mdiHeart, mdiMotionPlayOutline, mdiPlayCircle, mdiVolumeHigh } from "@mdi/js";
+import {
+  mdiCellphoneCheck,
+  mdiHeart,
+  mdiMotionPlayOutline,
+  mdiPlayCircle,
+  mdiVolumeHigh,
+} from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { about, clock } from "../text/format";
@@ -14,6 +20,9 @@ import { EditableRow } from "../ui/row_editor";
 import { Empty, Failure, Loading } from "../ui/states";
 import { rows, tiles, Virtual } from "../ui/virtual";
 import { isFavourite } from "../library/changes";
+import { obstacleOf } from "../library/contents";
+import { isOffline } from "../requests/client";
+import { isWhole } from "../store/keeps";
 import { Cover, isFeature } from "./cover";
 import { MoreButton } from "./menu";
 import type { PagedList, Sequence } from "../library/paged_list";
@@ -90,8 +99,9 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
         ) : (
           <Cover item={item} size={128} />
         )}
-        <Words title={titleInSection ?? item.title} about={text} />
+        <Words title={titleInSection ?? item.title} about={obstacleOf(item) ?? text} />
         <RatingMark item={item} />
+        {isWhole(item) && <Icon path={mdiCellphoneCheck} />}
         {isFavourite(item) && <Icon path={mdiHeart} />}
         {item.kind === "audio" && item.durationMs && (
           <span class="time">{clock(item.durationMs / 1000)}</span>
@@ -108,7 +118,7 @@ export function Card(props: ItemProps) {
     <>
       <Opener {...props} class="card">
         <Cover item={item} size={320} isPoster={isFeature(item)} hasMarks />
-        <Words title={item.title} about={about(item)} />
+        <Words title={item.title} about={obstacleOf(item) ?? about(item)} />
       </Opener>
       {isToContinue(props.list) && <MoreButton item={item} />}
     </>
@@ -151,6 +161,8 @@ export const layouts = {
 
 export type Layout = keyof typeof layouts;
 
+export const nothingKept = "Nothing of this kind is kept on this device.";
+
 interface ItemsProps {
   list: PagedList;
   layout: Layout;
@@ -181,7 +193,7 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
     <>
       {error !== undefined && <Failure error={error} retry={() => list.refresh()} />}
       {total === undefined && error === undefined && <Loading />}
-      {total === 0 && <Empty icon={emptyIcon}>{emptyText}</Empty>}
+      {total === 0 && <Empty icon={emptyIcon}>{isOffline.value ? nothingKept : emptyText}</Empty>}
       {layout === "rows" && cells ? (
         <TrackEditor key={JSON.stringify(list.listing)} list={list} within={within}>
           {cells}
@@ -244,7 +256,7 @@ export function FirstRows({ title, list, more, only }: FirstRowsProps) {
   );
 }
 
-const shelfLength = 14;
+export const shelfLength = 14;
 
 export function CardRow({ list, length }: { list: PagedList; length: number }) {
   const items = Array.from({ length }, (_, index) => list.at(index));

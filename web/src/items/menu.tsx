@@ -7,6 +7,8 @@ import {
   mdiArrowDown,
   mdiArrowUp,
   mdiCast,
+  mdiCellphoneArrowDown,
+  mdiCellphoneRemove,
   mdiCheckCircleOutline,
   mdiCloseCircleOutline,
   mdiEyeOffOutline,
@@ -28,6 +30,7 @@ import {
   mdiTelevisionClassic,
   mdiTrayPlus,
 } from "@mdi/js";
+import { isOffline } from "../requests/client";
 import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { creditsOf } from "../text/music";
@@ -35,6 +38,7 @@ import { enqueue, playMix } from "../player/commands";
 import { tell } from "../state/notices";
 import { back, go, route } from "../state/router";
 import { can, canPlayOn, hrefOf } from "../state/session";
+import { keeps } from "../store/keeps";
 import { Button } from "../ui/controls";
 import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
 import {
@@ -56,11 +60,12 @@ import { isFeature } from "./cover";
 import { moveEntry, removeEntries } from "../library/playlist_edits";
 import { askRating } from "./rating";
 
-export async function dialogs() {
-  return import("./dialogs").catch(() => {
-    throw new Error("This part of the app could not be fetched. Load the page again.");
-  });
+function notFetched(): never {
+  throw new Error("This part of the app could not be fetched. Load the page again.");
 }
+
+export const dialogs = () => import("./dialogs").catch(notFetched);
+const keeping = () => import("./keep_dialog").catch(notFetched);
 
 /** Where an item stands in one of the account's own playlists. */
 export interface Place {
@@ -140,6 +145,18 @@ function progressChoices(item: Item): (Choice | false)[] {
   ];
 }
 
+function keepChoice(item: Item): Choice | false {
+  if (keeps.value.some((keep) => keep.item.id === item.id)) {
+    const run = async () => (await keeping()).remove(item);
+    return { text: "Remove from this device", icon: mdiCellphoneRemove, run };
+  }
+  const isList = /^(album|playlist)/.test(item.collection ?? "");
+  const mayKeep = isFeature(item) || item.kind === "video" || item.kind === "audio" || isList;
+  const run = async () => (await keeping()).askToKeep(item);
+  const choice = { text: "Keep on this device", icon: mdiCellphoneArrowDown, run };
+  return mayKeep && !linkSecret && !isOffline.value && isPlayable(item) && choice;
+}
+
 function openItemMenu(item: Item, { hasMusic }: Contents, place?: Place): void {
   const hasFiles =
     isPlayable(item) && !(item.collection?.startsWith("playlist") && !item.childCount);
@@ -191,6 +208,7 @@ function openItemMenu(item: Item, { hasMusic }: Contents, place?: Place): void {
     },
     hasFiles && canPlayOn() && { text: "Play on …", icon: mdiCast, run: open("playOn") },
     can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
+    keepChoice(item),
     hasFiles && { text: "Download", icon: mdiDownload, run: open("download") },
     !!item.otherFileIds && {
       text: "Files of this shot",

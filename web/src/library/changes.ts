@@ -5,12 +5,14 @@ import { send } from "../requests/client";
 import { homePath, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { revision } from "../state/session";
+import { keptChildren, keptFiles, markKept, withMarks } from "../store/keeps";
+import { lateDeliveries, record } from "./outbox";
 
 /** The marks set on this page. They are newer than those of items fetched before. */
 const marks = signal<Record<string, boolean>>({});
 const ratings = signal<Record<string, number>>({});
 
-const itemPath = (item: Item) => `${homePath(item.home)}/items/${item.id}`;
+const now = () => new Date().toISOString();
 
 export function isFavourite(item: Item): boolean {
   return marks.value[item.id] ?? item.favouriteAt !== undefined;
@@ -18,7 +20,8 @@ export function isFavourite(item: Item): boolean {
 
 export async function toggleFavourite(item: Item): Promise<void> {
   const wanted = !isFavourite(item);
-  await send(wanted ? "PUT" : "DELETE", `${itemPath(item)}/favourite`);
+  await record(item, [wanted ? "PUT" : "DELETE", "favourite"]);
+  markKept(item, { favouriteAt: wanted ? now() : undefined });
   marks.value = { ...marks.value, [item.id]: wanted };
   revision.value += 1;
 }
@@ -28,7 +31,8 @@ export function ratingOf(item: Item): number {
 }
 
 export async function setRating(item: Item, rating: number): Promise<void> {
-  await send("PUT", `${itemPath(item)}/rating`, { rating });
+  await record(item, ["PUT", "rating"], { rating });
+  markKept(item, { rating: rating || undefined });
   ratings.value = { ...ratings.value, [item.id]: rating };
   revision.value += 1;
 }
@@ -39,6 +43,8 @@ export function rereadMarks(): void {
   ratings.value = {};
   revision.value += 1;
 }
+
+lateDeliveries.subscribe((count) => count > 0 && rereadMarks());
 
 /** Sends a change of the playlist `id`, or of the home's playlists if it is empty. */
 export async function changePlaylist(home: string, method: string, id: string, body?: unknown) {
@@ -52,13 +58,18 @@ export function isWatched({ episodeCount, unwatchedCount, playCount }: Item): bo
 
 /** Marks a film, or all episodes of a season or series. Their positions are cleared. */
 export async function setWatched(item: Item, wanted: boolean): Promise<void> {
-  await send(wanted ? "PUT" : "DELETE", `${itemPath(item)}/watched`);
+  await record(item, [wanted ? "PUT" : "DELETE", "watched"]);
+  for (const file of keptFiles(item)) {
+    const playCount = wanted ? withMarks(file).playCount || 1 : undefined;
+    markKept(file, { playCount, positionMs: undefined });
+  }
   revision.value += 1;
 }
 
 /** Takes an item off "Continue playing". */
 export async function forgetPosition(item: Item): Promise<void> {
-  await send("PUT", `${itemPath(item)}/position`, { positionMs: 0 });
+  await record(item, ["PUT", "position"], { positionMs: 0 });
+  markKept(item, { positionMs: undefined });
   revision.value += 1;
 }
 
@@ -83,10 +94,19 @@ export function placeAt(item: Item, seconds: number): number {
 // These two run in the background during playback, which reports a lost connection itself.
 
 export function countPlay(item: Item): void {
-  if (!linkSecret) lastSaved = send("POST", `${itemPath(item)}/plays`).catch(() => {});
+  if (linkSecret) return;
+  lastSaved = record(item, ["POST", "plays"], undefined, false).catch(() => {});
+  const playCount = (withMarks(item).playCount ?? 0) + 1;
+  markKept(item, { playCount, playedAt: now(), positionMs: undefined });
 }
 
 export function savePosition(item: Item, seconds: number): void {
-  const body = { positionMs: Math.round(seconds * 1000) };
-  if (!linkSecret) lastSaved = send("PUT", `${itemPath(item)}/position`, body).catch(() => {});
+  if (linkSecret) return;
+  const positionMs = Math.round(seconds * 1000);
+  lastSaved = record(item, ["PUT", "position"], { positionMs }, false).catch(() => {});
+  // A book has one place.
+  for (const file of (item.audiobook && keptChildren(item.albumId ?? "")) || []) {
+    if (withMarks(file).positionMs) markKept(file, { positionMs: undefined });
+  }
+  markKept(item, { positionMs: positionMs || undefined, playedAt: now() });
 }

@@ -1,6 +1,7 @@
 // Finds out what can be played in a container, so that nothing is offered that cannot work.
 
 import { childrenOf, fetchPage, fetchQueue } from "../requests/library";
+import { isOutOfReach } from "../requests/offline";
 import type { Item } from "../api/types";
 
 export interface Contents {
@@ -13,7 +14,15 @@ const searchedFoldersMax = 12;
 /** The home may need long to find no music in a large tree of photos, and a menu waits for it. */
 const homePatienceMs = 1500;
 
-export const isPlayable = (item: Item) => !item.missing && item.available !== false;
+export const isPlayable = (item: Item) =>
+  !item.missing && item.available !== false && !isOutOfReach(item);
+
+/** Why an item that is in the library cannot play now. */
+export function obstacleOf(item: Item): string | undefined {
+  if (item.missing) return undefined;
+  if (item.available === false) return "Drive not connected";
+  return isOutOfReach(item) ? "Not on this device" : undefined;
+}
 
 /** How many more photos and clips than other files there are among the entries of one folder. */
 function surplusOfSlides(items: Item[]): number {

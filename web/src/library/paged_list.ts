@@ -1,11 +1,13 @@
 // A list of any length, of which only the pages near the screen are fetched and kept.
 
 import { signal } from "@preact/signals";
-import { useMemo } from "preact/hooks";
-import { ApiError } from "../requests/client";
+import { useEffect, useMemo } from "preact/hooks";
+import { ApiError, isOffline } from "../requests/client";
 import { fetchAll, fetchPage, type Listing } from "../requests/library";
 import type { Item, Page } from "../api/types";
+import { opensOffline } from "../state/app_copy";
 import { revision } from "../state/session";
+import { remember, remembered } from "../store/database";
 
 const pageSize = 100;
 const pagesKept = 30;
@@ -47,7 +49,12 @@ export class PagedList implements Sequence {
   private unsaved = 0;
   private editedInRound = 0;
 
-  constructor(readonly listing: Listing) {}
+  constructor(readonly listing: Listing) {
+    const items = remembered.get(JSON.stringify(listing)) as Item[] | undefined;
+    if (!items) return;
+    this.pages.set(0, { items, round: -1 });
+    this.state.value = { total: items.length };
+  }
 
   get total(): number | undefined {
     return this.state.value.total;
@@ -184,6 +191,14 @@ export function listOf(listing: Listing): PagedList {
   const [oldest = ""] = lists.keys();
   if (lists.size > listsKept) lists.delete(oldest);
   return list;
+}
+
+/** The next time that the app opens, the list begins with these entries until the home answers. */
+export function useRemembered(list: PagedList, length: number): void {
+  useEffect(() => {
+    if (opensOffline && list.total !== undefined && !isOffline.peek())
+      void remember(JSON.stringify(list.listing), list.firstPage().slice(0, length));
+  }, [list, list.total, list.at(0)]);
 }
 
 export function useList(listing: Listing): PagedList {

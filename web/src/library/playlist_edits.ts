@@ -15,7 +15,9 @@ let lastSaved: Promise<unknown> = Promise.resolve();
 function save(playlist: Item, edit: Edit): Promise<void> {
   const edits: Edit[] = [];
   const send = async () => {
-    const entries = await fetchAll(childrenOf(playlist)).finally(() => waiting.delete(playlist.id));
+    const entries = await fetchAll({ ...childrenOf(playlist), isFresh: true }).finally(() =>
+      waiting.delete(playlist.id),
+    );
     const before = entries.map(({ id }) => id);
     const items = edits.reduce((ids, one) => one(ids), before);
     await changePlaylist(playlist.home, "PUT", `${playlist.id}/items`, { items });

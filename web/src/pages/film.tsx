@@ -3,7 +3,7 @@
 import { mdiCheckCircle, mdiCheckCircleOutline, mdiPlay, mdiReplay } from "@mdi/js";
 import { Fragment, type ComponentChildren } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { urlOf, withQuery } from "../requests/client";
+import { isOffline, urlOf, withQuery } from "../requests/client";
 import { childrenOf, fetchAll, fetchItem, linkSecret } from "../requests/library";
 import type { Item, Version } from "../api/types";
 import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../text/film_format";
@@ -13,6 +13,7 @@ import { isWatched, setWatched } from "../library/changes";
 import { Cover } from "../items/cover";
 import { CardRow } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
+import { obstacleOf } from "../library/contents";
 import { useList } from "../library/paged_list";
 import { needsHlsLibrary } from "../player/abilities";
 import { fetchHlsLibrary, prepareFilm } from "../player/film";
@@ -83,7 +84,9 @@ function Feature({ item, details, badges = [], children }: FeatureProps) {
   return (
     <div class="feature">
       <div class={backdropUrl ? "backdrop" : "backdrop blurred"}>
-        {art && <img src={withQuery(art, { size: backdropUrl ? 1600 : 128 })} alt="" />}
+        {art && !isOffline.value && (
+          <img src={withQuery(art, { size: backdropUrl ? 1600 : 128 })} alt="" />
+        )}
       </div>
       <Cover item={item} size={800} isPoster />
       <div class="feature-words">
@@ -93,7 +96,7 @@ function Feature({ item, details, badges = [], children }: FeatureProps) {
           </p>
         )}
         <h1>{item.title}</h1>
-        <p>{item.available === false ? "Drive not connected" : details}</p>
+        <p>{obstacleOf(item) ?? details}</p>
         <p class="badges">
           {[item.ageRating, ...badges].map((text) => text && <span key={text}>{text}</span>)}
         </p>
@@ -213,9 +216,7 @@ function Episode({ item, isNext }: { item: Item; isNext: boolean }) {
         <Cover item={item} size={320} hasMarks />
         <span class="words">
           <span class="title">{item.title}</span>
-          <span class="about">
-            {facts(episodeNumber(item), item.available === false ? "Drive not connected" : time)}
-          </span>
+          <span class="about">{facts(episodeNumber(item), obstacleOf(item) ?? time)}</span>
         </span>
         {item.plot && <span class="about summary">{item.plot}</span>}
       </a>

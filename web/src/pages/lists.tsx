@@ -2,6 +2,7 @@
 
 import {
   mdiAlbum,
+  mdiCellphoneCheck,
   mdiChevronRight,
   mdiCog,
   mdiFolder,
@@ -12,17 +13,18 @@ import {
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { lacksView, withQuery } from "../requests/client";
+import { isOffline, lacksView, withQuery } from "../requests/client";
 import { homeName } from "../text/format";
 import { knownContents } from "../library/contents";
-import { Items, Shelf } from "../items/items";
+import { Items, nothingKept, Shelf, shelfLength } from "../items/items";
 import { dialogs } from "../items/menu";
-import { useList, type PagedList } from "../library/paged_list";
+import { useList, useRemembered, type PagedList } from "../library/paged_list";
 import { playAll, playMix, shuffleAll } from "../player/commands";
 import { HomeAlerts } from "./alerts";
 import { chosenHome } from "../state/preferences";
 import { replace, route, useKeptScroll } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
+import { keeps } from "../store/keeps";
 import { Avatar } from "../ui/avatar";
 import { Button, Icon, Select } from "../ui/controls";
 import { Empty, Failure, Heading, lazy, Loading } from "../ui/states";
@@ -192,6 +194,7 @@ function MusicShelves() {
 }
 
 function MixButton() {
+  if (isOffline.value) return null;
   return (
     <Button icon={mdiInfinity} onClick={() => playMix({ home: homeId.value, id: "" })}>
       Mix
@@ -210,12 +213,28 @@ const shelves = [
   ["photos", "Photos"],
 ] as const;
 
+function Shortcuts() {
+  return (
+    <nav class="shortcuts narrow-only" aria-label="Lists">
+      <Shortcut name="favourites" />
+      <Shortcut name="folders" />
+      {keeps.value.length > 0 && (
+        <a class="button" href="#/kept">
+          <Icon path={mdiCellphoneCheck} />
+          On this device
+        </a>
+      )}
+    </nav>
+  );
+}
+
 export function StartScreen() {
   const lists = shelves.map(([view, title, sort]) => ({
     view,
     title,
     list: useList({ home: homeId.value, view, sort }),
   }));
+  lists.forEach(({ list }) => useRemembered(list, shelfLength));
   // A home without series is not so old that it needs a warning.
   const known = lists.filter(
     ({ view, list }) => !(["next-up", "series"].includes(view) && lacksView(list.error)),
@@ -254,24 +273,22 @@ export function StartScreen() {
           This home runs an older Hearth. Upgrade it, or <a href="#/folders">browse its folders</a>.
         </Empty>
       )}
+      {isOffline.value && keeps.value.length > 0 && (
+        <ViewShelf view="kept" title="On this device" />
+      )}
       {error !== undefined && !isOutdated && <Failure error={error} retry={retry} />}
       {isLoading ? (
         <Loading />
       ) : (
         <>
-          {has(...shelves.map(([view]) => view)) && (
-            <nav class="shortcuts narrow-only" aria-label="Lists">
-              <Shortcut name="favourites" />
-              <Shortcut name="folders" />
-            </nav>
-          )}
+          {has(...shelves.map(([view]) => view)) && <Shortcuts />}
           {lists.map(({ view, title, list }) => (
             <Shelf key={view} title={title} list={list} more={`#/${view}`} />
           ))}
           {has("recent-albums") && !has("films", "series", "photos") && <MusicShelves />}
         </>
       )}
-      {known.every(({ list }) => list.total === 0) && (
+      {!isOffline.value && known.every(({ list }) => list.total === 0) && (
         <Empty icon={mdiFolder}>
           No music, film or photo has been found yet in the media folders. <HowToAdd what="some" />
         </Empty>
@@ -316,7 +333,7 @@ export function MusicScreen() {
       {list.error !== undefined && <Failure error={list.error} retry={() => list.refresh()} />}
       {list.total === 0 && (
         <Empty icon={mdiAlbum}>
-          {noMusic} <HowToAdd what="music" />
+          {isOffline.value ? nothingKept : noMusic} {!isOffline.value && <HowToAdd what="music" />}
         </Empty>
       )}
       <Shelf title="Recently added" list={list} more="#/recent-albums" />

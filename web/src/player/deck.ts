@@ -6,6 +6,7 @@ import type { Item } from "../api/types";
 import { limitedKbps } from "../state/preferences";
 import { diagnose, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
+import { copyOf } from "../store/copies";
 import { sourceOf } from "../gapless/source";
 import { GaplessStream, type StreamEvents } from "../gapless/stream";
 
@@ -40,6 +41,8 @@ export class Deck {
   /** Set when a stream has failed on this track. */
   private needsUrl = false;
   private convertsUrl = false;
+  /** Set when the track's copy on this device has failed. */
+  private skipsCopy = false;
   /** A converted stream cannot seek. It is asked for from here on, and counts from zero. */
   private streamStart = 0;
   private loadedAt = 0;
@@ -58,7 +61,7 @@ export class Deck {
     on("play", () => this.stream && this.onTime());
     on("playing", () => this.enter("playing"));
     on("waiting", () => this.state === "playing" && this.enter("loading"));
-    on("waiting", () => this.leaveWifi());
+    on("waiting", () => (this.isDry && this.takeCopy()) || this.leaveWifi());
     on("progress", () => this.state === "loading" && this.watch());
     on("pause", () => this.onPause());
     on("ended", () => this.onEnded());
@@ -105,10 +108,12 @@ export class Deck {
       this.stream = new GaplessStream(this.audio, this.streamEvents, item, source, position);
       return this.stream.follow(this.follower);
     }
+    const copy = this.copyUrl;
+    if (copy) this.convertsUrl = false;
     this.streamStart = this.convertsUrl ? position : 0;
     const query = { maxBitrateKbps: limitedKbps(item), startMs: Math.round(position * 1000) };
     const url = this.convertsUrl ? urlOf(item, "transcode", query) : urlOf(item, "media");
-    this.audio.src = routed(url ?? "");
+    this.audio.src = copy ?? routed(url ?? "");
     if (!this.convertsUrl && position > 0) this.audio.currentTime = position;
   }
 
@@ -158,7 +163,7 @@ export class Deck {
     this.item = item;
     this.position = this.loadedAt = position;
     this.follower = undefined;
-    this.needsUrl = false;
+    this.needsUrl = this.skipsCopy = false;
     this.convertsUrl = !!item && limitedKbps(item) !== undefined;
     this.strikes = this.tries = 0;
   }
@@ -189,6 +194,24 @@ export class Deck {
     this.preload();
     if (this.state === "playing") this.enter("loading");
     this.play();
+  }
+
+  private get copyUrl(): string | undefined {
+    return this.item && !this.skipsCopy ? copyOf(this.item)?.url : undefined;
+  }
+
+  /** A stream also waits for a moment at each seek. */
+  private get isDry(): boolean {
+    const { buffered, currentTime } = this.audio;
+    return !this.stream || !buffered.length || buffered.end(buffered.length - 1) < currentTime + 1;
+  }
+
+  /** Goes on from the track's copy, if that has arrived since it began. Returns whether. */
+  private takeCopy(): boolean {
+    const isNew = this.copyUrl && this.copyUrl !== (this.stream?.source.url ?? this.audio.src);
+    if (!isNew || this.state === "paused") return false;
+    this.reload();
+    return true;
   }
 
   /** What is buffered is played first, because a reload can be heard. Returns whether it reloads. */
@@ -243,7 +266,7 @@ export class Deck {
   }
 
   private async recover(): Promise<void> {
-    if (!this.item || this.leaveWifi()) return;
+    if (!this.item || this.takeCopy() || this.leaveWifi()) return;
     const round = (this.round += 1);
     const wasWaiting = this.tries > 0;
     const error = this.audio.error;
@@ -274,7 +297,7 @@ export class Deck {
     this.strikes += 1;
     const isUnplayable = this.strikes > 1 || !this.audio.canPlayType(item.mime ?? "");
     if (isUnplayable && !this.convertsUrl && urlOf(item, "transcode")) {
-      this.convertsUrl = true;
+      this.convertsUrl = this.skipsCopy = true;
       this.strikes = 0;
     }
     return this.strikes < strikesMax;

@@ -8,9 +8,11 @@ import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, rereadWhenSaved, savePosition } from "../library/changes";
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
+import { copyOf } from "../store/copies";
 import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
 import { diagnose, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
+import { keptPlan } from "./film_copy";
 import { showSubtitles, video } from "./film_element";
 import { askPlan, lookAhead, playlistLoader, type PlanQuestion } from "./film_lookahead";
 import { asVersion, chosenVersions } from "./film_versions";
@@ -38,7 +40,7 @@ const isChromium = navigator.userAgent.includes("Chrome/");
 
 export const fetchHlsLibrary = () => import("hls.js/light").catch(() => undefined);
 
-function planQuestion(
+export function planQuestion(
   item: Item,
   { quality, ...tracks }: Choices,
   isCast = false,
@@ -61,7 +63,7 @@ function planQuestion(
 
 /** Asks what a new `Film` will ask first. Safari's plan would hand out a receiver's URL unasked. */
 export function prepareFilm(item: Item): (() => void) | undefined {
-  if (isSafari() || item.available === false) return undefined;
+  if (isSafari() || item.available === false || copyOf(item)) return undefined;
   const version = chosenVersions.peek()[item.id];
   return lookAhead(planQuestion(item, { quality: qualityNow(), version }));
 }
@@ -181,6 +183,8 @@ export class Film {
 
   private fetchPlan(): Promise<PlaybackPlan> {
     const choices = { ...this.choices.peek() };
+    const kept = !this.isCast && !this.atLeast && keptPlan(this.item, choices);
+    if (kept) return Promise.resolve(kept);
     // The number of a track holds only for the version that plays.
     if (this.item.versions && (choices.sound ?? choices.subtitle) !== undefined)
       choices.version ??= this.playing.id;
@@ -323,6 +327,7 @@ export class Film {
   }
 
   private onTick(): void {
+    if (this.source.startsWith("blob:")) return;
     const isStarved = !video.paused && video.readyState < 3 && this.tries === 0;
     this.starvedSeconds = Math.max(0, this.starvedSeconds + (isStarved ? 1 : -0.1));
     if (this.starvedSeconds < starvedSecondsMax || this.choices.peek().quality !== "auto") return;

@@ -7,6 +7,7 @@ import type { Item } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, savePosition } from "../library/changes";
 import { complain, tell } from "../state/notices";
 import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
+import { copyOf } from "../store/copies";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
 import { loudnessFactor } from "../play_rules/loudness";
 import type { Change, Output, Sleep } from "./output_interface";
@@ -29,6 +30,7 @@ const failuresInRowMax = 5;
 let failuresInRow = 0;
 let isCounted = false;
 let preloaded: Entry<Item> | undefined;
+let preloadedCopy: string | undefined;
 /** The entry that the active deck goes on into. */
 let joined: Entry<Item> | undefined;
 /** Cleared where a browser, such as Safari on iOS, lets only the tapped element play. */
@@ -150,17 +152,21 @@ function startOf(item: Item): number {
   return item.resumeFromMs === undefined ? 0 : (item.positionMs ?? 0) / 1000;
 }
 
-/** Waits until the playing track no longer needs the bandwidth, or the home's converter. */
+/**
+ * Waits until the playing track no longer needs the bandwidth, or the home's converter. A copy on
+ * this device needs neither, and is loaded even if it is joined, so that Next starts at once.
+ */
 function preloadNext(): void {
   const entry = upcoming();
   const joins = entry && startOf(entry.item) === 0 && active.canJoin(entry.item);
-  if (joins) return entry === joined ? undefined : join(entry);
-  if (!entry || entry === preloaded || !maySwapDecks) return;
+  if (joins && entry !== joined) join(entry);
+  const copy = entry && copyOf(entry.item)?.url;
+  if (!entry || (entry === preloaded && copy === preloadedCopy) || !maySwapDecks) return;
   const { buffered, currentTime } = active.audio;
   const ahead = buffered.length ? buffered.end(buffered.length - 1) - currentTime : 0;
   const isNearEnd = active.duration - active.position < 20;
-  if (!isNearEnd && (ahead < 10 || limitedKbps(entry.item))) return;
-  preloaded = entry;
+  if (!copy && (joins || (!isNearEnd && (ahead < 10 || limitedKbps(entry.item))))) return;
+  [preloaded, preloadedCopy] = [entry, copy];
   spare.cue(entry.item, startOf(entry.item));
   spare.preload();
 }
@@ -169,7 +175,8 @@ export function savePlace(): void {
   const item = current.peek();
   if (item?.resumeFromMs === undefined || isCounted || active.position < 1) return;
   const place = placeAt(item, active.position);
-  if (place > 0 || item.positionMs) savePosition(item, place);
+  // Saving the same place again would date it anew, and so undo a later one of another device.
+  if (place * 1000 !== (item.positionMs ?? 0)) savePosition(item, place);
   item.positionMs = place * 1000;
 }
 

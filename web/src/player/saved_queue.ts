@@ -2,7 +2,7 @@
 // The device that was used last wins. One that is playing never takes over another's queue.
 
 import { effect, untracked } from "@preact/signals";
-import { ApiError, get, send } from "../requests/client";
+import { ApiError, get, send, withQuery } from "../requests/client";
 import { fetchAll, homePath } from "../requests/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
@@ -17,6 +17,8 @@ const tickMs = 10_000;
 let knownChange: string | undefined;
 let queueHome: string | undefined;
 let isUnsaved = false;
+/** When the queue or its position was last changed here. */
+let changedAt = 0;
 let isAdopting = false;
 let saving = Promise.resolve();
 let timer: number | undefined;
@@ -29,13 +31,16 @@ async function write(): Promise<void> {
     some.filter(({ item }) => item.home === home).map(({ item }) => item.id);
   isUnsaved = false;
   player.savePlace();
+  // A save that has had to wait must not undo what another device has played since.
+  const waitedMs = player.isPlaying.peek() ? 0 : Math.min(Date.now() - changedAt, 2 ** 32 - 1);
+  const ageMs = waitedMs > tickMs ? waitedMs : undefined;
   try {
-    const saved = await send<Item>("PUT", `${homePath(home)}/queue`, {
+    const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, { ageMs }), {
       items: idsAtHome(entries),
       index: idsAtHome(entries.slice(0, index)).length,
       positionMs: Math.round(player.position.peek() * 1000),
     });
-    knownChange = saved.playedAt;
+    knownChange = ageMs ? undefined : saved.playedAt;
   } catch (error) {
     isUnsaved = error instanceof ApiError && (error.isPassing || error.code === "disk_full");
     throw error;
@@ -105,6 +110,7 @@ export function keepQueueAtHome(): void {
     void [player.queue.value, player.isPlaying.value, player.seeks.value];
     if (isFirst || isAdopting) return;
     isUnsaved = true;
+    changedAt = Date.now();
     clearTimeout(timer);
     timer = window.setTimeout(saveQuietly, 500);
   });

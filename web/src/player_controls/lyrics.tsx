@@ -1,8 +1,9 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { fetchMedia, problemOf, unreachable, urlOf } from "../requests/client";
+import { fetchMedia, isOffline, problemOf, unreachable, urlOf } from "../requests/client";
 import { fetchItem } from "../requests/library";
+import { offlineUrl } from "../requests/offline";
 import type { Item, Lyrics } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { Loaded } from "../ui/states";
@@ -14,7 +15,9 @@ const readingMs = 4000;
 
 async function fetchLyrics(item: Item): Promise<Lyrics> {
   const ask = (track: Item): Promise<Response> =>
-    fetchMedia(urlOf(track, "lyrics") ?? "").catch(() => Promise.reject(unreachable()));
+    fetchMedia(offlineUrl(`${track.id} lyrics`) ?? urlOf(track, "lyrics") ?? "").catch(() =>
+      Promise.reject(unreachable()),
+    );
   let response = await ask(item);
   // The URL of a track that was queued long ago has expired.
   if (response.status === 403) response = await ask(await fetchItem(item.home, item.id));
@@ -51,7 +54,7 @@ function TimedLines({ lines }: Pick<Lyrics, "lines">): JSX.Element {
 
 /** Timed lyrics follow the music, and a tap on a line goes to it. */
 export function LyricsPanel({ item }: { item: Item }): JSX.Element {
-  const lyrics = useLoad(() => fetchLyrics(item), item.id);
+  const lyrics = useLoad(() => fetchLyrics(item), `${item.id} ${isOffline.value}`);
   return (
     <section class="lyrics" aria-label="Lyrics" tabIndex={0}>
       <Loaded of={lyrics}>

@@ -15,6 +15,7 @@ import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { about, count } from "../text/format";
 import { Cover } from "../items/cover";
+import { obstacleOf } from "../library/contents";
 import { Words } from "../items/items";
 import { dialogs } from "../items/menu";
 import { Button } from "../ui/controls";
@@ -91,7 +92,7 @@ export function QueueList(): JSX.Element {
         <EditableRow index={offset} isCurrent={at === index}>
           <button type="button" class="row-main" onClick={() => player.jump(at)}>
             <Cover item={entry.item} size={128} />
-            <Words title={entry.item.title} about={about(entry.item)} />
+            <Words title={entry.item.title} about={obstacleOf(entry.item) ?? about(entry.item)} />
           </button>
           <Button
             icon={mdiDotsVertical}

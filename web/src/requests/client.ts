@@ -40,6 +40,21 @@ export function lacksView(error: unknown): boolean {
 /** Counts the requests that were refused for want of a login. */
 export const refusals = signal(0);
 
+/** Whether the home is out of reach. state/session.ts decides that. */
+export const isOffline = signal(false);
+
+let contactAt = 0;
+
+/** The home's clock, from the dates of its answers. This device's own may be wrong. */
+export const homeClock = {
+  lastContact: (): number => Number(stored.get("contact") ?? 0),
+  now: (): number => homeClock.lastContact() + performance.now() - contactAt,
+  note({ headers }: Response): void {
+    contactAt = performance.now();
+    stored.set("contact", `${Date.parse(headers.get("Date") ?? "") || Date.now()}`);
+  },
+};
+
 const patienceMs = 30_000;
 /** A home that was only frozen answers its old requests within this time of its return. */
 const leftOverMs = 2000;
@@ -175,6 +190,7 @@ export async function request(path: string, options: Options = {}): Promise<Resp
     },
   };
   const response = await fetchPatiently(`/api/v1${path}`, init, options.patienceMs ?? patienceMs);
+  homeClock.note(response);
   if (response.ok) return response;
   if (response.status === 401 && !path.startsWith("/session")) refusals.value += 1;
   throw await problemOf(response);

@@ -4,6 +4,7 @@
 import { fetchMedia, problemOf, unreachable, urlOf, type ApiError } from "./client";
 import { fetchItem } from "./library";
 import { quietMs } from "./silence";
+import { checkCopy } from "../store/copies";
 import type { Item } from "../api/types";
 
 export type Diagnosis =
@@ -29,6 +30,8 @@ export async function probe(url: string): Promise<ApiError | undefined> {
 
 /** Finds out why `url`, which is one of the item's, did not play. */
 export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
+  if (url.startsWith("blob:"))
+    return { verdict: (await checkCopy(url)) ? "served" : "renewed", item };
   let error = await probe(url);
   if (!error) return { verdict: "served", item };
   if ([401, 403].includes(error.status)) {

@@ -2,6 +2,10 @@
 
 import { listed, monthName } from "../text/format";
 import { get, urlOf, withQuery, type Query } from "./client";
+import { offlineUrl, orKept } from "./offline";
+import { pictureKey } from "../store/copies";
+import { isWhole } from "../store/keeps";
+import { keptItem, keptList, keptQueue } from "../store/kept_library";
 import type { Item, ItemQueue, Page, Views } from "../api/types";
 
 /** Set on the page of a share link, where there is no login and nothing can be changed. */
@@ -19,6 +23,8 @@ export interface Listing {
   seed?: number;
   /** Narrows a view of films or series. */
   filter?: Query;
+  /** Only the home may answer, and not what is kept on this device. */
+  isFresh?: boolean;
 }
 
 export function homePath(home: string): string {
@@ -47,7 +53,7 @@ export function itemOf(home: string, item: Omit<Item, "home">): Item {
   return { ...item, home, artist: listed(item.artist), genre: listed(item.genre), ...month };
 }
 
-export async function fetchPage(listing: Listing, paging: Query): Promise<Page> {
+async function askPage(listing: Listing, paging: Query): Promise<Page> {
   const { home, view, parent, words, sort, like, seed, filter } = listing;
   const route = words ? "search" : view ? `views/${view}` : "items";
   const query = {
@@ -63,8 +69,23 @@ export async function fetchPage(listing: Listing, paging: Query): Promise<Page> 
   return { ...page, items: page.items.map((item) => itemOf(home, item)) };
 }
 
-export async function fetchItem(home: string, id: string): Promise<Item> {
-  return itemOf(home, await get<Item>(`${homePath(home)}/items/${encodeURIComponent(id)}`));
+export function fetchPage(listing: Listing, paging: Query): Promise<Page> {
+  const ask = () => askPage(listing, paging);
+  const kept = () => {
+    const all = keptList(listing);
+    const from = Number(paging.offset ?? paging.cursor ?? 0);
+    const end = from + Number(paging.limit);
+    if (!all || Number.isNaN(end)) return undefined;
+    const next = end < all.length ? `${end}` : undefined;
+    return { items: all.slice(from, end), total: all.length, next };
+  };
+  return listing.isFresh ? ask() : orKept(ask, kept, !!listing.parent);
+}
+
+export function fetchItem(home: string, id: string, isFresh = false): Promise<Item> {
+  const ask = async () =>
+    itemOf(home, await get<Item>(`${homePath(home)}/items/${encodeURIComponent(id)}`));
+  return isFresh ? ask() : orKept(ask, () => keptItem(id), true);
 }
 
 /** The folders above an item, from the top. */
@@ -105,11 +126,19 @@ export async function idOf({
   return viewIds.get(view);
 }
 
+type Queued = Promise<{ items: Item[]; index: number }>;
+
 /** What Play on a list queues, and the index at which it starts. The home decides both. */
-export async function fetchQueue(
-  listing: Listing,
-  query: Query,
-): Promise<{ items: Item[]; index: number }> {
+export function fetchQueue(listing: Listing, query: Query): Queued {
+  const isComplete = !!listing.parent && isWhole(keptItem(listing.parent));
+  return orKept(
+    () => askQueue(listing, query),
+    () => keptQueue(listing, query),
+    isComplete,
+  );
+}
+
+async function askQueue(listing: Listing, query: Query): Queued {
   const { home, sort } = listing;
   const id = await idOf(listing);
   if (!id) return { items: await fetchAll(listing, Number(query.limit)), index: 0 };
@@ -145,7 +174,7 @@ export async function fetchFiles(
 /** The URL of a picture of at least `size` pixels. Few sizes are used, so that caches hit. */
 export function pictureUrl(item: Item, size: 128 | 320 | 800 | 2048): string | undefined {
   if (item.missing) return undefined;
-  const thumbnail = urlOf(item, "thumbnail", { size });
+  const thumbnail = offlineUrl(pictureKey(item)) ?? urlOf(item, "thumbnail", { size });
   if (thumbnail) return thumbnail;
   return urlOf(item, "art") ?? (item.kind === "image" ? urlOf(item, "media") : undefined);
 }

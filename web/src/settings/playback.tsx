@@ -82,7 +82,8 @@ export function PlaybackPage() {
       <Panel title="Install">
         <p>
           Choose “Add to Home Screen” or “Install” in the browser's menu. Hearth then opens like an
-          app.
+          app, and the browser is less likely to erase what is{" "}
+          <a href="#/kept">kept on this device</a>.
         </p>
       </Panel>
       <Panel title="Keys">

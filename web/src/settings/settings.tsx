@@ -25,9 +25,11 @@ import type { FunctionComponent } from "preact";
 import { send } from "../requests/client";
 import type { Ability } from "../api/types";
 import { Words } from "../items/items";
+import { outbox } from "../library/outbox";
 import { MenuLink } from "../pages/lists";
 import { chosenOutput, lastLogin } from "../state/preferences";
-import { can, homeId, homes, signedIn } from "../state/session";
+import { keeps } from "../store/keeps";
+import { can, eraseStore, homeId, homes, signedIn } from "../state/session";
 import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Heading, Loading } from "../ui/states";
@@ -87,7 +89,7 @@ const groups: Record<string, SettingsPage[]> = {
     {
       name: "apps",
       title: "Subsonic apps",
-      about: "Passwords for offline play and the car",
+      about: "Passwords for other players and the car",
       icon: mdiApps,
       needs: ["logins"],
       needsHome: true,
@@ -221,9 +223,12 @@ const isOffered = ({ needs }: SettingsPage) => needs?.some(can) ?? true;
 
 /** The reload drops whatever the page still holds of the library. */
 async function signOut(): Promise<void> {
-  if (!(await confirm("Sign out?", "To come back, this browser needs a new code.", "Sign out")))
-    return;
+  const kept = keeps.value.length > 0 ? " What is kept on this device is erased." : "";
+  const unsent = outbox.value.length > 0 ? " Some changes have not reached the home yet." : "";
+  const text = `To come back, this browser needs a new code.${kept}${unsent}`;
+  if (!(await confirm("Sign out?", text, "Sign out"))) return;
   await send("DELETE", "/session");
+  await eraseStore();
   lastLogin.value = chosenOutput.value = "";
   location.replace("/");
 }

@@ -18,6 +18,7 @@ export const showsLyrics = preference("lyrics", "no");
 export const bookSpeed = preference("audiobook-speed", "1");
 export const subtitleSize = preference("subtitle-size", "100");
 export const quality = preference("quality", "original");
+export const keptQuality = preference("kept-quality", "high");
 export const limitsOnlyMobileData = preference("quality-on-mobile-data", "no");
 /** The TV or speaker that this browser plays on. See player/choice.ts. */
 export const chosenOutput = preference("output", "");
@@ -47,8 +48,8 @@ const limits: Record<string, Limit> = {
 export const qualityNames = { original: "Original", high: "High", medium: "Medium", low: "Low" };
 
 /** The bit rate to convert the track to, if it is above the quality limit. */
-export function limitedKbps(item: Item): number | undefined {
-  const most = limitNamed(qualityNow())?.audioKbps;
+export function limitedKbps(item: Item, quality = qualityNow()): number | undefined {
+  const most = limitNamed(quality)?.audioKbps;
   const rate = item.bitrateKbps ?? ((item.size ?? 0) * 8) / (item.durationMs ?? Infinity);
   return most && urlOf(item, "transcode") && rate > most * 1.1 ? most : undefined;
 }

@@ -1,11 +1,15 @@
 // Who is signed in, and the homes that they can reach.
 
-import { computed, effect, signal } from "@preact/signals";
+import { batch, computed, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
-import { ApiError, get, refusals, unreachable, withQuery } from "../requests/client";
+import { ApiError, get, isOffline, refusals, unreachable, withQuery } from "../requests/client";
 import { linkSecret } from "../requests/library";
+import { isConfirmed } from "../requests/offline";
 import { isSilent, onReturn } from "../requests/silence";
 import type { Ability, Home, Homes, Item, Session } from "../api/types";
+import { claim, erase, recalled, remember, remembered } from "../store/database";
+import { forgetEviction } from "../store/keeps";
+import { opensOffline } from "./app_copy";
 import { chosenHome, lastLogin } from "./preferences";
 import { route } from "./router";
 
@@ -51,16 +55,43 @@ export function hrefOf(item: Pick<Item, "home" | "id">, screen = "item"): string
   });
 }
 
+/** Erases all that this browser has stored of the library. */
+export async function eraseStore(): Promise<void> {
+  isConfirmed.value = false;
+  await erase();
+  forgetEviction();
+}
+
+async function accept(fresh: Session | "locked"): Promise<void> {
+  if (fresh === "locked" || !fresh.signedIn) {
+    session.value = fresh;
+    return eraseStore();
+  }
+  if (!(await claim(fresh.login?.id ?? "local"))) return eraseStore().then(() => location.reload());
+  if (fresh.login && fresh.kind) lastLogin.value = fresh.kind;
+  batch(() => {
+    session.value = fresh;
+    isConfirmed.value = true;
+  });
+}
+
 export async function loadSession(): Promise<void> {
   try {
-    const fresh = await get<Session>("/session");
-    if (fresh.login && fresh.kind) lastLogin.value = fresh.kind;
-    session.value = fresh;
+    await accept(await get<Session>("/session"));
+    if (homes.value && connectionError.value) revision.value += 1;
     connectionError.value = undefined;
   } catch (error) {
-    if (error instanceof ApiError && error.status === 401) session.value = "locked";
+    if (error instanceof ApiError && error.status === 401) await accept("locked");
     else connectionError.value = error;
   }
+}
+
+/** The app opens as it was left, until the home says otherwise. An invitation waits for that. */
+async function recallSession(): Promise<void> {
+  await recalled;
+  const last = remembered.get("session") as [Session, Home[]] | undefined;
+  if (last && !session.peek() && route.peek().parts[0] !== "signin")
+    batch(() => ([session.value, homes.value] = last));
 }
 
 const loginCheckMs = 2000;
@@ -69,7 +100,7 @@ const loginCheckMs = 2000;
 export function watchLogin(): () => void {
   const check = async () => {
     const fresh = await get<Session>("/session").catch(() => undefined);
-    if (fresh && !fresh.signedIn) session.value = fresh;
+    if (fresh && !fresh.signedIn) await accept(fresh);
   };
   const timer = setInterval(() => void check(), loginCheckMs);
   return () => clearInterval(timer);
@@ -81,6 +112,7 @@ export async function loadHomes(): Promise<void> {
     const hasChanged = JSON.stringify(fresh) !== JSON.stringify(homes.value);
     if (homes.value && (hasChanged || connectionError.value)) revision.value += 1;
     if (hasChanged) homes.value = fresh;
+    if (connectionError.value && !isConfirmed.value) void loadSession();
     connectionError.value = undefined;
   } catch (error) {
     connectionError.value = error;
@@ -92,7 +124,9 @@ function watchHomes(): () => void {
   let timer: number | undefined;
   let isOver = false;
   const poll = async () => {
-    if (!document.hidden || !homes.peek()) await loadHomes();
+    // With the screen locked, songs are fetched ahead again only once a failure is known to be over.
+    const hasFailed = !!connectionError.peek() && !isSilent.peek();
+    if (!document.hidden || !homes.peek() || hasFailed) await loadHomes();
     const shown = home.peek();
     const isSettled = !connectionError.peek() && shown?.online && shown.scan.state === "idle";
     const pause = homes.peek()?.every((one) => one.online) ? 15_000 : 5000;
@@ -116,5 +150,16 @@ if (!linkSecret) {
   onReturn(() => void (isSignedIn.peek() ? loadHomes() : loadSession()));
   refusals.subscribe(() => void loadSession());
   effect(() => (isSignedIn.value ? watchHomes() : undefined));
+  effect(() => {
+    const error = connectionError.value;
+    isOffline.value =
+      (error instanceof ApiError && error.isPassing) || home.value?.online === false;
+  });
+  if (opensOffline) {
+    void recallSession();
+    effect(() => {
+      if (isConfirmed.value && homes.value) void remember("session", [session.value, homes.value]);
+    });
+  }
   route.subscribe(({ query }) => query.home && (chosenHome.value = query.home));
 }

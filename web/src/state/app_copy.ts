@@ -1,0 +1,33 @@
+// At an HTTPS address the app opens from the copy that worker/main.ts keeps of it.
+
+import { isOffline } from "../requests/client";
+
+export const opensOffline = location.protocol === "https:" && "serviceWorker" in navigator;
+
+/** The copy includes the film player, whose download must not slow the first screen. */
+const firstCopyAfterMs = 3000;
+
+/** Keeps the copy current. After an upgrade the page loads anew, but never while `isBusy`. */
+export function keepAppCopy(isBusy: () => boolean): void {
+  const workers = navigator.serviceWorker;
+  let controller = workers.controller;
+  let isTouched = false;
+  const touch = () => (isTouched = true);
+  const reload = () => !isBusy() && location.reload();
+  const update = () => {
+    if (document.hidden || isOffline.peek()) return;
+    workers
+      .register("/worker.js")
+      .then((registration) => registration.update())
+      .catch(() => {});
+  };
+  addEventListener("pointerdown", touch, { once: true });
+  addEventListener("keydown", touch, { once: true });
+  workers.addEventListener("controllerchange", () => {
+    if (controller) addEventListener("hashchange", reload);
+    if (controller && !isTouched) reload();
+    controller = workers.controller;
+  });
+  setTimeout(() => isOffline.subscribe(update), controller ? 0 : firstCopyAfterMs);
+  document.addEventListener("visibilitychange", update);
+}

@@ -1,0 +1,31 @@
+// A Vite plugin that builds src/worker into worker.js, with the list of the app's files.
+
+import { buildSync } from "esbuild";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import type { Plugin } from "vite";
+
+const publicFiles = ["icon.svg", "icon-192.png", "icon-512.png", "manifest.webmanifest"];
+
+export function serviceWorker(): Plugin {
+  return {
+    name: "hearth-worker",
+    enforce: "post",
+    generateBundle(_, bundle) {
+      const assets = Object.keys(bundle).filter((name) => name.startsWith("assets/"));
+      const paths = ["", ...publicFiles, ...assets.sort()].map((name) => `/${name}`);
+      // The names of assets change with their content.
+      const hash = createHash("sha256").update(paths.join()).update(readFileSync("index.html"));
+      for (const name of publicFiles) hash.update(readFileSync(`public/${name}`));
+      const { outputFiles } = buildSync({
+        entryPoints: ["src/worker/main.ts"],
+        define: { BUILD: JSON.stringify({ version: hash.digest("hex").slice(0, 20), paths }) },
+        target: ["es2020", "safari15"],
+        bundle: true,
+        minify: true,
+        write: false,
+      });
+      this.emitFile({ type: "asset", fileName: "worker.js", source: outputFiles[0]?.contents });
+    },
+  };
+}
