@@ -20,6 +20,7 @@ nav:
       - docs/install.md
       - docs/getting_started.md
       - docs/phone.md
+      - docs/offline.md
       - docs/tv.md
       - docs/dlna.md
       - docs/library.md
