@@ -143,7 +143,7 @@ constexpr CatalogueEntry entries[] = {
      beyond},
     {57, "edge-overload", "Three times as many phones come to an edge as it can pass on.", within},
     {58, "capacity-restart",
-     "All super-peers of the capacity plan restart, with a hundredth of its homes and of its "
+     "All super-peers of the capacity plan restart, with a fiftieth of its homes and of its "
      "processors' speed.",
      within},
 };

@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "checkout_paths.hpp"
+#include <algorithm>
 #include <fmt/format.h>
 #include <fstream>
 #include <iterator>
@@ -55,7 +56,9 @@ TEST(DrillCatalogue, KeepsRunsShortEnoughForManySeeds) {
     const auto drill = load_drill(std::string(entry.name), shipped()).value();
     const bool is_small = nodes_of(drill.topology).size() <= 20;
     EXPECT_LE(duration_of(drill), Millis(is_small ? 360'000 : 180'000)) << entry.name;
-    EXPECT_LE(nodes_of(drill.topology).size(), 100U) << entry.name;
+    // No hundred homes can overload a server.
+    const bool is_herd = std::ranges::count(drill.control.value().without, mechanism::shedding) > 0;
+    EXPECT_LE(nodes_of(drill.topology).size(), is_herd ? 1'500U : 100U) << entry.name;
   }
 }
 
