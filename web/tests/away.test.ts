@@ -308,3 +308,15 @@ test("edits on two devices that go offline, reload and are revoked follow the mo
   for (let seed = first; seed < first + sweep(1, 3); seed += 1)
     await runModel(seed, sweep(12, 40), devices);
 });
+
+test("signing out while offline erases the store, and ends the login at the next contact", async () => {
+  await go(own, "#/settings");
+  await button(own, "Sign out").waitFor();
+  await setOnline(own, false);
+  await button(own, "Sign out").click();
+  await button(own.getByRole("dialog"), "Sign out").click();
+  await heading(own, "Hearth");
+  assert.deepEqual((await stored(own))?.copies ?? [], []);
+  await own.context().setOffline(false);
+  await heading(own, "Sign in to Hearth");
+});

@@ -28,10 +28,11 @@ const server = createServer(({ headers }, response) => {
 });
 await new Promise<void>((settle) => server.listen(0, "127.0.0.1", settle));
 after(() => server.close().closeAllConnections());
+const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+Object.assign(globalThis, { location: new URL(url) });
 
 async function split(demux: Demuxer, file: Buffer, seconds = 0, line = {}) {
   served = { file, bytesMax: Infinity, hasRanges: true, ...line };
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   let breaks = 0;
   const pause = () => Promise.resolve(void (breaks += 1));
   const track = await demux(

@@ -8,7 +8,7 @@ import { homeClock, isOffline, send, withQuery, type ApiError } from "../request
 import { homePath } from "../requests/library";
 import { isConfirmed, unlessOffline } from "../requests/offline";
 import { complain } from "../state/notices";
-import { database, isErased, type Change } from "../store/database";
+import { database, isErased, recalled, type Change } from "../store/database";
 
 export const outbox = signal<Change[]>([]);
 /** Rises when changes that had to wait have reached the home, which may have overruled them. */
@@ -133,10 +133,12 @@ export async function record(
 }
 
 /** Takes over what earlier pages have left. If another tab sends it too, the ids tell the home. */
-const loaded = database()
+const loaded = recalled
+  .then(database)
   .then(async (opened) => {
     const left = await opened.getAll("outbox");
     const known = outbox.peek();
+    if (isErased.peek()) return;
     outbox.value = [...left.filter(({ id }) => !known.some((one) => one.id === id)), ...known];
   })
   .catch(() => {});

@@ -22,14 +22,14 @@ import {
   mdiTune,
 } from "@mdi/js";
 import type { FunctionComponent } from "preact";
-import { send } from "../requests/client";
+import { isOffline } from "../requests/client";
 import type { Ability } from "../api/types";
 import { Words } from "../items/items";
 import { outbox } from "../library/outbox";
 import { MenuLink } from "../pages/lists";
 import { chosenOutput, lastLogin } from "../state/preferences";
 import { keeps } from "../store/keeps";
-import { can, eraseStore, homeId, homes, signedIn } from "../state/session";
+import { can, homeId, homes, signedIn, signOut } from "../state/session";
 import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Heading, Loading } from "../ui/states";
@@ -222,13 +222,13 @@ const groups: Record<string, SettingsPage[]> = {
 const isOffered = ({ needs }: SettingsPage) => needs?.some(can) ?? true;
 
 /** The reload drops whatever the page still holds of the library. */
-async function signOut(): Promise<void> {
+async function askToSignOut(): Promise<void> {
   const kept = keeps.value.length > 0 ? " What is kept on this device is erased." : "";
   const unsent = outbox.value.length > 0 ? " Some changes have not reached the home yet." : "";
-  const text = `To come back, this browser needs a new code.${kept}${unsent}`;
+  const later = isOffline.value ? " The login ends when this browser next reaches the home." : "";
+  const text = `To come back, this browser needs a new code.${kept}${unsent}${later}`;
   if (!(await confirm("Sign out?", text, "Sign out"))) return;
-  await send("DELETE", "/session");
-  await eraseStore();
+  await signOut();
   lastLogin.value = chosenOutput.value = "";
   location.replace("/");
 }
@@ -262,7 +262,7 @@ function Menu() {
           <span class="about">
             Signed in as {login.person ? `${login.person} on ${login.name}` : login.name}
           </span>
-          <Button icon={mdiLogout} onClick={signOut}>
+          <Button icon={mdiLogout} onClick={askToSignOut}>
             Sign out
           </Button>
         </div>

@@ -2,9 +2,18 @@
 
 import { batch, computed, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
-import { ApiError, get, isOffline, refusals, unreachable, withQuery } from "../requests/client";
+import { stored } from "../browser/storage";
+import {
+  ApiError,
+  get,
+  isOffline,
+  refusals,
+  send,
+  unreachable,
+  withQuery,
+} from "../requests/client";
 import { linkSecret } from "../requests/library";
-import { isConfirmed } from "../requests/offline";
+import { isConfirmed, unlessOffline } from "../requests/offline";
 import { isSilent, onReturn } from "../requests/silence";
 import type { Ability, Home, Homes, Item, Session } from "../api/types";
 import { claim, erase, recalled, remember, remembered } from "../store/database";
@@ -56,18 +65,38 @@ export function hrefOf(item: Pick<Item, "home" | "id">, screen = "item"): string
 }
 
 /** Erases all that this browser has stored of the library. */
-export async function eraseStore(): Promise<void> {
+async function eraseStore(): Promise<void> {
   isConfirmed.value = false;
   await erase();
   forgetEviction();
 }
+
+async function endLogin(): Promise<void> {
+  await send("DELETE", "/session");
+  stored.set("signs-out", "");
+}
+
+/** Without a network, the store is erased at once, and the login ends at the next contact. */
+export async function signOut(): Promise<void> {
+  stored.set("signs-out", "yes");
+  await eraseStore();
+  await unlessOffline(endLogin()).catch(() => {});
+}
+
+/** Some versions of Safari never open the store, and the app must start without it. */
+const storePatienceMs = 3000;
 
 async function accept(fresh: Session | "locked"): Promise<void> {
   if (fresh === "locked" || !fresh.signedIn) {
     session.value = fresh;
     return eraseStore();
   }
-  if (!(await claim(fresh.login?.id ?? "local"))) return eraseStore().then(() => location.reload());
+  const isForeign = claim(fresh.login?.id ?? "local").then(async (isOwn) => {
+    if (!isOwn) await eraseStore().then(() => location.reload());
+    return !isOwn;
+  });
+  const isLate = new Promise((settle) => setTimeout(settle, storePatienceMs));
+  if (await Promise.race([isForeign, isLate])) return;
   if (fresh.login && fresh.kind) lastLogin.value = fresh.kind;
   batch(() => {
     session.value = fresh;
@@ -77,6 +106,7 @@ async function accept(fresh: Session | "locked"): Promise<void> {
 
 export async function loadSession(): Promise<void> {
   try {
+    if (stored.get("signs-out")) await endLogin();
     await accept(await get<Session>("/session"));
     if (homes.value && connectionError.value) revision.value += 1;
     connectionError.value = undefined;

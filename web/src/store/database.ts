@@ -61,8 +61,6 @@ interface Schema extends DBSchema {
 
 const name = "hearth";
 const stores = ["values", "keeps", "marks", "copies", "parts", "outbox"] as const;
-/** Some versions of Safari never answer the first request. */
-const openingMs = 10_000;
 
 /** Set for good once this tab, another one or the browser has erased the store. */
 export const isErased = signal(false);
@@ -82,10 +80,7 @@ async function open(): Promise<IDBPDatabase<Schema>> {
 /** A share link's page may be shown to anybody, so it knows nothing of the store. */
 const isOfLink = location.pathname.startsWith("/s/");
 
-const opening = Promise.race([
-  isOfLink ? undefined : open().catch(() => undefined),
-  new Promise<undefined>((giveUp) => setTimeout(giveUp, openingMs)),
-]);
+const opening = isOfLink ? undefined : open().catch(() => undefined);
 
 /** Fails where the browser forbids site data. */
 export async function database(): Promise<IDBPDatabase<Schema>> {
