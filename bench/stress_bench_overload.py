@@ -170,6 +170,7 @@ def greet(address: tuple[str, int], hello: bytes, per_second: float, seconds: fl
     """Offers ClientHellos at that rate, and returns the rate of those that the home answers in
     time, without the first third."""
     selector, began, calls, answers = selectors.DefaultSelector(), time.monotonic(), 0, 0
+    swept = 0.0
     while (now := time.monotonic() - began) < seconds:
         while calls < now * per_second:
             calls += 1
@@ -186,7 +187,12 @@ def greet(address: tuple[str, int], hello: bytes, per_second: float, seconds: fl
                     continue
                 is_handshake = os.read(key.fd, 1) == b"\x16"
                 answers += is_handshake and now > seconds / 3 and now - key.data < PATIENCE_S
-            selector.unregister(key.fileobj)
+            selector.unregister(key.fileobj)  # That closes it.
+        if now > swept + 1:
+            swept = now
+            for key in list(selector.get_map().values()):
+                if now - key.data > PATIENCE_S:
+                    selector.unregister(key.fileobj)
     selector.close()
     return answers / (seconds * 2 / 3)
 
