@@ -1,5 +1,5 @@
-"""Servers beyond saturation, on real sockets. A cgroup gives one server 4.4 % of a core, so that the
-load generators are not the limit. Its useful work is seen from outside, in the table of sockets."""
+"""Servers beyond saturation, on real sockets. A cgroup gives one server 4.4 % of a core, so that
+the load generators are not the limit. Its useful work is read from the table of sockets."""
 
 import contextlib
 import http.client

@@ -70,8 +70,7 @@ inline const Standings outside_households{Standing::stranger, Standing::super_pe
 [[nodiscard]] inline const std::vector<Leave>& allowed() {
   using enum Standing;
   using enum MessageKind;
-  /// To whom a directory tells of their own account.
-  static const Standings enrolled{manager, player, gateway, home, neighbour};
+  static const Standings enrolled{manager, player, gateway, home, neighbour};  // In any account.
   static const std::vector<Leave> table{
       // Events of the household's chain, signed by who hands them in.
       {Role::client, "accounts", append_event, {manager}},

@@ -3,7 +3,7 @@ hearth_layer(node_process FOLDER nodes/common/process
   SOURCES
     drain_socket.cpp log_copy.cpp node_process.cpp operator_socket.cpp order_desk.cpp
     password_workers.cpp running_nodes.cpp runtime_door.cpp short_node.cpp
-    node_list_keeper.cpp disk_health.cpp
+    node_list_keeper.cpp disk_health.cpp node_options.cpp
     health_monitor.cpp link_health.cpp avatar_workers.cpp server_room.cpp connection_tracking.cpp
   HEADERS
     actor_input.hpp actor_system.hpp drain_socket.hpp log_copy.hpp node_options.hpp node_process.hpp

@@ -94,12 +94,11 @@ Result<std::unique_ptr<DrainSocket>> DrainSocket::serve(
 
 void DrainSocket::answer(const relay::DrainShown& shown) {
   const auto& counts = shown.counts;
-  desk_->answer(
-      shown.id,
-      fmt::format(
-          R"({{"draining":{},"homes":{},"clients":{},"tunnels":{},"streams":{},"bills":{},"cut":{}}})",
-          shown.draining, counts.homes, counts.clients, counts.tunnels, counts.streams,
-          counts.bills, counts.streams_cut));
+  desk_->answer(shown.id,
+                fmt::format(R"({{"draining":{},"homes":{},"clients":{},"tunnels":{},"streams":{},)"
+                            R"("bills":{},"cut":{}}})",
+                            shown.draining, counts.homes, counts.clients, counts.tunnels,
+                            counts.streams, counts.bills, counts.streams_cut));
 }
 
 Result<relay::DrainShown> ask_super_peer(const std::filesystem::path& data,

@@ -49,33 +49,6 @@ constexpr Millis list_period{1000};
 
 }  // namespace
 
-Result<seal::Identity> init_node_folder(const std::filesystem::path& data, std::string_view role) {
-  auto folder = DataFolder::open(data, role);
-  if (!folder) {
-    return folder.error();
-  }
-  if (auto known = folder.value()->identity();
-      known || known.error().code != ErrorCode::not_found) {
-    return known;
-  }
-  const auto created = storage::RocksEventLog::create(log_options(data, role));
-  if (!created && created.error().code != ErrorCode::already_exists) {
-    return created.error();
-  }
-  return folder.value()->create_identity();
-}
-
-Result<seal::Identity> begin_home_anew(const std::filesystem::path& data) {
-  const auto folder = DataFolder::open_existing(data, "home");
-  if (!folder) {
-    return folder.error();
-  }
-  auto known = folder.value()->identity();
-  const auto created =
-      known ? storage::RocksEventLog::create(log_options(data, "home")) : known.error();
-  return created ? known : created.error();
-}
-
 struct NodeProcess::State {
   State(const NodeOptions& node_options, StopSource& stop_signals)
       : options(node_options), stop(stop_signals) {}

@@ -33,11 +33,12 @@ class OverloadTest(ClusterTest):
 
     def answers_to_a_herd(self, server):
         host, port = server["listen"][0].rsplit(":", 1)
+        address = (host, int(port))
         chance = random.Random(5)
         with contextlib.ExitStack() as stack:
             os.kill(server["pid"], signal.SIGSTOP)
             try:
-                callers = [stack.enter_context(socket.create_connection((host, int(port)), PATIENCE))
+                callers = [stack.enter_context(socket.create_connection(address, PATIENCE))
                            for _ in range(HERD)]
                 for caller in callers:
                     caller.sendall(hello_of_a_home(server["role"], chance))
