@@ -6,7 +6,7 @@ import type { Reader } from "./reader";
 import { check, type Demuxer, type Frame } from "./track";
 
 /** The content of the first box on `path`, or nothing. */
-function find(bytes: Bytes, ...path: string[]): Bytes {
+export function find(bytes: Bytes, ...path: string[]): Bytes {
   const [type, ...rest] = path;
   if (!type) return bytes;
   for (let at = 0, size = 8; at + 8 <= bytes.length && size >= 8; at += size) {
@@ -42,7 +42,7 @@ function* placesOf(tables: Bytes): Iterable<[number, number]> {
   }
 }
 
-function timescaleOf(header: Bytes): number {
+export function timescaleOf(header: Bytes): number {
   return uint(header, uint(header, 0) === 1 ? 20 : 12, 4);
 }
 

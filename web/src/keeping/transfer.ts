@@ -1,6 +1,7 @@
 // Fetches one item into the store, from where an earlier try has stopped.
 
 import type { Item } from "../api/types";
+import { zeros } from "../gapless/bytes";
 import { planQuestion } from "../player/film";
 import { askPlan } from "../player/film_lookahead";
 import { asVersion, chosenVersions } from "../player/film_versions";
@@ -22,6 +23,7 @@ import {
   rereadCopies,
 } from "../store/copies";
 import type { Copy } from "../store/database";
+import { shift, shiftsOf } from "./film_times";
 import { formOf, songUrl, type Job } from "./forms";
 
 const partBytes = 2 * 2 ** 20;
@@ -162,12 +164,17 @@ export class Transfer {
     list.searchParams.set("container", "mp4");
     list.searchParams.set("background", "1");
     const text = await (await this.whole(list.href)).text();
-    const names = text.match(/(header\.mp4|segment\.m4s)\?[^"\n]*/g) ?? [];
+    const [headerName = "", ...names] = text.match(/(header\.mp4|segment\.m4s)\?[^"\n]*/g) ?? [];
+    const bytesOf = async (name: string) =>
+      new Uint8Array(await (await this.whole(new URL(name, list).href)).arrayBuffer());
     const cut = `${names.length} ${names[names.length - 1]}`;
     let copy = known?.version === cut ? known : { ...start, plan, version: cut, type: "video/mp4" };
     for (const name of names.slice(copy.parts)) {
-      const fragment = await this.whole(new URL(name, list).href);
-      copy = await appendPart(copy, fragment, (copy.parts + 1) / names.length);
+      const header = copy.parts === 0 ? await bytesOf(headerName) : zeros(0);
+      const fragment = await bytesOf(name);
+      if (copy.parts === 0) copy = { ...copy, shifts: shiftsOf(header, fragment) };
+      shift(fragment, copy.shifts ?? []);
+      copy = await appendPart(copy, new Blob([header, fragment]), (copy.parts + 1) / names.length);
     }
   }
 }

@@ -67,22 +67,29 @@ isErased.subscribe((isGone) => {
   copies.value = new Map();
 });
 
+async function writePart(copy: Copy, grown: Copy, part: Blob | ArrayBuffer): Promise<void> {
+  const { key } = copy;
+  const transaction = (await database()).transaction(["copies", "parts"], "readwrite");
+  const [facts, parts] = [transaction.objectStore("copies"), transaction.objectStore("parts")];
+  // A request that fails tells the cause, and its transaction then says only that it has aborted.
+  transaction.done.catch(() => {});
+  if (copy.parts === 0) await parts.delete(partsOf(key));
+  else if (JSON.stringify(await facts.get(key)) !== JSON.stringify(copy))
+    throw new TypeError("Another tab is fetching this file.");
+  await parts.put(part, [key, copy.parts]);
+  await facts.put(grown, key);
+  await transaction.done;
+}
+
 /** Adds a part to `copy`, which has none at the start of a file, and returns what it has become. */
 export async function appendPart(copy: Copy, part: Blob, share: number): Promise<Copy> {
   const { key } = copy;
   const grown = { ...copy, size: copy.size + part.size, parts: copy.parts + 1, share };
-  const transaction = (await database()).transaction(["copies", "parts"], "readwrite");
-  const [facts, parts] = [transaction.objectStore("copies"), transaction.objectStore("parts")];
-  const write = async () => {
-    const fits = copy.parts === 0 || JSON.stringify(await facts.get(key)) === JSON.stringify(copy);
-    if (!fits) throw new TypeError("Another tab is fetching this file.");
-    await Promise.all([
-      copy.parts === 0 && parts.delete(partsOf(key)),
-      parts.put(part, [key, copy.parts]),
-      facts.put(grown, key),
-    ]);
-  };
-  await Promise.all([write(), transaction.done]);
+  await writePart(copy, grown, part).catch(async (error: Error) => {
+    // In a private window, WebKit has its store in memory, and refuses blobs.
+    if (error.name !== "UnknownError") throw error;
+    await writePart(copy, grown, await part.arrayBuffer());
+  });
   if (share === 1) {
     await rereadCopies(key);
     announce(key);
@@ -110,7 +117,9 @@ export async function checkCopy(url: string): Promise<boolean> {
   if (!key || !file) return false;
   try {
     const parts = await (await database()).getAll("parts", partsOf(key));
-    await Promise.all([file.blob, ...parts].map((part) => part.slice(-1).arrayBuffer()));
+    await Promise.all(
+      [file.blob, ...parts].map((part) => new Blob([part]).slice(-1).arrayBuffer()),
+    );
     return true;
   } catch {
     await dropCopy(key).catch(() => forget(key));

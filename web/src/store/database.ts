@@ -31,6 +31,8 @@ export interface Copy {
   share: number;
   /** Of a film. */
   plan?: PlaybackPlan;
+  /** Of a film made of fragments: what keeping/film_times.ts takes off their times. */
+  shifts?: number[];
 }
 
 /** A change of personal data that the home has not confirmed. */
@@ -55,7 +57,7 @@ interface Schema extends DBSchema {
   /** What has been changed here since the home described a kept item, by the item's id. */
   marks: { key: string; value: Partial<Item> };
   copies: { key: string; value: Copy };
-  parts: { key: [key: string, number: number]; value: Blob };
+  parts: { key: [key: string, number: number]; value: Blob | ArrayBuffer };
   outbox: { key: string; value: Change };
 }
 
