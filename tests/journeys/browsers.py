@@ -1,4 +1,4 @@
-"""Real browsers on a host of the journey's network, each with a clean profile."""
+"""Real browsers on a host of the journey's network, each with the profile of its folder."""
 
 import contextlib
 import itertools
@@ -17,6 +17,8 @@ MARIONETTE_PORT = 2828
 
 def trust(database, root):
     """Makes an NSS database that trusts the CA in the file `root`, or no further CA for None."""
+    if database.exists():
+        return
     database.mkdir(parents=True)
     run("certutil", "-d", f"sql:{database}", "-N", "--empty-password")
     if root:
@@ -70,14 +72,19 @@ class Firefox:
             digits += byte
         return json.loads(self.stream.read(int(digits)))
 
-    def call(self, command, **parameters):
-        message = json.dumps([0, next(self.numbers), f"WebDriver:{command}", parameters]).encode()
+    def call(self, command, domain="WebDriver", **parameters):
+        message = json.dumps([0, next(self.numbers), f"{domain}:{command}", parameters]).encode()
         self.stream.write(b"%d:%s" % (len(message), message))
         self.stream.flush()
         _, _, error, result = self.receive()
         if error:
             raise RuntimeError(f"{command}: {error['error']}: {error['message']}")
         return result.get("value")
+
+    def quit(self):
+        """Lets it write its profile, from which it can be started again."""
+        self.call("Quit", "Marionette")
+        self.stream.read()
 
     def open(self, url):
         self.call("Navigate", url=url)
