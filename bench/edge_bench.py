@@ -11,6 +11,10 @@ A warm connection has just loaded the page. A cold one is closed before the cloc
 sound runs from the click on "Play" to the event `playing`: in Hearth's app on an album's page, and
 for the peer on a bare page with one audio element. The covers are in the home's cache but not in
 the browser's, and nginx serves the same bytes.
+
+The part `away` plays an album of ten tracks of four minutes. Next is tapped once the songs ahead
+have arrived, and the peer's page then asks nginx for another file. For the tunnel, the kernel drops
+all packets after a minute, and the player skips through what it has until it falls silent.
 """
 
 import contextlib
@@ -42,11 +46,14 @@ ROUNDS = int(os.environ.get("HEARTH_BENCH_ROUNDS", "5"))
 ROUND_TRIP_MS = 80
 FILM_MIB, DOWNLOADS = 256, 4
 ALBUMS = 60
+LONG_TRACKS, LONG_TRACK_S, CUT_AT_S = 10, 240, 60
 PEER_PORT = 8443
 PEER_PAGE = """<!doctype html><meta name=viewport content="width=device-width">
 <link rel=icon href=data:,><main><audio></audio><button onclick="
 const audio = document.querySelector('audio'); audio.src = '/1/track.mp3'; audio.play()
-">Play</button></main>"""
+">Play</button><button onclick="
+const audio = document.querySelector('audio'); audio.src = '/1/next.mp3?' + Date.now(); audio.play()
+">Next</button></main>"""
 Steps = Callable[..., Any]
 
 
@@ -212,6 +219,44 @@ def measure_latency(work: Path) -> None:
     print(f"{'First load, compressed kB':48}{first_load / 1000:9.2f}{'-':>9}{'-':>7}{1:7}")
 
 
+@contextlib.contextmanager
+def tunnel() -> Iterator[None]:
+    nft = (*network.enter("gateway"), "nft")
+    run(*nft, "table inet tunnel { chain c { type filter hook input priority 0; policy drop; }; }")
+    yield
+    run(*nft, "delete table inet tunnel")
+
+
+def measure_away(work: Path) -> None:
+    sound = make(work / "sound.mp3", [f"anoisesrc=d={LONG_TRACK_S}:c=pink:r=44100"],
+                 "-ac 2 -b:a 256k -id3v2_version 0").read_bytes()
+    (work / "Media/1").mkdir(parents=True)
+    for number, name in enumerate(["track", "next", *range(LONG_TRACKS - 2)], 1):
+        tags = id3v2((b"TALB", b"\0Long"), (b"TPE1", b"\0Ann"), (b"TRCK", b"\0%d" % number))
+        (work / f"Media/1/{name}.mp3").write_bytes(tags + sound)
+    with (hearth(work, LONG_TRACKS, "--drills", "--netns") as cluster,
+          peer(cluster, work / "peer") as (url, _, _),
+          chromium("gateway", work / "browser", HERE / "edge_bench_steps.mjs", cluster.edge["ca"],
+                   cluster.edge["address"].split(":")[0]) as browser):
+        home, page = cluster.edge["url"], f"{url}/peer/page.html"
+        albums = cluster.request(f"/api/v1/homes/{cluster.home()['id']}/views/albums")[2]
+        album = f"{home}/#/item/{json.loads(albums)['items'][0]['id']}"
+        browser("signIn", cluster.invitation())
+        add_distance(cluster)
+        report("Opening again to the start screen, cold, ms",
+               [(browser("reopen", home, ".shelf"), browser("reopen", page, "button"))
+                for _ in range(ROUNDS)])
+        report("Next to sound, fetched ahead, ms",
+               [(browser("nextToSound", album), browser("nextToSound", page))
+                for _ in range(ROUNDS)])
+        lasted = []
+        for where in (album, page):
+            browser("playUntil", where, CUT_AT_S)
+            with tunnel():
+                lasted.append(browser("secondsLeft") / 60)
+        report("Music after a cut at one minute, minutes", [(lasted[0], lasted[1])])
+
+
 def measure_screens(work: Path) -> None:
     make_albums(work / "Media")
     film = padded_film(work / "Media/Big.mp4", FILM_MIB)
@@ -227,7 +272,7 @@ def measure_screens(work: Path) -> None:
 def measure(work: Path) -> None:
     print(f"{'metric (peer)':48}{'ours':>9}{'peer':>9}{'ratio':>7}{'rounds':>7}", flush=True)
     for name, part in (("cpu", measure_cpu), ("latency", measure_latency),
-                       ("screen", measure_screens)):
+                       ("away", measure_away), ("screen", measure_screens)):
         if os.environ.get("HEARTH_BENCH_PART", "") in ("", name):
             part(work / name)
 

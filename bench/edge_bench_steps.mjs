@@ -60,6 +60,68 @@ async function loadImages(page, url, isCold, images) {
   }, images);
 }
 
+/** From the start of the navigation, without a connection, until `selector` is drawn. */
+async function reopen(page, url, selector) {
+  await page.goto(url);
+  await page.waitForTimeout(5000); // The app makes its copy meanwhile.
+  await page.goto("about:blank");
+  await page.evaluate(() => chrome.benchmarking.closeConnections());
+  const tab = await page.context().newPage();
+  await tab.addInitScript((wanted) => {
+    window.shown = new Promise((resolve) => {
+      const look = () =>
+        document.querySelector(wanted) && requestAnimationFrame(() => resolve(performance.now()));
+      new MutationObserver(look).observe(document, { subtree: true, childList: true });
+    });
+  }, selector);
+  await tab.goto(url);
+  return tab.evaluate(() => window.shown).finally(() => tab.close());
+}
+
+const activeAudio = "audio[data-active], main audio";
+
+async function playUntil(page, url, seconds) {
+  await prepare(page, url, false);
+  await button(page.getByRole("main"), "Play").tap();
+  await page.waitForFunction(
+    ([which, least]) => document.querySelector(which).currentTime > least,
+    [activeAudio, seconds],
+    { polling: 200, timeout: 30_000 + seconds * 1000 },
+  );
+}
+
+async function nextToSound(page, url) {
+  await playUntil(page, url, 10);
+  await page.evaluate(() => {
+    const next = (type) =>
+      new Promise((resolve) => addEventListener(type, () => resolve(performance.now()), true));
+    window.times = Promise.all([next("click"), next("playing")]);
+  });
+  await button(page, "Next").tap();
+  const [tapped, sounded] = await page.evaluate(() => window.times);
+  return sounded - tapped;
+}
+
+/** Skips to the end of what is buffered again and again, and adds up how far that gets. */
+function secondsLeft(page) {
+  return page.evaluate(async (which) => {
+    let seconds = 0;
+    let [audio, source, at] = [];
+    for (let idle = 0; idle < 20; idle += 1) {
+      await new Promise((resolve) => setTimeout(resolve, 500));
+      audio = document.querySelector(which);
+      if (audio.src !== source) [source, at] = [audio.src, audio.currentTime];
+      if (audio.readyState < 3) continue;
+      if (audio.currentTime > at) idle = 0;
+      seconds += audio.currentTime - at;
+      at = audio.currentTime;
+      const end = audio.buffered.end(audio.buffered.length - 1);
+      if (end > at + 10) audio.currentTime = Math.min(end - 5, at + 60);
+    }
+    return seconds;
+  }, activeAudio);
+}
+
 let screen;
 
 const bar = (page) => page.getByRole("region", { name: "Player" });
@@ -170,7 +232,8 @@ async function moveAndPause(page, album) {
 }
 
 const steps = { firstLoad, listAlbums, cookie, tapToSound, loadImages };
-await serveSteps({ ...steps, signIn, addScreen, playAndPause, moveAndPause }, [
+const away = { reopen, playUntil, nextToSound, secondsLeft };
+await serveSteps({ ...steps, ...away, signIn, addScreen, playAndPause, moveAndPause }, [
   "--enable-benchmarking",
   "--enable-net-benchmarking",
   `--host-resolver-rules=MAP *.hearth.localhost ${process.argv[2]}`,
