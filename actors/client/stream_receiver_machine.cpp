@@ -19,6 +19,9 @@ constexpr std::size_t grant_bytes = 8;
 constexpr int slow_start_round_trips = 8;
 constexpr Millis slow_start_max{1500};
 
+/// On a direct path the home need not dial, and sends its header or a heartbeat within 2 s.
+constexpr Millis direct_opening_max{2500};
+
 }  // namespace
 
 bool worth_retrying(ErrorCode code) {
@@ -210,7 +213,8 @@ void StreamReceiverMachine::grant(std::uint64_t window, Instant now, ReceiverEff
 void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
                                  ReceiverEffects& effects) {
   const bool opening = media_data_.empty();
-  const auto opening_max = home_is_opening_ ? stream_slow_opening_max : stream_opening_max;
+  const auto unheard_max = plan_.route.direct ? direct_opening_max : stream_opening_max;
+  const auto opening_max = home_is_opening_ ? stream_slow_opening_max : unheard_max;
   if (opening && now - opened_at_ >= opening_max) {
     HEARTH_PROBE(true, "client: a stream does not begin in time");
     fail({ErrorCode::timed_out, "the stream did not begin in time"}, true, effects);

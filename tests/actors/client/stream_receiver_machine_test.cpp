@@ -418,6 +418,15 @@ TEST(StreamReceiver, TakesACutDirectPathForBrokenAndNotForSlow) {
   expect_broken(stream.after(300ms), ErrorCode::timed_out, true);
 }
 
+TEST(StreamReceiver, NoticesADirectPathThatIsCutBeforeTheHeader) {
+  StreamRoute route;
+  route.direct.emplace();
+  Stream stream{request_for(10), route};
+  stream.paired();
+  EXPECT_FALSE(stream.after(2400ms).broken);
+  expect_broken(stream.after(receiver_tick), ErrorCode::timed_out, true);
+}
+
 TEST(StreamReceiver, LeavesSlowStartOutOfThePace) {
   Stream stream{request_for(5'000'000)};
   stream.paired();
