@@ -71,6 +71,7 @@ nav:
       - docs/dev/awkward_films.md
       - docs/dev/drills.md
       - docs/dev/promise_checks.md
+      - docs/dev/load_generator.md
       - docs/dev/formats/README.md
       - docs/dev/glossary.md
       - docs/dev/dependencies.md
