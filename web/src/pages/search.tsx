@@ -1,6 +1,6 @@
 import { mdiMagnify } from "@mdi/js";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { lacksView, withQuery } from "../requests/client";
+import { isOffline, lacksView, withQuery } from "../requests/client";
 import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
 import { namesMonth } from "../text/format";
@@ -15,7 +15,9 @@ import { Empty, Failure, Heading, Loading } from "../ui/states";
 const pauseInTypingMs = 200;
 
 const nothingFor = (words: string) =>
-  `Nothing was found for “${words}”. Check the spelling, or use fewer words.`;
+  isOffline.value
+    ? `Nothing that is kept on this device matches “${words}”.`
+    : `Nothing was found for “${words}”. Check the spelling, or use fewer words.`;
 
 interface Group {
   /** The view that is searched, or "files" for all files and folders. */

@@ -224,7 +224,7 @@ const isOffered = ({ needs }: SettingsPage) => needs?.some(can) ?? true;
 /** The reload drops whatever the page still holds of the library. */
 async function askToSignOut(): Promise<void> {
   const kept = keeps.value.length > 0 ? " What is kept on this device is erased." : "";
-  const unsent = outbox.value.length > 0 ? " Some changes have not reached the home yet." : "";
+  const unsent = outbox.value.length > 0 ? " Changes that the home lacks are lost." : "";
   const later = isOffline.value ? " The login ends when this browser next reaches the home." : "";
   const text = `To come back, this browser needs a new code.${kept}${unsent}${later}`;
   if (!(await confirm("Sign out?", text, "Sign out"))) return;
