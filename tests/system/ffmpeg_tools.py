@@ -33,7 +33,7 @@ def make_once(path, arguments, identity):
     """Lets FFmpeg write a file. The result is kept beside the demo library, for any test that gives
     the same `identity`, which must cover the options and the content of the inputs."""
     media = os.environ.get("HEARTH_MEDIA")
-    if not media or not identity:
+    if not media or not identity or "%d" in path.name:  # A pattern stands for many files.
         output_of(["ffmpeg", "-v", "error", *arguments, path])
         return path
     key = repr((identity, path.suffix, os.stat(shutil.which("ffmpeg")).st_mtime))
