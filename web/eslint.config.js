@@ -20,6 +20,7 @@ const layers = [
   ["requests", "tv"],
   ["store", "worker"],
   ["text", "play_rules"],
+  ["words"],
   ["api", "browser", "styles", "hls.d.ts"],
 ];
 
