@@ -1,4 +1,5 @@
 import type { Item } from "../api/types";
+import { t } from "../words/words";
 
 export interface Chapter {
   index: number;
@@ -11,7 +12,7 @@ export interface Chapter {
 export function chaptersOf({ chapters = [], durationMs = 0 }: Partial<Item> = {}): Chapter[] {
   return chapters.map(({ title, startMs }, index) => ({
     index,
-    title: title || `Chapter ${index + 1}`,
+    title: title || t("Chapter {number}", { number: index + 1 }),
     start: startMs / 1000,
     end: (chapters[index + 1]?.startMs ?? durationMs) / 1000,
   }));

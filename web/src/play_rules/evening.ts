@@ -1,10 +1,13 @@
 // What the app and the TV's page share for watching a series. It runs on Chromium 56.
 
 import type { Item } from "../api/types";
+import { t } from "../words/words";
 import { indexAt } from "./chapters";
 
 /** The length of the countdown to the next episode. */
 export const countdownS = 10;
+/** When so many episodes have ended without a touch, the next one waits. The home's player agrees. */
+export const untouchedEpisodesMax = 3;
 
 export interface Skip {
   label: string;
@@ -20,19 +23,22 @@ export function skipAt(
 ): Skip | undefined {
   const { skip, skipToMs: toMs = 0 } = chapters[indexAt(chapters, seconds)] ?? {};
   if (!skip || seconds * 1000 >= toMs - 1000) return undefined;
-  return { label: `Skip ${skip}`, toMs, isToEnd: toMs >= durationMs };
+  const label = skip === "intro" ? t("Skip intro") : t("Skip credits");
+  return { label, toMs, isToEnd: toMs >= durationMs };
 }
 
 export const subtitleSizes: [percent: number, name: string][] = [
-  [75, "Small"],
-  [100, "Normal"],
-  [130, "Large"],
-  [170, "Very large"],
+  [75, t("Small")],
+  [100, t("Normal")],
+  [130, t("Large")],
+  [170, t("Very large")],
 ];
 export const delayStepMs = 250;
 
 export function delayName(delayMs: number): string {
-  return delayMs ? `${Math.abs(delayMs) / 1000} s ${delayMs > 0 ? "later" : "earlier"}` : "None";
+  const seconds = Math.abs(delayMs) / 1000;
+  if (delayMs === 0) return t("None");
+  return delayMs > 0 ? t("{seconds} s later", { seconds }) : t("{seconds} s earlier", { seconds });
 }
 
 const statedTimes = new WeakMap<TextTrackCue, [start: number, end: number]>();

@@ -7,6 +7,7 @@ import { chaptersOf, indexAt } from "../play_rules/chapters";
 import type { Change, Output } from "./output_interface";
 import { local } from "./player";
 import { following, type Queue } from "../play_rules/queue";
+import { nextPlace, previousPlace } from "../play_rules/steps";
 import type { Remote } from "./remote";
 
 /** The chosen TV or speaker. Only choice.ts sets it. */
@@ -46,21 +47,19 @@ export function jump(index: number): void {
 }
 
 const nextIndex = computed(() => following(queue.value, repeat.value === "off" ? "off" : "all"));
-/** Next and Previous move by the chapters of a book, but by the episodes of a series. */
-const steps = computed(() => (current.value?.kind === "audio" ? chapters.value : []));
-const nextChapter = computed(() => steps.value[(chapter.value?.index ?? -1) + 1]);
-export const hasNext = computed(() => !!nextChapter.value || nextIndex.value !== undefined);
+const nextChapterS = computed(() => nextPlace(current.value ?? {}, position.value));
+export const hasNext = computed(
+  () => nextChapterS.value !== undefined || nextIndex.value !== undefined,
+);
 
 export function next(): void {
-  if (nextChapter.value) seek(nextChapter.value.start);
+  if (nextChapterS.value !== undefined) seek(nextChapterS.value);
   else if (nextIndex.value !== undefined) jump(nextIndex.value);
 }
 
 export function previous(): void {
-  const { index = 0, start = 0 } = steps.value[chapter.value?.index ?? 0] ?? {};
-  const earlier = steps.value[index - 1];
-  if (current.value?.kind === "image") jump(queue.value.index - 1);
-  else if (position.value > start + 3) seek(start);
-  else if (earlier || queue.value.index === 0) seek(earlier?.start ?? 0);
-  else jump(queue.value.index - 1);
+  const place = previousPlace(current.value ?? {}, position.value);
+  const { index } = queue.value;
+  if (place === undefined && (index > 0 || current.value?.kind === "image")) jump(index - 1);
+  else seek(place ?? 0);
 }
