@@ -84,6 +84,9 @@ LanLines playback_lines(const Json& playback) {
       lines.push_back(fmt::format("  {}: {}", track, text_at(playback, track)));
     }
   }
+  if (flag_at(playback, "asksIfWatching")) {
+    lines.emplace_back("  Are you still watching? `hearth renderer resume` goes on.");
+  }
   if (playback.contains("error")) {
     lines.push_back("  " + text_at(playback, "error"));
   }
@@ -207,8 +210,8 @@ void add_renderer_group(CLI::App& app, Invocation& invocation,
       [](const ApiClient& api, const PlayFlags& given) { return api.get(given.path()); });
   add("pause", "Pause the track", post("/pause"));
   add("resume", "Continue after a pause or a stop", post("/resume"));
-  add("next", "Play the next track", post("/next"));
-  add("previous", "Play the previous track", post("/previous"));
+  add("next", "Play the next track, or the next chapter of a book", post("/next"));
+  add("previous", "Play the previous track, or go back a chapter in a book", post("/previous"));
   add("stop", "Stop, and save the position at the home", post("/stop"));
   add("seek", "Go to a position in the track", seek_renderer)
       ->add_option("position", flags->value, "Like 90, 1:30, +30 or -10")

@@ -54,4 +54,36 @@ std::vector<ChapterSkip> chapter_skips(const home::Item& item) {
   return skips;
 }
 
+std::optional<Millis> next_chapter_start(const home::Item& item, Millis position) {
+  for (const auto& chapter : item.details.chapters) {
+    if (Millis(chapter.start_ms) > position && chapter.start_ms < item.duration_ms) {
+      return Millis(chapter.start_ms);
+    }
+  }
+  return std::nullopt;
+}
+
+bool steps_by_chapter(const home::Item& item) {
+  return item.kind == home::ItemKind::audio && !item.details.chapters.empty();
+}
+
+std::optional<Millis> next_place(const home::Item& item, Millis position) {
+  constexpr Millis seek_error{50};  // A seek may land a little before its target.
+  return steps_by_chapter(item) ? next_chapter_start(item, position + seek_error) : std::nullopt;
+}
+
+std::optional<Millis> previous_place(const home::Item& item, Millis position) {
+  const auto before = position - Millis{3000};
+  if (item.kind == home::ItemKind::image || before <= Millis{0}) {
+    return std::nullopt;
+  }
+  Millis place{0};
+  for (const auto& chapter : item.details.chapters) {
+    if (steps_by_chapter(item) && Millis(chapter.start_ms) < before) {
+      place = Millis(chapter.start_ms);
+    }
+  }
+  return place;
+}
+
 }  // namespace hearth::media

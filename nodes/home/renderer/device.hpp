@@ -21,7 +21,8 @@ struct SubtitleStyle {
 /// What a screen draws over a film.
 struct Overlay {
   SubtitleStyle subtitles = {};
-  bool continues = false;  ///< Another track starts by itself when this one has ended.
+  bool continues = false;         ///< Another track starts by itself when this one has ended.
+  bool asks_if_watching = false;  ///< As `Player::asks_if_watching`.
   friend bool operator==(const Overlay&, const Overlay&) = default;
 };
 

@@ -42,9 +42,12 @@ PlaybackJson summary_json(Player& player, const Listener& listener) {
     json["collecting"] = player.is_collecting();
   }
   if (const auto& sleep = player.sleep_timer(); sleep.is_after_track) {
-    json["sleep"]["afterTrack"] = true;
+    json["sleep"][sleep.is_after_chapter ? "afterChapter" : "afterTrack"] = true;
   } else if (const auto now = http::EventLoop::now(); sleep.at > now) {
     json["sleep"]["afterMs"] = std::chrono::ceil<Millis>(sleep.at.value_or(now) - now).count();
+  }
+  if (player.asks_if_watching()) {
+    json["asksIfWatching"] = true;
   }
   if (const auto* style = player.subtitle_style()) {
     json["subtitleStyle"] = {{"sizePercent", style->size_percent},

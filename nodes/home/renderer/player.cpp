@@ -2,6 +2,7 @@
 
 #include "messages/seal/random.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/media/chapter_rule.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/renderer/clock_text.hpp"
@@ -54,11 +55,12 @@ Millis Player::position() const {
 
 std::uint32_t Player::version() {
   const auto summary =
-      fmt::format("{} {} {} {} {} {} {} {} {} {} {}", static_cast<int>(queue_.state()),
+      fmt::format("{} {} {} {} {} {} {} {} {} {} {} {} {}", static_cast<int>(queue_.state()),
                   queue_.revision(), is_gone_, is_collecting(), offer_.sound.value_or(UINT32_MAX),
                   offer_.subtitle.value_or(UINT32_MAX),
                   sleep_.at.value_or(Instant{}).time_since_epoch().count(), sleep_.is_after_track,
-                  problem(), style_.size_percent, style_.delay.count());
+                  sleep_.is_after_chapter, asks_if_watching(), problem(), style_.size_percent,
+                  style_.delay.count());
   changes_.update(summary, position(), queue_.state() == PlayState::playing && !is_gone_);
   return changes_.version();
 }
@@ -152,6 +154,7 @@ void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& 
     home_ = request.wish.home;
     wishes_ = request.wishes;
     style_.delay = {};
+    note_touch();
     loads_paused_ = request.is_paused;
     queue_.reset(list.value());
     recorder_.begin_queue();
@@ -300,7 +303,9 @@ void Player::resume(const Done& done) {
 
 void Player::next(const Done& done) {
   submit_for_queue(starts_.hold(done), [this](const Done& finish) {
-    if (const auto index = queue_.list().next()) {
+    if (const auto place = media::next_place(queue_.current(), position())) {
+      move_to(*place, finish);
+    } else if (const auto index = queue_.list().next()) {
       jump(*index, std::nullopt, finish);
     } else {
       finish(Error{ErrorCode::not_found, "this is the last track of the queue"});
@@ -308,10 +313,15 @@ void Player::next(const Done& done) {
   });
 }
 
-void Player::previous(const Done& done) {
-  submit_for_queue(starts_.hold(done), [this](const Done& finish) {
-    const auto index = queue_.list().index;
-    jump(index == 0 ? 0 : index - 1, std::nullopt, finish);
+void Player::previous(PreviousBy asker, const Done& done) {
+  submit_for_queue(starts_.hold(done), [this, asker](const Done& finish) {
+    const auto place = media::previous_place(queue_.current(), position());
+    if (place && (asker == PreviousBy::key || media::steps_by_chapter(queue_.current()))) {
+      move_to(*place, finish);
+    } else {
+      const auto index = queue_.list().index;
+      jump(index == 0 ? 0 : index - 1, std::nullopt, finish);
+    }
   });
 }
 
@@ -360,29 +370,32 @@ void Player::empty_queue() {
 }
 
 void Player::seek(Millis position, const Done& done) {
-  submit_for_queue(starts_.hold(done), [this, position](const Done& finish) {
-    const auto arrive = [this, position, finish] {
-      queue_.sought(position, http::EventLoop::now());
-      recorder_.save_position();
-      finish({});
-    };
-    const bool needs_new_stream = !queue_.is_loaded() || queue_.is_transcoded();
-    const bool seeks_now = queue_.state() == PlayState::paused && remote_.seeks_in_pause();
-    if (queue_.duration() != Millis(0) && position >= queue_.duration()) {
-      finish(Error{ErrorCode::value_invalid,
-                   fmt::format("{} is past the end of the track, which lasts {}",
-                               clock_text(position), clock_text(queue_.duration()))});
-    } else if (needs_new_stream && queue_.state() == PlayState::paused) {
-      stop_as(PlayState::paused, on_success(finish, arrive));
-    } else if (needs_new_stream) {
-      jump(queue_.list().index, position, finish);
-    } else if (!seeks_now && queue_.defer_seek(position, http::EventLoop::now())) {
-      recorder_.save_position();
-      finish({});
-    } else {
-      remote_.seek(position, on_success(finish, arrive));
-    }
-  });
+  submit_for_queue(starts_.hold(done),
+                   [this, position](const Done& finish) { move_to(position, finish); });
+}
+
+void Player::move_to(Millis position, const Done& done) {
+  const auto arrive = [this, position, done] {
+    queue_.sought(position, http::EventLoop::now());
+    recorder_.save_position();
+    done({});
+  };
+  const bool needs_new_stream = !queue_.is_loaded() || queue_.is_transcoded();
+  const bool seeks_now = queue_.state() == PlayState::paused && remote_.seeks_in_pause();
+  if (queue_.duration() != Millis(0) && position >= queue_.duration()) {
+    done(Error{ErrorCode::value_invalid,
+               fmt::format("{} is past the end of the track, which lasts {}", clock_text(position),
+                           clock_text(queue_.duration()))});
+  } else if (needs_new_stream && queue_.state() == PlayState::paused) {
+    stop_as(PlayState::paused, on_success(done, arrive));
+  } else if (needs_new_stream) {
+    jump(queue_.list().index, position, done);
+  } else if (!seeks_now && queue_.defer_seek(position, http::EventLoop::now())) {
+    recorder_.save_position();
+    done({});
+  } else {
+    remote_.seek(position, on_success(done, arrive));
+  }
 }
 
 void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {

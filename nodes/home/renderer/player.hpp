@@ -20,7 +20,12 @@ namespace hearth::renderer {
 struct Sleep {
   std::optional<Instant> at = {};
   bool is_after_track = false;
+  bool is_after_chapter = false;  ///< Only with `is_after_track`, which ends the last chapter.
 };
+
+/// Who asks for Previous. Only a key restarts a track without chapters, because the route and the
+/// command have promised the previous track to scripts, which do not know the position.
+enum class PreviousBy : std::uint8_t { key, request };
 
 /// Player plays the queue of one output, in the scope of whoever started that queue.
 ///
@@ -46,8 +51,9 @@ class Player final {
   void pause(const Done& done);
   /// Also continues after a halt, a failure or a takeover.
   void resume(const Done& done);
+  /// These two follow `media::next_place` and `media::previous_place`.
   void next(const Done& done);
-  void previous(const Done& done);
+  void previous(PreviousBy asker, const Done& done);
   /// Stops, and keeps the queue. The URLs die even if the renderer does not answer.
   void halt(const Done& done);
   /// Like `halt`, but it empties the queue, so that no key of the device can go on with it.
@@ -63,6 +69,8 @@ class Player final {
   /// Sets the volume if a level is given, and replies with the level that the renderer reports.
   void volume(std::optional<unsigned> level, const media::Reply<unsigned>& reply);
 
+  /// Somebody has given an order or pressed a key, and so is awake.
+  void note_touch() { untouched_episodes_ = 0; }
   /// The device has news.
   void poll_soon() { commands_.poll_soon(); }
   /// As `ChangeWatch::wait`. The device is polled more often meanwhile.
@@ -81,6 +89,8 @@ class Player final {
   [[nodiscard]] const Listener& listener() const { return source_.listener(); }
   [[nodiscard]] const ListenerSource& source() const { return source_; }
   [[nodiscard]] const Sleep& sleep_timer() const { return sleep_; }
+  /// Several episodes have ended untouched, so the present one waits in a pause.
+  [[nodiscard]] bool asks_if_watching() const;
   /// Null unless the output is a screen.
   [[nodiscard]] const SubtitleStyle* subtitle_style() const {
     return remote_.draws_overlay() ? &style_ : nullptr;
@@ -103,10 +113,13 @@ class Player final {
   void collect_more();
   void change_track(const TrackList& list, bool must_play, const Done& done);
   void empty_queue();
+  void move_to(Millis position, const Done& done);
 
   void poll(const Done& done);
   [[nodiscard]] std::optional<Millis> on_idle();
   void react(const Observation& seen, const Done& done);
+  void sleep_if_chapter_ended(Millis from, Millis elapsed);
+  [[nodiscard]] unsigned untouched_after_track() const;
   void seek_as_due(const Observation& seen, const Done& done);
   [[nodiscard]] ItemId gapless_next() const;
   void announce_next(const Done& done);
@@ -149,7 +162,8 @@ class Player final {
   SubtitleStyle style_;
   std::string problem_;
   unsigned skipped_in_a_row_ = 0;
-  bool loads_paused_ = false;  ///< The track that is loaded next waits for `resume`.
+  unsigned untouched_episodes_ = 0;  ///< That have ended in a row since the last touch.
+  bool loads_paused_ = false;        ///< The track that is loaded next waits for `resume`.
   bool is_gone_ = false;
   Instant answered_at_;
   std::optional<Instant> outage_since_;  ///< Set while a track waits for the home.

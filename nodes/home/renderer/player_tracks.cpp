@@ -1,8 +1,10 @@
+#include "nodes/home/media/chapter_rule.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/renderer/player.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <fmt/format.h>
 #include <utility>
 
@@ -11,6 +13,7 @@ namespace hearth::renderer {
 namespace {
 
 constexpr unsigned skips_max = 5;
+constexpr unsigned untouched_episodes_max = 3;
 /// The queue survives a silence of the renderer or the home of this length.
 constexpr Millis silence_patience{30'000};
 /// With this, a phone shows within a second what was done at a UPnP renderer.
@@ -51,7 +54,9 @@ void Player::poll(const Done& done) {
 std::optional<Millis> Player::on_idle() {
   const bool was_watched = changes_.is_watched();
   static_cast<void>(version());
-  remote_.set_overlay({style_, queue_.is_loaded() && !gapless_next().is_zero()});
+  const bool continues = queue_.is_loaded() && !gapless_next().is_zero() &&
+                         untouched_after_track() < untouched_episodes_max;
+  remote_.set_overlay({style_, continues, asks_if_watching()});
   if (queue_.state() == PlayState::paused || (queue_.is_loaded() && queue_.has_begun())) {
     starts_.settle({});
   } else if (!queue_.is_loaded()) {
@@ -67,7 +72,14 @@ std::optional<Millis> Player::on_idle() {
 void Player::react(const Observation& seen, const Done& done) {
   const auto now = http::EventLoop::now();
   const bool was_paused = queue_.state() == PlayState::paused;
-  switch (queue_.observe(seen, now)) {
+  const auto from = queue_.position();
+  const auto elapsed = std::chrono::ceil<Millis>(now - queue_.observed_at());
+  const auto verdict = queue_.observe(seen, now);
+  if (was_paused && queue_.state() == PlayState::playing) {
+    note_touch();
+  }
+  sleep_if_chapter_ended(from, elapsed);
+  switch (verdict) {
     case Verdict::continues:
       if (queue_.state() != PlayState::paused) {
         recorder_.save_position_if_due();
@@ -102,6 +114,30 @@ void Player::react(const Observation& seen, const Done& done) {
     case Verdict::taken_over: release(PlayState::taken_over); break;
   }
   done({});
+}
+
+/// The track has gone from `from` to its present position within `elapsed`. A poll notices the end
+/// late, so the pause goes back to it.
+void Player::sleep_if_chapter_ended(Millis from, Millis elapsed) {
+  constexpr Millis report_error{5000};  // A longer leap is a seek at the device.
+  const auto end = media::next_chapter_start(queue_.current(), from);
+  const auto reached = queue_.position();
+  if (sleep_.is_after_chapter && end && reached >= *end &&
+      reached - from <= elapsed + report_error) {
+    sleep_ = {};
+    const Done ignore = [](const Result<void>& /*done*/) {};
+    pause(ignore);
+    seek(*end, ignore);
+  }
+}
+
+unsigned Player::untouched_after_track() const {
+  const bool is_episode = queue_.current().details.film.role == home::VideoRole::episode;
+  return is_episode ? untouched_episodes_ + 1 : 0;
+}
+
+bool Player::asks_if_watching() const {
+  return untouched_episodes_ >= untouched_episodes_max && queue_.state() == PlayState::paused;
 }
 
 void Player::seek_as_due(const Observation& seen, const Done& done) {
@@ -213,7 +249,9 @@ void Player::advance(const Done& done) {
       return;
     }
     recorder_.finish_track();
-    loads_paused_ = std::exchange(sleep_.is_after_track, false);
+    untouched_episodes_ = untouched_after_track();
+    loads_paused_ = sleep_.is_after_track || untouched_episodes_ >= untouched_episodes_max;
+    sleep_ = {sleep_.at};
     enter(index, item, std::nullopt, done);
   });
 }

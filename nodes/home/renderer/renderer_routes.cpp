@@ -108,16 +108,20 @@ Result<Order> read_seek(const Caller& caller) {
 }
 
 Result<Order> read_sleep(const Caller& caller) {
-  const auto body = gateway::json_body(caller.exchange->request(),
-                                       {{"afterMs", Type::number}, {"afterTrack", Type::flag}});
+  const auto body = gateway::json_body(
+      caller.exchange->request(),
+      {{"afterMs", Type::number}, {"afterTrack", Type::flag}, {"afterChapter", Type::flag}});
   if (!body) {
     return body.error();
   }
   const Millis after(body.value().value("afterMs", 0U));
   if (body.value().size() > 1 || after > std::chrono::hours(24)) {
-    return Error{ErrorCode::value_invalid, "give afterMs of at most 24 hours, or afterTrack"};
+    return Error{ErrorCode::value_invalid,
+                 "give afterMs of at most 24 hours, afterTrack or afterChapter"};
   }
-  Sleep sleep{.is_after_track = body.value().value("afterTrack", false)};
+  const bool is_after_chapter = body.value().value("afterChapter", false);
+  Sleep sleep{.is_after_track = is_after_chapter || body.value().value("afterTrack", false),
+              .is_after_chapter = is_after_chapter};
   if (body.value().contains("afterMs")) {
     sleep.at = http::EventLoop::now() + after;
   }
@@ -216,7 +220,11 @@ void give_order(RendererService& renderers, const Caller& caller, const std::str
     const bool has_gone = !found && found.error().code == ErrorCode::unreachable;
     auto* absent = has_gone ? renderers.known_player(caller.listener, typed) : nullptr;
     if (found || (absent != nullptr && given.needs != Needs::device)) {
-      given.carry_out(found ? *found.value() : *absent, caller);
+      auto& player = found ? *found.value() : *absent;
+      if (caller.exchange->request().method != "GET") {
+        player.note_touch();
+      }
+      given.carry_out(player, caller);
     } else if (absent != nullptr) {
       caller.answer(*absent, found.error());
     } else {
@@ -259,7 +267,7 @@ void add_renderer_routes(http::Router& router, RendererService& renderers, const
   add("POST", "/pause", always(order_to(&Player::pause)));
   add("POST", "/resume", always({resume_or_replay}));
   add("POST", "/next", always(order_to(&Player::next)));
-  add("POST", "/previous", always(order_to(&Player::previous)));
+  add("POST", "/previous", always(order_to(&Player::previous, PreviousBy::request)));
   add("POST", "/stop", always({order_to(&Player::stop).carry_out, Needs::device_if_there}));
   add("POST", "/seek", read_seek);
   add("POST", "/tracks", read_tracks);

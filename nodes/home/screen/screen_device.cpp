@@ -58,12 +58,14 @@ void ScreenDevice::send() {
   const auto text = fmt::format(
       R"(data: {{"version":{},"name":{},"track":{},"next":{},"paused":{},"seeks":{},"seekMs":{},)"
       R"("positionMs":{},"volume":{},"household":{},)"
-      R"("subtitleStyle":{{"sizePercent":{},"delayMs":{}}},"continues":{}}})"
+      R"("subtitleStyle":{{"sizePercent":{},"delayMs":{}}},"continues":{},)"
+      R"("asksIfWatching":{}}})"
       "\n\n",
       version_, nlohmann::json(description_.name).dump(), track_ ? track_->offer.metadata : "null",
       next_ ? next_->offer.metadata : "null", is_paused_, seeks_, seek_target_.count(),
       last_.seen.position.count(), volume_, browser_ && browser_->is_household,
-      overlay_.subtitles.size_percent, overlay_.subtitles.delay.count(), overlay_.continues);
+      overlay_.subtitles.size_percent, overlay_.subtitles.delay.count(), overlay_.continues,
+      overlay_.asks_if_watching);
   const auto exchange = listening_->exchange;
   exchange->write(Bytes(text.begin(), text.end()), [this, weak = std::weak_ptr(listening_)] {
     if (const auto listening = weak.lock()) {

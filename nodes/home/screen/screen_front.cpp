@@ -81,10 +81,13 @@ void obey(renderer::Player& player, bool is_household, const nlohmann::json& rep
   // Whoever sits at the household's TV tomorrow must not replay what a phone has played today.
   const auto key = is_household && !player.queue().is_loaded() ? "" : report.value("key", "");
   const renderer::Done ignore = [](const Result<void>& /*done*/) {};
+  if (!key.empty()) {
+    player.note_touch();
+  }
   if (key == "next") {
     player.next(ignore);
   } else if (key == "previous") {
-    player.previous(ignore);
+    player.previous(renderer::PreviousBy::key, ignore);
   } else if (key == "stop") {
     player.halt(ignore);
   } else if (key == "seek") {

@@ -6,7 +6,7 @@ import pathlib
 from ffmpeg_tools import make, output_of
 
 RULES = json.loads((pathlib.Path(__file__).parents[2] / "data/player_rules.json").read_text())
-FILES = 20  # Without artwork and the second part of a film, which no view lists.
+FILES = 21  # Without artwork and the second part of a film, which no view lists.
 
 
 def song(path, seconds, **tags):
@@ -31,6 +31,9 @@ def make_library(media):
     for number, title in enumerate(("Prologue", "Epilogue"), 1):
         song(media / f"Books/{number}.flac", 180, title=title, album="Saga", track=number,
              genre="Audiobook")
+    starts = RULES["stepFiles"]["Tale"]["chaptersS"]
+    song(media / "Books/Long/Tale.flac", 1800, album="Tales", genre="Audiobook",
+         **{f"CHAPTER{at:03}": f"00:{start // 60:02}:00.000" for at, start in enumerate(starts)})
     for name in ("S00E01 - Making of", "S01E01 - Pilot", "S01E02 - Storm", "S01E03 - Calm",
                  "S02E01 - Return"):
         film(media / f"Series/Harbour/Season {name[2]}/Harbour - {name}.mp4", 480)
@@ -52,12 +55,17 @@ def make_babel(path):
     text = path.with_suffix(".txt")
     text.write_text("1\n00:00:01,000 --> 00:00:09,000\nWords\n")
     options = ("-f lavfi -i color=s=32x32:r=2:d=30 -f lavfi -i sine=r=8000:d=30 "
-               "-map 1 -map 2 -map 2 -map 2 -map 0 -map 0 -map 0 "
+               "-map 2 -map 3 -map 3 -map 3 -map 0 -map 0 -map 0 "
                "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -c:a aac -c:s srt "
                "-disposition:a:0 comment -disposition:a:1 default -disposition:a:2 0 "
                "-disposition:s:0 0 -disposition:s:1 0 -disposition:s:2 forced").split()
     for kind, languages in (("a", "ger eng ger"), ("s", "ger eng eng")):
         for number, language in enumerate(languages.split()):
             options += [f"-metadata:s:{kind}:{number}", f"language={language}"]
-    output_of(["ffmpeg", "-v", "error", "-f", "srt", "-i", text, *options, path])
+    chapters = path.with_suffix(".ini")
+    chapters.write_text(";FFMETADATA1\n" + "".join(
+        f"[CHAPTER]\nTIMEBASE=1/1\nSTART={start}\nEND={start + 10}\n"
+        for start in RULES["stepFiles"]["Babel"]["chaptersS"]))
+    output_of(["ffmpeg", "-v", "error", "-f", "srt", "-i", text, "-i", chapters, *options, path])
     text.unlink()
+    chapters.unlink()

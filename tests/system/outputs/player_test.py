@@ -41,6 +41,9 @@ class Screen(Page):
         self.position_ms, self.state = seconds * 1000, state
         self.report()
 
+    def second(self):
+        return self.position_ms // 1000
+
     def announced(self):
         return self.title("next")
 
@@ -64,6 +67,10 @@ class Renderer(ScriptedRenderer):
     def reach(self, seconds, state=None):
         self.clock = f"{seconds // 3600}:{seconds // 60 % 60:02}:{seconds % 60:02}"
         self.state = {"paused": "PAUSED_PLAYBACK", "ended": "STOPPED"}.get(state, self.state)
+
+    def second(self):
+        hours, minutes, seconds = map(int, self.clock.split(":"))
+        return 3600 * hours + 60 * minutes + seconds
 
     def announced(self):
         return self.next_title
@@ -247,6 +254,52 @@ class OutputTests:
         self.assertEqual(self.call("/sleep", "PUT", afterTrack=True)["sleep"], {"afterTrack": True})
         self.finish_track()
         self.assertEqual(self.follow_until("paused")["item"]["title"], "Two")
+
+    def test_the_table_of_steps(self):
+        for row in RULES["steps"]:
+            with self.subTest(row["name"]):
+                self.call("/play", "POST", home=self.home_id, paused=True, index=1,
+                          items=[self.ids[each] for each in ("One", row["file"], "Two")],
+                          positionMs=row["atS"] * 1000)
+                if self.kind == "screen":
+                    self.output.report(key=row["key"])
+                    now, wanted = self.call(), row["to"]
+                else:
+                    now, wanted = self.call(f"/{row['key']}", "POST"), row.get("requestTo", row["to"])
+                if wanted == "track":
+                    self.assertEqual(now["index"], 2 if row["key"] == "next" else 0)
+                else:
+                    self.assertEqual((now["index"], now["positionMs"] // 1000), (1, wanted))
+
+    def test_the_sleep_timer_follows_a_seek_to_the_end_of_that_chapter(self):
+        self.start("Tale", positionMs=100_000)
+        self.assertEqual(self.call("/sleep", "PUT", afterChapter=True)["sleep"],
+                         {"afterChapter": True})
+        self.call("/seek", "POST", positionMs=1_196_000)
+        wait_for("the seek", lambda: self.output.second() >= 1196)
+        self.output.reach(1200)
+        self.assertNotIn("sleep", self.follow_until("paused"))
+        self.assertEqual(self.call()["positionMs"], 1_200_000)
+
+    def test_it_asks_after_some_episodes_that_nobody_has_touched(self):
+        def watch(index):
+            self.finish_track()
+            wait_for("the next episode", lambda: (now := self.call())["index"] > index
+                     and now["state"] != "starting")
+
+        self.forget_progress()
+        titles = ("Making of", "Pilot", "Storm", "Calm", "Return")
+        self.call("/play", "POST", home=self.home_id, items=[self.ids[each] for each in titles])
+        watch(0)
+        self.call("/volume", "PUT", volume=50)
+        for index in range(1, 1 + RULES["untouchedEpisodesMax"]):
+            self.assertNotIn("asksIfWatching", self.call())
+            watch(index)
+        now = self.follow_until("paused")
+        self.assertEqual((now["asksIfWatching"], now["item"]["title"], "playCount" in now["item"]),
+                         (True, "Return", False))
+        now = self.call("/resume", "POST")
+        self.assertEqual((now["state"], "asksIfWatching" in now), ("playing", False))
 
     def test_stop_empties_the_queue_and_resume_plays_it_anew(self):
         self.start("Tones", index=1)
