@@ -1,11 +1,14 @@
 #include "nodes/home/screen/screen_service.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "messages/base/names.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/media/progress_rule.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <utility>
+#include <variant>
 
 namespace hearth::screen {
 
@@ -31,12 +34,19 @@ class ScreenService::Running final : public renderer::ListenerSource,
                [&service, id = screen.id](auto played) {
                  service.policy_.play(id, std::move(played));
                }),
-        player(service.context_.loop, *this, device) {}
+        player(service.context_.loop, *this, device),
+        own_login_(screen.login) {}
 
   void ask(const NodeId& home, const home::LibraryQuestion& question,
            media::Reply<home::LibraryAnswer> reply) override {
     ListenerSource::ask(home, question,
                         [self = shared_from_this(), reply](const auto& answer) { reply(answer); });
+    const auto* change = std::get_if<home::ChangePersonal>(&question);
+    if (change != nullptr && is_also_for_tv(*change)) {
+      auto copy = *change;
+      copy.id = {};
+      view_of({home, own_login_})->record(home, copy, [](const auto& /*saved*/) {});
+    }
   }
 
   ScreenDevice device;
@@ -46,6 +56,19 @@ class ScreenService::Running final : public renderer::ListenerSource,
   /// Asks the home whether the screen's grant still holds. The local token needs none.
   std::optional<home::ManageAccess> check;
   std::string new_token;
+
+ private:
+  /// The household's TV continues what a phone has played on it, so its own person gets the places,
+  /// the queue and what was watched too, but no plays of songs. The home refuses a change that
+  /// names anything outside that person's folders.
+  [[nodiscard]] bool is_also_for_tv(const home::ChangePersonal& change) const {
+    return own_login_.kind == home::GrantKind::screen &&
+           name_key(listener().login.person) != name_key(own_login_.person) &&
+           (change.action != home::PersonalAction::count_play ||
+            media::progress_rule(player.queue().current()).resume_from);
+  }
+
+  home::Grant own_login_;
 };
 
 Result<home::Screen> ScreenService::approve(const std::string& code, const std::string& name,

@@ -1,5 +1,6 @@
 #include "nodes/home/screen/tv_library.hpp"
 
+#include "actors/library/music/music_tags.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -10,6 +11,7 @@
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
+#include <variant>
 
 namespace hearth::screen {
 
@@ -32,30 +34,39 @@ nlohmann::ordered_json tv_item_json(const home::Item& item, const NodeId& home,
       json[name] = pictures_url + to_text(id);
     }
   }
+  json["sortName"] = home::sort_name_of(item);  // The jump to a letter needs it of films too.
   return json;
 }
 
-void list_for_tv(media::MediaSource& library, const NodeId& home, const std::string& pictures_url,
-                 const http::ExchangePtr& exchange) {
-  const auto answer = [home, pictures_url, exchange](const Result<home::ItemsPage>& page) {
-    if (!page) {
-      exchange->respond(http::problem_of(page.error()));
+/// `question` is a `BrowseItems` or a `SearchItems`.
+template <class Question>
+void list_for_tv(media::MediaSource& library, const NodeId& home, const Result<Question>& question,
+                 const std::string& pictures_url, const http::ExchangePtr& exchange) {
+  if (!question) {
+    exchange->respond(http::problem_of(question.error()));
+    return;
+  }
+  const auto answer = [home, pictures_url, exchange,
+                       asked = question.value()](const Result<home::LibraryAnswer>& answered) {
+    if (!answered) {
+      exchange->respond(http::problem_of(answered.error()));
       return;
     }
-    nlohmann::ordered_json json{{"items", nlohmann::ordered_json::array()}};
-    for (const auto& item : page.value().items) {
+    const auto& page = std::get<home::ItemsPage>(answered.value());
+    nlohmann::ordered_json json{{"id", to_text(asked.parent)},
+                                {"items", nlohmann::ordered_json::array()}};
+    for (const auto& item : page.items) {
       json["items"].push_back(tv_item_json(item, home, pictures_url));
     }
-    if (!page.value().next.empty()) {
-      json["next"] = page.value().next;
+    if (!page.next.empty()) {
+      json["next"] = page.next;
+    }
+    if (asked.options.counts) {
+      json["total"] = page.total;
     }
     exchange->respond(gateway::ok(json));
   };
-  if (const auto question = gateway::browse_question(exchange->request(), {})) {
-    library.browse(home, question.value(), answer);
-  } else {
-    answer(question.error());
-  }
+  library.ask(home, question.value(), answer);
 }
 
 }  // namespace
@@ -71,7 +82,11 @@ bool handle_tv_library(ScreenService& screens, const home::Screen& tv,
   const auto pictures_url =
       fmt::format("{}{}{}/pictures/", gateway::origin_of(request), screen_path, path.front());
   if (route == "GET items") {
-    list_for_tv(*library, context.home, pictures_url, exchange);
+    list_for_tv(*library, context.home, gateway::browse_question(request, {}), pictures_url,
+                exchange);
+  } else if (route == "GET search") {
+    list_for_tv(*library, context.home, gateway::search_question(request, {}), pictures_url,
+                exchange);
   } else if (route == "GET items/" && id) {
     library->show(
         context.home, *id,
