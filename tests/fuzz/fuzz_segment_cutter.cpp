@@ -14,13 +14,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   film.kind = home::ItemKind::video;
   film.duration_ms = 2000;
   film.details.video_codec = "h264";
-  film.details.audio_codec = "aac";
+  film.details.sounds = {
+      {.codec = "aac", .channels = 2, .sample_rate_hz = 48'000, .aac_object_type = 2}};
   film.details.picture.key_frame_gap_ms = 1000;
   const bool is_ts = size != 0 && data[0] == 0x47;
   home::Rendition segment{
       .format = is_ts ? home::RenditionFormat::hls_segment : home::RenditionFormat::hls_fragment,
       .length_ms = 1000,
       .copies_video = true,
+      .copies_audio = true,
       .starts_at_key_frame = true};
   transcode::SegmentCutter cutter(film, segment);
   segment.start_ms = 1000;

@@ -49,15 +49,18 @@ SegmentCutter::SegmentCutter(const home::Item& item, const home::Rendition& firs
                   ? make_ts_format(has_picture_, static_cast<std::int64_t>(first.start_ms) * 90)
                   : make_mp4_format(has_picture_)),
       may_enter_open_gop_(key_slack_ms_ != 0 && item.details.video_codec == "h264"),
+      filler_(PauseFiller::make(item, first)),
       segments_{{first}} {}
 
 Result<void> SegmentCutter::feed(BytesView output) {
   has_ended_ = output.empty();
   unused_bytes_ += output.size();
+  const auto known_sounds = samples_.sounds.size();
   if (unused_bytes_ > unused_bytes_max || !format_->read(output, samples_)) {
     return Error{ErrorCode::not_convertible,
                  "FFmpeg's output cannot be cut into segments: use the original"};
   }
+  unused_bytes_ += filler_ ? filler_->fill(samples_, known_sounds) : 0;
   return {};
 }
 
@@ -92,9 +95,9 @@ bool SegmentCutter::cut(const home::Rendition& segment, Bytes& to) {
   const auto sounds = count_before(
       samples_.sounds, [end_ms](const Sample& sound) { return is_shown_from(sound, end_ms); });
   const bool has_all_pictures = pictures < samples_.pictures.size();
-  const bool has_all_sounds =
-      !has_sound_ || sounds < samples_.sounds.size() ||
-      (has_all_pictures && is_shown_from(samples_.pictures.back(), end_ms + sound_wait_ms));
+  const bool has_all_sounds = !has_sound_ || sounds < samples_.sounds.size() ||
+                              (has_all_pictures && !filler_ &&
+                               is_shown_from(samples_.pictures.back(), end_ms + sound_wait_ms));
   if (has_ended_ || ((has_all_pictures || !has_picture_) && has_all_sounds)) {
     write(pictures, sounds, true, to);
     return true;

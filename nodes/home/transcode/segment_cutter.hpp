@@ -4,6 +4,7 @@
 #include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/home/transcode/open_gop.hpp"
+#include "nodes/home/transcode/pause_filler.hpp"
 #include "nodes/home/transcode/segment_format.hpp"
 
 #include <cstddef>
@@ -51,6 +52,7 @@ class SegmentCutter {
   std::unique_ptr<SegmentFormat> format_;
   bool may_enter_open_gop_;  ///< A player may begin to decode anywhere in the first segment.
   std::optional<OpenGopEntry> entry_;
+  std::optional<PauseFiller> filler_;
   SampleQueues samples_;
   std::vector<Segment> segments_;
   std::size_t current_ = 0;    ///< The first segment that is not complete.

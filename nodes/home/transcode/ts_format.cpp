@@ -179,6 +179,11 @@ class TsFormat final : public SegmentFormat {
       }
       const auto payload = packet.last(ts_payload_bytes - field_bytes);
       stream.pes.insert(stream.pes.end(), payload.begin(), payload.end());
+      // Sound states its length, so the frame before a pause need not wait for the next one.
+      if (const auto length = big_endian_at(stream.pes, 4, 2);
+          length != 0 && stream.pes.size() == 6 + length) {
+        end_pes(index, samples);
+      }
     }
     return true;
   }
