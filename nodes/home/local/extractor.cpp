@@ -117,9 +117,10 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
     job.parameters.stream = tracks[rendition.subtitle].stream;
     job.reads_whole_film = !source.subtitle_file;
   }
+  const auto version = job.task <= ProbeTask::jpeg ? picture_decoder_version : decoder_version;
   // The ctime shows an edit by a tool that keeps the size and restores the mtime.
   const auto name =
-      fmt::format("{} {} {}x{} {} {} {} {} {}/{}", decoder_version, static_cast<int>(job.task),
+      fmt::format("{} {} {}x{} {} {} {} {} {}/{}", version, static_cast<int>(job.task),
                   job.parameters.width_max, job.parameters.height_max, job.parameters.stream,
                   file->identity().size, file->identity().mtime_ns, file->ctime_ns(), source.folder,
                   source.path);

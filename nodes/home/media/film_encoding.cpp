@@ -107,14 +107,10 @@ void choose_frame_rate(const home::Item& item, const home::Rendition& rendition,
   // No standard has more than 30 interlaced frames a second, so a higher rate counts fields.
   const auto frames_mhz =
       picture.frame_rate_mhz / (picture.is_interlaced && picture.frame_rate_mhz > 45'000 ? 2 : 1);
-  // The header of an MP4 file does not say whether H.264 is interlaced, but its frames do.
-  const bool may_have_fields = picture.is_interlaced || (item.details.container == "mp4" &&
-                                                         item.details.video_codec == "h264");
-  encoding.shows_fields = may_have_fields && 2 * frames_mhz <= tolerated_mhz &&
+  encoding.shows_fields = picture.is_interlaced && 2 * frames_mhz <= tolerated_mhz &&
                           is_within(fields_limit_min_kbps, encoding.video_max_kbps);
   encoding.frame_step = frames_mhz == 0 ? 1 : (frames_mhz - 1) / tolerated_mhz + 1;
-  encoding.frame_rate_mhz =
-      frames_mhz * (encoding.shows_fields && picture.is_interlaced ? 2 : 1) / encoding.frame_step;
+  encoding.frame_rate_mhz = frames_mhz * (encoding.shows_fields ? 2 : 1) / encoding.frame_step;
 }
 
 void choose_picture(const home::Item& item, const home::Rendition& rendition, Encoding& encoding) {

@@ -16,14 +16,17 @@
 namespace hearth::home {
 
 /// Raise it when the prober reads or converts better: cached renditions are then made again.
-inline constexpr std::uint32_t decoder_version = 3;
+inline constexpr std::uint32_t decoder_version = 4;
 /// The last `decoder_version` that changed what is known of a song, of which a home has many.
 inline constexpr std::uint32_t song_decoder_version = 2;
+/// Likewise of a photo, and of any thumbnail.
+inline constexpr std::uint32_t picture_decoder_version = 3;
 
 /// Files that a lower version described or rejected are probed again. It must never fall, so raise
-/// both versions above by two when a text tag is removed.
+/// all versions above by two when a text tag is removed.
 [[nodiscard]] constexpr std::uint32_t probe_version_of(const MediaType& type) {
-  return (type.mime.starts_with("audio/") ? song_decoder_version : decoder_version) +
+  const auto seen = type.mime.starts_with("image/") ? picture_decoder_version : decoder_version;
+  return (type.mime.starts_with("audio/") ? song_decoder_version : seen) +
          static_cast<std::uint32_t>(std::size(text_tags));
 }
 

@@ -261,6 +261,9 @@ ProbeFindings probe_streams(const ByteSource& file) {
   if (is_believable(video)) {
     describe_timeline(file, input, answer);
   }
+  if (video != nullptr) {
+    choose_default_sound(answer.details);  // The survey has removed the empty tracks.
+  }
   describe_rates(input, file.size(), answer);
   return found;
 }

@@ -271,6 +271,10 @@ std::string track_options(const home::Item& item, const Rendition& rendition,
     options += picture_filter_options(item, rendition, encoding, sound_input) +
                picture_encoder_options(rendition, encoding, cuts_ms);
   }
+  // FFmpeg fails on a sound track without packets, which the prober leaves out.
+  if (encoding.has_video && media::sound_of(item, rendition.sound).codec.empty()) {
+    return options;
+  }
   return options + sound_options(item, rendition, sound_input, 0) +
          (rendition.has_other_languages ? other_sound_options(item, rendition, sound_input) : "");
 }

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdlib>
 #include <span>
+#include <string_view>
 
 extern "C" {
 #include <libavutil/dovi_meta.h>
@@ -107,6 +108,7 @@ AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream) {
   AvPtr<AVCodecContext> decoder(avcodec_alloc_context3(avcodec_find_decoder(codec)));
   if (stream != nullptr) {
     avcodec_parameters_to_context(decoder.get(), stream->codecpar);
+    decoder->codec_id = codec;
     decoder->pkt_timebase = stream->time_base;
   }
   decoder->thread_count = 1;
@@ -171,8 +173,20 @@ Transfer transfer_of(AVColorTransferCharacteristic curve) {
   return curve == AVCOL_TRC_ARIB_STD_B67 ? Transfer::hlg : Transfer::sdr;
 }
 
+AVCodecID codec_of(const AVStream& stream) {
+  const auto& codec = *stream.codecpar;
+  if (codec.codec_type != AVMEDIA_TYPE_SUBTITLE || codec.codec_id != AV_CODEC_ID_NONE) {
+    return codec.codec_id;
+  }
+  // A track of the type S_TEXT/WEBVTT keeps the head of its file.
+  const std::string_view head(reinterpret_cast<const char*>(codec.extradata),
+                              static_cast<std::size_t>(std::max(codec.extradata_size, 0)));
+  return head.substr(0, 9).find("WEBVTT") != std::string_view::npos ? AV_CODEC_ID_WEBVTT
+                                                                    : AV_CODEC_ID_NONE;
+}
+
 bool is_text_subtitle(const AVStream& stream) {
-  const auto* codec = avcodec_descriptor_get(stream.codecpar->codec_id);
+  const auto* codec = avcodec_descriptor_get(codec_of(stream));
   return codec != nullptr && (codec->props & AV_CODEC_PROP_TEXT_SUB) != 0 &&
          avcodec_find_decoder(codec->id) != nullptr;
 }

@@ -69,6 +69,8 @@ class AvInput final {
 /// Whether the picture is Dolby Vision without a base layer that other decoders show rightly.
 [[nodiscard]] bool needs_dolby_vision(const AVStream& video);
 [[nodiscard]] Transfer transfer_of(AVColorTransferCharacteristic curve);
+/// The stream's codec, also where FFmpeg does not know Matroska's name for WebVTT.
+[[nodiscard]] AVCodecID codec_of(const AVStream& stream);
 [[nodiscard]] bool is_text_subtitle(const AVStream& stream);
 
 }  // namespace hearth::home

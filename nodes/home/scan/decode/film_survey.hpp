@@ -7,10 +7,11 @@
 
 namespace hearth::home {
 
-/// Corrects the duration, and sets `has_gaps`, `ends_early`, `key_frame_search_ms` and `parts`.
-/// It reads the index of an MP4 file, the whole of another small file, and both ends of a large
-/// one. The parts of a program stream may list their streams in different orders, so the `stream`
-/// of its tracks is then the stream's id.
+/// Corrects the duration, removes empty sounds, and sets `has_gaps`, `ends_early`,
+/// `key_frame_search_ms` and `parts`. It reads the index of an MP4 file, the whole of another small
+/// file, and of a large one both ends and at most one stretch between. The parts of a program
+/// stream may list their streams in different orders, so the `stream` of its tracks is then the
+/// stream's id.
 void survey_film(const ByteSource& file, const AvInput& film, ProbeAnswer& answer);
 
 /// Whether the first key frames and some later ones are all IDR frames. It moves the position of

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <initializer_list>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -66,23 +67,32 @@ bool is_picture_subtitle(const AVStream& stream) {
                    "hdmv_pgs_subtitle dvd_subtitle dvb_subtitle xsub");
 }
 
-/// Files mark any number of tracks as default. A broadcast also lists tracks that are empty.
-void choose_default_sound(ItemDetails& details) {
-  const auto chosen = std::ranges::max_element(details.sounds, {}, [](const SoundTrack& sound) {
-    return std::array{sound.channels != 0, !sound.is_commentary, sound.is_default};
-  });
-  for (auto& sound : details.sounds) {
-    sound.is_default = &sound == &*chosen;
-  }
-  details.audio_codec = chosen->codec;
-  details.channels = chosen->channels;
-  details.sample_rate_hz = chosen->sample_rate_hz;
-}
-
 std::string profile_of(const AVCodecParameters& codec) {
   const auto* known = avcodec_profile_name(codec.codec_id, codec.profile);
   auto name = ascii_lower(known != nullptr ? known : "");
   return name == "constrained baseline" ? "baseline" : name;
+}
+
+/// The header of an MP4 file does not say whether H.264 is interlaced, nor need Matroska's. The
+/// parser finds it in the first frame without decoding it.
+AVFieldOrder field_order_of(AvInput& film, const AVStream& video) {
+  const auto& codec = *video.codecpar;
+  if (codec.field_order != AV_FIELD_UNKNOWN || codec.codec_id != AV_CODEC_ID_H264) {
+    return codec.field_order;
+  }
+  const std::unique_ptr<AVCodecParserContext, decltype(&av_parser_close)> parser(
+      av_parser_init(codec.codec_id), &av_parser_close);
+  const AvPtr<AVCodecContext> context(avcodec_alloc_context3(nullptr));
+  const auto* packet = film.next_packet(video);
+  if (!parser || packet == nullptr || avcodec_parameters_to_context(context.get(), &codec) < 0) {
+    return AV_FIELD_UNKNOWN;
+  }
+  parser->flags |= PARSER_FLAG_COMPLETE_FRAMES;
+  std::uint8_t* frame = nullptr;
+  int frame_bytes = 0;
+  av_parser_parse2(parser.get(), context.get(), &frame, &frame_bytes, packet->data, packet->size,
+                   packet->pts, packet->dts, packet->pos);
+  return parser->field_order;
 }
 
 }  // namespace
@@ -95,7 +105,7 @@ bool hides_picture_traits(const AVStream& video) {
          (may_be_anamorphic && video.sample_aspect_ratio.num == 0);
 }
 
-PictureTraits picture_traits_of(const AvInput& film, AVStream& video) {
+PictureTraits picture_traits_of(AvInput& film, AVStream& video) {
   constexpr int shape_max = 65'535;
   constexpr double frame_rate_max = 10'000;
   const auto& codec = *video.codecpar;
@@ -116,7 +126,7 @@ PictureTraits picture_traits_of(const AvInput& film, AVStream& video) {
   }
   picture.transfer = transfer_of(codec.color_trc);
   picture.orientation = static_cast<std::uint8_t>(orientation_of(video));
-  picture.is_interlaced = codec.field_order > AV_FIELD_PROGRESSIVE;
+  picture.is_interlaced = field_order_of(film, video) > AV_FIELD_PROGRESSIVE;
   picture.needs_dolby_vision = needs_dolby_vision(video);
   picture.codec_string = codec_string_of(codec);
   return picture;
@@ -133,9 +143,19 @@ void describe_tracks(const AvInput& film, ItemDetails& details) {
       details.picture_subtitles.push_back(subtitle_track_of(*stream));
     }
   }
-  if (!details.sounds.empty()) {
-    choose_default_sound(details);
+}
+
+void choose_default_sound(ItemDetails& details) {
+  const auto best = std::ranges::max_element(details.sounds, {}, [](const SoundTrack& sound) {
+    return std::array{sound.channels != 0, !sound.is_commentary, sound.is_default};
+  });
+  for (auto& sound : details.sounds) {
+    sound.is_default = &sound == &*best;
   }
+  const auto chosen = details.sounds.empty() ? SoundTrack{} : *best;
+  details.audio_codec = chosen.codec;
+  details.channels = chosen.channels;
+  details.sample_rate_hz = chosen.sample_rate_hz;
 }
 
 }  // namespace hearth::home

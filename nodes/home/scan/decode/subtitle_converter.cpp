@@ -1,11 +1,17 @@
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
 
 #include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 
 #include <algorithm>
+#include <array>
+#include <charconv>
+#include <libxml/HTMLparser.h>
+#include <libxml/chvalid.h>
+#include <libxml/parserInternals.h>
 #include <optional>
 #include <span>
 #include <utility>
@@ -18,6 +24,41 @@ struct DecodedCues {
   std::vector<Cue> cues = {};
   std::optional<std::string> ass_head = {};
 };
+
+/// The character that a name such as "amp", "#233" or "#xE9" stands for, or zero.
+std::uint32_t character_named(const std::string& name) {
+  if (!name.starts_with('#')) {
+    const auto* entity = htmlEntityLookup(reinterpret_cast<const xmlChar*>(name.c_str()));
+    return entity != nullptr ? entity->value : 0;
+  }
+  const bool is_hex = ascii_lower(name).starts_with("#x");
+  const auto* end = name.data() + name.size();
+  std::uint32_t code = 0;
+  const auto read = std::from_chars(name.data() + (is_hex ? 2 : 1), end, code, is_hex ? 16 : 10);
+  return read.ptr == end && xmlIsCharQ(code) ? code : 0;
+}
+
+std::string without_entities(std::string_view event) {
+  constexpr std::size_t entity_bytes_max = 10;
+  std::string text;
+  while (!event.empty()) {
+    const auto end =
+        event[0] == '&' ? event.substr(0, entity_bytes_max).find(';') : std::string_view::npos;
+    const auto code =
+        end == std::string_view::npos ? 0 : character_named(std::string(event.substr(1, end - 1)));
+    if (code == 0) {
+      text += event[0];
+      event.remove_prefix(1);
+      continue;
+    }
+    std::array<xmlChar, 4> utf8{};
+    text.append(code == '{' || code == '}' ? "\\" : "")
+        .append(utf8.begin(),
+                utf8.begin() + xmlCopyCharMultiByte(utf8.data(), static_cast<int>(code)));
+    event.remove_prefix(end + 1);
+  }
+  return text;
+}
 
 DecodedCues decode_cues(const ByteSource& source, const char* demuxer, std::uint32_t index) {
   constexpr std::int64_t open_cue_ms = 5000;
@@ -33,11 +74,13 @@ DecodedCues decode_cues(const ByteSource& source, const char* demuxer, std::uint
     zero_ms = std::max<std::int64_t>(input.get()->start_time, 0) / 1000;
   }
   const auto& stream = *input.get()->streams[index];
-  const auto decoder = open_decoder(stream.codecpar->codec_id, &stream);
+  const auto decoder = open_decoder(codec_of(stream), &stream);
   const auto to_ms = [&stream](std::int64_t time) {
     return std::clamp<std::int64_t>(av_rescale_q(time, stream.time_base, {1, 1000}), INT32_MIN,
                                     INT32_MAX);
   };
+  // FFmpeg reads the tags of these formats as HTML, but not their entities.
+  const bool keeps_entities = is_one_of(avcodec_get_name(codec_of(stream)), "subrip srt sami");
   input.select(stream);
   std::vector<Cue> cues;
   while (auto* packet = decoder ? input.next_packet(stream) : nullptr) {
@@ -47,7 +90,8 @@ DecodedCues decode_cues(const ByteSource& source, const char* demuxer, std::uint
     const auto start_ms = to_ms(packet->pts) - zero_ms;
     const auto end_ms = start_ms + (packet->duration > 0 ? to_ms(packet->duration) : open_cue_ms);
     for (const auto* part : std::span(subtitle.rects, subtitle.num_rects)) {
-      cues.push_back({start_ms, end_ms, part->ass != nullptr ? part->ass : ""});
+      const std::string event = part->ass != nullptr ? part->ass : "";
+      cues.push_back({start_ms, end_ms, keeps_entities ? without_entities(event) : event});
     }
     avsubtitle_free(&subtitle);
   }

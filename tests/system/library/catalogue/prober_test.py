@@ -454,6 +454,14 @@ class ProberTest(unittest.TestCase):
         self.put("nul.srt", CUE.format("Good\0 evening").encode())
         self.assertEqual(self.ask(SRT, "nul.srt").decode(), CUE.format("Good evening"))
 
+    def test_reads_the_entities_of_subtitles_once(self):
+        written = "Salt &amp; caf&eacute; &#233;&#xE9; &amp;lt; R&D; &#0; &#123;a&#125;"
+        self.put("a.srt", CUE.format(written).encode())
+        self.assertEqual(self.ask(SRT, "a.srt").decode(),
+                         CUE.format("Salt & café éé &lt; R&D; &#0; {a}"))
+        self.put("a.vtt", b"WEBVTT\n\n00:00.500 --> 00:01.500\n&amp;lt;")
+        self.assertEqual(self.ask(SRT, "a.vtt").decode(), CUE.format("&lt;"))
+
     def test_reads_the_sides_of_a_record_as_discs(self):
         tags = {"A2": (1, 2), "b-1": (2, 1), "C": (3, 1), "Bonus": (0, 0)}
         self.make("sine=d=0.2", *(f"-metadata track={tag} {tag}.flac" for tag in tags))
@@ -470,6 +478,17 @@ class ProberTest(unittest.TestCase):
                              "00:00:00.500 --> 00:00:01.500\n<i>Grüße</i> &amp; 1 &lt; 2\n\n")
             for stream in (0, 7):
                 self.assertEqual(self.ask(WEBVTT, name, stream=stream), b"")
+
+    def test_extracts_the_webvtt_that_mkvmerge_writes(self):
+        self.put("a.srt", CUE.format("Salt &amp; pepper").encode())
+        (name,) = self.make(CLIP + " -i a.srt",
+                            "-c:s copy -metadata:s:s title=12345678 -write_crc32 0 a.mkv")
+        # The track's title makes room for its longer type, and for the head of a WebVTT file.
+        self.put(name, self.get(name)
+                 .replace(b"\x8bS_TEXT/UTF8", b"\x8dS_TEXT/WEBVTT")
+                 .replace(b"\x53\x6e\x8812345678", b"\x63\xa2\x86WEBVTT"))
+        self.expect(name, subtitles=[("", "", 1)])
+        self.assertEqual(self.ask(SRT, name, stream=1).decode(), CUE.format("Salt & pepper"))
 
 
 if __name__ == "__main__":
