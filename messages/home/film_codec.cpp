@@ -15,6 +15,8 @@ void Codec<home::FilmFacts>::write(Wire::Builder to, const home::FilmFacts& from
   to.setEpisode(from.episode);
   to.setLastEpisode(from.last_episode);
   to.setPart(from.part);
+  to.setBeforeSeason(from.before_season);
+  to.setBeforeEpisode(from.before_episode);
   if (from.credits != home::FilmCredits{}) {
     Codec<home::FilmCredits>::write(to.initCredits(), from.credits);
   }
@@ -40,6 +42,8 @@ home::FilmFacts Codec<home::FilmFacts>::read(Wire::Reader from, FieldReader& in)
       .episode = from.getEpisode(),
       .last_episode = from.getLastEpisode(),
       .part = from.getPart(),
+      .before_season = from.getBeforeSeason(),
+      .before_episode = from.getBeforeEpisode(),
       .credits = from.hasCredits() ? Codec<home::FilmCredits>::read(from.getCredits(), in)
                                    : home::FilmCredits{},
       .viewing = Codec<home::StatedViewing>::read(from.getViewing(), in),

@@ -98,6 +98,9 @@ struct FilmFacts {
   std::uint32_t episode = 0;       ///< Zero: it has no number.
   std::uint32_t last_episode = 0;  ///< Of a file with several episodes, and otherwise zero.
   std::uint32_t part = 0;          ///< Of a film or an episode in several files, from 1.
+  /// The episode before which a special is watched. Season zero: its NFO file gives it no place.
+  std::uint32_t before_season = 0;
+  std::uint32_t before_episode = 0;
   FilmCredits credits = {};
   StatedViewing viewing = {};
   EmbeddedMotion motion = {};  ///< Of a photo, and of the item that stands for its video.

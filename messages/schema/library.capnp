@@ -127,6 +127,8 @@ struct FilmFacts $Codec.handWritten {
   episode @6 :UInt32;
   lastEpisode @7 :UInt32;
   part @8 :UInt32;
+  beforeSeason @13 :UInt32;
+  beforeEpisode @14 :UInt32;
   credits @10 :FilmCredits;
   viewing @11 :StatedViewing;
   motion @12 :EmbeddedMotion;

@@ -162,6 +162,10 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
   facts.episode = takes_stated ? stated.episode : read.episode;
   facts.last_episode = std::max(read.last_episode, stated.last_episode);
   facts.part = read.part;
+  if (facts.season == 0) {
+    facts.before_season = stated.before_season;
+    facts.before_episode = stated.before_episode;
+  }
   // Tags often repeat the name of the release.
   if (!read.title.empty() && (read.episode != 0 || !read.variant.empty() || video.title.empty())) {
     video.title = read.title;

@@ -47,7 +47,7 @@ struct SeenSeries {
 /// the old ones, which marks and links may name. Moving the episode elsewhere ends that.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after);
 
-/// Whether `one` is watched before `other`. Specials come last, and so do unnumbered episodes.
+/// Whether `one` is listed before `other`. Specials come last, and so do unnumbered episodes.
 [[nodiscard]] bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other);
 /// A sort key for the same order. It is unique.
 [[nodiscard]] std::string episode_key(const StoredEntry& episode);

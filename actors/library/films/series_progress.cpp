@@ -3,19 +3,39 @@
 #include "actors/library/films/film_files.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <tuple>
 
 namespace hearth::home {
 
 namespace {
 
+/// The season with which an episode is watched. Zero: it is a special without a place.
+std::uint32_t watched_season(const StoredEntry& episode) {
+  const auto& facts = film_facts(episode);
+  return facts.season != 0 ? facts.season : facts.before_season;
+}
+
+bool is_watched_before(const StoredEntry& one, const StoredEntry& other) {
+  const auto place = [](const StoredEntry& episode) {
+    const auto& facts = film_facts(episode);
+    const bool is_placed = facts.before_season != 0;
+    const auto number = is_placed ? std::max(facts.before_episode, 1U) : facts.episode;
+    // Zero minus one is the highest number.
+    return std::tuple(watched_season(episode) - 1U, number - 1U, !is_placed);
+  };
+  return place(one) != place(other) ? place(one) < place(other) : is_earlier_episode(one, other);
+}
+
 /// A file with several episodes is followed by the one after its last.
 bool follows_episode(const StoredEntry& later, const StoredEntry& episode) {
   const auto& one = film_facts(episode);
   const auto& other = film_facts(later);
-  const bool is_repeat = one.season == other.season && one.episode != 0 && other.episode != 0 &&
+  const bool is_repeat = one.season == other.season && one.episode != 0 &&
+                         other.episode >= one.episode &&
                          other.episode <= std::max(one.episode, one.last_episode) &&
                          (other.episode != one.episode || other.part <= one.part);
-  return !is_repeat && is_earlier_episode(episode, later);
+  return !is_repeat && is_watched_before(episode, later);
 }
 
 /// The earliest of `episodes` that follows `after`, which may be `no_slot`.
@@ -24,7 +44,7 @@ Slot first_episode_after(const CatalogueStore& store, const std::vector<Slot>& e
   auto first = no_slot;
   for (const auto slot : episodes) {
     if ((after == no_slot || follows_episode(store.at(slot), store.at(after))) &&
-        (first == no_slot || is_earlier_episode(store.at(slot), store.at(first)))) {
+        (first == no_slot || is_watched_before(store.at(slot), store.at(first)))) {
       first = slot;
     }
   }
@@ -53,19 +73,34 @@ Slot episode_after(const LibraryItems& items, Slot episode) {
   const auto& store = items.store();
   const auto& groups = items.groups();
   const auto season = groups.group_of(episode);
-  const auto next = first_episode_after(store, groups.files(season), episode);
-  if (next != no_slot) {
-    return next;
+  const auto number = watched_season(store.at(episode));
+  if (number == 0) {
+    return first_episode_after(store, groups.files(season), episode);
   }
-  auto later = episodes_in(groups, series_holding(groups, season));
-  std::erase_if(later, [&](Slot slot) { return film_facts(store.at(slot)).season == 0; });
-  return first_episode_after(store, later, episode);
+  // Later seasons are read only at the end of this one.
+  const auto next_within = [&](std::uint32_t last_season) {
+    auto next = no_slot;
+    for (const auto& each : groups.at(series_holding(groups, season)).albums) {
+      const auto own = film_facts(store.at(groups.at(each.first).picture)).season;
+      if (own != 0 && (own < number || own > last_season)) {
+        continue;
+      }
+      const auto first = first_episode_after(store, groups.files(each.first), episode);
+      if (first != no_slot && watched_season(store.at(first)) - 1U < last_season &&
+          (next == no_slot || is_watched_before(store.at(first), store.at(next)))) {
+        next = first;
+      }
+    }
+    return next;
+  };
+  const auto next = next_within(number);
+  return next != no_slot ? next : next_within(UINT32_MAX);
 }
 
 SeriesProgress progress_in(const LibraryItems& items, Slot group) {
   const auto& store = items.store();
   const auto episodes = episodes_in(items.groups(), group);
-  const auto is_special = [&](Slot slot) { return film_facts(store.at(slot)).season == 0; };
+  const auto is_special = [&](Slot slot) { return watched_season(store.at(slot)) == 0; };
   const bool has_only_specials = std::ranges::all_of(episodes, is_special);
   SeriesProgress progress{static_cast<std::uint32_t>(episodes.size())};
   std::vector<Slot> unwatched;
@@ -83,7 +118,7 @@ SeriesProgress progress_in(const LibraryItems& items, Slot group) {
     const bool is_begun = marks.play_count != 0 || marks.position_ms != 0;
     if (is_begun && (last == no_slot || marks.played_at_ms > progress.played_at_ms ||
                      (marks.played_at_ms == progress.played_at_ms &&
-                      is_earlier_episode(store.at(last), store.at(slot))))) {
+                      is_watched_before(store.at(last), store.at(slot))))) {
       last = slot;
       is_unfinished = marks.position_ms != 0;
       progress.played_at_ms = marks.played_at_ms;

@@ -13,15 +13,15 @@ namespace hearth::home {
 /// The series of a season.
 [[nodiscard]] Slot series_holding(const LibraryGroups& groups, Slot season);
 
-/// The episode after `episode`, or `no_slot`. Specials follow only specials, and other versions of
-/// the same episode are passed over.
+/// The episode after `episode`, or `no_slot`. A special without a place in a season follows only
+/// specials, and other versions of the same episode are passed over.
 [[nodiscard]] Slot episode_after(const LibraryItems& items, Slot episode);
 
 struct SeriesProgress {
   std::uint32_t episode_count = 0;
   std::uint32_t watched_count = 0;
   /// The one that was played last if it is unfinished, else the first unwatched one after it, else
-  /// the first unwatched one. Specials count only where there is nothing else.
+  /// the first unwatched one. Specials without a place count only where there is nothing else.
   Slot up_next = no_slot;
   bool continues = false;  ///< `up_next` follows the one that was played last.
   std::int64_t played_at_ms = 0;

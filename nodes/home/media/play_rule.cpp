@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -42,24 +43,40 @@ std::int64_t played_at_of(const home::Item& item) {
   return item.context.marks.played_at_ms;
 }
 
+/// Zero if there is none.
+ItemId next_in_season(const std::vector<home::Item>& episodes, const home::FilmFacts& after) {
+  const auto next = std::ranges::find_if(episodes, [&after](const home::Item& each) {
+    return each.details.film.season == after.season && after.episode != 0 &&
+           each.details.film.episode > std::max(after.episode, after.last_episode);
+  });
+  return next == episodes.end() ? ItemId{} : next->id;
+}
+
 /// Keeps the regular episodes before the first one, and those that the home names as following it.
 void keep_run_of_episodes(TrackBatch& batch) {
+  const auto& tracks = batch.tracks;
+  std::map<ItemId, const home::Item*> left;
+  for (const auto& each : tracks) {
+    left[each.id] = &each;
+  }
+  const auto& first = tracks[batch.index];
   std::vector<home::Item> run;
-  std::map<ItemId, const home::Item*> later;
-  const auto& first = batch.tracks[batch.index];
-  for (const auto& each : batch.tracks) {
-    if (&each < &first && each.details.film.season != 0) {
-      run.push_back(each);
-    } else {
-      later[each.id] = &each;
+  for (auto next = left.extract(first.id); next;) {
+    const auto& episode = run.emplace_back(*next.mapped());
+    next = left.extract(episode.context.film.next);
+    // A special may have its place within the season that plays.
+    if (!next && !episode.context.film.next.is_zero()) {
+      next = left.extract(next_in_season(tracks, episode.details.film));
     }
   }
-  batch.index = run.size();
-  for (auto next = later.extract(first.id); next;
-       next = later.extract(run.back().context.film.next)) {
-    run.push_back(*next.mapped());
-  }
-  batch.tracks = std::move(run);
+  const auto is_earlier = [&](const home::Item& each) {
+    return &each < &first && each.details.film.season != 0 && left.contains(each.id);
+  };
+  std::vector<home::Item> all;
+  std::ranges::copy_if(tracks, std::back_inserter(all), is_earlier);
+  batch.index = all.size();
+  std::ranges::move(run, std::back_inserter(all));
+  batch.tracks = std::move(all);
 }
 
 std::size_t index_up_next(const home::Item& root, const std::vector<home::Item>& episodes) {

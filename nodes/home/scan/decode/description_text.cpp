@@ -13,6 +13,7 @@
 #include <initializer_list>
 #include <libxml/parser.h>
 #include <libxml/tree.h>
+#include <limits>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <vector>
@@ -291,6 +292,21 @@ StatedViewing nfo_viewing(const xmlNode* root) {
   return viewing;
 }
 
+/// Jellyfin writes the first name of each kind, and Kodi the second, with -1 for none.
+void take_place_of_special(const xmlNode* root, FilmFacts& facts) {
+  const auto number = [root](std::string_view one, std::string_view other) {
+    const auto first = leading_number(nfo_field(root, {one}));
+    return first != 0 ? first : leading_number(nfo_field(root, {other}));
+  };
+  facts.before_season = number("airsafter_season", "displayafterseason");
+  if (facts.before_season != 0) {
+    facts.before_episode = std::numeric_limits<std::uint32_t>::max();
+    return;
+  }
+  facts.before_season = number("airsbefore_season", "displayseason");
+  facts.before_episode = number("airsbefore_episode", "displayepisode");
+}
+
 const nlohmann::json& json_member(const nlohmann::json& object, const char* name) {
   static const nlohmann::json none;
   const auto found = object.find(name);
@@ -343,6 +359,7 @@ ProbeAnswer parse_nfo(std::string_view content) {
     facts.episode = leading_number(nfo_field(root, {"episode"}));
     const auto last = leading_number(nfo_field(roots.back(), {"episodenumberend", "episode"}));
     facts.last_episode = last > facts.episode ? last : 0;
+    take_place_of_special(root, facts);
   } else if (kind != "tvshow") {
     facts.role = VideoRole::film;
     const auto edition = nfo_field(root, {"edition"});

@@ -88,6 +88,21 @@ TEST(NfoFile, MayHoldSeveralEpisodes) {
       (FilmFacts{.role = VideoRole::episode, .series = "Sea", .episode = 5, .last_episode = 6}));
 }
 
+TEST(NfoFile, PlacesASpecialAsKodiAndJellyfinDo) {
+  const auto place = [](const std::string& elements) {
+    const auto facts = parse_nfo("<episodedetails>" + elements + "</episodedetails>").details.film;
+    return std::pair(facts.before_season, facts.before_episode);
+  };
+  EXPECT_EQ(
+      place("<airsbefore_season>2</airsbefore_season><airsbefore_episode>3</airsbefore_episode>"),
+      std::pair(2U, 3U));
+  EXPECT_EQ(place("<displayseason>2</displayseason><displayepisode>3</displayepisode>"),
+            std::pair(2U, 3U));
+  EXPECT_EQ(place("<airsafter_season>2</airsafter_season>"), std::pair(2U, UINT32_MAX));
+  EXPECT_EQ(place("<displayseason>-1</displayseason><displayepisode>-1</displayepisode>"),
+            std::pair(0U, 0U));
+}
+
 TEST(NfoFile, KeepsItsTextAmongAttributesCommentsAndSections) {
   const auto film = parse_nfo(
       "<movie xmlns:a='b'><!-- <title>No</title> --><thumb url=\"a>b\" /><?skip this?>"

@@ -40,6 +40,18 @@ class FilmLibraryTest(FamilySite):
     def expect(self, view, field, value):
         wait_for(value, lambda: self.view(view)[0].get(field) == value, pause=0.3)
 
+    def test_a_series_plays_a_special_in_its_place_and_a_season_plays_on_without_it(self):
+        for name in ("Season 1/S01E01 Tide", "Season 1/S01E02 Fog", "Specials/S00E01 Tower"):
+            self.put(f"{SERIES}/{name}.mkv")
+        self.put(f"{SERIES}/Specials/S00E01 Tower.nfo",
+                 "<episodedetails><airsbefore_season>1</airsbefore_season>"
+                 "<airsbefore_episode>2</airsbefore_episode></episodedetails>")
+        self.start()
+        (series,) = self.view("series")
+        queues = [titles(self.at_home("GET", f"items/{each['id']}/queue")["items"])
+                  for each in (series, self.children(series)[0])]
+        self.assertEqual(queues, [["Tide", "Tower", "Fog"], ["Tide", "Fog"]])
+
     def test_films_and_series_follow_their_names_and_nfo_files(self):
         for name in (f"{FILM}.mkv", "Red Desert/Film-trailer.mp4", "Red Desert/poster.jpg",
                      "Red Desert/Extras/Making of.mp4", f"{SERIES}/poster.jpg", "IMG_0001.mp4",
