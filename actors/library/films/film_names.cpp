@@ -36,11 +36,21 @@ std::optional<NameMatch> find_release_word(std::string_view name) {
       R"(dvd(?:scr|[59])|web-?dl|[hps]dtv|remux|)"
       R"([xh]\.?26[45]|xvid|divx|hevc|ultrahd|)"
       R"(hdr(?:10)?|10-?bit|vostfr|\d{3,4}x(?:480|576|720|1080)|ddp?[257]\.[01]|)"
+      R"((?<=\[)(?:(?!\d{8})[\da-f]{8}|bd|dvd|dual[ ._-]audio)(?=\])|)"  // A fansub's, with its
+                                                                         // checksum.
       R"((?-i:AMZN|NF|DSNP|HMAX|ATVP|HULU|PCOK|PMTP|CRAV|AAC|AC3|DTS|)"
       R"((?:MAX|STAN|CR|iP|iT)(?=[ .]WEB)|)"
       R"(PROPER|REPACK|[Ii]NTERNAL|WEB|MULT[Ii]|GERMAN|FRENCH|German\.DL)))"
       R"((?![\p{L}\d]))");
   return word.find(name);
+}
+
+/// `text` stands before a release word, which may not be the first in its brackets.
+std::string_view without_open_bracket(std::string_view text) {
+  const auto last = text.find_last_of("()[]");
+  const bool is_open =
+      last != std::string_view::npos && last != 0 && (text[last] == '(' || text[last] == '[');
+  return is_open ? text.substr(0, last) : text;
 }
 
 /// Takes out the tags of Plex and Jellyfin, and the name of a group or a site at the start.
@@ -97,6 +107,17 @@ const NamePattern& any_cut() {
   return pattern;
 }
 
+/// Where the name of a cut begins that ends the title of a release, or else the title's size.
+/// Titles such as "The Final Cut" and "Piranha 3D" end alike.
+std::size_t cut_at_end(std::string_view title) {
+  static const NamePattern cut(
+      R"((?<=[\p{L}\d)!?])(?<!^the|^an?)(?:[ ._-]+(?:(?:the[ ._])?(?:director['’]?s|extended|)"
+      R"(theatrical|special|ultimate|(?<=the[ ._])final|(?-i:FINAL))[ ._](?:cut|edition)|)"
+      R"(extended|theatrical|unrated|uncut|remastered|imax|(?-i:LIMITED)))+[ ._]*$)");
+  const auto found = cut.find(title);
+  return found ? found->before.size() : title.size();
+}
+
 /// `rest` is what follows the year.
 std::string edition_in(std::string_view rest) {
   static const NamePattern label(R"(^ - \[?([^\[\]]+)\]?$)");
@@ -126,7 +147,7 @@ std::string title_after_numbers(std::string_view rest) {
     rest = tags->before;
   }
   const auto release = find_release_word(rest);
-  return tidy_words(release ? release->before : rest);
+  return tidy_words(release ? without_open_bracket(release->before) : rest);
 }
 
 /// The groups of `found` are the season, the episode and the further episodes. Two may be empty.
@@ -210,6 +231,7 @@ std::string letters_of(std::string_view title) {
 
 FilmName read_film_name(std::string_view name) {
   static const NamePattern disc(R"([ ._-]+[(\[]?(?:cd|dis[ck])[ ._-]?0?([1-9]\d?)[)\]]?$)");
+  static const NamePattern late_year(R"(^[ .](19\d\d|20[0-3]\d)(?=$|[ .]))");
   FilmName read;
   const auto text = without_name_tags(name, read);
   const auto release = find_release_word(text);
@@ -224,6 +246,14 @@ FilmName read_film_name(std::string_view name) {
     read.is_release = true;
     rest = text.substr(cut->before.size() - 3);
     title.resize(cut->before.size());
+  } else if (const auto late = release ? late_year.find(release->after) : std::nullopt) {
+    read.year = late->number(1);
+  }
+  if (read.is_understood()) {
+    const auto size = cut_at_end(release ? without_open_bracket(title) : title);
+    const auto dropped = title.substr(size);
+    rest.append(any_cut().find(dropped) ? dropped : "");
+    title.resize(size);
   }
   read.part = take_part_number(rest, any_part());
   if (read.part == 0 && read.year == 0) {
@@ -234,6 +264,23 @@ FilmName read_film_name(std::string_view name) {
   }
   read.title = read.is_understood() ? tidy_words(title) : std::string();
   return read.title.empty() ? FilmName{std::string(name)} : read;
+}
+
+std::optional<FilmName> read_name_after_year(std::string_view name) {
+  // Two famous titles begin with a year.
+  static const NamePattern year(
+      R"(^(?:[(\[](19\d\d|20[0-2]\d)[)\]]|(19\d\d|20[0-2]\d)(?=[ ._]?-)))"
+      R"([ ._-]*+(?!a.space.odyssey|the.year.we.make)(?=\p{L}|\d+ \p{L}))");
+  const auto found = year.find(name);
+  // In "1917 - Extended" and "2012 - BluRay", the year is the title.
+  const auto rest = found ? " - " + std::string(found->after) : std::string();
+  const auto word = any_cut().find(rest) ? any_cut().find(rest) : find_release_word(rest);
+  if (!found || (word && word->before.size() <= 3)) {
+    return std::nullopt;
+  }
+  auto read = read_series_name(found->after);
+  read.year = found->number(1) + found->number(2);
+  return read;
 }
 
 FilmName read_series_name(std::string_view name) {

@@ -40,6 +40,9 @@ struct SeasonName {
 };
 
 [[nodiscard]] FilmName read_film_name(std::string_view name);
+/// Reads "1993 - Title" or "(1993) Title". The family's own videos are named so too, so it tells
+/// nothing about a video's role.
+[[nodiscard]] std::optional<FilmName> read_name_after_year(std::string_view name);
 /// As `read_film_name`, but dots and underscores become spaces in any case.
 [[nodiscard]] FilmName read_series_name(std::string_view name);
 /// Reads the forms that only episodes have, such as "S01E02" and "1x02".

@@ -182,7 +182,17 @@ PathName film_name_of(const VideoPath& path, const VideoEvidence& evidence) {
 
 /// Returns whether the title is to name the part.
 bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item& video) {
-  const auto [name, version, shows_part] = film_name_of(path, evidence);
+  auto [name, version, shows_part] = film_name_of(path, evidence);
+  if (name.year == 0) {
+    auto dated = read_name_after_year(path.name);
+    if (!dated && evidence.is_alone) {
+      dated = read_name_after_year(path.folder(path.discs).name);
+    }
+    if (dated) {
+      name.title = dated->title;
+      name.year = dated->year;
+    }
+  }
   if (name.is_understood()) {
     video.title = name.title;
   }

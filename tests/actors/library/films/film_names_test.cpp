@@ -74,6 +74,37 @@ TEST(FilmNames, GiveACleanTitleAndAYear) {
   });
 }
 
+TEST(FilmNames, TheWordsOfAReleaseMayStandBeforeTheYearOrInBrackets) {
+  expect_identified({
+      {"Long.Winter.EXTENDED.2013.1080p.BluRay-ABC.mkv", "film: Long Winter (2013) [EXTENDED]"},
+      {"Long Winter Director's Cut (2013).mkv", "film: Long Winter (2013) [Director's Cut]"},
+      {"Long.Winter.The.Final.Cut.2013.720p.mkv", "film: Long Winter (2013) [Final Cut]"},
+      {"Long.Winter.UNRATED.DVDRip.avi", "film: Long Winter [UNRATED]"},
+      {"Long.Winter.LIMITED.2013.720p.mkv", "film: Long Winter (2013)"},
+      {"Long.Winter.REPACK.2013.720p.mkv", "film: Long Winter (2013)"},
+      {"The.Final.Cut.2004.1080p.mkv", "film: The Final Cut (2004)"},
+      {"The.Darjeeling.Limited.2007.1080p.mkv", "film: The Darjeeling Limited (2007)"},
+      {"Piranha.3D.2010.1080p.mkv", "film: Piranha 3D (2010)"},
+      {"Monsters, Inc. (2001) 1080p.mkv", "film: Monsters, Inc. (2001)"},
+      {"[Grp] Paper Crown [BD 1080p FLAC] [CD298D48].mkv", "film: Paper Crown"},
+      {"[Grp] Paper Crown (BD 1080p).mkv", "film: Paper Crown"},
+      {"[Grp] Paper Crown [BD][1080p].mkv", "film: Paper Crown"},
+      {"[Grp] Paper Crown [CD298D48].mkv", "film: Paper Crown"},
+      {"Show/Show S01E02 Fog (BD 1080p).mkv", "episode Show 1/2: Fog"},
+  });
+}
+
+TEST(FilmNames, TheYearMayComeFirst) {
+  expect_identified({{"Movies/Fossil Park/1993- Fossil Park.mkv", "film: Fossil Park (1993)"},
+                     {"Movies/(1993) Fossil Park 1080p.mkv", "film: Fossil Park (1993)"},
+                     {"Movies/1993 - Fossil Park/movie.mkv", "film: Fossil Park (1993)"},
+                     {"Movies/2012 - Doomsday (2008).mkv", "film: 2012 - Doomsday (2008)"},
+                     {"Movies/2001 - A Space Odyssey.mkv", "film: 2001 - A Space Odyssey"},
+                     {"Movies/1917 - Extended.mkv", "film: 1917 [Extended]"},
+                     {"Home Videos/2019 - Holiday.mp4", "clip: 2019 - Holiday"}},
+                    true);
+}
+
 TEST(FilmNames, AFilmAloneInItsFolderTakesTheFoldersName) {
   expect_identified({{"Red Desert (2021)/grp-rd-1080p.mkv", "film: Red Desert (2021)"},
                      {"Red.Desert.2021.720p-GRP/CD2/rd-cd2.avi", "film: Red Desert, part 2 (2021)"},
