@@ -60,7 +60,7 @@ hearth_layer(machines FOLDER actors
     library/personal/recording_tracker.cpp library/personal/relinker.cpp
     library/personal/smart_lists.cpp library/personal/smart_rules.cpp
     library/photos/capture_dates.cpp library/photos/motion_photos.cpp library/photos/photo_shots.cpp
-    library/photos/time_zones.cpp
+    library/photos/photo_copies.cpp library/photos/time_zones.cpp
     library/views/catalogue_index.cpp library/views/catalogue_order.cpp
     library/views/container_files.cpp library/views/folder_facts.cpp library/views/item_context.cpp
     library/views/library_groups.cpp library/views/library_items.cpp library/views/library_lists.cpp
@@ -156,7 +156,7 @@ hearth_layer(machines FOLDER actors
     library/personal/recording_tracker.hpp library/personal/relinker.hpp
     library/personal/smart_lists.hpp library/personal/smart_rules.hpp
     library/photos/capture_dates.hpp library/photos/motion_photos.hpp library/photos/photo_shots.hpp
-    library/photos/time_zones.hpp
+    library/photos/photo_copies.hpp library/photos/time_zones.hpp
     library/views/catalogue_index.hpp library/views/catalogue_order.hpp
     library/views/container_files.hpp library/views/folder_facts.hpp library/views/item_context.hpp
     library/views/library_groups.hpp library/views/library_items.hpp library/views/library_lists.hpp

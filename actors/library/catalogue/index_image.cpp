@@ -38,9 +38,10 @@ struct ImageMembers {
     HEARTH_MEMBERS(by_name, clusters, free, tracks, unsettled);
   }
   static auto of(Namesakes& value) { HEARTH_MEMBERS(later); }
+  static auto of(PhotoCopies& value) { HEARTH_MEMBERS(states, by_bytes, unsettled); }
   static auto of(LibraryGroups& value) {
     HEARTH_MEMBERS(groups, free, by_id, files, credits, namesakes, stale, stale_holders, undivided,
-                   later_editions, first_editions, by_other_id, other_ids, is_frozen);
+                   later_editions, first_editions, by_other_id, other_ids, copies, is_frozen);
   }
   static auto of(SearchIndex& value) { HEARTH_MEMBERS(records, names, name_filters, last); }
 

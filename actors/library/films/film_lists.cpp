@@ -100,12 +100,12 @@ std::set<Ref> extras_of(const LibraryItems& items, Ref subject, Refs extras) {
 
 ListSource videos_source(const LibraryItems& items, VideoRole role) {
   const auto& store = items.store();
-  auto source = items.index().entries(store, [&store, role](Slot slot) {
+  auto source = items.index().entries(store, [&store, role, &index = items.index()](Slot slot) {
     const auto& entry = store.at(slot);
     const auto own = film_facts(entry).role;
     return entry.kind == ItemKind::video &&
            (own == VideoRole::none ? VideoRole::film : own) == role &&
-           still_of(store, entry) == no_slot;
+           (role != VideoRole::clip || index.is_in_timeline(slot));
   });
   if (role == VideoRole::extra) {
     return source;

@@ -161,11 +161,11 @@ std::int64_t date_of(const StoredEntry& entry) {
   return entry.has_taken_at ? entry.taken_at_s : entry.mtime_ns / 1'000'000'000;
 }
 
-std::string month_of(const StoredEntry& entry) {
+std::string month_of(const StoredEntry& entry, std::int32_t utc_offset_min) {
   // These bounds keep the year at four digits.
   const auto seconds = std::clamp<std::int64_t>(date_of(entry), -30'000'000'000, 250'000'000'000);
   const auto local = std::chrono::sys_seconds(std::chrono::seconds(seconds)) +
-                     std::chrono::minutes(std::clamp(entry.utc_offset_min, -1440, 1440));
+                     std::chrono::minutes(std::clamp(utc_offset_min, -1440, 1440));
   const std::chrono::year_month_day day(std::chrono::floor<std::chrono::days>(local));
   const auto month = static_cast<unsigned>(day.month());
   return std::to_string(static_cast<int>(day.year()))

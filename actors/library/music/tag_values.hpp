@@ -45,7 +45,7 @@ struct DiscName {
 /// When a photo or film was taken, or else last modified, in Unix seconds.
 [[nodiscard]] std::int64_t date_of(const StoredEntry& entry);
 /// That date as YYYY-MM in the camera's time zone.
-[[nodiscard]] std::string month_of(const StoredEntry& entry);
+[[nodiscard]] std::string month_of(const StoredEntry& entry, std::int32_t utc_offset_min);
 
 /// The id of an artist, album, genre or month. Only an album has an `artist`. Favourites and
 /// bookmarks store these ids, so the derivation in docs/dev/formats/views.md must not change.

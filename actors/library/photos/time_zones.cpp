@@ -2,6 +2,8 @@
 
 #include "actors/library/music/tag_values.hpp"
 
+#include <range/v3/view/concat.hpp>
+
 #include <algorithm>
 #include <chrono>
 #include <compare>
@@ -14,6 +16,8 @@ namespace {
 
 constexpr Slot zone_lenders = 0;
 constexpr Slot zone_borrowers = 1;
+/// Those with a time in UTC so near the turn of a month that their zone decides on the month.
+constexpr Slot month_borrowers = 2;
 constexpr std::int64_t zone_day_s = 86'400;
 
 /// A file with a zone.
@@ -52,12 +56,22 @@ std::chrono::month month_at(std::int64_t unix_s) {
   return std::chrono::year_month_day(std::chrono::floor<std::chrono::days>(time)).month();
 }
 
+Slot zone_set_of(const StoredEntry& file) {
+  if (file.clock == ClockKind::zoned) {
+    return zone_lenders;
+  }
+  const bool is_at_turn =
+      file.clock == ClockKind::utc &&
+      month_at(file.taken_at_s - zone_day_s) != month_at(file.taken_at_s + zone_day_s);
+  return is_at_turn ? month_borrowers : zone_borrowers;
+}
+
 }  // namespace
 
 void TimeZones::touch(const CatalogueStore& store, Slot slot, bool is_present) {
   auto set = no_slot;
   if (is_present && store.at(slot).has_taken_at && store.at(slot).clock != ClockKind::unknown) {
-    set = store.at(slot).clock == ClockKind::zoned ? zone_lenders : zone_borrowers;
+    set = zone_set_of(store.at(slot));
   }
   if (files_.assign(slot, set) != no_slot) {
     borrowed_[slot] = {};
@@ -68,7 +82,8 @@ void TimeZones::touch(const CatalogueStore& store, Slot slot, bool is_present) {
 
 std::vector<Slot> TimeZones::settle(const CatalogueStore& store) {
   std::vector<Slot> changed;
-  if (!std::exchange(is_stale_, false) || files_.members(zone_borrowers).empty()) {
+  if (!std::exchange(is_stale_, false) ||
+      (files_.members(zone_borrowers).empty() && files_.members(month_borrowers).empty())) {
     return changed;
   }
   std::vector<ZoneLender> by_folder;
@@ -81,7 +96,8 @@ std::vector<Slot> TimeZones::settle(const CatalogueStore& store) {
   }
   std::ranges::sort(by_folder);
   std::ranges::sort(by_time);
-  for (const auto slot : files_.members(zone_borrowers)) {
+  for (const auto slot :
+       ranges::views::concat(files_.members(zone_borrowers), files_.members(month_borrowers))) {
     const auto& file = store.at(slot);
     auto zone = nearest_zone(by_folder, file.directory, file);
     if (zone.distance_s > zone_day_s) {
@@ -90,12 +106,24 @@ std::vector<Slot> TimeZones::settle(const CatalogueStore& store) {
     // Even a distant zone orders the file. A limit would tear apart the photos on its two sides.
     const Borrowed borrowed{static_cast<std::int16_t>(zone.offset_min),
                             zone.distance_s <= 3 * zone_day_s};
-    if (std::exchange(borrowed_[slot], borrowed).offset_min != borrowed.offset_min &&
-        file.clock == ClockKind::local) {
+    const auto before = std::exchange(borrowed_[slot], borrowed);
+    if (before != borrowed &&
+        (file.clock == ClockKind::local || files_.set_of(slot) == month_borrowers)) {
       changed.push_back(slot);
     }
   }
   return changed;
+}
+
+bool TimeZones::may_change_months() const {
+  return is_stale_ && !files_.members(month_borrowers).empty();
+}
+
+std::string TimeZones::month_of(const CatalogueStore& store, Slot slot) const {
+  const auto& file = store.at(slot);
+  const auto borrowed = borrowed_.get(slot);
+  const bool borrows = file.clock == ClockKind::utc && borrowed.is_near;
+  return home::month_of(file, borrows ? borrowed.offset_min : file.utc_offset_min);
 }
 
 std::int64_t TimeZones::date_of(const CatalogueStore& store, Slot slot) const {
@@ -109,11 +137,8 @@ void TimeZones::describe(Slot slot, Item& item) const {
   if (!borrowed.is_near || !item.taken_at_s) {
     return;
   }
-  const auto offset_s = std::int64_t{60} * borrowed.offset_min;
   if (item.details.clock == ClockKind::local) {
-    *item.taken_at_s -= offset_s;
-  } else if (month_at(*item.taken_at_s) != month_at(*item.taken_at_s + offset_s)) {
-    return;  // Its day must lie in the month that lists it.
+    *item.taken_at_s -= std::int64_t{60} * borrowed.offset_min;
   }
   item.details.utc_offset_min = borrowed.offset_min;
 }

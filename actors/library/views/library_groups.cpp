@@ -12,6 +12,7 @@
 #include <range/v3/view/take.hpp>
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 #include <utility>
 
@@ -62,8 +63,8 @@ Slot LibraryGroups::find_or_add(Collection collection, const ItemId& id) {
   return slot;
 }
 
-Slot LibraryGroups::group_for(const CatalogueStore& store, const LibraryScope& scope, Slot file,
-                              LastGroup& last) {
+Slot LibraryGroups::group_for(const CatalogueStore& store, const LibraryScope& scope,
+                              const TimeZones& zones, Slot file, LastGroup& last) {
   const auto& entry = store.at(file);
   if (!entry.is_media()) {
     return no_slot;
@@ -71,16 +72,19 @@ Slot LibraryGroups::group_for(const CatalogueStore& store, const LibraryScope& s
   if (const auto& facts = film_facts(entry); facts.role == VideoRole::episode) {
     return find_or_add(Collection::season, series_of(store, scope, entry).season_id(facts.season));
   }
-  if (is_production(entry)) {
+  if (is_production(entry) || copies_.is_copy(file)) {
     return no_slot;
   }
   const bool is_track = entry.kind == ItemKind::audio;
   const auto collection = is_track ? Collection::album : Collection::month;
-  const auto name = is_track ? album_title(store, scope, entry) : month_of(entry);
+  const auto name = is_track ? album_title(store, scope, entry) : zones.month_of(store, file);
   const auto credit = is_track ? credits_.credit(store, file) : std::string_view();
   if (collection != last.collection || name != last.name || credit != last.credit) {
     const auto id = group_id(collection, name, main_artist(credit));
     last = {collection, name, credit, find_or_add(collection, id)};
+    if (!is_track) {
+      groups_[last.group].title = name;
+    }
   }
   return last.group;
 }
@@ -100,13 +104,14 @@ bool LibraryGroups::move(Slot file, Slot group) {
 }
 
 std::vector<Slot> LibraryGroups::update(const CatalogueStore& store, const LibraryScope& scope,
-                                        const std::vector<Slot>& present,
+                                        const TimeZones& zones, const std::vector<Slot>& present,
                                         const std::vector<Slot>& absent) {
   if (is_frozen_) {
     return {};
   }
   for (const auto file : absent) {
     credits_.erase(file);
+    copies_.put(store, file, false);
     move(file, no_slot);
   }
   credits_.put(store, present);
@@ -114,10 +119,16 @@ std::vector<Slot> LibraryGroups::update(const CatalogueStore& store, const Libra
   LastGroup last;
   ArtworkJudge artwork(store);
   for (const auto file : present) {
-    move(file, artwork.hides(store.at(file)) ? no_slot : group_for(store, scope, file, last));
+    const auto& entry = store.at(file);
+    const bool is_hidden = artwork.hides(entry);
+    copies_.put(
+        store, file,
+        !is_hidden && entry.is_media() && entry.kind != ItemKind::audio && !is_production(entry));
+    move(file, is_hidden ? no_slot : group_for(store, scope, zones, file, last));
   }
+  std::ranges::copy(copies_.settle(store), std::back_inserter(others));
   std::erase_if(others,
-                [&](Slot file) { return !move(file, group_for(store, scope, file, last)); });
+                [&](Slot file) { return !move(file, group_for(store, scope, zones, file, last)); });
   for (const auto album : std::exchange(undivided_, {})) {
     divide(store, scope, album, others);
   }
@@ -240,7 +251,7 @@ void LibraryGroups::summarise_files(const CatalogueStore& store, const LibrarySc
   group.collection = groups_[slot].collection;
   group.holders = std::move(groups_[slot].holders);
   if (group.collection == Collection::month) {
-    group.title = month_of(store.at(first));
+    group.title = std::move(groups_[slot].title);
   } else {
     group.title = album_title(store, scope, store.at(first));
     group.artist = album_artist(store, first);

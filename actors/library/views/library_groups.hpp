@@ -5,6 +5,8 @@
 #include "actors/library/catalogue/work_budget.hpp"
 #include "actors/library/music/album_credits.hpp"
 #include "actors/library/music/namesakes.hpp"
+#include "actors/library/photos/photo_copies.hpp"
+#include "actors/library/photos/time_zones.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -62,9 +64,10 @@ class LibraryGroups {
   void set_frozen(bool is_frozen) { is_frozen_ = is_frozen; }
   [[nodiscard]] bool is_frozen() const { return is_frozen_; }
   /// `present` are new or changed entries, and `absent` are those that left the scope. Returns the
-  /// other tracks that moved to another album as a result.
+  /// other files that moved to another album or month as a result.
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
-                           const std::vector<Slot>& present, const std::vector<Slot>& absent);
+                           const TimeZones& zones, const std::vector<Slot>& present,
+                           const std::vector<Slot>& absent);
   /// Works off some of the `backlog`, and returns the groups that were added, changed or removed.
   std::vector<Slot> summarise(const CatalogueStore& store, const LibraryScope& scope,
                               WorkBudget& budget);
@@ -96,8 +99,8 @@ class LibraryGroups {
     Slot group = no_slot;
   };
 
-  Slot group_for(const CatalogueStore& store, const LibraryScope& scope, Slot file,
-                 LastGroup& last);
+  Slot group_for(const CatalogueStore& store, const LibraryScope& scope, const TimeZones& zones,
+                 Slot file, LastGroup& last);
   [[nodiscard]] Slot find_exactly(const ItemId& id) const;
   void divide(const CatalogueStore& store, const LibraryScope& scope, Slot album,
               std::vector<Slot>& moved);
@@ -126,6 +129,7 @@ class LibraryGroups {
   std::map<Slot, Slot> first_editions_;               ///< By the later one.
   std::set<std::pair<ItemId, Slot>> by_other_id_;
   std::map<Slot, std::set<ItemId>> other_ids_;
+  PhotoCopies copies_;
   bool is_frozen_ = false;
 };
 

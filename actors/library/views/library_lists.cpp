@@ -108,10 +108,9 @@ ListSource subtree_source(const LibraryItems& items, Slot folder) {
 
 ListSource kind_source(const LibraryItems& items, ItemKind kind) {
   const auto& store = items.store();
-  auto source = items.index().entries(
-      store, [&store, kind, artwork = ArtworkJudge(store)](Slot slot) mutable {
-        return store.at(slot).kind == kind && !artwork.hides(store.at(slot));
-      });
+  auto source = items.index().entries(store, [&store, kind, &index = items.index()](Slot slot) {
+    return store.at(slot).kind == kind && index.is_in_timeline(slot);
+  });
   source.key = [&store, &zones = items.index().zones(store)](Ref ref) {
     const auto& entry = store.at(ref.slot());
     return ListKey()

@@ -43,7 +43,7 @@ std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope
   if (entry.disk.sidecars != 0) {
     const auto& facts = film_facts(entry);
     mix(facts.role, hash(facts.plot), facts.season, facts.episode, entry.year, entry.taken_at_s);
-    mix(hash(pack_credits(facts.credits)));
+    mix(hash(pack_credits(facts.credits)), facts.before_season, facts.before_episode);
   }
   if (film_facts(entry).role == VideoRole::episode) {
     const auto series = series_of(store, scope, entry);
@@ -157,7 +157,7 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     lists_.tree->touch({Ref::Table::entries, slot});
     touch_lists({Ref::Table::entries, slot});
   }
-  for (const auto slot : groups_.update(store, scope_, present, absent)) {
+  for (const auto slot : groups_.update(store, scope_, zones_, present, absent)) {
     touch_lists({Ref::Table::entries, slot});
   }
   if (groups_.is_frozen()) {
@@ -251,7 +251,7 @@ ListSource ScopeIndex::tree(const CatalogueStore& store) const {
 }
 
 const LibraryGroups& ScopeIndex::groups(const CatalogueStore& store) {
-  if (auto budget = WorkBudget::unlimited(); groups_.backlog() != 0) {
+  if (auto budget = WorkBudget::unlimited(); groups_.backlog() != 0 || zones_.may_change_months()) {
     static_cast<void>(summarise(store, budget));
   }
   return groups_;
@@ -275,6 +275,9 @@ TextTags ScopeIndex::group_tags(const CatalogueStore& store, Slot group) {
 }
 
 bool ScopeIndex::summarise(const CatalogueStore& store, WorkBudget& budget) {
+  if (zones_.may_change_months()) {
+    zones(store);
+  }
   for (const auto slot : groups_.summarise(store, scope_, budget)) {
     const auto& group = groups_.at(slot);
     artist_tags_.erase(slot);
@@ -300,8 +303,16 @@ bool ScopeIndex::summarise(const CatalogueStore& store, WorkBudget& budget) {
 }
 
 const TimeZones& ScopeIndex::zones(const CatalogueStore& store) {
-  for (const auto slot : zones_.settle(store)) {
+  auto changed = zones_.settle(store);
+  for (const auto slot : changed) {
     touch_lists({Ref::Table::entries, slot});
+  }
+  std::erase_if(changed, [&](Slot slot) {
+    return store.at(slot).clock != ClockKind::utc || !is_in_timeline(slot);
+  });
+  if (!changed.empty()) {
+    // No copy of these files gains or loses its place, because their ranks stay.
+    groups_.update(store, scope_, zones_, changed, {});
   }
   return zones_;
 }

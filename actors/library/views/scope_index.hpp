@@ -82,6 +82,8 @@ class ScopeIndex {
   /// Brought up to date. Call it before a list that is ordered by it is read.
   const TimeZones& zones(const CatalogueStore& store);
   [[nodiscard]] const FilmCards& cards() const { return cards_; }
+  /// Of a photo or a clip: whether it is neither artwork nor a file that another one stands for.
+  [[nodiscard]] bool is_in_timeline(Slot file) const { return groups_.group_of(file) != no_slot; }
   /// Zero if the track is on no album.
   [[nodiscard]] ItemId album_of(Slot track) const;
   [[nodiscard]] std::string_view album_artist_of(const CatalogueStore& store, Slot track) const {

@@ -129,6 +129,46 @@ TEST_F(FilmLibrary, APhotoBorrowsAZoneOnlyFromTheCallersScope) {
   EXPECT_EQ(show(id_at("Camera/A.jpg")).details.utc_offset_min, 0);
 }
 
+TEST_F(FilmLibrary, AClipInUtcIsInTheMonthOfItsNeighboursZone) {
+  constexpr std::int64_t february_s = std::int64_t{31} * 86'400;
+  auto clip = file_at("PXL_0001.mp4", february_s + 4 * 3600);
+  clip.item.details.clock = ClockKind::utc;
+  auto photo = file_at("A.jpg", february_s + 3 * 3600);
+  photo.item.details.clock = ClockKind::zoned;
+  photo.item.details.utc_offset_min = -420;
+  put({clip});
+  EXPECT_EQ(list(View::months), "1970-02");
+  put({photo});
+  EXPECT_EQ(list(View::months), "1970-01");
+  EXPECT_EQ(list(group_id(Collection::month, "1970-01")), "A|PXL_0001");
+  EXPECT_EQ(show(clip.item.id).details.utc_offset_min, -420);
+  apply({ItemRemoved{photo.item.id}});
+  EXPECT_EQ(list(View::months), "1970-02");
+}
+
+TEST_F(FilmLibrary, CopiesOfAPhotoOrAClipAreOneEntryInEachScope) {
+  const auto add_file = [this](const std::string& path, std::uint64_t fingerprint) {
+    auto file = file_at(path, 1000);
+    file.fingerprint = fingerprint;
+    file.item.added_at_ms = ++now_ms;
+    put({file});
+  };
+  const auto month = group_id(Collection::month, "1970-01");
+  add_file("2019/A.jpg", 1);
+  add_file("Summer/A(1).jpg", 1);
+  add_file("2019/IMG_0001.MOV", 2);
+  add_file("Summer/IMG_0001.MOV", 2);
+  EXPECT_EQ(list(month), "A|IMG_0001");
+  EXPECT_EQ(list(View::photos) + " " + list(View::clips), "A IMG_0001");
+  scope = LibraryScope({{testing::media_root, "Summer"}});
+  EXPECT_EQ(list(month), "A(1)|IMG_0001");
+  scope = LibraryScope::all();
+  add_file("2019/A.jpg", 3);
+  EXPECT_EQ(list(View::photos), "A|A(1)");
+  apply({ItemRemoved{id_at("2019/IMG_0001.MOV")}});
+  EXPECT_EQ(list(View::clips), "IMG_0001");
+}
+
 TEST_F(FilmLibrary, FilmsAndSeriesAreFiledWithoutTheirArticles) {
   add({"Salt (2010).mkv", "The Glass Orchard (2019).mkv", "Theory (2001).mkv", "Heat (1995).mkv",
        "Sea (2020)/S01E01 A.mkv", "The Bay (2020)/S01E01 B.mkv"});
@@ -196,6 +236,28 @@ TEST_F(FilmLibrary, TheNextEpisodeFollowsWhatWasWatched) {
   EXPECT_EQ(progress(), "3/4  ");
   add({"Sea (2020)/Season 3/S03E01 D.mkv"});
   EXPECT_EQ(progress(), "3/5 D D");
+}
+
+TEST_F(FilmLibrary, ASpecialIsWatchedWhereItsNfoFilePlacesIt) {
+  add_series();
+  const auto add_special = [this](const std::string& name, std::uint32_t season,
+                                  std::uint32_t episode) {
+    auto special = file_at("Sea (2020)/Specials/" + name + ".mkv");
+    special.item.details.film.before_season = season;
+    special.item.details.film.before_episode = episode;
+    put({special});
+  };
+  add_special("S00E05 Within", 1, 10);
+  add_special("S00E04 After", 1, UINT32_MAX);
+  add_special("S00E03 Before", 2, 1);
+  std::string run;
+  for (auto id = id_at("Sea (2020)/Season 1/S01E02 A.mkv"); !id.is_zero();
+       id = show(id).context.film.next) {
+    run += title_of(id) + " ";
+  }
+  EXPECT_EQ(run, "A Within B After Before C ");
+  mark(PersonalAction::count_play, "Sea (2020)/Season 1/S01E10 B.mkv");
+  EXPECT_EQ(list(View::next_up), "After");
 }
 
 TEST_F(FilmLibrary, ASharedSeasonTellsNothingOfTheFolderAbove) {
