@@ -1,20 +1,52 @@
 """Plays the fixed awkward films, each of which has one fault of real rips and recordings."""
 
+import dataclasses
+import itertools
+import subprocess
 import unittest
 
-from library.films.awkward_films import CASES
-from library.films.awkward_test import WAYS, AwkwardSite
-from suite import sweep
+from library.films.awkward_films import CASES, Film
+from library.films.awkward_test import APPLE, WAYS, AwkwardSite
+from library.films.film_padding import in_units
+from suite import long_only, sweep
+
+SOUND_PID = 0x101
+
+
+def without_sound_packets(data):
+    return b"".join(packet for packet in in_units(data, 188)
+                    if int.from_bytes(packet[1:3]) & 0x1FFF != SOUND_PID)
 
 
 class KnownFilms(AwkwardSite):
     films = tuple(CASES.values())
     ways = sweep(("player",), WAYS)
+    mute = (Film("Mute", "ts", sound="", length=8),
+            Film("LargeMute", "ts", sound="", length=8, is_large=True))
+
+    @classmethod
+    def make_media(cls, media):
+        count = super().make_media(media)
+        for film in cls.mute:
+            path = cls.paths[film] = dataclasses.replace(film, sound="aac").write(media)
+            path.write_bytes(without_sound_packets(path.read_bytes()))
+        return count + len(cls.mute)
 
     def test_sound_that_starts_late_stays_late(self):
         for name in ("LateSound", "SlightlyLateSound"):
             with self.subTest(name):
                 self.assertTrue(self.check(CASES[name], "hlsUrl")["hlsUrl"].is_copy)
+
+    def test_a_pause_in_the_middle_of_a_large_film_is_filled(self):
+        self.check(CASES["Pause"], "hlsUrl")
+
+    def test_a_still_picture_in_the_middle_of_a_large_film_is_repeated(self):
+        self.assertFalse(self.check(CASES["LargeStill"], "hlsUrl")["hlsUrl"].is_copy)
+
+    def test_a_recording_plays_without_the_sound_that_it_only_announces(self):
+        for film in sweep(self.mute[:1], self.mute):
+            with self.subTest(film.name):
+                self.check(film, "hlsUrl")
 
     def test_a_recording_plays_through_a_jump_in_its_timestamps(self):
         self.check(CASES["Jump"], "hlsUrl")
@@ -31,8 +63,34 @@ class KnownFilms(AwkwardSite):
         self.assertTrue(self.check(CASES["OpenGop"], "hlsUrl")["hlsUrl"].is_copy)
 
     def test_each_field_becomes_a_frame(self):
-        frames = self.check(CASES["Interlaced"], "hlsUrl")["hlsUrl"].frames
-        self.assertAlmostEqual(len({number for _, number in frames}), 400, delta=2)
+        for film in (CASES["Interlaced"], CASES["InterlacedMp4"]):
+            with self.subTest(film.name):
+                frames = self.check(film, "hlsUrl")["hlsUrl"].frames
+                self.assertAlmostEqual(len({number for _, number in frames}), 50 * film.length,
+                                       delta=2)
+
+
+@long_only
+class PausesInCopiedSound(AwkwardSite):
+    films = tuple(Film(f"Pause{sound}x{channels}", sound=sound, channels=channels, length=18,
+                       sample_rate=44100 if channels == 2 else 48000, no_sound=((4.5, 12.5),),
+                       is_large=True)
+                  for sound, channels in itertools.product(("aac", "ac3", "eac3"), (1, 2, 6)))
+    ways = ("player",)
+
+    def test_the_silence_fits_the_copy_and_a_strict_decoder_takes_it(self):
+        for film in self.films:
+            with self.subTest(film.name):
+                self.check(film, "HLS with all codecs")
+                plan = self.json(f"{self.api}/items/{self.find(film)['id']}/playback", self.phone,
+                                 "POST", APPLE)
+                self.assertEqual(plan["sound"]["action"], "remux")
+                header, _, urls = self.playlist(plan["url"])
+                ended = subprocess.run(
+                    "ffmpeg -v warning -err_detect crccheck+bitstream+explode -i - -vn -f null -"
+                    .split(), input=header + b"".join(map(self.get, urls)), capture_output=True,
+                    check=True)
+                self.assertEqual(ended.stderr, b"")
 
 
 if __name__ == "__main__":

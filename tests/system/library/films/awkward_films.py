@@ -1,4 +1,4 @@
-"""Makes small films with the faults of real rips and recordings, whose right answer is known.
+"""Makes short films with the faults of real rips and recordings, whose right answer is known.
 
 Every frame shows its number as eleven bars, and a twelfth bar flashes while the sound beeps.
 `python3 awkward_films.py FOLDER NAME...` writes the films of seeds or of `CASES` into a folder.
@@ -18,6 +18,7 @@ from fractions import Fraction
 from pathlib import Path
 
 from ffmpeg_tools import make_once
+from library.films.film_padding import PADDED
 
 BARS, WIDTH, HEIGHT = 12, 96, 64
 FIRST_NUMBER = 2  # A black picture reads as 0, and the first field of a frame is even.
@@ -71,6 +72,7 @@ class Film:
     no_picture: tuple = ()  # Pairs of times between which the track has nothing.
     no_sound: tuple = ()
     jumps: tuple = ()  # Pairs of a time, and the timestamp with which the file goes on there.
+    is_large: bool = False  # A scan only samples it.
 
     def __str__(self):
         return " ".join(f"{field.name}={getattr(self, field.name)}"
@@ -132,7 +134,10 @@ class Film:
         with tempfile.TemporaryDirectory(prefix="hearth-") as work:
             pieces = [encode(self, start, end, timestamp, Path(work))
                       for (start, timestamp), end in zip(starts, ends, strict=True)]
-        (folder / self.file_name).write_bytes(b"".join(pieces))
+        data = b"".join(pieces)
+        if self.is_large:
+            data = PADDED[self.container](data)
+        (folder / self.file_name).write_bytes(data)
         return folder / self.file_name
 
 
@@ -262,12 +267,15 @@ def film_of(seed):
         sample_rate=chance.choice([48000, 48000, 48000 if sound == "opus" else 44100]),
         channels=chance.choice([1, 2, 6] if sound in ("aac", "ac3", "eac3") else [1, 2]),
         first_timestamp=first_timestamp, no_picture=tuple(no_picture), no_sound=tuple(no_sound),
-        jumps=jumps)
+        jumps=jumps, is_large=seed % 2 == 0)
 
 
 CASES = {film.name: film for film in (
     Film("LateSound", no_sound=((0, 1.5),), length=16),
     Film("SlightlyLateSound", no_sound=((0, 0.3),), length=16),
+    Film("Pause", sound="aac", no_sound=((4.5, 11),), length=20, is_large=True),
+    Film("LargeStill", sound="aac", no_picture=((5, 7),), length=14, is_large=True),
+    Film("InterlacedMp4", "mp4", sound="aac", length=4, rate="50", fields="tff"),
     Film("Jump", "ts", sound="aac", length=40, first_timestamp=1000, jumps=((20, 1320),)),
     Film("Still", "mp4", "hevc", "aac", length=40, no_picture=((11, 29),)),
     Film("ShortSound", length=40, no_sound=((20, 40),)),
