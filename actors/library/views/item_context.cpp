@@ -1,5 +1,7 @@
 #include "actors/library/views/item_context.hpp"
 
+#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/catalogue/missing_places.hpp"
 #include "actors/library/films/whole_film.hpp"
 #include "actors/library/music/tag_values.hpp"
@@ -30,6 +32,19 @@ void describe_queue(const LibraryItems& items, ItemContext& context) {
   context.queue_index = std::min(static_cast<std::uint32_t>(items.files_among(played).size()),
                                  context.child_count - 1);
   context.marks.position_ms = items.find(queue.items[queue.index]) ? queue.position_ms : 0;
+}
+
+/// It changes with the library and with the caller's favourites and ratings among the artists.
+/// Unlike a page's revision it outlasts a play, so a gateway can keep what it made of the list.
+ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
+  std::uint64_t taste = 0;
+  for (const auto artist : artists) {
+    if (const auto marks = items.marks(artist); marks.favourite_at_ms != 0 || marks.rating != 0) {
+      taste += stable_hash(stable_hash(id_hash(items.id(artist).view()), marks.favourite_at_ms),
+                           marks.rating);
+    }
+  }
+  return item_version_of(view_id(View::artists), items.index().revision(), 0, taste);
 }
 
 }  // namespace
@@ -126,6 +141,9 @@ void ItemDescriber::describe_list(Ref ref, Item& item) const {
   const auto list = open_list(items_, {ref});
   const auto& members = list.members();
   item.context.child_count = static_cast<std::uint32_t>(members.size());
+  if (item.id == view_id(View::artists)) {
+    item.version = version_of_artists(items_, members);
+  }
   if (!list.is_sequence) {
     return;
   }

@@ -11,9 +11,11 @@
 #include "nodes/home/subsonic/music_folders.hpp"
 #include "nodes/home/subsonic/selection.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <map>
 #include <memory>
+#include <tuple>
 #include <utility>
 
 namespace hearth::subsonic {
@@ -90,17 +92,48 @@ void get_indexes(const CallPtr& call) {
   });
 }
 
-void get_artists(const CallPtr& call) {
+/// An older home gives the view no version, and its answer is built each time.
+void send_artists(const CallPtr& call, const ItemVersion& version) {
+  constexpr std::size_t kept_answers_max = 8;
+  const std::tuple key(call->caller().home, call->caller().user, call->format(), version);
+  auto& kept = call->kept_artists();
+  if (const auto found = std::ranges::find(kept, key, &KeptArtists::key); found != kept.end()) {
+    kept.splice(kept.begin(), kept, found);
+    call->succeed("artists", found->body);
+    return;
+  }
   const auto index = std::make_shared<LetterIndex>(call->format());
   const Listing artists{home::view_id(home::View::artists), {}, {}, short_entries_max};
   const auto add = [index, format = call->format()](const home::Item& artist) {
     index->add(index_letter(artist), artist_of(format, artist));
   };
-  read_list(call, artists, {Span{}}, add, [call, index] {
+  read_list(call, artists, {Span{}}, add, [call, index, key, version, revision = call->revision()] {
     auto body = call->element();
     body.text("ignoredArticles", home::ignored_articles).list(index->groups());
     call->succeed("artists", body);
+    // After a change between two pages, the answer is of no one version.
+    if (auto& all = call->kept_artists(); !version.is_zero() && call->revision() == revision) {
+      all.remove_if([&](const KeptArtists& older) {
+        auto renewed = older.key;
+        std::get<ItemVersion>(renewed) = version;
+        return renewed == key;
+      });
+      all.push_front({key, std::move(body)});
+      if (all.size() > kept_answers_max) {
+        all.pop_back();
+      }
+    }
   });
+}
+
+void get_artists(const CallPtr& call) {
+  const auto& folder = call->music_folder();
+  const auto within = folder.is_zero() ? std::vector<ItemId>() : std::vector{folder};
+  const auto on_view = [call](const home::ItemsPage& page) {
+    send_artists(call, page.items.empty() ? ItemVersion{} : page.items.front().version);
+  };
+  call->ask(home::ShowItem{home::view_id(home::View::artists), within}, on_view,
+            Call::IfMissing::empty_page);
 }
 
 /// The names of an answer's element and of its members, and how a member is described.

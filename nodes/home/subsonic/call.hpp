@@ -7,10 +7,12 @@
 
 #include <cstdint>
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace hearth::subsonic {
@@ -26,12 +28,20 @@ struct UserState {
   std::map<ItemId, std::pair<std::uint64_t, std::int64_t>> playlists = {};
 };
 
+/// The body of an answer to `getArtists`, which is long and seldom changes.
+struct KeptArtists {
+  /// The home, the user, the format, and the version of the view `artists`.
+  std::tuple<NodeId, std::string, Format, ItemVersion> key;
+  Element body;
+};
+
 /// What all calls of one handler share.
 struct ServiceState {
   http::EventLoop& loop;
   Authenticator authenticate;
   std::string server_version;
   std::map<std::pair<NodeId, std::string>, UserState> users = {};
+  std::list<KeptArtists> artists = {};  ///< The most recently used comes first.
 };
 
 [[nodiscard]] std::int64_t unix_now_ms();
@@ -60,6 +70,9 @@ class Call final : public std::enable_shared_from_this<Call> {
   [[nodiscard]] const http::ExchangePtr& exchange() const { return exchange_; }
   [[nodiscard]] http::EventLoop& loop() const { return service_->loop; }
   [[nodiscard]] UserState& user_state();
+  [[nodiscard]] std::list<KeptArtists>& kept_artists() { return service_->artists; }
+  /// Of the last page that the home gave.
+  [[nodiscard]] std::uint64_t revision() const { return revision_; }
   /// Zero: the whole library.
   [[nodiscard]] const ItemId& music_folder() const { return music_folder_; }
 

@@ -2,6 +2,7 @@
 
 #include "nodes/home/subsonic/service.hpp"
 
+#include "actors/library/music/tag_values.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "tests/support/stored_library.hpp"
 #include "tests/support/suite.hpp"
@@ -45,11 +46,13 @@ class IndexSource final : public media::MediaSource {
 
   testing::StoredLibrary library;
   std::deque<std::pair<home::LibraryQuestion, media::Reply<home::LibraryAnswer>>> waiting;
+  home::PersonalData personal;
   std::size_t items_read = 0;
 
  private:
   [[nodiscard]] Result<home::ItemsPage> page_for(const home::LibraryQuestion& question) const {
-    const home::LibraryView view(library.machine);
+    home::LibraryView view(library.machine);
+    view.set_account({}, personal);
     if (const auto* query = std::get_if<home::BrowseItems>(&question)) {
       return library.index.browse(*query, view);
     }
@@ -224,6 +227,22 @@ TEST_F(LongSubsonicService, AListBeyondTheLimitIsRefusedAfterItsFirstPage) {
   source_->library.put(tracks_);
   EXPECT_NE(get("getIndexes")["error"].value("message", "").find("50000"), std::string::npos);
   EXPECT_EQ(source_->items_read, 500U);
+}
+
+TEST_F(SubsonicService, TheArtistsAreReadAgainOnlyAfterAChangeThatShowsInThem) {
+  source_->library.put({testing::track_at("a.mp3", {"Ann"}), testing::track_at("b.mp3", {"Al"})});
+  const auto artists = [this] { return get("getArtists")["artists"]["index"][0]["artist"]; };
+  const auto first = artists();
+  EXPECT_EQ(source_->items_read, 3U);  // The view, and its members.
+  source_->personal.apply({home::PersonalAction::count_play, testing::id_at("a.mp3")}, 1);
+  source_->personal.apply({home::PersonalAction::favourite, testing::id_at("a.mp3")}, 2);
+  EXPECT_EQ(artists(), first);
+  EXPECT_EQ(source_->items_read, 1U);
+  const auto al = home::group_id(home::Collection::artist, "Al");
+  source_->personal.apply({home::PersonalAction::favourite, al}, 3);
+  EXPECT_TRUE(artists()[0].contains("starred"));
+  source_->library.put({testing::track_at("c.mp3", {"Ava"})});
+  EXPECT_EQ(artists().size(), 3U);
 }
 
 TEST_F(SubsonicService, ReadingStopsWhenTheClientHasGone) {
