@@ -43,13 +43,14 @@ hearth_layer(machines FOLDER actors
     library/films/film_groups.cpp library/films/film_lists.cpp library/films/film_marks.cpp
     library/films/film_names.cpp library/films/kept_pictures.cpp library/films/name_pattern.cpp
     library/films/series_progress.cpp library/films/track_labels.cpp library/films/video_path.cpp
-    library/films/video_roles.cpp library/films/whole_film.cpp
+    library/films/film_work.cpp library/films/video_roles.cpp library/films/whole_film.cpp
     library/music/album_credits.cpp library/music/album_editions.cpp
     library/music/audiobook_names.cpp library/music/cue_tracks.cpp library/music/music_context.cpp
     library/music/music_lists.cpp library/music/music_tags.cpp library/music/namesakes.cpp
     library/music/song_choices.cpp library/music/split_images.cpp library/music/tag_values.cpp
     library/music/untagged_tracks.cpp
     library/personal/album_lists.cpp library/personal/followed_files.cpp
+    library/personal/heirs.cpp library/personal/inheritance.cpp
     library/personal/import_index.cpp library/personal/known_items.cpp
     library/personal/marked_lists.cpp library/personal/personal_budget.cpp
     library/personal/personal_data.cpp library/personal/personal_import.cpp
@@ -138,13 +139,14 @@ hearth_layer(machines FOLDER actors
     library/films/film_names.hpp library/films/kept_pictures.hpp library/films/name_pattern.hpp
     library/films/packed_credits.hpp library/films/series_progress.hpp
     library/films/track_labels.hpp library/films/video_path.hpp library/films/video_roles.hpp
-    library/films/whole_film.hpp
+    library/films/film_work.hpp library/films/whole_film.hpp
     library/music/album_credits.hpp library/music/album_editions.hpp
     library/music/audiobook_names.hpp library/music/cue_tracks.hpp library/music/music_context.hpp
     library/music/music_lists.hpp library/music/music_tags.hpp library/music/namesakes.hpp
     library/music/packed_tags.hpp library/music/plain_flac.hpp library/music/song_choices.hpp
     library/music/split_images.hpp library/music/tag_names.hpp library/music/tag_values.hpp
     library/music/text_tags.hpp library/music/untagged_tracks.hpp
+    library/personal/heirs.hpp library/personal/inheritance.hpp
     library/personal/album_lists.hpp library/personal/followed_files.hpp
     library/personal/import_index.hpp library/personal/import_limits.hpp
     library/personal/known_items.hpp library/personal/marked_lists.hpp

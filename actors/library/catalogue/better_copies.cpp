@@ -2,6 +2,7 @@
 
 #include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/catalogue/move_tracker.hpp"
+#include "actors/library/films/film_work.hpp"
 #include "actors/library/personal/recording.hpp"
 
 #include <algorithm>
@@ -20,6 +21,9 @@ bool has_copies(const StoredEntry& entry) {
 std::uint64_t recording_hash(const CatalogueStore& store, Slot slot) {
   if (!store.is_used(slot) || !has_copies(store.at(slot))) {
     return 0;
+  }
+  if (const auto work = work_of(store, LibraryScope::all(), store.at(slot)); work.key != 0) {
+    return stable_hash(stable_hash(work.key, work.first), work.last);
   }
   const Recording file(store, slot);
   const auto kind = static_cast<std::uint64_t>(file.kind);

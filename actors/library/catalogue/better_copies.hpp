@@ -10,7 +10,8 @@ namespace hearth::home {
 
 class MoveTracker;
 
-/// The value for `GoneItem::recording`. It is stored, so it must not change.
+/// The value for `GoneItem::recording`. It is stored, so after a change the files that are gone
+/// by then no longer pass on their dates.
 [[nodiscard]] std::uint64_t recording_hash(const CatalogueStore& store, Slot slot);
 
 /// The files that may be later copies of the `deleted` ones. Call it before those are removed.

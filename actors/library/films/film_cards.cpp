@@ -1,6 +1,5 @@
 #include "actors/library/films/film_cards.hpp"
 
-#include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/films/film_files.hpp"
 #include "actors/library/films/film_names.hpp"
 #include "actors/library/views/text_folding.hpp"
@@ -116,7 +115,7 @@ std::vector<Slot> FilmCards::update(const CatalogueStore& store, const LibrarySc
     erase(slot, stale);
     add(store, scope, slot, stale);
   }
-  for (const auto card : stale.cards) {
+  for (const auto& card : stale.cards) {
     arrange(store, card, stale);
   }
   for (const auto& folder : stale.folders) {
@@ -152,23 +151,16 @@ void FilmCards::add(const CatalogueStore& store, const LibraryScope& scope, Slot
   if (facts.role != VideoRole::film && facts.role != VideoRole::episode) {
     return;
   }
-  Video video{facts.keys.film, entry.parent, {}};
-  if (facts.role == VideoRole::episode && video.card != 0) {
-    const auto series = series_of(store, scope, entry);
-    for (const auto number : {series.year, facts.season, facts.episode, facts.last_episode}) {
-      video.card = stable_hash(video.card, number);
-    }
-    video.card = stable_hash(caseless(series.title), video.card) | 1U;
-  }
+  Video video{work_of(store, scope, entry), entry.parent, {}};
   if (!facts.keys.former_series.is_zero()) {
     video.former_ids = {facts.keys.former_series, facts.keys.former_season};
   }
   for (const auto& id : video.former_ids) {
     former_ids_[id].insert(slot);
   }
-  if (video.card != 0) {
-    cards_[video.card].videos.push_back(slot);
-    stale.cards.insert(video.card);
+  if (video.work.key != 0) {
+    cards_[video.work].videos.push_back(slot);
+    stale.cards.insert(video.work);
   }
   ++folders_[entry.parent];
   stale.folders.insert(entry.parent);
@@ -193,9 +185,9 @@ void FilmCards::erase(Slot slot, Stale& stale) {
       former_ids_.erase(id);
     }
   }
-  if (video.card != 0) {
-    std::erase(cards_[video.card].videos, slot);
-    stale.cards.insert(video.card);
+  if (video.work.key != 0) {
+    std::erase(cards_[video.work].videos, slot);
+    stale.cards.insert(video.work);
   }
   if (--folders_[video.folder] == 0) {
     folders_.erase(video.folder);
@@ -203,7 +195,7 @@ void FilmCards::erase(Slot slot, Stale& stale) {
   stale.folders.insert(video.folder);
 }
 
-void FilmCards::arrange(const CatalogueStore& store, std::uint64_t card, Stale& stale) {
+void FilmCards::arrange(const CatalogueStore& store, const Work& card, Stale& stale) {
   auto& [videos, versions] = cards_[card];
   if (videos.size() > 1 || !versions.empty()) {
     versions = versions_among(store, videos);
@@ -280,8 +272,25 @@ Slot FilmCards::lead_of(Slot file) const {
 const std::vector<FilmVersion>& FilmCards::versions(Slot file) const {
   static const std::vector<FilmVersion> none;
   const auto video = videos_.find(file);
-  return video == videos_.end() || video->second.card == 0 ? none
-                                                           : cards_.at(video->second.card).versions;
+  return video == videos_.end() || video->second.work.key == 0
+             ? none
+             : cards_.at(video->second.work).versions;
+}
+
+std::vector<Work> FilmCards::overlapping(const Work& work) const {
+  std::vector<Work> found;
+  for (auto at = cards_.lower_bound({work.key}); at != cards_.end() && at->first.key == work.key;
+       ++at) {
+    if (at->first.first <= work.last && work.first <= at->first.last) {
+      found.push_back(at->first);
+    }
+  }
+  return found;
+}
+
+std::vector<FilmVersion> FilmCards::files_of(const Work& work) const {
+  const auto& card = cards_.at(work);
+  return card.versions.empty() ? std::vector<FilmVersion>{card.videos} : card.versions;
 }
 
 const std::vector<Slot>& FilmCards::sounds_of(Slot video) const {

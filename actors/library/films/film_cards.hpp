@@ -2,6 +2,7 @@
 
 #include "actors/library/catalogue/catalogue_store.hpp"
 #include "actors/library/catalogue/slot_sets.hpp"
+#include "actors/library/films/film_work.hpp"
 
 #include <cstdint>
 #include <map>
@@ -32,6 +33,10 @@ class FilmCards {
   [[nodiscard]] Slot lead_of(Slot file) const;
   /// Empty unless the film of `file` has several videos.
   [[nodiscard]] const std::vector<FilmVersion>& versions(Slot file) const;
+  /// The works with a card that are `work`, or that have an episode in common with it.
+  [[nodiscard]] std::vector<Work> overlapping(const Work& work) const;
+  /// The versions of one of those, even if it has only one video.
+  [[nodiscard]] std::vector<FilmVersion> files_of(const Work& work) const;
   /// In the order of their names.
   [[nodiscard]] const std::vector<Slot>& sounds_of(Slot video) const;
   /// The episodes by the ids of the series and seasons in which an earlier release listed them.
@@ -39,7 +44,7 @@ class FilmCards {
 
  private:
   struct Video {
-    std::uint64_t card = 0;  ///< Zero: it stands alone.
+    Work work;
     ItemId folder;
     std::vector<ItemId> former_ids;
     std::vector<Slot> sounds = {};
@@ -50,20 +55,20 @@ class FilmCards {
   };
   /// What one `update` has to look at again.
   struct Stale {
-    std::set<std::uint64_t> cards;
+    std::set<Work> cards;
     std::set<ItemId> folders;
     std::vector<Slot> files;
   };
 
   void add(const CatalogueStore& store, const LibraryScope& scope, Slot slot, Stale& stale);
   void erase(Slot slot, Stale& stale);
-  void arrange(const CatalogueStore& store, std::uint64_t card, Stale& stale);
+  void arrange(const CatalogueStore& store, const Work& card, Stale& stale);
   void assign_sounds(const CatalogueStore& store, const ItemId& folder, Stale& stale);
   [[nodiscard]] bool has_video(const CatalogueStore& store, const ItemId& folder, int depth) const;
   void set_hidden(Slot file, bool is_hidden, Stale& stale);
 
   std::unordered_map<Slot, Video> videos_;  ///< Films and episodes.
-  std::unordered_map<std::uint64_t, Card> cards_;
+  std::map<Work, Card> cards_;
   std::map<ItemId, std::uint32_t> folders_;  ///< How many of `videos_` each has.
   std::map<Slot, ItemId> sounds_;            ///< The folder of each sound file.
   std::set<Slot> themes_;                    ///< The files that are named like theme music.

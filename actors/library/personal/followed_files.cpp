@@ -142,6 +142,10 @@ Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing
     }
     if (file != no_slot) {
       entries.emplace_back(Ref::Table::entries, file);
+    } else if (const auto versions =
+                   is_followed && !scope.is_all() ? items.files_among({stored->items[i]}) : Refs();
+               !versions.empty()) {
+      entries.insert(entries.end(), versions.begin(), versions.end());
     } else if (with_missing && is_followed &&
                (scope.is_all() || stored->items[i] != stored->locations[i])) {
       if (const auto missing = items.find_missing(stored->items[i])) {

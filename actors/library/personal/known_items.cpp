@@ -36,7 +36,7 @@ void KnownItems::put(CatalogueEntry entry) {
   details.film.credits = {};
   details.film.viewing = {};
   details.film.motion = {};
-  entry.series = {};
+  entry.series = {entry.series.path, entry.series.title, entry.series.year};
   details.chapters.clear();
   details.has_lyrics = false;
   entry.item.art_extension.clear();

@@ -327,7 +327,7 @@ void PersonalData::apply(const PersonalChanged& event) {
     return;
   }
   taste_revision_ = ++revision_;
-  if (replaces(event)) {
+  if (replaces(event) && !event.change.id.is_zero()) {  // The home's own records have no id.
     remember(event.change.id);
   }
   if (event.sets_languages) {

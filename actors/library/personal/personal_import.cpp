@@ -252,7 +252,7 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
     for (const auto& [from, to] : imported.found) {
       tracker_.track(to, items);
     }
-    relinker_.relink(caller.account, imported.found, relinking(step));
+    relinker_.relink(caller.account, {imported.found}, relinking(step));
     write(step);
   }
   const auto event = import_event(wanted, imported.ids, caller, log_.of(caller.account));

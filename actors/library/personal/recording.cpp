@@ -1,6 +1,7 @@
 #include "actors/library/personal/recording.hpp"
 
 #include "actors/library/catalogue/item_trace.hpp"
+#include "actors/library/films/film_files.hpp"
 #include "actors/library/music/tag_values.hpp"
 #include "actors/library/personal/import_limits.hpp"
 #include "actors/library/views/text_folding.hpp"
@@ -17,25 +18,10 @@ namespace {
 /// Why two files are taken for one recording, the weakest reason first.
 enum class Evidence : std::uint8_t { none, place, tags, sound, id, file, bytes };
 
-/// What follows one of these in a film's file name describes the copy.
-constexpr std::array<std::string_view, 12> quality_words{"480p",   "576p",   "720p",  "1080p",
-                                                         "2160p",  "bluray", "bdrip", "dvdrip",
-                                                         "webrip", "webdl",  "hdtv",  "remux"};
-
 /// Folds `text`, and drops its spaces and punctuation unless it has nothing else.
 std::string letters_of(std::string_view text) {
   auto letters = first_letters(text, SIZE_MAX);
   return letters.empty() ? fold_letters(text) : letters;
-}
-
-std::string stem_of(const StoredEntry& entry) {
-  auto stem = letters_of(name_stem(entry.name()));
-  for (const auto word : quality_words) {
-    if (const auto at = entry.kind == ItemKind::video ? stem.find(word) : 0; at != 0) {
-      stem.resize(std::min(at, stem.size()));
-    }
-  }
-  return stem;
 }
 
 std::uint64_t gap_between(std::uint64_t one, std::uint64_t other) {
@@ -70,6 +56,14 @@ bool have_same_bytes(const Recording& one, const Recording& other) {
          one.size != 0;
 }
 
+/// Silent and generated tracks share their sound, so two more things have to agree.
+bool have_same_sound(const Recording& lost, const Recording& found) {
+  const std::array agreements{
+      have_like_artists(lost, found), lost.title == found.title || !lost.is_tagged(),
+      lost.album == found.album && lost.track == found.track && lost.track != 0};
+  return lost.sound != 0 && lost.sound == found.sound && std::ranges::count(agreements, true) >= 2;
+}
+
 Evidence evidence_for(const Recording& lost, const Recording& found) {
   if (lost.kind != found.kind) {
     return Evidence::none;
@@ -80,14 +74,18 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
   if (lost.disk_key % 2 == 1 && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
     return Evidence::file;
   }
-  if (!lost.id.empty() && !found.id.empty()) {
-    return lost.id == found.id ? Evidence::id : Evidence::none;
+  if (lost.has_card && found.has_card) {  // Only `work_of` says whether they are one film.
+    return Evidence::none;
   }
-  // Silent and generated tracks share their sound, so something else has to agree as well.
-  if (lost.sound != 0 && lost.sound == found.sound && have_like_artists(lost, found) &&
-      (lost.title == found.title || !lost.is_tagged() ||
-       (lost.album == found.album && lost.track == found.track && lost.track != 0))) {
+  const bool have_ids = !lost.id.empty() && !found.id.empty();
+  if (have_ids && lost.id == found.id) {
+    return Evidence::id;
+  }
+  if (have_same_sound(lost, found)) {  // A tagger may have corrected the id.
     return Evidence::sound;
+  }
+  if (have_ids) {
+    return Evidence::none;
   }
   if (!have_like_lengths(lost, found) ||
       (lost.kind == ItemKind::image && (!lost.taken_at_s || lost.taken_at_s != found.taken_at_s))) {
@@ -141,6 +139,7 @@ std::array<std::uint64_t, 7> lookup_keys(const Recording& file) {
 
 Recording::Recording(const CatalogueStore& store, Slot slot)
     : kind(store.at(slot).kind),
+      has_card(film_facts(store.at(slot)).keys.film != 0),
       fingerprint(store.at(slot).fingerprint),
       disk_key(store.at(slot).disk.key),
       sound(store.at(slot).sound),
@@ -153,7 +152,7 @@ Recording::Recording(const CatalogueStore& store, Slot slot)
       title(letters_of(store.at(slot).title())),
       artist(letters_of(main_artist(store.text(store.at(slot).artist)))),
       album(letters_of(album_title(store.text(store.at(slot).album)))),
-      stem(stem_of(store.at(slot))),
+      stem(letters_of(name_stem(store.at(slot).name()))),
       folder(store.text(store.at(slot).folder)),
       directory(store.text(store.at(slot).directory)) {
   if (store.at(slot).has_taken_at) {

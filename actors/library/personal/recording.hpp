@@ -22,6 +22,7 @@ struct Recording {
   [[nodiscard]] bool is_tagged() const { return !artist.empty() || !album.empty(); }
 
   ItemKind kind;
+  bool has_card;  ///< It is a film or an episode that may have versions: see heirs.hpp.
   std::uint64_t fingerprint;
   std::uint64_t disk_key;
   std::uint32_t sound;

@@ -1,6 +1,7 @@
 #include "actors/library/personal/recording_tracker.hpp"
 
 #include "actors/library/catalogue/scan_scope.hpp"
+#include "actors/library/films/film_work.hpp"
 #include "actors/library/music/cue_tracks.hpp"
 #include "actors/library/music/tag_values.hpp"
 #include "actors/library/personal/recording.hpp"
@@ -68,7 +69,8 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
   return one.version == other.version && one.probe_version == other.probe_version &&
          one.fingerprint == other.fingerprint && one.name() == other.name() &&
          known.text(one.directory) == store.text(other.directory) &&
-         known.text(one.folder) == store.text(other.folder);
+         known.text(one.folder) == store.text(other.folder) &&
+         work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }
 
 /// An imported file has no media folder, and an id that only its account can arrive at.
@@ -218,11 +220,39 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
   return detached;
 }
 
-std::vector<Relink> RecordingTracker::find_files(const std::set<ItemId>& missing,
-                                                 const LibraryItems& items,
-                                                 const std::vector<Slot>* changed) {
+/// Takes those that have heirs out of `missing`.
+void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems& items,
+                                  const std::vector<Slot>* changed, Relinking& found) {
+  const auto& known = known_.store();
+  const auto& store = items.store();
+  std::erase_if(missing, [&](const ItemId& id) {
+    const auto& former = known.at(known.find(id));
+    const bool is_hopeless = former.kind == ItemKind::video && changed != nullptr &&
+                             std::ranges::none_of(*changed, [&](Slot slot) {
+                               return may_succeed(former, store.at(slot));
+                             });
+    auto succession = is_hopeless ? std::nullopt : find_succession(items, &known, id, true);
+    if (!succession) {
+      return false;
+    }
+    for (auto& entry : std::exchange(succession->awaited, {})) {
+      known_.put(std::move(entry));
+    }
+    for (const auto& heir : succession->heirs) {
+      track(heir.id, items);
+    }
+    const auto is_file = [&store](const Heir& heir) { return store.find(heir.id) != no_slot; };
+    found.relinks.push_back({id, std::ranges::find_if(succession->heirs, is_file)->id});
+    found.successions.emplace(id, std::move(*succession));
+    return true;
+  });
+}
+
+void RecordingTracker::find_files(std::set<ItemId> missing, const LibraryItems& items,
+                                  const std::vector<Slot>* changed, Relinking& found) {
+  find_heirs(missing, items, changed, found);
   if (missing.empty()) {
-    return {};
+    return;
   }
   const auto& known = known_.store();
   std::vector<Slot> sought;
@@ -237,30 +267,32 @@ std::vector<Relink> RecordingTracker::find_files(const std::set<ItemId>& missing
   for (const auto slot : sought) {
     wanted.emplace_back(known, slot);
   }
-  std::vector<Relink> relinks;
   auto lost = sought.begin();
   const auto candidates =
       changed != nullptr ? *changed : index_of(items.store()).candidates(wanted);
   for (const auto slot : find_recordings(wanted, items.view(), candidates)) {
     if (const auto from = known.at(*lost++).id; slot != no_slot) {
-      relinks.push_back({from, listed_id_of(items.store().at(slot).id, items)});
+      found.relinks.push_back({from, listed_id_of(items.store().at(slot).id, items)});
     }
   }
-  return relinks;
 }
 
-bool RecordingTracker::is_lost(const ItemId& id, const CatalogueStore& store) const {
+bool RecordingTracker::is_lost(const ItemId& id, const LibraryView& view) const {
   const auto slot = known_.store().find(id);
   if (slot == no_slot) {
     return false;
   }
   const auto& described = known_.store().at(slot);
-  return described.is_folder() ? is_lost(described.parent, store) : store.find(id) == no_slot;
+  if (described.is_folder()) {  // All accounts share its witness, which some may not see.
+    return known_.store().find(described.parent) != no_slot &&
+           view.store().find(described.parent) == no_slot;
+  }
+  const auto file = view.store().find(id);
+  return file == no_slot || !view.store().is_in(view.scope(), file);
 }
 
-std::vector<Relink> RecordingTracker::follow(const std::vector<ItemId>& ids,
-                                             const LibraryItems& items,
-                                             const std::vector<Slot>* changed) {
+Relinking RecordingTracker::follow(const std::vector<ItemId>& ids, const LibraryItems& items,
+                                   const std::vector<Slot>* changed) {
   const auto& known = known_.store();
   const auto& store = items.store();
   auto& sought = sought_[items.view().account()];
@@ -275,21 +307,26 @@ std::vector<Relink> RecordingTracker::follow(const std::vector<ItemId>& ids,
       continue;
     }
     track(id, items);
+    const bool is_missing = is_lost(id, items.view());
     if (const auto slot = known.find(id); slot != no_slot && known.at(slot).is_folder()) {
       containers.push_back(std::exchange(id, known.at(slot).parent));
     }
-    if (store.find(id) == no_slot && known.find(id) != no_slot) {
+    if (is_missing) {
       const bool is_news = sought.insert(id).second || changed == nullptr;
       (is_news || missing.contains(id) ? missing : still_missing).insert(id);
     } else {
       sought.erase(id);
     }
   }
-  auto relinks = find_files(missing, items, nullptr);
-  std::ranges::copy(find_files(still_missing, items, changed), std::back_inserter(relinks));
-  relink_witnesses(relinks);
-  for (const auto& [from, to] : relinks) {
-    track(to, items);
+  Relinking found;
+  auto& relinks = found.relinks;
+  find_files(std::move(missing), items, nullptr, found);
+  find_files(std::move(still_missing), items, changed, found);
+  for (const auto& relink : relinks) {
+    if (store.find(relink.from) == no_slot) {
+      relink_witnesses({relink});
+    }
+    track(relink.to, items);
   }
   for (const auto& id : containers) {
     const auto& described = known.at(known.find(id));
@@ -306,7 +343,7 @@ std::vector<Relink> RecordingTracker::follow(const std::vector<ItemId>& ids,
     }
   }
   relinks.insert(relinks.end(), renamed.begin(), renamed.end());
-  return relinks;
+  return found;
 }
 
 const RecordingIndex& RecordingTracker::index_of(const CatalogueStore& store) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/library/personal/heirs.hpp"
 #include "actors/library/personal/known_items.hpp"
 #include "actors/library/personal/recording_index.hpp"
 #include "actors/library/views/library_items.hpp"
@@ -10,6 +11,12 @@
 #include <vector>
 
 namespace hearth::home {
+
+/// Where an account's data belongs now. Each former file of a succession has a relink too.
+struct Relinking {
+  std::vector<Relink> relinks;
+  Successions successions = {};
+};
 
 /// RecordingTracker decides to which item personal data belongs after files have changed. After a
 /// scan call `move_missing`, `review` for what changed, `follow` for each account, and `forget`.
@@ -34,12 +41,11 @@ class RecordingTracker {
   [[nodiscard]] std::vector<Relink> review(const std::vector<ItemId>& ids,
                                            const CatalogueStore& store, WorkBudget& budget);
   /// Whether `follow` will look for a file on behalf of this item.
-  [[nodiscard]] bool is_lost(const ItemId& id, const CatalogueStore& store) const;
-  /// Finds those of the account's `ids` that are missing among the items that it sees. What an
+  [[nodiscard]] bool is_lost(const ItemId& id, const LibraryView& view) const;
+  /// Finds those of the account's `ids` that it does not see among the items that it does. What an
   /// earlier call did not find is looked for only in the `changed` slots, if they are given.
-  [[nodiscard]] std::vector<Relink> follow(const std::vector<ItemId>& ids,
-                                           const LibraryItems& items,
-                                           const std::vector<Slot>* changed);
+  [[nodiscard]] Relinking follow(const std::vector<ItemId>& ids, const LibraryItems& items,
+                                 const std::vector<Slot>* changed);
   /// Returns the ids here of items that another home, or this one, has exported. A file that is not
   /// found has the id of its entry in `described`, and is missing once that is put into `known`.
   [[nodiscard]] std::vector<ItemId> adopt(const std::vector<Item>& imported,
@@ -51,9 +57,10 @@ class RecordingTracker {
   [[nodiscard]] ItemId container_like(const Item& imported, const LibraryItems& items);
   void choose_witness(Ref container, const LibraryItems& items);
   void relink_witnesses(const std::vector<Relink>& relinks);
-  [[nodiscard]] std::vector<Relink> find_files(const std::set<ItemId>& missing,
-                                               const LibraryItems& items,
-                                               const std::vector<Slot>* changed);
+  void find_heirs(std::set<ItemId>& missing, const LibraryItems& items,
+                  const std::vector<Slot>* changed, Relinking& found);
+  void find_files(std::set<ItemId> missing, const LibraryItems& items,
+                  const std::vector<Slot>* changed, Relinking& found);
 
   KnownItems known_;
   RecordingIndex index_;

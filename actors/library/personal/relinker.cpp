@@ -2,11 +2,13 @@
 
 #include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/personal/import_limits.hpp"
+#include "actors/library/personal/inheritance.hpp"
 #include "actors/library/views/catalogue_index.hpp"
 #include "actors/library/views/text_folding.hpp"
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <unordered_map>
 #include <utility>
 
@@ -130,6 +132,12 @@ void Relinker::settle(const RelinkStep& step) {
   for (auto& [account, follower] : followers_) {
     follower.due = std::max(follower.due, touched ? Due::watched : Due::all);
     follower.watched.insert(removed_.begin(), removed_.end());
+    for (const auto slot : follower.scope.is_all() ? std::vector<Slot>() : changed_) {
+      if (store.is_used(slot) && !store.is_in(follower.scope, slot) &&
+          known.find(store.at(slot).id) != no_slot) {  // It may have moved out of the scope.
+        follower.watched.insert(store.at(slot).id);
+      }
+    }
   }
   released_ = {};
   removed_ = {};
@@ -149,7 +157,8 @@ void Relinker::watch(const AccountId& account, const std::vector<ItemId>& ids,
     // A cue track goes, or gives way to a file, without an event of its own.
     if (const auto slot = store.find(id);
         follower != followers_.end() &&
-        (slot == no_slot || store.at(slot).is_folder() || store.at(slot).is_cue_track())) {
+        (slot == no_slot || store.at(slot).is_folder() || store.at(slot).is_cue_track() ||
+         !store.is_in(follower->second.scope, slot))) {
       follower->second.watched.insert(id);
     }
   }
@@ -172,7 +181,7 @@ bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
     const auto detached =
         step.tracker.review(take_last(unreviewed_, ids_at_once), step.catalogue.store(), budget);
     for (const auto& [account, data] : step.log.accounts()) {
-      relink(account, detached, step);
+      relink(account, {detached}, step);
     }
   }
   const auto is_followed = [&](const auto& each) { return follow(each.first, step, budget); };
@@ -208,7 +217,7 @@ bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudg
   const auto view = view_of(account, follower.scope, step);
   while (!queue.empty() && budget.has_room() && step.index.prepare_groups(view, budget)) {
     const auto ids = take_last(queue, ids_at_once);
-    const auto is_lost = [&](const ItemId& id) { return step.tracker.is_lost(id, store); };
+    const auto is_lost = [&](const ItemId& id) { return step.tracker.is_lost(id, view); };
     if (std::ranges::any_of(ids, is_lost) && !step.tracker.recordings().catch_up(store, budget)) {
       append_ids(queue, ids);
       break;
@@ -225,8 +234,13 @@ bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudg
   return queue.empty();
 }
 
-void Relinker::relink(const AccountId& account, std::vector<Relink> relinks,
-                      const RelinkStep& step) {
+void Relinker::relink(const AccountId& account, Relinking relinking, const RelinkStep& step) {
+  auto& relinks = relinking.relinks;
+  std::vector<ItemId> ids;
+  for (const auto& [from, succession] : relinking.successions) {
+    std::ranges::transform(succession.heirs, std::back_inserter(ids), &Heir::id);
+  }
+  append_ids(maybe_unused_, ids);
   std::set<ItemId> former;
   for (const auto& each : relinks) {
     former.insert(each.from);
@@ -237,10 +251,10 @@ void Relinker::relink(const AccountId& account, std::vector<Relink> relinks,
   if (relinks.empty()) {
     return;
   }
-  std::vector<ItemId> ids;
   for (const auto& [from, to] : relinks) {
     append_ids(ids, std::array{from, to});
   }
+  pass_to_heirs(account, relinking.successions, step.log);
   step.log.add(
       {.account = account, .change = {PersonalAction::unfavourite}, .relinks = std::move(relinks)});
   watch(account, ids, step.catalogue.store());

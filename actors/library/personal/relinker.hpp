@@ -21,8 +21,8 @@ struct RelinkStep {
 };
 
 /// Relinker decides what the `RecordingTracker` has to look at after a scan, and has it do so in
-/// steps. These are the items that the scan changed, and those of each account that are no present
-/// file. After the start and after a large scan, they are all items.
+/// steps. These are the items that the scan changed, and those of each account that are no file
+/// which it sees. After the start and after a large scan, they are all items.
 class Relinker {
  public:
   /// Takes each event of a scan before it is applied.
@@ -39,8 +39,8 @@ class Relinker {
   void release(const std::vector<ItemId>& ids);
   /// Has `forget_unused` look at all known items.
   void release_all(const CatalogueStore& known);
-  /// Records those of `relinks` whose former id the account refers to.
-  void relink(const AccountId& account, std::vector<Relink> relinks, const RelinkStep& step);
+  /// Records what concerns the former ids that the account refers to.
+  void relink(const AccountId& account, Relinking relinking, const RelinkStep& step);
   [[nodiscard]] bool has_unused() const { return !maybe_unused_.empty(); }
 
   // Each of these does a step, and returns whether nothing is left.

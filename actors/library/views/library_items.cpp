@@ -1,10 +1,12 @@
 #include "actors/library/views/library_items.hpp"
 
 #include "actors/library/films/film_marks.hpp"
+#include "actors/library/personal/heirs.hpp"
 #include "actors/library/personal/playlist_lists.hpp"
 #include "messages/home/views.hpp"
 
 #include <iterator>
+#include <utility>
 
 namespace hearth::home {
 
@@ -38,6 +40,26 @@ Item group_item(const CatalogueStore& store, const LibraryGroup& group) {
     item.details.is_audiobook = group.is_audiobook;
   }
   return item;
+}
+
+/// The caller's own data is relinked in time, but a list of the family's is not theirs to change.
+Successions seen_versions(const LibraryItems& items, const std::vector<ItemId>& ids,
+                          bool with_missing) {
+  const auto* known = with_missing ? nullptr : items.view().known();
+  Successions found;
+  for (const auto& id : ids) {
+    const auto slot = items.store().find(id);
+    const auto lost = slot == no_slot && known != nullptr ? known->find(id) : no_slot;
+    const bool is_unseen_video = slot != no_slot
+                                     ? items.store().at(slot).kind == ItemKind::video &&
+                                           !items.index().has({Ref::Table::entries, slot})
+                                     : lost != no_slot && known->at(lost).kind == ItemKind::video;
+    if (auto succession =
+            is_unseen_video ? find_succession(items, known, id, false) : std::nullopt) {
+      found.emplace(id, std::move(*succession));
+    }
+  }
+  return found;
 }
 
 }  // namespace
@@ -83,7 +105,7 @@ std::optional<Ref> LibraryItems::find_missing(const ItemId& id) const {
 
 Refs LibraryItems::files_among(const std::vector<ItemId>& ids, bool with_missing) const {
   Refs files;
-  for (const auto& each : ids) {
+  for (const auto& each : with_heirs(ids, seen_versions(*this, ids, with_missing))) {
     const auto slot = store().find(each);
     if (slot != no_slot && index_.has({Ref::Table::entries, slot}) && store().at(slot).is_media()) {
       files.emplace_back(Ref::Table::entries, slot);

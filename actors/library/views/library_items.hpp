@@ -26,7 +26,8 @@ class LibraryItems {
   [[nodiscard]] Result<Ref> look_up(const ItemId& id) const;
   /// An item that personal data remembers, that is gone, and that the caller could see last.
   [[nodiscard]] std::optional<Ref> find_missing(const ItemId& id) const;
-  /// The media files among `ids` that the caller may see, in order and with repeats.
+  /// The media files among `ids` that the caller may see, in order and with repeats. A film that
+  /// the caller does not see stands for its version that they do, unless it is listed as missing.
   [[nodiscard]] Refs files_among(const std::vector<ItemId>& ids, bool with_missing = false) const;
 
   [[nodiscard]] bool is_media(Ref ref) const {

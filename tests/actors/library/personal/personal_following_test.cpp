@@ -388,6 +388,20 @@ TEST_F(PersonalFollowingTwo, AnotherVersionOfTheSongInheritsNothing) {
   EXPECT_EQ(home.recordings(playlist), "1 2 ");
 }
 
+TEST_F(PersonalFollowingTwo, ACopyWithTheSameSoundMayHaveACorrectedArtistAndId) {
+  home.disk["/a/1"].item.track = 1;
+  home.disk["/a/1"].item.details.tags["musicbrainz_recording_id"] = "wrong";
+  home.disk["/a/1"].bytes = home.new_key();
+  home.scan();
+  const auto playlist = home.playlist_of_all();
+  auto& copy = home.disk["/b/x"] = home.disk.extract("/a/1").mapped();
+  copy.item.artist = "Söder, A.";
+  copy.item.details.tags["musicbrainz_recording_id"] = "right";
+  copy.key = copy.bytes = home.new_key();
+  home.scan();
+  EXPECT_EQ(home.recordings(playlist).find('?'), std::string::npos);
+}
+
 TEST_F(PersonalFollowingTwo, AFavouriteAlbumAndArtistFollowTheirRetaggedTracks) {
   ASSERT_TRUE(
       home.change({PersonalAction::favourite, group_id(Collection::album, "First", "Ann")}));

@@ -1,0 +1,271 @@
+// Personal data while films, episodes and books are replaced by other releases.
+
+#include "actors/library/films/video_roles.hpp"
+#include "tests/support/stored_library.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+namespace {
+
+class HeirsTest : public ::testing::Test {
+ public:
+  static constexpr std::uint64_t minute_ms = 60'000;
+
+  static CatalogueEntry video(const std::string& path, std::uint64_t minutes = 60) {
+    auto entry = testing::entry_at(path, ItemKind::video);
+    entry.item.duration_ms = minutes * minute_ms;
+    entry.item.title.clear();
+    entry.series = identify_video({entry.folder, entry.path, true}, entry.item);
+    return entry;
+  }
+  static CatalogueEntry chapter(const std::string& path, std::uint32_t track,
+                                std::uint64_t minutes) {
+    auto entry = testing::track_at(path, {"Ann", "Tale", track});
+    entry.item.details.is_audiobook = true;
+    entry.item.duration_ms = minutes * minute_ms;
+    return entry;
+  }
+
+  void add(const CatalogueEntry& entry) {
+    library.put({entry});
+    follow({library.machine.store().find(entry.item.id)});
+  }
+  void add(const std::string& path, std::uint64_t minutes = 60) { add(video(path, minutes)); }
+  void remove(const std::string& path) {
+    const auto slot = library.machine.store().find(testing::id_at(path));
+    personal->note(ItemRemoved{testing::id_at(path)}, library.machine.store());
+    library.apply({ItemRemoved{testing::id_at(path)}});
+    follow({slot});
+  }
+  void restart() {
+    std::ranges::for_each(std::exchange(appends, {}), [this](auto& each) { log.write(each); });
+    ASSERT_TRUE(personal.emplace().recover(log.log));
+    follow({});
+  }
+
+  ItemId change(ChangePersonal wanted) {
+    wanted.id = {{1, ++changes}};
+    caller.now += Millis(1);
+    static_cast<void>(view());
+    return personal->change(wanted, caller, step()).value().items.at(0).id;
+  }
+  void mark(PersonalAction action, const std::string& path, std::uint64_t minutes = 0) {
+    change({.action = action, .item = testing::id_at(path), .position_ms = minutes * minute_ms});
+  }
+  void make_playlist(const std::vector<std::string>& paths) {
+    ChangePersonal wanted{PersonalAction::create_playlist, {}, "List"};
+    std::ranges::transform(paths, std::back_inserter(wanted.items), testing::id_at);
+    wanted.edit.sets_sharing = wanted.edit.is_shared = true;
+    playlist = change(wanted);
+  }
+
+  /// The names of the playlist's files, with a question mark after a missing one.
+  std::string entries() {
+    const auto page = library.index.browse({playlist, "", 99, {.with_missing = true}}, view());
+    std::string text;
+    for (const auto& item : page.value().items) {
+      text += (text.empty() ? "" : "|") + item.context.file_name;
+      text += item.context.is_missing ? "?" : "";
+    }
+    return text;
+  }
+  /// The plays and the position in minutes, and a star for a favourite.
+  std::string marks(const std::string& path) {
+    const auto page = library.index.show({testing::id_at(path)}, view());
+    const auto& own = page.value().items.at(0).context.marks;
+    return std::to_string(own.play_count) + '@' + std::to_string(own.position_ms / minute_ms) +
+           (own.favourite_at_ms == 0 ? "" : "*");
+  }
+  void become_child() {
+    caller.scope = LibraryScope({{testing::media_root, "Kids"}});
+    caller.account = {{7}};
+  }
+
+  testing::StoredLibrary library;
+  std::optional<PersonalLibrary> personal{std::in_place};
+  LibraryCaller caller{.scope = LibraryScope::all(),
+                       .family = [](const AccountId&) { return std::optional<std::string>(""); }};
+  ItemId playlist;
+
+ private:
+  PersonalStep step() { return {library.machine, library.index, appends}; }
+  LibraryView view() {
+    auto budget = WorkBudget::unlimited();
+    EXPECT_TRUE(personal->meet(caller, step(), budget));
+    return personal->view_for(caller, library.machine);
+  }
+  void follow(const std::vector<Slot>& slots) {
+    auto budget = WorkBudget::unlimited();
+    personal->touch(slots);
+    personal->settle(step());
+    EXPECT_TRUE(personal->advance(step(), budget));
+  }
+
+  std::vector<storage::Append> appends;
+  test::Disk log;
+  std::uint8_t changes = 0;
+};
+
+TEST_F(HeirsTest, AnotherReleaseTakesOverWhetherItComesFirstOrLast) {
+  const std::vector<std::vector<std::string>> works{
+      {"Films/Fox (2015)/Fox (2015) - 1080p.mkv", "4K/Fox (2015)/Fox (2015) - 2160p.mkv",
+       "Fox.2015.720p.WEB-ABC/Fox.2015.720p.WEB-ABC.mkv"},
+      {"TV/Quay (2019)/Season 1/Quay.S01E01.720p.HDTV.mkv",
+       "TV/Quay (2019)/Season 1/Quay.S01E01.Pilot.1080p.WEB-DL.mkv",
+       "TV/Quay (2019)/Season 01/Quay (2019) - S01E01 - Tide [WEBDL-1080p][h264]-XYZ.mkv"}};
+  for (const auto& files : works) {
+    add(files[0]);
+    mark(PersonalAction::favourite, files[0]);
+    mark(PersonalAction::count_play, files[0]);
+    mark(PersonalAction::set_position, files[0], 5);
+    make_playlist({files[0]});
+    add(files[1], 70);
+    remove(files[0]);
+    EXPECT_EQ(marks(files[1]), "1@5*");
+    remove(files[1]);
+    restart();
+    add(files[2]);
+    EXPECT_EQ(marks(files[2]), "1@5*");
+    EXPECT_EQ(entries(), split_path(files[2]).second);
+  }
+}
+
+TEST_F(HeirsTest, APlayOfSeveralVersionsCountsOnceAndAnEntryKeepsItsCut) {
+  add("Up (2009).mkv");
+  add("Up (2009) - Final Cut.mkv");
+  mark(PersonalAction::count_play, "Up (2009).mkv");
+  make_playlist({"Up (2009) - Final Cut.mkv"});
+  add("Up (2009) - Final Cut.mp4");
+  remove("Up (2009) - Final Cut.mkv");
+  remove("Up (2009).mkv");
+  EXPECT_EQ(entries() + marks("Up (2009) - Final Cut.mp4"), "Up (2009) - Final Cut.mp41@0");
+}
+
+TEST_F(HeirsTest, AnotherYearEpisodeOrSeriesInheritsNothing) {
+  const std::vector<std::string> gone{"Up (2009).mkv", "TV/Office (2005)/Office S01E01.mkv"};
+  for (const auto& path : gone) {
+    add(path);
+  }
+  make_playlist(gone);
+  for (const auto& path : gone) {
+    remove(path);
+  }
+  for (const auto* path : {"Up (1976).mkv", "TV/Office/Office S01E01.mkv",
+                           "TV/Office (2005)/Office S01E02.mkv", "Up (2009)-trailer.mkv"}) {
+    add(path);
+  }
+  EXPECT_EQ(entries(), "Up (2009).mkv?|Office S01E01.mkv?");
+}
+
+TEST_F(HeirsTest, AnEpisodeThatWasDescribedWithoutItsSeriesIsFoundByItsPath) {
+  auto old = video("TV/Quay (2019)/Quay.S01E01.720p.mkv");
+  old.series = {};
+  add(old);
+  mark(PersonalAction::set_watched, old.path);
+  remove(old.path);
+  add("TV/Quay/Quay.S01E01.mkv");
+  auto better = video("TV/Quay (2019)/Quay.S01E01.Tide.1080p.mkv");
+  better.series.title = "Slate Quay";  // As its NFO file says.
+  add(better);
+  EXPECT_EQ(marks("TV/Quay/Quay.S01E01.mkv") + ' ' + marks(better.path), "0@0 1@0");
+}
+
+TEST_F(HeirsTest, ADoubleEpisodeIsDividedAmongEpisodesThatComeOneByOne) {
+  add("TV/Sea/S01E01-E02.mkv", 120);
+  mark(PersonalAction::favourite, "TV/Sea/S01E01-E02.mkv");
+  mark(PersonalAction::set_position, "TV/Sea/S01E01-E02.mkv", 70);
+  make_playlist({"TV/Sea/S01E01-E02.mkv"});
+  remove("TV/Sea/S01E01-E02.mkv");
+  add("TV/Sea/S01E01.mkv");
+  EXPECT_EQ(entries(), "S01E01.mkv|S01E01-E02.mkv?");
+  restart();
+  add("TV/Sea/S01E02.mkv");
+  EXPECT_EQ(entries(), "S01E01.mkv|S01E02.mkv");
+  EXPECT_EQ(marks("TV/Sea/S01E01.mkv") + ' ' + marks("TV/Sea/S01E02.mkv"), "1@0* 0@10*");
+}
+
+TEST_F(HeirsTest, MergedEpisodesAreWatchedOnlyAsFarAsTheyWere) {
+  const std::vector<std::string> singles{"TV/Sea/S01E01.mkv", "TV/Sea/S01E02.mkv",
+                                         "TV/Sea/S01E03.mkv", "TV/Sea/S01E04.mkv"};
+  for (const auto& path : singles) {
+    add(path);
+  }
+  make_playlist(singles);
+  change({PersonalAction::set_watched, playlist});
+  mark(PersonalAction::set_unwatched, singles[3]);
+  add("TV/Sea/S01E01-E02.mkv", 120);
+  add("TV/Sea/S01E03-E04.mkv", 120);
+  for (const auto at : {0U, 1U, 3U, 2U}) {
+    remove(singles[at]);
+  }
+  EXPECT_EQ(entries(), "S01E01-E02.mkv|S01E03-E04.mkv");
+  EXPECT_EQ(marks("TV/Sea/S01E01-E02.mkv") + ' ' + marks("TV/Sea/S01E03-E04.mkv"), "1@0 0@60");
+}
+
+TEST_F(HeirsTest, PartsPassToAWholeFilmButNotToEachOther) {
+  add("Day (2004) cd1.avi", 50);
+  add("Day (2004) cd2.avi", 40);
+  make_playlist({"Day (2004) cd1.avi", "Day (2004) cd2.avi"});
+  mark(PersonalAction::set_position, "Day (2004) cd2.avi", 7);
+  remove("Day (2004) cd2.avi");
+  EXPECT_EQ(entries(), "Day (2004) cd1.avi|Day (2004) cd2.avi?");
+  remove("Day (2004) cd1.avi");
+  add("Day (2004).mkv", 90);
+  EXPECT_EQ(entries() + marks("Day (2004).mkv"), "Day (2004).mkv0@57");
+}
+
+TEST_F(HeirsTest, ABookKeepsItsPlaceWhenItIsSplitAndMergedAgain) {
+  auto whole = chapter("Tale.m4b", 0, 90);
+  whole.item.details.chapters = {{0, "One"}, {20 * minute_ms, "Two"}};
+  add(whole);
+  mark(PersonalAction::set_position, whole.path, 25);
+  make_playlist({whole.path});
+  remove(whole.path);
+  add(chapter("1.mp3", 1, 20));
+  add(chapter("2.mp3", 2, 70));
+  EXPECT_EQ(entries() + marks("1.mp3") + marks("2.mp3"), "1.mp3|2.mp30@00@5");
+  add(whole);
+  remove("1.mp3");
+  remove("2.mp3");
+  EXPECT_EQ(entries() + marks(whole.path), "Tale.m4b0@25");
+}
+
+TEST_F(HeirsTest, AChildInheritsOnlyAVersionInTheirFolders) {
+  add("Kids/Fox (2015) - 720p.mkv");
+  become_child();
+  mark(PersonalAction::favourite, "Kids/Fox (2015) - 720p.mkv");
+  make_playlist({"Kids/Fox (2015) - 720p.mkv"});
+  add("Films/Fox (2015) - 2160p.mkv");
+  remove("Kids/Fox (2015) - 720p.mkv");
+  EXPECT_EQ(entries(), "Fox (2015) - 720p.mkv?");
+  add("Kids/Fox (2015) - 1080p.mkv");
+  add("Kids/Fox (2015).mp4");
+  auto moved = video("Films/Fox (2015) - 1080p.mkv");
+  moved.item.id = testing::id_at("Kids/Fox (2015) - 1080p.mkv");
+  add(moved);
+  EXPECT_EQ(entries() + marks("Kids/Fox (2015).mp4"), "Fox (2015).mp40@0*");
+}
+
+TEST_F(HeirsTest, AnEntryOfTheFamilyStandsForTheVersionThatTheReaderSees) {
+  const std::vector<std::string> listed{"Films/Fox (2015) - 2160p.mkv", "Films/Up (2009).mkv",
+                                        "TV/Quay (2019)/Quay.S01E01.1080p.mkv"};
+  for (const auto& path : listed) {
+    add(path);
+  }
+  add("Kids/Fox (2015) - 720p.mkv");
+  add("Kids/Quay (2019)/Season 1/Quay.S01E01.mkv");
+  make_playlist(listed);
+  become_child();
+  EXPECT_EQ(entries(), "Fox (2015) - 720p.mkv|Quay.S01E01.mkv");
+}
+
+}  // namespace
+}  // namespace hearth::home
