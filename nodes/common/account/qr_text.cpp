@@ -24,17 +24,27 @@ std::size_t is_black(const QRcode& code, int row, int column) {
 
 }  // namespace
 
-std::string qr_text(const std::string& text) {
+std::vector<std::string> qr_rows(const std::string& text) {
   const std::unique_ptr<QRcode, decltype(&QRcode_free)> code(
       QRcode_encodeString8bit(text.c_str(), 0, QR_ECLEVEL_L), &QRcode_free);
-  std::string drawn;
-  if (!code) {
-    return drawn;
-  }
-  for (int row = -margin; row < code->width + margin; row += 2) {
-    drawn += black_on_white;
+  std::vector<std::string> rows;
+  for (int row = -margin; code && row < code->width + margin; ++row) {
+    auto& modules = rows.emplace_back();
     for (int column = -margin; column < code->width + margin; ++column) {
-      drawn += halves.at(is_black(*code, row, column) + 2 * is_black(*code, row + 1, column));
+      modules += is_black(*code, row, column) != 0 ? '#' : ' ';
+    }
+  }
+  return rows;
+}
+
+std::string qr_text(const std::string& text) {
+  const auto rows = qr_rows(text);
+  std::string drawn;
+  for (std::size_t row = 0; row < rows.size(); row += 2) {
+    const auto& lower = rows[(row + 1) % rows.size()];  // Below the last is the margin again.
+    drawn += black_on_white;
+    for (std::size_t column = 0; column < rows.size(); ++column) {
+      drawn += halves.at((rows[row][column] == '#' ? 1U : 0U) + (lower[column] == '#' ? 2U : 0U));
     }
     drawn += as_before;
   }

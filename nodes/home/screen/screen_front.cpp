@@ -4,6 +4,7 @@
 #include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "messages/directory/pairing_code.hpp"
+#include "nodes/common/account/qr_text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/json_body.hpp"
@@ -41,8 +42,11 @@ http::Response knock(ScreenService& screens, const http::Request& request) {
   const auto waits =
       screens.policy().knock(key_of(secret), code, peer ? peer->source().address() : "",
                              network_of(request), http::EventLoop::now());
-  return waits ? gateway::ok({{"secret", secret}, {"code", code}})
-               : http::problem_of(waits.error());
+  if (!waits) {
+    return http::problem_of(waits.error());
+  }
+  const auto qr = cli::account::qr_rows(gateway::origin_of(request) + "/#/screens/" + code);
+  return gateway::ok({{"secret", secret}, {"code", code}, {"qr", qr}});
 }
 
 /// A browser without a token gets a code to show.
