@@ -134,7 +134,8 @@ std::size_t home::encoded_bytes_max(const Item& item) {
       playlist == home::PlaylistFacts{}
           ? 0
           : struct_bytes<wire::PlaylistFacts>() + blob_bytes(playlist.comment.size()) +
-                blob_bytes(playlist.rules.size()) + blob_bytes(playlist.author.size());
+                blob_bytes(playlist.rules.size()) + blob_bytes(playlist.author.size()) +
+                blob_bytes(playlist.problem.size());
   return struct_bytes<wire::Item>() + playlist_bytes + 3 * blob_bytes(ItemId::size) +
          blob_bytes(item.title.size()) + blob_bytes(item.artist.size()) +
          blob_bytes(item.album.size()) + blob_bytes(item.mime.size()) +
@@ -148,7 +149,7 @@ std::size_t home::encoded_bytes_max(const Item& item) {
 
 std::size_t home::encoded_bytes_max(const ScanProblem& problem) {
   return struct_bytes<wire::ScanProblem>() + blob_bytes(problem.path.size()) +
-         blob_bytes(problem.reason.size());
+         blob_bytes(problem.reason.size()) + blob_bytes(problem.detail.size());
 }
 
 void Codec<Item>::write(Wire::Builder to, const Item& from) {

@@ -175,10 +175,12 @@ struct ShowScan {
   friend bool operator==(const ShowScan&, const ShowScan&) = default;
 };
 
-/// A file that the library leaves out.
+/// A file that the library leaves out, or a smart playlist whose rules do not work. One that is no
+/// file has its name as `path`, and the reason "rules".
 struct ScanProblem {
   Bytes path;          ///< As the file system gives it: perhaps not UTF-8.
   std::string reason;  ///< A stable word: symlink, unreadable, not_utf8, broken, empty, special.
+  std::string detail = {};  ///< See `PlaylistFacts::problem`.
   friend bool operator==(const ScanProblem&, const ScanProblem&) = default;
 };
 

@@ -148,6 +148,7 @@ struct PlaylistFacts {
   std::uint32_t missing_count = 0;
   std::int64_t changed_at_ms = 0;  ///< Of its last edit. Zero: the home is of an earlier release.
   std::uint64_t digest = 0;        ///< Of the entries that the caller sees.
+  std::string problem = {};  ///< Why its rules do not work as they are written, and the remedy.
   friend bool operator==(const PlaylistFacts&, const PlaylistFacts&) = default;
 };
 

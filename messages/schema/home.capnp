@@ -130,6 +130,7 @@ struct ShowScan $Codec.message {
 struct ScanProblem {
   path @0 :Data $Codec.max("limits::path_bytes_max");    # As the file system gives it.
   reason @1 :Text $Codec.max("limits::name_bytes_max");  # A stable word.
+  detail @2 :Text $Codec.max("home::playlist_comment_bytes_max") $Codec.omitEmpty;
 }
 
 struct ScanShown $Codec.message {

@@ -251,6 +251,7 @@ struct PlaylistFacts {
   missingCount @5 :UInt32;
   changedAtMs @6 :Int64;
   digest @7 :UInt64;
+  problem @8 :Text $Codec.max("home::playlist_comment_bytes_max") $Codec.omitEmpty;
 }
 
 struct ItemContext $Codec.handWritten {
