@@ -1,8 +1,10 @@
 // HomeMachine: how it follows its own account and those of its guests, whom it therefore trusts,
 // and how it cuts off those whom it trusts no longer.
 
+#include "actors/access/credentials.hpp"
 #include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
+#include "actors/home/served_caller.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/return_event.hpp"
@@ -52,6 +54,23 @@ LibraryScope HomeMachine::scope_of(const NodeId& client, Instant now) const {
   }
   return trust_.find(client) != nullptr ? LibraryScope::all()
                                         : library_.scope_of(folders_for(client, now));
+}
+
+FamilyScopes HomeMachine::family_scopes() const {
+  return [this](const AccountId& account) {
+    const auto persons = access_.persons();
+    const auto found = std::ranges::find(persons, account, account_of_person);
+    return found == persons.end() ? LibraryScope() : scope_of(AccessCaller{.person = *found}, {});
+  };
+}
+
+LibraryCaller HomeMachine::library_caller(const AccessCaller& caller, Instant now) const {
+  return {.scope = scope_of(caller, now),
+          .account = caller.personal_account(),
+          .now = clock_.now(),
+          .family = family_of(caller, access_),
+          .knows_cards = caller.knows_cards,
+          .family_scopes = family_scopes()};
 }
 
 // ---- following the chains ----

@@ -188,6 +188,8 @@ class HomeMachine {
   [[nodiscard]] AccessCaller caller_of(const NodeId& client) const;
   [[nodiscard]] Result<AccessCaller> caller_with(const GrantId& grant, Instant now) const;
   [[nodiscard]] LibraryScope scope_of(const AccessCaller& caller, Instant now) const;
+  [[nodiscard]] FamilyScopes family_scopes() const;
+  [[nodiscard]] LibraryCaller library_caller(const AccessCaller& caller, Instant now) const;
   void take(const LocalQuestion& input, Instant now, HomeEffects& effects);
   void take(const LocateStream& input, Instant now, HomeEffects& effects);
   /// Does a step towards the answer, and returns whether the request waits for more.

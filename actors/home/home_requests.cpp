@@ -64,12 +64,9 @@ bool HomeMachine::must_wait(const Input& input, const AccessCaller& caller,
   const auto prepare = [&] {
     if (const auto id = sole_id(question); access_.is_link(id)) {
       const auto link = access_.holding(id, access_context(now));
-      return !link || library_.prepare_link(link.value().item);
+      return !link || library_.prepare_link(link.value().item, family_scopes());
     }
-    return library_.prepare(
-        question,
-        {scope_of(served.value(), now), account, clock_.now(), family_of(caller, access_)},
-        effects);
+    return library_.prepare(question, library_caller(served.value(), now), effects);
   };
   const bool changes = std::holds_alternative<ChangePersonal>(question);
   const bool waits = waiting_.hold(input, changes ? std::optional(account) : std::nullopt, prepare);
@@ -444,17 +441,15 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (!served) {
     return served.error();
   }
-  auto scope = scope_of(served.value(), now);
+  const auto asker = library_caller(served.value(), now);
   if (const auto id = sole_id(question);
-      caller.rights.is_owner() && scope.is_all() && access_.is_link(id)) {
+      caller.rights.is_owner() && asker.scope.is_all() && access_.is_link(id)) {
     const auto link = access_.holding(id, access_context(now));
-    const auto linked = link ? library_.open_link(link.value(), caller.knows_cards) : link.error();
+    const auto linked =
+        link ? library_.open_link(link.value(), caller.knows_cards, family_scopes()) : link.error();
     return linked ? library_answer(linked.value().answer(question)) : linked.error();
   }
-  return library_.answer(question,
-                         {std::move(scope), served.value().personal_account(), clock_.now(),
-                          family_of(caller, access_), caller.knows_cards},
-                         effects);
+  return library_.answer(question, asker, effects);
 }
 
 LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
@@ -474,7 +469,8 @@ LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
     return library_.find(request, scope, knows_cards);
   }
   const auto link = access_.holding(id, access_context(now));
-  const auto linked = link ? library_.open_link(link.value(), knows_cards) : link.error();
+  const auto linked =
+      link ? library_.open_link(link.value(), knows_cards, family_scopes()) : link.error();
   if (!linked) {
     return refusal(linked.error());
   }

@@ -125,10 +125,10 @@ bool LibraryMachine::prepare(const LibraryQuestion& question, const LibraryCalle
   return wanted == nullptr || (is_current() && personal_.prepare(*wanted, caller, step, budget));
 }
 
-bool LibraryMachine::prepare_link(const ItemId& root) const {
+bool LibraryMachine::prepare_link(const ItemId& root, const FamilyScopes& family) const {
   const auto slot = catalogue_.store().find(root);
   const bool is_folder = slot != no_slot && catalogue_.store().at(slot).is_folder();
-  const auto view = view_for_links();
+  const auto view = view_for_links(family);
   WorkBudget budget;
   return index_.prepare(root, is_folder ? view.within({root}) : view, budget) &&
          prepare_smart_playlists(index_.items(view), root, budget);
@@ -180,13 +180,15 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   }
   auto scan = shown();
   count_playlist_files(index_.items(view), scan);
+  add_rule_problems(index_.items(view), scan);
   return LibraryAnswer(std::move(scan));
 }
 
 // ---- links ----
 
-LibraryView LibraryMachine::view_for_links() const {
-  auto owner = personal_.view_for({LibraryScope::all()}, catalogue_);
+LibraryView LibraryMachine::view_for_links(const FamilyScopes& family) const {
+  auto owner =
+      personal_.view_for({.scope = LibraryScope::all(), .family_scopes = family}, catalogue_);
   owner.set_account({}, owner.personal());
   return owner;
 }
@@ -195,8 +197,9 @@ LinkedItem LibraryMachine::linked(const ItemId& root) const {
   return {index_, view_for_links(), root};
 }
 
-Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards) const {
-  auto view = view_for_links();
+Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards,
+                                             const FamilyScopes& family) const {
+  auto view = view_for_links(family);
   if (names_another_item(link, index_.items(view)) ||
       std::ranges::count(scan_.unsettled_folders(), link.item) != 0) {
     return Error{ErrorCode::item_gone, "what this link was made for is gone"};

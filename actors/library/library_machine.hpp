@@ -75,7 +75,7 @@ class LibraryMachine {
   [[nodiscard]] bool prepare(const LibraryQuestion& question, const LibraryCaller& caller,
                              HomeEffects& effects);
   /// Likewise for the questions of a link to the owner's item `root`.
-  [[nodiscard]] bool prepare_link(const ItemId& root) const;
+  [[nodiscard]] bool prepare_link(const ItemId& root, const FamilyScopes& family) const;
   /// Has `work` make the lists that the caller's apps open with, unless the library is small.
   void warm(const LibraryCaller& caller);
   /// Whether there is work that no question waits for: relinking after a scan, and warming.
@@ -97,7 +97,8 @@ class LibraryMachine {
   /// The owner's item `root` as the holder of a link to it sees it. Valid until the next change.
   [[nodiscard]] LinkedItem linked(const ItemId& root) const;
   /// Likewise for a stored link. Error: `item_gone` if its id has come to name something else.
-  [[nodiscard]] Result<LinkedItem> open_link(const Grant& link, bool knows_cards = true) const;
+  [[nodiscard]] Result<LinkedItem> open_link(const Grant& link, bool knows_cards = true,
+                                             const FamilyScopes& family = {}) const;
   /// See link_contents.hpp.
   [[nodiscard]] std::vector<ContentMark> contents_for(const Grant& link) const;
   /// The item of a link, or the folders of a person, if they are gone. A missing drive loses none.
@@ -115,7 +116,7 @@ class LibraryMachine {
                                       const StreamRequest& request);
   [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query,
                                                 const LibraryView& view) const;
-  [[nodiscard]] LibraryView view_for_links() const;
+  [[nodiscard]] LibraryView view_for_links(const FamilyScopes& family = {}) const;
   [[nodiscard]] std::optional<Result<ItemId>> folder_on_disk(const std::string& path) const;
   [[nodiscard]] Result<ItemId> walk(std::string_view path) const;
   [[nodiscard]] static std::string path_of(const CatalogueEntry& entry, const LibraryView& view);

@@ -46,6 +46,6 @@ hearth_layer(cli_library FOLDER nodes/cli/library
   HEADERS get_command.hpp import_file.hpp library_commands.hpp output_file.hpp open_command.hpp
     personal_commands.hpp path_command.hpp transfer_commands.hpp
   PUBLIC hearth::node_client
-  PRIVATE hearth::input hearth::node_import hearth::node_support fmt::fmt)
+  PRIVATE hearth::input hearth::machines hearth::node_import hearth::node_support fmt::fmt)
 
 add_subdirectory(drill)

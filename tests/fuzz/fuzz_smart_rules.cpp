@@ -7,7 +7,13 @@
 #include <cstdint>
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const auto rules = hearth::home::compact_smart_rules({reinterpret_cast<const char*>(data), size});
-  HEARTH_CHECK(!rules || hearth::home::compact_smart_rules(*rules) == rules);
+  namespace home = hearth::home;
+  if (const auto file = home::read_smart_file({reinterpret_cast<const char*>(data), size})) {
+    const auto& json = file.value().json;
+    HEARTH_CHECK(home::read_smart_file(json).value().json == json);
+    for (const auto defaults : {home::SmartDefaults::hearth, home::SmartDefaults::navidrome}) {
+      static_cast<void>(home::parse_smart_rules(json, defaults));
+    }
+  }
   return 0;
 }

@@ -101,12 +101,15 @@ WallTime time_added(const FileSeen& file, std::int64_t first_scan_ms, WallTime n
   return was_there && !file.is_folder && modified > WallTime() ? std::min(modified, now) : now;
 }
 
-/// Sorts the problems, and keeps as many as an answer has room for. The others are counted.
+}  // namespace
+
 void fit_into_answer(ScanShown& shown) {
   auto& problems = shown.problems;
   std::ranges::stable_sort(problems, {}, &ScanProblem::path);
   problems.erase(std::unique(problems.begin(), problems.end(),
-                             [](const auto& a, const auto& b) { return a.path == b.path; }),
+                             [](const auto& a, const auto& b) {
+                               return a.path == b.path && a.detail == b.detail;
+                             }),
                  problems.end());
   shown.missing.resize(std::min(shown.missing.size(), missing_folders_max));
   std::size_t bytes = 0;
@@ -123,8 +126,6 @@ void fit_into_answer(ScanShown& shown) {
   shown.problems_left_out += problems.size() - kept;
   problems.resize(kept);
 }
-
-}  // namespace
 
 // ---- runs ----
 

@@ -91,4 +91,7 @@ class LibraryScan {
   bool again_ = false;  ///< Another scan is requested.
 };
 
+/// Sorts the problems, and keeps as many as an answer has room for. The others are counted.
+void fit_into_answer(ScanShown& shown);
+
 }  // namespace hearth::home

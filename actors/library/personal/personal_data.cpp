@@ -129,6 +129,10 @@ Result<void> check_edit(const PlaylistEdit& edit) {
       (edit.comment->size() > playlist_comment_bytes_max || !is_utf8(*edit.comment))) {
     return Error{ErrorCode::value_invalid, "a comment is at most 4096 bytes of UTF-8: shorten it"};
   }
+  if (edit.rules && edit.rules->size() > playlist_rules_bytes_max) {
+    return Error{ErrorCode::value_invalid,
+                 "the rules take more than 16 KiB: put them into a media folder as an .nsp file"};
+  }
   const auto rules = edit.rules ? parse_smart_rules(*edit.rules) : SmartRules{};
   return rules ? Result<void>() : rules.error();
 }

@@ -168,7 +168,8 @@ LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
                                       const CatalogueMachine& catalogue) const {
   LibraryView view(catalogue, caller.scope);
   view.set_account(caller.account, log_.of(caller.account), &tracker_.known().store());
-  view.set_household({&log_.accounts(), caller.family, std::max(caller.now, now_)});
+  view.set_household({&log_.accounts(), caller.family, std::max(caller.now, now_),
+                      caller.family_scopes, caller.scope});
   view.set_knows_cards(caller.knows_cards);
   return view;
 }
@@ -414,8 +415,7 @@ bool PersonalLibrary::prepare(const ChangePersonal& wanted, const LibraryCaller&
   if (wanted.edit.rules) {  // The answer counts the songs of the new rules.
     return step.index.prepare_groups(view, budget) &&
            SmartLists::of(step.index.items(view))
-               .advance(step.index.items(view),
-                        {subject_of(wanted), *wanted.edit.rules, view.personal()}, budget);
+               .advance(view, {subject_of(wanted), *wanted.edit.rules, caller.account}, budget);
   }
   return is_ready(wanted.item) && std::ranges::all_of(wanted.items, is_ready);
 }

@@ -20,6 +20,7 @@ struct LibraryCaller {
   WallTime now = {};
   FamilyNames family = {};  ///< Empty: the caller is a guest.
   bool knows_cards = true;  ///< See `LibraryView::knows_cards`.
+  FamilyScopes family_scopes = {};
 };
 
 /// What one step of a `PersonalLibrary` works on.

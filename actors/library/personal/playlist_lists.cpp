@@ -1,11 +1,11 @@
 #include "actors/library/personal/playlist_lists.hpp"
 
+#include "actors/library/catalogue/library_scan.hpp"
+#include "actors/library/catalogue/scan_scope.hpp"
 #include "actors/library/personal/followed_files.hpp"
 #include "actors/library/personal/marked_lists.hpp"
 #include "actors/library/personal/smart_lists.hpp"
-#include "actors/library/personal/smart_rules.hpp"
 #include "actors/library/views/list_key.hpp"
-#include "actors/library/views/text_folding.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>
@@ -24,30 +24,25 @@ const Refs& all_playlist_files(const LibraryItems& items) {
   return items.index().lists().views.get("playlist files")->members(files);
 }
 
-/// Nothing for a playlist that is not smart. The rules of a file read the caller's marks, and
-/// those of another playlist its owner's.
+/// Nothing for a playlist that is not smart.
 std::optional<SmartQuery> smart_query_of(const LibraryItems& items, Ref playlist) {
-  const auto& own = items.view().personal();
-  if (!playlist.is_entry()) {
-    const auto& stored = items.playlist(playlist);
-    const auto* foreign = items.foreign(playlist);
-    if (stored.rules.empty()) {
-      return std::nullopt;
-    }
-    return SmartQuery{stored.id, stored.rules, foreign != nullptr ? *foreign->personal : own};
+  const auto& caller = items.view().account();
+  if (playlist.is_entry()) {
+    const auto& file = items.store().at(playlist.slot());
+    return is_smart_file(items.store(), file) ? std::optional(smart_file_query(file, caller))
+                                              : std::nullopt;
   }
-  const auto& file = items.store().at(playlist.slot());
-  if (!is_smart_file(items.store(), file)) {
+  const auto& stored = items.playlist(playlist);
+  const auto* foreign = items.foreign(playlist);
+  if (stored.rules.empty()) {
     return std::nullopt;
   }
-  const auto& pieces = file.lists->playlist;
-  return SmartQuery{file.id, std::accumulate(pieces.begin(), pieces.end(), std::string()), own,
-                    items.view().account()};
+  return SmartQuery{stored.id, stored.rules, foreign != nullptr ? foreign->account : caller};
 }
 
 Refs playlist_entries(const LibraryItems& items, Ref playlist, bool with_missing) {
   if (const auto query = smart_query_of(items, playlist)) {
-    return items.files_among(SmartLists::of(items).songs(items, *query));
+    return items.files_among(SmartLists::of(items).songs(items.view(), *query));
   }
   if (playlist.is_entry()) {
     return entries_of_file(items, playlist.slot(), with_missing);
@@ -145,8 +140,8 @@ ListSource playlist_source(const LibraryItems& items, Ref playlist, Missing miss
 std::string playlist_stamp(const LibraryItems& items, Ref container, Missing missing) {
   std::uint64_t stamp = 0;
   if (container == Ref(Ref::Table::views, static_cast<Slot>(View::playlists))) {
-    for (const auto& [playlist, personal, owner] : items.view().foreign_playlists()) {
-      stamp = with_id_in(stamp + personal->revision(), playlist->id);
+    for (const auto& foreign : items.view().foreign_playlists()) {
+      stamp = with_id_in(stamp + foreign.personal->revision(), foreign.playlist->id);
     }
   } else if (container.table() == Ref::Table::views &&
              is_marked_view(static_cast<View>(container.slot()))) {
@@ -161,7 +156,7 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
   } else if (!is_playlist_ref(items, container)) {
     return {};
   } else if (const auto query = smart_query_of(items, container)) {
-    const auto& songs = SmartLists::of(items).songs(items, *query);
+    const auto& songs = SmartLists::of(items).songs(items.view(), *query);
     stamp = std::accumulate(songs.begin(), songs.end(), stamp, with_id_in);
   } else if (container.is_entry()) {
     const bool lists_missing = missing != Missing::hidden && items.view().known() != nullptr;
@@ -175,12 +170,17 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
 PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs& members) {
   PlaylistFacts facts;
   const auto query = smart_query_of(items, playlist);
-  facts.rules = query ? query->rules : "";
-  if (playlist.is_entry()) {
-    const auto rules = query ? parse_smart_rules(query->rules) : SmartRules{};
-    if (rules && rules.value().comment.size() <= playlist_comment_bytes_max) {
-      facts.comment = rules.value().comment;
+  if (query) {
+    auto [comment, problem] = SmartLists::of(items).facts(items.view(), *query);
+    // A file's rules may be longer than an answer takes.
+    facts.rules = query->rules.size() <= playlist_rules_bytes_max ? query->rules : "{}";
+    facts.comment = comment.size() <= playlist_comment_bytes_max ? std::move(comment) : "";
+    // It tells which playlists the author has.
+    if (items.view().scope().is_all() || query->author() == items.view().account()) {
+      facts.problem = std::move(problem);
     }
+  }
+  if (playlist.is_entry()) {
     const auto& file = items.store().at(playlist.slot());
     // A file's time may lie in the future, where it would hide every later change.
     const auto modified_ms = file.mtime_ns / 1'000'000;
@@ -211,25 +211,25 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
   return facts;
 }
 
-std::set<ItemId> entries_of_playlist_named(const LibraryItems& items, const PersonalData& personal,
-                                           std::string_view name) {
-  std::set<ItemId> entries;
-  for (const auto& [id, playlist] : personal.playlists()) {
-    if (to_text(id) == name || fold_letters(playlist.name) == name) {
-      entries.insert(playlist.items.begin(), playlist.items.end());
+void add_rule_problems(const LibraryItems& items, ScanShown& scan) {
+  if (scan.progress.state != ScanState::idle) {  // The playlists that rules name may yet be found.
+    return;
+  }
+  const auto& store = items.store();
+  auto playlists = stored_playlists(items, true);
+  std::ranges::copy(all_playlist_files(items), std::back_inserter(playlists));
+  for (const auto ref : playlists) {
+    const auto query = smart_query_of(items, ref);
+    auto problem = query ? SmartLists::of(items).facts(items.view(), *query).problem : "";
+    if (!problem.empty()) {
+      const auto name = ref.is_entry() ? join_path(store.text(store.at(ref.slot()).folder),
+                                                   store.path(ref.slot()))
+                                       : items.playlist(ref).name;
+      scan.problems.push_back({Bytes(name.begin(), name.end()), ref.is_entry() ? "broken" : "rules",
+                               std::move(problem)});
     }
   }
-  for (const auto ref : listed_playlist_files(items)) {
-    const auto& file = items.store().at(ref.slot());
-    if (!is_smart_file(items.store(), file) &&
-        (to_text(file.id) == name || fold_letters(file.title()) == name ||
-         fold_letters(name_stem(file.name())) == name)) {
-      for (const auto entry : entries_of_file(items, ref.slot(), false)) {
-        entries.insert(items.id(entry));
-      }
-    }
-  }
-  return entries;
+  fit_into_answer(scan);
 }
 
 void count_playlist_files(const LibraryItems& items, ScanShown& scan) {
@@ -261,7 +261,7 @@ bool prepare_smart_playlists(const LibraryItems& items, const ItemId& container,
     const auto query = lists_all || id == container || (lists_marked && marks.contains(id))
                            ? smart_query_of(items, playlist)
                            : std::nullopt;
-    return !query || SmartLists::of(items).advance(items, *query, budget);
+    return !query || SmartLists::of(items).advance(items.view(), *query, budget);
   };
   if (const auto slot = items.store().find(container); slot != no_slot) {
     const Ref file(Ref::Table::entries, slot);

@@ -6,9 +6,7 @@
 #include "actors/library/views/library_lists.hpp"
 
 #include <optional>
-#include <set>
 #include <string>
-#include <string_view>
 
 namespace hearth::home {
 
@@ -31,11 +29,8 @@ namespace hearth::home {
 /// `members` are its entries without the missing ones.
 [[nodiscard]] PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist,
                                            const Refs& members);
-/// The entries of the playlists of `personal`, and of the files, that have this id or folded name.
-/// Smart playlists have none, so that rules cannot refer to each other.
-[[nodiscard]] std::set<ItemId> entries_of_playlist_named(const LibraryItems& items,
-                                                         const PersonalData& personal,
-                                                         std::string_view name);
+/// Adds the caller's smart playlists whose rules do not work to the problems of a scan.
+void add_rule_problems(const LibraryItems& items, ScanShown& scan);
 /// Adds the album lists and the missing entries of playlist files to what a scan has skipped.
 void count_playlist_files(const LibraryItems& items, ScanShown& scan);
 

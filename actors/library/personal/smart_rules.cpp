@@ -1,18 +1,16 @@
 #include "actors/library/personal/smart_rules.hpp"
 
 #include "actors/library/music/tag_values.hpp"
-#include "actors/library/music/text_tags.hpp"
 #include "actors/library/views/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
-#include <chrono>
 #include <cmath>
 #include <limits>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <utility>
 
 namespace hearth::home {
@@ -21,66 +19,10 @@ namespace {
 
 using RuleJson = nlohmann::ordered_json;
 
-constexpr std::uint32_t smart_conditions_max = 200;
-constexpr std::size_t smart_sort_max = 8;
+constexpr std::uint32_t smart_conditions_max = 5000;
+constexpr std::size_t smart_references_max = 200;
+constexpr std::size_t smart_sort_max = 16;
 constexpr double smart_unbounded = std::numeric_limits<double>::infinity();
-
-struct NamedSmartField {
-  std::string_view name;
-  SmartField field;
-};
-
-/// The fields beside `text_tags`, by Navidrome's names.
-constexpr NamedSmartField smart_fields[] = {
-    {"title", {SmartSource::title}},
-    {"artist", {SmartSource::artist}},
-    {"album", {SmartSource::album}},
-    {"albumartist", {SmartSource::album_artist}},
-    {"genre", {SmartSource::genre}},
-    {"filepath", {SmartSource::path}},
-    {"filetype", {SmartSource::extension}},
-    {"codec", {SmartSource::codec}},
-    {"year", {SmartSource::year, SmartType::number}},
-    {"tracknumber", {SmartSource::track, SmartType::number}},
-    {"discnumber", {SmartSource::disc, SmartType::number}},
-    {"duration", {SmartSource::duration, SmartType::number}},
-    {"size", {SmartSource::size, SmartType::number}},
-    {"bitrate", {SmartSource::bitrate, SmartType::number}},
-    {"bitdepth", {SmartSource::bit_depth, SmartType::number}},
-    {"samplerate", {SmartSource::sample_rate, SmartType::number}},
-    {"channels", {SmartSource::channels, SmartType::number}},
-    {"compilation", {SmartSource::compilation, SmartType::number}},
-    {"hascoverart", {SmartSource::has_cover, SmartType::number}},
-    {"dateadded", {SmartSource::added, SmartType::date}},
-    {"datemodified", {SmartSource::modified, SmartType::date}},
-    {"random", {SmartSource::random, SmartType::number}},
-    {"loved", {SmartSource::loved, SmartType::number}},
-    {"dateloved", {SmartSource::loved_at, SmartType::date}},
-    {"lastplayed", {SmartSource::played_at, SmartType::date}},
-    {"playcount", {SmartSource::play_count, SmartType::number}},
-    {"rating", {SmartSource::rating, SmartType::number}},
-    {"albumrating", {SmartSource::album_rating, SmartType::number}},
-    {"bpm", {SmartSource::tag, SmartType::number, "bpm"}},
-    {"date", {SmartSource::tag, SmartType::date, "date"}},
-    {"recordingdate", {SmartSource::tag, SmartType::date, "date"}},
-    {"originaldate", {SmartSource::tag, SmartType::date, "originaldate"}},
-    {"releasedate", {SmartSource::tag, SmartType::date, "releasedate"}},
-    {"originalyear", {SmartSource::tag, SmartType::number, "originaldate"}},
-    {"releaseyear", {SmartSource::tag, SmartType::number, "releasedate"}},
-    {"sorttitle", {.tag = "titlesort"}},
-    {"sortalbum", {.tag = "albumsort"}},
-    {"sortartist", {.tag = "artistsort"}},
-    {"sortalbumartist", {.tag = "albumartistsort"}},
-    {"albumtype", {.tag = "releasetype"}},
-    {"albumcomment", {.tag = "albumversion"}},
-    {"recordlabel", {.tag = "label"}},
-    {"mbz_album_id", {.tag = "musicbrainz_albumid"}},
-    {"mbz_album_artist_id", {.tag = "musicbrainz_albumartistid"}},
-    {"mbz_artist_id", {.tag = "musicbrainz_artistid"}},
-    {"mbz_recording_id", {.tag = "musicbrainz_recording_id"}},
-    {"mbz_release_track_id", {.tag = "musicbrainz_trackid"}},
-    {"mbz_release_group_id", {.tag = "musicbrainz_releasegroupid"}},
-};
 
 /// Which end of a range an operator's value is.
 enum class SmartBound : std::uint8_t { none, low, high, both };
@@ -120,8 +62,8 @@ std::string smart_text_of(const RuleJson& value) {
 
 std::optional<double> smart_number_of(const RuleJson& value) {
   const auto text = value.is_boolean() ? value.dump() : ascii_lower(smart_text_of(value));
-  if (text == "true" || text == "false") {
-    return text == "true" ? 1 : 0;
+  if (text == "true" || text == "t" || text == "false" || text == "f") {
+    return text.front() == 't' ? 1 : 0;
   }
   double number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -129,10 +71,22 @@ std::optional<double> smart_number_of(const RuleJson& value) {
   return is_number && std::isfinite(number) ? std::optional(number) : std::nullopt;
 }
 
+/// The value as JSON for a message, which is cut between two characters if it is long.
+std::string smart_quoted(const RuleJson& value) {
+  const auto text = value.dump(-1, ' ', false, RuleJson::error_handler_t::replace);
+  std::size_t end = 120;
+  while (end < text.size() && is_utf8_tail(text[end])) {
+    ++end;
+  }
+  return end < text.size() ? text.substr(0, end) + "..." : text;
+}
+
 /// SmartRuleReader reads one document, and keeps its first mistake.
 class SmartRuleReader {
  public:
-  Result<SmartRules> read(const RuleJson& json) {
+  Result<SmartRules> read(const RuleJson& json, SmartDefaults defaults) {
+    const bool asks = json.contains("defaults") && json.at("defaults") == "navidrome";
+    rules_.defaults = asks ? SmartDefaults::navidrome : defaults;
     bool is_reversed = false;
     for (const auto& member : json.items()) {
       const auto name = ascii_lower(member.key());
@@ -141,14 +95,22 @@ class SmartRuleReader {
       } else if (name == "sort") {
         read_sort(smart_text_of(member.value()));
       } else if (name == "order") {
-        is_reversed = ascii_lower(smart_text_of(member.value())) == "desc";
-      } else if (name == "name" || name == "comment") {
-        (name == "name" ? rules_.name : rules_.comment) = smart_text_of(member.value());
+        is_reversed = read_order(member.value());
+      } else if (name == "comment") {
+        rules_.comment = smart_text_of(member.value());
       } else if (name == "limit" || name == "offset" || name == "limitpercent") {
         count_named(name) = read_count(name, member.value());
       }
     }
     expect(!rules_.root.parts.empty(), R"(give a list of conditions as "all" or "any")");
+    if (is_navidromes()) {
+      expect(rules_.root.parts.size() < 2, R"(put one of "all" and "any" inside the other)");
+      rules_.offset = rules_.limit == 0 && rules_.limit_percent == 0 ? 0 : rules_.offset;
+      if (rules_.sort.empty()) {
+        rules_.sort.push_back({{SmartSource::title}});
+        is_reversed = is_reversed && !has_skipped_sort_;
+      }
+    }
     for (auto& each : rules_.sort) {
       each.is_descending = each.is_descending != is_reversed;
     }
@@ -159,6 +121,8 @@ class SmartRuleReader {
   }
 
  private:
+  [[nodiscard]] bool is_navidromes() const { return rules_.defaults == SmartDefaults::navidrome; }
+
   bool expect(bool holds, const std::string& problem) {
     if (!holds && problem_.empty()) {
       problem_ = problem;
@@ -171,57 +135,82 @@ class SmartRuleReader {
   }
 
   std::uint32_t read_count(const std::string& name, const RuleJson& value) {
-    const auto number = value.is_null() ? 0 : smart_number_of(value).value_or(-1);
-    expect(number >= 0, name + " must be a number that is not negative");
-    return static_cast<std::uint32_t>(std::clamp<double>(number, 0, playlist_items_max));
+    const auto number = value.is_null() ? 0 : smart_number_of(value);
+    expect(number && (*number >= 0 || is_navidromes()),
+           name + " must be a number that is not negative");
+    return static_cast<std::uint32_t>(
+        std::clamp<double>(number.value_or(0), 0, name == "limitpercent" ? 100 : INT32_MAX));
   }
 
-  SmartField read_field(std::string_view given) {
-    const auto name = ascii_lower(given);
-    SmartField field;
-    if (const auto* named = std::ranges::find(smart_fields, name, &NamedSmartField::name);
-        named != std::end(smart_fields)) {
-      field = named->field;
-    } else if (const auto* tag = text_tag_named(name)) {
-      field.tag = tag->name;
-    } else {
-      expect(false, '"' + std::string(given) + R"(" is no field: use one such as "genre")");
+  bool read_order(const RuleJson& value) {
+    auto order = ascii_lower(smart_text_of(value));
+    std::erase(order, ' ');
+    if (!order.empty() && order != "asc" && order != "desc") {
+      rules_.warning = "the order " + smart_quoted(value) + R"( is ignored: use "asc" or "desc")";
     }
-    rules_.is_personal = rules_.is_personal || field.source >= SmartSource::loved;
-    rules_.is_timed = rules_.is_timed || field.source == SmartSource::random;
+    return order == "desc";
+  }
+
+  static std::string no_field(std::string_view given) {
+    return smart_quoted(std::string(given)) + R"( is no field: use one such as "genre")";
+  }
+
+  std::optional<SmartField> read_field(std::string_view given) {
+    const auto name = ascii_lower(given);
+    const auto field = smart_field_named(name, rules_.defaults);
+    if (field) {
+      rules_.is_personal = rules_.is_personal || field->source >= SmartSource::loved;
+      rules_.is_timed = rules_.is_timed || field->source == SmartSource::random;
+      rules_.reads_groups = rules_.reads_groups || field->subject != SmartSubject::song;
+    }
+    if (field && name.ends_with("averagerating")) {
+      rules_.warning = R"(ratings are private, so "averageRating" is one person's: use "rating")";
+    }
     return field;
   }
 
   void read_sort(std::string_view fields) {
     for (auto name : split_tag(fields, {","})) {
       const bool is_descending = name.starts_with('-');
-      name.remove_prefix(is_descending || name.starts_with('+') ? 1 : 0);
-      if (!name.empty()) {
-        rules_.sort.push_back({read_field(name), is_descending});
+      name.remove_prefix(std::min(name.find_first_not_of("+- "), name.size()));
+      if (const auto field = read_field(name)) {
+        rules_.sort.push_back({*field, is_descending});
+      } else if (!name.empty() && expect(is_navidromes(), no_field(name))) {
+        rules_.warning = "a part of the sort is ignored, because " + no_field(name);
+        has_skipped_sort_ = true;
       }
     }
-    expect(rules_.sort.size() <= smart_sort_max, "sort by at most 8 fields");
+    expect(rules_.sort.size() <= smart_sort_max, "sort by at most 16 fields");
   }
 
-  /// Returns the first and the last number that `value` stands for. A date is a whole day.
-  std::pair<double, double> read_span(const SmartField& field, const RuleJson& value) {
+  /// Returns the first and the last number that `value` stands for. A date is a whole day, except
+  /// where Navidrome compares it as a text: there, any time of a day comes after that day.
+  std::pair<double, double> read_span(const SmartField& field, SmartBound bound,
+                                      const RuleJson& value) {
     const bool is_date = field.type == SmartType::date;
-    const auto number = is_date ? smart_date_ms(smart_text_of(value)) : smart_number_of(value);
-    expect(number.has_value(),
-           value.dump() + (is_date ? " is no date such as 2026-01-31" : " is no number"));
-    return {number.value_or(0), number.value_or(0) + (is_date ? smart_day_ms - 1 : 0)};
+    const auto read = is_date ? smart_date_ms(smart_text_of(value)) : smart_number_of(value);
+    expect(read.has_value(),
+           smart_quoted(value) + (is_date ? " is no date such as 2026-01-31" : " is no number"));
+    const auto number = read.value_or(0);
+    if (!is_date ||
+        (is_navidromes() && (field.source == SmartSource::tag || bound != SmartBound::none))) {
+      return {number, number};
+    }
+    const auto start = std::floor(number / smart_day_ms) * smart_day_ms;
+    return {start, start + smart_day_ms - 1};
   }
 
-  void read_range(SmartRule& rule, SmartBound bound, const RuleJson& value) {
+  void read_range(SmartRule& rule, const SmartField& field, SmartBound bound,
+                  const RuleJson& value) {
     rule.test = SmartTest::between;
     if (bound == SmartBound::both) {
       if (expect(value.is_array() && value.size() == 2, "inTheRange takes a list of two values")) {
-        rule.low = read_span(rule.field, value[0]).first;
-        rule.high = read_span(rule.field, value[1]).second;
+        rule.low = read_span(field, bound, value[0]).first;
+        rule.high = read_span(field, bound, value[1]).second;
       }
       return;
     }
-    const auto [first, last] = read_span(rule.field, value);
+    const auto [first, last] = read_span(field, bound, value);
     rule.low = first;
     rule.high = last;
     if (bound == SmartBound::low) {
@@ -230,34 +219,77 @@ class SmartRuleReader {
     } else if (bound == SmartBound::high) {
       rule.low = -smart_unbounded;
       rule.high = std::nextafter(first, -smart_unbounded);
+    } else if (field.source == SmartSource::media_folder && !rule.is_negated) {
+      rules_.media_folder_max = std::max(rules_.media_folder_max, first);
     }
   }
 
-  void read_condition(SmartRule& rule, const SmartOperator& named, const std::string& field,
+  void read_text(SmartRule& rule, const SmartField& field, const RuleJson& value) {
+    expect(value.is_string() || value.is_number(), smart_quoted(value) + " is no text");
+    rule.text = fold_letters(smart_text_of(value));
+    if (field.source == SmartSource::lyrics) {
+      // Navidrome stores "[]" for a song without lyrics.
+      expect(rule.text == "[]" || (rule.text.empty() && rule.test == SmartTest::equals),
+             "the words of lyrics cannot be searched: use isPresent or isMissing");
+      rule.test = SmartTest::is_present;
+      rule.is_negated = !rule.is_negated;
+    } else if (is_navidromes() && rule.test != SmartTest::equals) {
+      if (rule.text.find_first_not_of('%') == std::string::npos) {
+        rule.test = SmartTest::is_present;
+      } else if (rule.text.find_first_of("%_") != std::string::npos) {
+        rule.text = (rule.test == SmartTest::starts_with ? "" : "%") + rule.text +
+                    (rule.test == SmartTest::ends_with ? "" : "%");
+        rule.test = SmartTest::like;
+      }
+    }
+  }
+
+  void read_condition(SmartRule& rule, const SmartOperator& named, const std::string& name,
                       const RuleJson& value) {
-    rule.field = read_field(field);
-    const auto type = rule.field.type;
-    const auto misfit = std::string(named.name) + " cannot be used with " + field;
+    const auto found = read_field(name);
+    if (!found) {
+      expect(false, no_field(name));
+      return;
+    }
+    const auto& field = *found;
+    rule.index =
+        static_cast<std::size_t>(std::ranges::find(rules_.fields, field) - rules_.fields.begin());
+    if (rule.index == rules_.fields.size()) {
+      rules_.fields.push_back(field);
+    }
+    const auto misfit = std::string(named.name) + " cannot be used with " + name;
+    const bool is_text = field.type == SmartType::text;
     if (rule.test == SmartTest::is_present) {
       rule.is_negated = rule.is_negated != (smart_number_of(value) == 0);
     } else if (rule.test == SmartTest::in_last) {
-      expect(type == SmartType::date, misfit);
-      rule.low = read_span({.type = SmartType::number}, value).first * smart_day_ms;
+      expect(field.type == SmartType::date, misfit);
+      rule.low = read_span({}, SmartBound::none, value).first * smart_day_ms;
       rules_.is_timed = true;
-    } else if (type == SmartType::text) {
-      expect(rule.test != SmartTest::between, misfit);
-      expect(value.is_string() || value.is_number(), field + " takes a text");
-      rule.text = fold_letters(smart_text_of(value));
-    } else if (expect(rule.test == SmartTest::between || rule.test == SmartTest::equals, misfit)) {
-      read_range(rule, named.bound, value);
+    } else if (rule.test == SmartTest::between || (rule.test == SmartTest::equals && !is_text)) {
+      expect(!is_text, misfit);
+      read_range(rule, field, named.bound, value);
+    } else {
+      expect(field.type != SmartType::date || field.source == SmartSource::tag, misfit);
+      read_text(rule, field, value);
     }
+  }
+
+  void read_reference(SmartRule& rule, const std::string& key, const RuleJson& value) {
+    const auto text = smart_text_of(value);
+    rule.index = rules_.references.size();
+    // Navidrome's manual also gives a path as an "id". No id has a dot.
+    const bool is_path = key == "path" || (key == "id" && text.find('.') != std::string::npos);
+    rules_.references.push_back({text, smart_quoted(value), is_path});
+    expect(rules_.references.size() <= smart_references_max, "name at most 200 playlists");
   }
 
   void read_parts(SmartRule& group, const RuleJson& list) {
     for (const auto& part : list) {
-      if (expect(part.is_object() && part.size() == 1,
+      if (expect(part.is_object() && (!part.empty() || is_navidromes()),
                  R"(a condition is an object such as {"is": {"genre": "Jazz"}})")) {
-        group.parts.push_back(read_rule(part.begin().key(), part.begin().value()));
+        for (const auto& member : part.items()) {
+          group.parts.push_back(read_rule(member.key(), member.value()));
+        }
       }
     }
   }
@@ -265,8 +297,8 @@ class SmartRuleReader {
   SmartRule read_rule(const std::string& name, const RuleJson& value) {
     const auto* named = std::ranges::find(smart_operators, ascii_lower(name), &SmartOperator::name);
     if (!expect(named != std::end(smart_operators),
-                '"' + name + R"(" is no operator: use one such as "is" or "contains")") ||
-        !expect(++rules_.conditions <= smart_conditions_max, "use at most 200 conditions")) {
+                smart_quoted(name) + R"( is no operator: use one such as "is" or "contains")") ||
+        !expect(++rules_.conditions <= smart_conditions_max, "use at most 5000 conditions")) {
       return {};
     }
     SmartRule rule{named->test, named->is_negated};
@@ -274,23 +306,33 @@ class SmartRuleReader {
       if (expect(value.is_array(), name + " takes a list of conditions")) {
         read_parts(rule, value);
       }
-    } else if (!expect(value.is_object() && value.size() == 1, name + " takes one field")) {
+      return rule;
+    }
+    if (!expect(value.is_object() && value.size() == 1, name + " takes one field")) {
       return {};
-    } else if (rule.test == SmartTest::in_playlist) {
-      const auto given = smart_text_of(value.begin().value());
-      rule.text =
-          fold_letters(value.contains("path") ? name_stem(split_path(given).second) : given);
-      rules_.is_personal = true;
+    }
+    const auto& field = value.begin().key();
+    const auto& operand = value.begin().value();
+    if (rule.test == SmartTest::in_playlist) {
+      read_reference(rule, field, operand);
+    } else if (rule.test == SmartTest::equals && operand.is_array()) {
+      rule.test = named->is_negated ? SmartTest::all : SmartTest::any;
+      rule.is_negated = false;
+      for (const auto& each : operand) {
+        rule.parts.push_back(read_rule(name, RuleJson::object({{field, each}})));
+      }
     } else {
-      read_condition(rule, *named, value.begin().key(), value.begin().value());
+      read_condition(rule, *named, field, operand);
     }
     return rule;
   }
 
   SmartRules rules_;
   std::string problem_;
+  bool has_skipped_sort_ = false;
 };
 
+/// The ends of lines stay, so that a syntax error has its true line.
 std::string without_json_comments(std::string_view text) {
   std::string kept;
   bool is_quoted = false;
@@ -298,7 +340,9 @@ std::string without_json_comments(std::string_view text) {
     if (!is_quoted && (text.starts_with("//") || text.starts_with("/*"))) {
       const std::string_view end = text[1] == '/' ? "\n" : "*/";
       const auto at = text.find(end, 2);
-      text.remove_prefix(at == std::string_view::npos ? text.size() : at + end.size());
+      const auto comment = text.substr(0, at == std::string_view::npos ? at : at + end.size());
+      kept.append(static_cast<std::size_t>(std::ranges::count(comment, '\n')), '\n');
+      text.remove_prefix(comment.size());
       continue;
     }
     const auto taken = text.substr(0, is_quoted && text.front() == '\\' ? 2 : 1);
@@ -311,41 +355,25 @@ std::string without_json_comments(std::string_view text) {
 
 }  // namespace
 
-Result<SmartRules> parse_smart_rules(std::string_view json) {
-  if (json.size() > playlist_rules_bytes_max) {
-    return Error{ErrorCode::value_invalid, "the rules take more than 16 KiB: use fewer"};
-  }
+Result<SmartRules> parse_smart_rules(std::string_view json, SmartDefaults defaults) {
   const auto parsed = input::json_or_null<RuleJson>(json);
-  return SmartRuleReader().read(parsed.is_object() ? parsed : RuleJson::object());
+  return SmartRuleReader().read(parsed.is_object() ? parsed : RuleJson::object(), defaults);
 }
 
-std::optional<std::string> compact_smart_rules(std::string_view file) {
-  std::string compact;
-  for (const char c :
-       input::json_or_null<RuleJson>(without_json_comments(file)).dump(-1, ' ', true)) {
-    compact += c == ' ' ? std::string_view("\\u0020") : std::string_view(&c, 1);
+Result<SmartFile> read_smart_file(std::string_view text) {
+  const auto parsed = input::parse_json<RuleJson>(without_json_comments(text));
+  if (!parsed) {
+    return parsed.error();
   }
-  return parse_smart_rules(compact) ? std::optional(compact) : std::nullopt;
-}
-
-std::optional<double> smart_date_ms(std::string_view text) {
-  std::array<unsigned, 3> parts{0, 1, 1};
-  const auto* at = text.data();
-  const auto* end = at + text.size();
-  for (auto& part : parts) {
-    at = std::from_chars(at, end, part).ptr;
-    if (at == end || *at++ != '-') {
-      break;
-    }
+  const auto& json = parsed.value();
+  if (!json.is_object()) {
+    return Error{ErrorCode::value_invalid, R"(is no JSON object such as {"all": []})"};
   }
-  const auto [year, month, day] = parts;
-  if (year < 1000 || year > 9999 || month > 12 || day > 31) {
-    return std::nullopt;
+  SmartFile file{{}, json.contains("name") ? smart_text_of(json.at("name")) : ""};
+  for (const char c : json.dump(-1, ' ', true)) {
+    file.json += c == ' ' ? std::string_view("\\u0020") : std::string_view(&c, 1);
   }
-  const std::chrono::year_month_day date{std::chrono::year(static_cast<int>(year)),
-                                         std::chrono::month(month), std::chrono::day(day)};
-  const auto days = std::chrono::sys_days(date).time_since_epoch().count();
-  return date.ok() ? std::optional(static_cast<double>(days) * smart_day_ms) : std::nullopt;
+  return file;
 }
 
 }  // namespace hearth::home

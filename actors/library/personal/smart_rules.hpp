@@ -2,58 +2,23 @@
 // The rules of a smart playlist. They are JSON in the shape of Navidrome's .nsp files, which
 // docs/playlists.md describes.
 
+#include "actors/library/personal/smart_fields.hpp"
 #include "messages/base/result.hpp"
 
+#include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace hearth::home {
 
-/// Where the value of a field comes from.
-enum class SmartSource : std::uint8_t {
-  tag,
-  title,
-  artist,
-  album,
-  album_artist,
-  genre,
-  path,
-  extension,
-  codec,
-  year,
-  track,
-  disc,
-  duration,
-  size,
-  bitrate,
-  bit_depth,
-  sample_rate,
-  channels,
-  compilation,
-  has_cover,
-  added,
-  modified,
-  random,
-  // The rest depends on a person's marks.
-  loved,
-  loved_at,
-  played_at,
-  play_count,
-  rating,
-  album_rating,
-};
+inline constexpr std::size_t smart_file_bytes_max = std::size_t{128} << 10U;
 
-/// A flag is the number 0 or 1, and a date is Unix time in milliseconds.
-enum class SmartType : std::uint8_t { text, number, date };
-
-struct SmartField {
-  SmartSource source = SmartSource::tag;
-  SmartType type = SmartType::text;
-  std::string_view tag = {};  ///< A name in `text_tags`.
-};
+/// Whether the byte continues a character.
+[[nodiscard]] constexpr bool is_utf8_tail(char byte) {
+  return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
+}
 
 enum class SmartTest : std::uint8_t {
   all,          ///< `parts`
@@ -62,16 +27,17 @@ enum class SmartTest : std::uint8_t {
   contains,     ///< `text`
   starts_with,  ///< `text`
   ends_with,    ///< `text`
+  like,         ///< `text` has the wildcards of SQL.
   between,      ///< `low` and `high`, which are included
   in_last,      ///< `low` milliseconds
   is_present,
-  in_playlist,  ///< `text` is its id or name.
+  in_playlist,
 };
 
 struct SmartRule {
   SmartTest test = SmartTest::all;
   bool is_negated = false;
-  SmartField field = {};
+  std::size_t index = 0;  ///< In `SmartRules::fields`, or for `in_playlist` in its `references`.
   std::string text = {};  ///< Folded by `fold_letters`.
   double low = 0;
   double high = 0;
@@ -83,29 +49,43 @@ struct SmartOrder {
   bool is_descending = false;
 };
 
+/// How a rule names another playlist.
+struct SmartReference {
+  std::string text = {};    ///< Its id, name or path.
+  std::string quoted = {};  ///< The same for a message.
+  bool is_path = false;
+};
+
 struct SmartRules {
   SmartRule root = {};
+  SmartDefaults defaults = SmartDefaults::hearth;
+  std::vector<SmartField> fields = {};  ///< Those of the conditions, each once.
+  std::vector<SmartReference> references = {};
   std::vector<SmartOrder> sort = {};
   std::uint32_t offset = 0;
   std::uint32_t limit = 0;  ///< Zero: none.
   std::uint32_t limit_percent = 0;
   std::uint32_t conditions = 0;
-  bool is_personal = false;  ///< The result depends on somebody's marks or playlists.
-  bool is_timed = false;     ///< It depends on the time.
-  std::string name = {};     ///< This and the next are those that a file states.
-  std::string comment = {};
+  double media_folder_max = 0;  ///< The highest `library_id` that a condition asks for.
+  bool is_personal = false;     ///< The result depends on somebody's marks.
+  bool is_timed = false;        ///< It depends on the time.
+  bool reads_groups = false;    ///< It depends on albums or artists.
+  std::string comment = {};     ///< As a file states it.
+  std::string warning = {};     ///< What is not followed as it is written, and the remedy.
 };
 
+/// The rules follow Navidrome's defaults if `defaults` or their own member "defaults" says so.
 /// Error: `value_invalid`, with the rule that is wrong.
-[[nodiscard]] Result<SmartRules> parse_smart_rules(std::string_view json);
+[[nodiscard]] Result<SmartRules> parse_smart_rules(std::string_view json,
+                                                   SmartDefaults defaults = SmartDefaults::hearth);
 
-/// Turns an .nsp file, which may have comments, into JSON of printable ASCII without spaces.
-/// Returns nothing unless its rules are valid.
-[[nodiscard]] std::optional<std::string> compact_smart_rules(std::string_view file);
+struct SmartFile {
+  std::string json;  ///< Printable ASCII without spaces. Its rules may be wrong.
+  std::string name;
+};
 
-/// The start of a date such as "2020", "2020-09" or "2020-09-13" in UTC. A time is ignored.
-[[nodiscard]] std::optional<double> smart_date_ms(std::string_view text);
-
-inline constexpr double smart_day_ms = 86'400'000;
+/// Reads an .nsp file, which may have comments.
+/// Error: `value_invalid` unless it is a JSON object. The detail lacks a subject.
+[[nodiscard]] Result<SmartFile> read_smart_file(std::string_view text);
 
 }  // namespace hearth::home

@@ -7,6 +7,7 @@
 #include "actors/library/films/kept_pictures.hpp"
 #include "actors/library/music/packed_tags.hpp"
 #include "actors/library/music/untagged_tracks.hpp"
+#include "actors/library/personal/smart_lists.hpp"
 #include "actors/library/photos/motion_photos.hpp"
 #include "actors/library/views/catalogue_order.hpp"
 #include "actors/library/views/item_context.hpp"
@@ -254,6 +255,8 @@ struct CatalogueIndex::State {
   ScopeIndex whole{LibraryScope::all()};
   std::list<ScopeIndex> guests;  ///< The most recently used comes first.
 
+  State() { whole.lists().smart = std::make_shared<SmartLists>(whole, guests); }
+
   void for_each_scope(const std::function<void(ScopeIndex&)>& visit) {
     visit(whole);
     std::ranges::for_each(guests, visit);
@@ -273,6 +276,7 @@ void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>
     }
   };
   update_scopes(changed);
+  state_->whole.lists().smart->touch(changed);
   if (const auto reversed = state_->images.update(store, changed); !reversed.empty()) {
     update_scopes(reversed);
   }
@@ -362,7 +366,7 @@ ScopeIndex* CatalogueIndex::index_of(const LibraryView& view, WorkBudget& budget
       found != guests.end()) {
     guests.splice(guests.begin(), guests, found);
   } else {
-    guests.emplace_front(view.scope());
+    guests.emplace_front(view.scope()).lists().smart = state_->whole.lists().smart;
   }
   const bool is_complete = guests.front().catch_up(view.store(), budget);
   std::size_t entries = 0;

@@ -80,19 +80,42 @@ const std::vector<ForeignPlaylist>& LibraryView::foreign_playlists() const {
     const auto owner = shares ? household_.name_of(account) : std::nullopt;
     for (const auto& [id, playlist] : data.playlists()) {
       if (owner && playlist.is_shared) {
-        found.push_back({&playlist, &data, *owner});
+        found.push_back({&playlist, &data, *owner, account});
       }
     }
   }
   return found;
 }
 
+const std::map<AccountId, PersonalData>& LibraryView::accounts() const {
+  static const std::map<AccountId, PersonalData> none;
+  return household_.accounts == nullptr ? none : *household_.accounts;
+}
+
 const PersonalData& LibraryView::followed_files() const {
   static const PersonalData nothing;
-  const auto* accounts = household_.accounts;
-  return accounts != nullptr && accounts->contains(playlist_files_account)
-             ? accounts->at(playlist_files_account)
-             : nothing;
+  const auto found = accounts().find(playlist_files_account);
+  return found == accounts().end() ? nothing : found->second;
+}
+
+LibraryView LibraryView::of_account(const AccountId& account, LibraryScope scope) const {
+  LibraryView view(machine_, std::move(scope));
+  view.account_ = account;
+  view.household_ = {.accounts = household_.accounts, .now = household_.now};
+  if (const auto found = accounts().find(account); found != accounts().end()) {
+    view.personal_ = &found->second;
+  }
+  return view;
+}
+
+LibraryScope LibraryView::scope_of(const AccountId& account) const {
+  if (account.is_zero()) {
+    return LibraryScope::all();
+  }
+  if (household_.scope_of && is_of_family(account)) {
+    return household_.scope_of(account);
+  }
+  return account == account_ ? household_.callers_scope : LibraryScope();
 }
 
 LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {

@@ -18,11 +18,16 @@ namespace hearth::home {
 /// any other account.
 using FamilyNames = std::function<std::optional<std::string>(const AccountId&)>;
 
+/// Returns what a person of the family may see.
+using FamilyScopes = std::function<LibraryScope(const AccountId&)>;
+
 /// What a view knows of the accounts beside the caller's.
 struct Household {
   const std::map<AccountId, PersonalData>* accounts = nullptr;
   FamilyNames name_of = {};  ///< Empty: the caller is not of the family.
   WallTime now = {};
+  FamilyScopes scope_of = {};
+  LibraryScope callers_scope = {};  ///< Before it is narrowed.
 };
 
 /// A playlist that another member of the family shows.
@@ -30,6 +35,7 @@ struct ForeignPlaylist {
   const Playlist* playlist = nullptr;
   const PersonalData* personal = nullptr;  ///< Of its owner.
   std::string owner = {};
+  AccountId account = {};
 };
 
 /// `machine` outlives it. For one answer: nothing changes meanwhile.
@@ -46,6 +52,18 @@ class LibraryView {
   /// The view of only those of `folders` that are in this one. No folders, or the root among them,
   /// leave it as it is.
   [[nodiscard]] LibraryView within(const std::vector<ItemId>& folders) const;
+
+  /// The view with another account's marks and playlists, in which its rules are applied.
+  [[nodiscard]] LibraryView of_account(const AccountId& account, LibraryScope scope) const;
+  /// Precondition of both: `account` is the caller's, the owner's, or one that shows a playlist.
+  [[nodiscard]] LibraryScope scope_of(const AccountId& account) const;
+  [[nodiscard]] bool is_of_family(const AccountId& account) const {
+    return account.is_zero() || account != account_ || household_.name_of;
+  }
+  [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const;
+  [[nodiscard]] const std::vector<std::string>& media_folders() const {
+    return machine_.media_folders();
+  }
 
   [[nodiscard]] const LibraryScope& scope() const { return scope_; }
   [[nodiscard]] const CatalogueStore& store() const { return machine_.store(); }

@@ -34,7 +34,7 @@ struct ScopeLists {
   ListCache with_missing{8};
   ListCache containers{32};
   ListCache searches{4};
-  std::shared_ptr<SmartLists> smart = {};  ///< Made when it is first needed.
+  std::shared_ptr<SmartLists> smart = {};  ///< All scopes have the same.
 };
 
 /// ScopeIndex holds everything that is derived from the entries of one scope. It never takes in

@@ -65,6 +65,9 @@ std::string line_of(const Json& item, const std::string& folder = {}) {
   if (const auto count = number_at(item, "missingCount"); count != 0) {
     line += fmt::format(" ({} missing)", count);
   }
+  if (const auto problem = text_of(item, "problem"); !problem.empty()) {
+    line += " (" + problem + ")";
+  }
   if (flag_at(item, "missing")) {
     return line + " (missing)";
   }
@@ -205,9 +208,12 @@ void print_scan(const LibraryOptions& options, const Json& scan, const char* per
     if (std::none_of(missing.begin(), missing.end(),
                      [&path](const Json& each) { return text_of(each, "path") == path; })) {
       const auto reason = text_of(problem, "reason");
-      const bool has_rules = reason == "broken" && path.ends_with(".nsp");
+      auto detail = text_of(problem, "detail");
+      if (detail.empty() && reason == "broken" && path.ends_with(".nsp")) {
+        detail = "`hearth playlist create NAME --rules FILE` says why";
+      }
       fmt::print(options.out, "{}: {}{}\n", path, reason,
-                 has_rules ? " (`hearth playlist create NAME --rules FILE` says why)" : "");
+                 detail.empty() ? "" : " (" + detail + ")");
     }
   }
   if (const auto more = number_at(scan, "problemsLeftOut"); more != 0) {

@@ -1,5 +1,6 @@
 #include "nodes/cli/library/personal_commands.hpp"
 
+#include "actors/library/personal/smart_rules.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/item_details.hpp"
@@ -93,15 +94,18 @@ Result<Json> create_playlist(const ApiClient& api, const std::string& base,
                              const PlaylistArguments& given) {
   Json body{{"name", given.playlist}, {"items", given.items}};
   if (!given.rules_file.empty()) {
-    const auto text = input::read_text(given.rules_file, 8 * home::playlist_rules_bytes_max);
+    const auto text = input::read_text(given.rules_file, home::smart_file_bytes_max);
     if (!text) {
       return text.error();
     }
-    const auto rules = input::parse_json<Json>(text.value());
+    const auto rules = home::read_smart_file(text.value());
     if (!rules) {
       return Error{ErrorCode::value_invalid, given.rules_file + ' ' + rules.error().detail};
     }
-    body["rules"] = rules.value();
+    body["rules"] = input::json_or_null<Json>(rules.value().json);
+    if (ascii_lower(given.rules_file).ends_with(".nsp")) {
+      body["rules"].emplace("defaults", "navidrome");
+    }
   }
   return api.send("POST", base + "/playlists", body);
 }

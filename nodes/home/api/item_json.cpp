@@ -118,6 +118,7 @@ void add_context(Json& json, const home::Item& item) {
 void add_playlist(Json& json, const home::Item& item) {
   const auto& facts = item.context.playlist;
   add_text(json, "comment", facts.comment);
+  add_text(json, "problem", facts.problem);
   add_number(json, "missingCount", facts.missing_count);
   if (!facts.rules.empty()) {
     json["rules"] = input::json_or_null<Json>(facts.rules);
@@ -309,6 +310,7 @@ Json scan_json(const home::ScanShown& shown) {
   json["problems"] = Json::array();
   for (const auto& problem : shown.problems) {
     json["problems"].push_back({{"path", path_text(problem.path)}, {"reason", problem.reason}});
+    add_text(json["problems"].back(), "detail", problem.detail);
   }
   json["problemsLeftOut"] = shown.problems_left_out;
   for (const auto& skipped : shown.skipped) {

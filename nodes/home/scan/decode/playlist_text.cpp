@@ -49,16 +49,16 @@ std::string normal_location(std::string_view entry) {
 }  // namespace
 
 ProbeAnswer parse_smart_playlist(std::string_view content) {
-  constexpr std::size_t file_bytes_max = 8 * playlist_rules_bytes_max;
-  const auto rules = content.size() <= file_bytes_max
-                         ? compact_smart_rules(decode_any_text(content))
-                         : std::nullopt;
   ProbeAnswer answer;
-  if (rules) {
+  if (content.size() > smart_file_bytes_max) {
+    return answer;
+  }
+  if (const auto file = read_smart_file(decode_any_text(content))) {
+    const auto& json = file.value().json;
     answer.readable = true;
-    answer.title = parse_smart_rules(*rules).value().name;
-    for (std::size_t at = 0; at < rules->size(); at += limits::path_bytes_max) {
-      answer.playlist.push_back(rules->substr(at, limits::path_bytes_max));
+    answer.title = file.value().name;
+    for (std::size_t at = 0; at < json.size(); at += limits::path_bytes_max) {
+      answer.playlist.push_back(json.substr(at, limits::path_bytes_max));
     }
   }
   return answer;

@@ -13,7 +13,7 @@ namespace hearth::home {
 [[nodiscard]] ProbeAnswer parse_playlist(std::string_view content);
 
 /// Reads one of Navidrome's .nsp files. The "entries" are the pieces of its rules' JSON. A file
-/// whose rules the home cannot follow is not readable.
+/// with wrong rules is readable, so that its playlist can say what is wrong.
 [[nodiscard]] ProbeAnswer parse_smart_playlist(std::string_view content);
 
 }  // namespace hearth::home
