@@ -212,7 +212,7 @@ class PlaylistsTest(FamilySite):
         rules = {"name": "Liked ♥", "comment": "Two  spaces", "sort": "random",
                  "any": [{"is": {"loved": True}}, *[{"is": {"title": "http://x " * 9}}] * 70]}
         self.write("Lists/liked.nsp", "// From Navidrome", json.dumps(rules, indent=1))
-        self.write("Lists/wrong.nsp", '{"all": [{"is": {"colour": "red"}}]}')
+        self.write("Lists/wrong.nsp", '{"all": [')
         self.start()
         app, ids = self.app("A", "--person", "Ben"), self.ids()
         self.pc.run("library", "favourite", ids["Tide"])
