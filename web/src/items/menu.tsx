@@ -59,9 +59,10 @@ import {
 import { isFeature } from "./cover";
 import { moveEntry, removeEntries } from "../library/playlist_edits";
 import { askRating } from "./rating";
+import { t } from "../words/words";
 
 function notFetched(): never {
-  throw new Error("This part of the app could not be fetched. Load the page again.");
+  throw new Error(t("This part of the app could not be fetched. Load the page again."));
 }
 
 export const dialogs = () => import("./dialogs").catch(notFetched);
@@ -78,9 +79,9 @@ function entryChoices(item: Item, { playlist, index, isLast }: Place): (Choice |
   const moveTo = (to: number) => () => moveEntry(playlist, index, to);
   const remove = () => removeEntries(playlist, [item], [index]);
   return [
-    index > 0 && { text: "Move up", icon: mdiArrowUp, run: moveTo(index - 1) },
-    !isLast && { text: "Move down", icon: mdiArrowDown, run: moveTo(index + 1) },
-    { text: "Remove from playlist", icon: mdiPlaylistRemove, run: remove },
+    index > 0 && { text: t("Move up"), icon: mdiArrowUp, run: moveTo(index - 1) },
+    !isLast && { text: t("Move down"), icon: mdiArrowDown, run: moveTo(index + 1) },
+    { text: t("Remove from playlist"), icon: mdiPlaylistRemove, run: remove },
   ];
 }
 
@@ -88,23 +89,30 @@ function playlistChoices(playlist: Item): Choice[] {
   const { home, id, title } = playlist;
   const rename = (name: string) => changePlaylist(home, "PATCH", id, { name });
   const remove = async () => {
-    if (!(await confirm(`Delete “${title}”?`, "Its tracks stay in the library.", "Delete"))) return;
+    if (
+      !(await confirm(
+        t("Delete “{title}”?", { title }),
+        t("Its tracks stay in the library."),
+        t("Delete"),
+      ))
+    )
+      return;
     await changePlaylist(home, "DELETE", id);
-    tell(`“${title}” is deleted.`);
+    tell(t("“{title}” is deleted.", { title }));
     if (location.hash.includes(id)) back();
   };
   return [
     {
-      text: "Rename",
+      text: t("Rename"),
       icon: mdiPencilOutline,
-      run: () => askName("Rename the playlist", "Rename", title, rename),
+      run: () => askName(t("Rename the playlist"), t("Rename"), title, rename),
     },
     {
-      text: "Edit",
+      text: t("Edit"),
       icon: mdiPencilOutline,
       run: async () => (await dialogs()).editPlaylist(playlist),
     },
-    { text: "Delete", icon: mdiDeleteOutline, run: remove },
+    { text: t("Delete"), icon: mdiDeleteOutline, run: remove },
   ];
 }
 
@@ -118,8 +126,8 @@ function mixChoices(item: Item, hasMusic: boolean): Choice[] {
     go(hrefOf(item, "similar"));
   };
   return [
-    { text: "Start a mix", icon: mdiInfinity, run: () => playMix(item) },
-    { text: "Similar songs", icon: mdiMusicBoxMultipleOutline, run: showSimilar },
+    { text: t("Start a mix"), icon: mdiInfinity, run: () => playMix(item) },
+    { text: t("Similar songs"), icon: mdiMusicBoxMultipleOutline, run: showSimilar },
   ];
 }
 
@@ -130,30 +138,30 @@ function progressChoices(item: Item): (Choice | false)[] {
   const mark = (wanted: boolean) => () => setWatched(item, wanted);
   return [
     !!item.positionMs && {
-      text: "Remove from “Continue playing”",
+      text: t("Remove from “Continue playing”"),
       icon: mdiCloseCircleOutline,
       run: () => forgetPosition(item),
     },
     canWatch &&
       (!isWatched(item) || !!item.positionMs) && {
-        text: "Mark as watched",
+        text: t("Mark as watched"),
         icon: mdiCheckCircleOutline,
         run: mark(true),
       },
     canWatch &&
-      isPartlyWatched && { text: "Mark as unwatched", icon: mdiEyeOffOutline, run: mark(false) },
+      isPartlyWatched && { text: t("Mark as unwatched"), icon: mdiEyeOffOutline, run: mark(false) },
   ];
 }
 
 function keepChoice(item: Item): Choice | false {
   if (keeps.value.some((keep) => keep.item.id === item.id)) {
     const run = async () => (await keeping()).remove(item);
-    return { text: "Remove from this device", icon: mdiCellphoneRemove, run };
+    return { text: t("Remove from this device"), icon: mdiCellphoneRemove, run };
   }
   const isList = /^(album|playlist)/.test(item.collection ?? "");
   const mayKeep = isFeature(item) || item.kind === "video" || item.kind === "audio" || isList;
   const run = async () => (await keeping()).askToKeep(item);
-  const choice = { text: "Keep on this device", icon: mdiCellphoneArrowDown, run };
+  const choice = { text: t("Keep on this device"), icon: mdiCellphoneArrowDown, run };
   return mayKeep && !linkSecret && !isOffline.value && isPlayable(item) && choice;
 }
 
@@ -173,7 +181,7 @@ function openItemMenu(item: Item, { hasMusic }: Contents, place?: Place): void {
     async () =>
       (await dialogs())[name](item);
   const favourite = {
-    text: isFavourite(item) ? "Remove from favourites" : "Add to favourites",
+    text: isFavourite(item) ? t("Remove from favourites") : t("Add to favourites"),
     icon: isFavourite(item) ? mdiHeart : mdiHeartOutline,
     run: () => toggleFavourite(item),
   };
@@ -182,42 +190,46 @@ function openItemMenu(item: Item, { hasMusic }: Contents, place?: Place): void {
   const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
   openMenu(item.title, [
     ...progressChoices(item),
-    hasMusic && { text: "Play next", icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
-    hasMusic && { text: "Add to queue", icon: mdiTrayPlus, run: () => enqueue(item, "last") },
+    hasMusic && { text: t("Play next"), icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
+    hasMusic && { text: t("Add to queue"), icon: mdiTrayPlus, run: () => enqueue(item, "last") },
     isOwn &&
-      hasMusic && { text: "Add to playlist", icon: mdiPlaylistPlus, run: open("addToPlaylist") },
+      hasMusic && { text: t("Add to playlist"), icon: mdiPlaylistPlus, run: open("addToPlaylist") },
     ...mixChoices(item, hasMusic),
     isOwn && favourite,
-    isOwn && { text: "Rate", icon: mdiStarOutline, run: () => askRating(item) },
+    isOwn && { text: t("Rate"), icon: mdiStarOutline, run: () => askRating(item) },
     ...inPlaylist,
     isElsewhere(item.seriesId) && {
-      text: "Go to series",
+      text: t("Go to series"),
       icon: mdiTelevisionClassic,
       run: goTo(item.seriesId),
     },
-    isElsewhere(item.albumId) && { text: "Go to album", icon: mdiAlbum, run: goTo(item.albumId) },
+    isElsewhere(item.albumId) && {
+      text: t("Go to album"),
+      icon: mdiAlbum,
+      run: goTo(item.albumId),
+    },
     isElsewhere(item.artistId) && {
-      text: "Go to artist",
+      text: t("Go to artist"),
       icon: mdiAccountMusic,
       run: goTo(item.artistId),
     },
     creditsOf(item).length > 1 && {
-      text: "Credits",
+      text: t("Credits"),
       icon: mdiAccountGroup,
       run: async () => (await dialogs()).showCredits(item),
     },
-    hasFiles && canPlayOn() && { text: "Play on …", icon: mdiCast, run: open("playOn") },
-    can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
+    hasFiles && canPlayOn() && { text: t("Play on …"), icon: mdiCast, run: open("playOn") },
+    can("links") && { text: t("Share a link"), icon: mdiLinkVariant, run: open("shareLink") },
     keepChoice(item),
-    hasFiles && { text: "Download", icon: mdiDownload, run: open("download") },
+    hasFiles && { text: t("Download"), icon: mdiDownload, run: open("download") },
     !!item.otherFileIds && {
-      text: "Files of this shot",
+      text: t("Files of this shot"),
       icon: mdiDownload,
       run: async () => (await dialogs()).showShotFiles(item),
     },
-    isOwn && isPlaylist && { text: "Export as M3U", icon: mdiExport, run: open("exportM3u") },
+    isOwn && isPlaylist && { text: t("Export as M3U"), icon: mdiExport, run: open("exportM3u") },
     item.kind !== "container" && {
-      text: "Details",
+      text: t("Details"),
       icon: mdiInformationOutline,
       run: open("showDetails"),
     },
@@ -243,7 +255,13 @@ export function MoreButton({ item, place, contents }: MoreProps) {
   };
   const known = contents ?? knownContents(item);
   const open = () => (known ? openItemMenu(item, known, place) : search());
-  return <Button icon={mdiDotsVertical} label={`More for ${item.title}`} onClick={open} />;
+  return (
+    <Button
+      icon={mdiDotsVertical}
+      label={t("More for {title}", { title: item.title })}
+      onClick={open}
+    />
+  );
 }
 
 export function FavouriteButton({ item }: { item: Item }) {
@@ -253,7 +271,7 @@ export function FavouriteButton({ item }: { item: Item }) {
   return (
     <Button
       icon={icon}
-      label="Favourite"
+      label={t("Favourite")}
       pressed={isMarked}
       onClick={() => toggleFavourite(item)}
     />

@@ -3,6 +3,7 @@
 import { childrenOf, fetchPage, fetchQueue } from "../requests/library";
 import { isOutOfReach } from "../requests/offline";
 import type { Item } from "../api/types";
+import { t } from "../words/words";
 
 export interface Contents {
   hasMusic: boolean;
@@ -20,8 +21,8 @@ export const isPlayable = (item: Item) =>
 /** Why an item that is in the library cannot play now. */
 export function obstacleOf(item: Item): string | undefined {
   if (item.missing) return undefined;
-  if (item.available === false) return "Drive not connected";
-  return isOutOfReach(item) ? "Not on this device" : undefined;
+  if (item.available === false) return t("Drive not connected");
+  return isOutOfReach(item) ? t("Not on this device") : undefined;
 }
 
 /** How many more photos and clips than other files there are among the entries of one folder. */

@@ -9,6 +9,7 @@ import { homePath } from "../requests/library";
 import { isConfirmed, unlessOffline } from "../requests/offline";
 import { complain } from "../state/notices";
 import { database, isErased, recalled, type Change } from "../store/database";
+import { t } from "../words/words";
 
 export const outbox = signal<Change[]>([]);
 /** Rises when changes that had to wait have reached the home, which may have overruled them. */
@@ -80,7 +81,8 @@ async function deliver(change: Change, isLate: boolean): Promise<ApiError | unde
   if (error && mayPass(error)) return error;
   store(undefined, [change]);
   const caller = callers.get(id);
-  if (error && !caller) complain(`A change to “${title}” could not be saved. ${error.message}`);
+  if (error && !caller)
+    complain(`${t("A change to “{title}” could not be saved.", { title })} ${error.message}`);
   caller?.(error);
   return undefined;
 }

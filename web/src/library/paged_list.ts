@@ -8,6 +8,7 @@ import type { Item, Page } from "../api/types";
 import { opensOffline } from "../state/app_copy";
 import { revision } from "../state/session";
 import { remember, remembered } from "../store/database";
+import { t } from "../words/words";
 
 const pageSize = 100;
 const pagesKept = 30;
@@ -109,7 +110,7 @@ export class PagedList implements Sequence {
       run.forEach((item, at) => fetched.set(offset + at, item));
     }
     const items = indices.flatMap((index) => this.at(index) ?? fetched.get(index) ?? []);
-    if (items.length < indices.length) throw new Error("The list has changed. Select again.");
+    if (items.length < indices.length) throw new Error(t("The list has changed. Select again."));
     return items;
   }
 

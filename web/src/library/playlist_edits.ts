@@ -5,6 +5,7 @@ import { childrenOf, fetchAll, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { changePlaylist } from "./changes";
 import { listOf } from "./paged_list";
+import { t } from "../words/words";
 
 type Edit = (ids: string[]) => string[];
 
@@ -32,7 +33,7 @@ function save(playlist: Item, edit: Edit): Promise<void> {
 
 function expectAt(ids: string[], index: number, entry?: Item): string {
   if (entry && ids[index] === entry.id) return entry.id;
-  throw new Error("The playlist was changed elsewhere. Look at it again, then repeat this.");
+  throw new Error(t("The playlist was changed elsewhere. Look at it again, then repeat this."));
 }
 
 /** Gives the entry at `from` the index `to`. The screen shows that at once. */

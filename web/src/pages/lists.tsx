@@ -29,6 +29,7 @@ import { Avatar } from "../ui/avatar";
 import { Button, Icon, Select } from "../ui/controls";
 import { Empty, Failure, Heading, lazy, Loading } from "../ui/states";
 import { noMusic, places, type Place } from "./places";
+import { locale, rich, t } from "../words/words";
 
 const FilmFilters = lazy(async () => (await import("./film_filters")).FilmFilters);
 
@@ -38,11 +39,11 @@ export function PlayButtons({ list }: { list: PagedList }) {
   return (
     <>
       <Button icon={mdiPlay} class="primary" onClick={() => playAll(list.listing, list.at(0))}>
-        Play
+        {t("Play")}
       </Button>
       {!isBooks && (
         <Button icon={mdiShuffleVariant} onClick={() => shuffleAll(list.listing, list.total)}>
-          Shuffle
+          {t("Shuffle")}
         </Button>
       )}
     </>
@@ -72,18 +73,14 @@ function SiblingPlaces({ shown }: { shown: Place }) {
   );
 }
 
-/** The next step for a person who finds a list of `what` empty. */
-export function HowToAdd({ what }: { what: string }) {
-  if (home.value?.scan.state === "scanning") return <>The scan is still running.</>;
+/** The next step for a person who finds a list empty. */
+export function HowToAdd() {
+  if (home.value?.scan.state === "scanning") return <>{t("The scan is still running.")}</>;
   if (!can("scan") || home.value?.owner) {
-    return <>Ask the owner of this library to add {what}, or to let you see more folders.</>;
+    return <>{t("Ask the owner of this library to add some, or to let you see more folders.")}</>;
   }
-  return (
-    <>
-      Copy {what} into one of those folders, or{" "}
-      <a href="#/settings/library">add a folder in Settings</a>.
-    </>
-  );
+  const link = <a href="#/settings/library">{t("add a folder in Settings")}</a>;
+  return <>{rich("Copy some into one of those folders, or {link}.", { link })}</>;
 }
 
 export function PlaceScreen({ place }: { place: Place }) {
@@ -110,18 +107,26 @@ export function PlaceScreen({ place }: { place: Place }) {
   return (
     <>
       <Heading title={place.title} isTop={place.tab === "films"}>
-        {!!list.total && <span class="about wide-only">{list.total.toLocaleString()}</span>}
+        {!!list.total && <span class="about wide-only">{list.total.toLocaleString(locale)}</span>}
         {name === "playlists" && (
-          <Button icon={mdiPlus} label="New playlist" onClick={createPlaylist} />
+          <Button icon={mdiPlus} label={t("New playlist")} onClick={createPlaylist} />
         )}
-        {views && <Select label="Show" options={views} value={view} onChange={show} isCompact />}
+        {views && (
+          <Select label={t("Show")} options={views} value={view} onChange={show} isCompact />
+        )}
         {sorts && (
-          <Select label="Order" options={sorts} value={sort ?? ""} onChange={order} isCompact />
+          <Select
+            label={t("Order")}
+            options={sorts}
+            value={sort ?? ""}
+            onChange={order}
+            isCompact
+          />
         )}
       </Heading>
       {place.siblings && <SiblingPlaces shown={place} />}
       {hasFilters && (isNarrowed || list.total !== 0) && (
-        <div class="chips filters" role="group" aria-label="Filters">
+        <div class="chips filters" role="group" aria-label={t("Filters")}>
           <FilmFilters view={view} />
         </div>
       )}
@@ -137,10 +142,10 @@ export function PlaceScreen({ place }: { place: Place }) {
         emptyIcon={place.icon}
         emptyText={
           isNarrowed ? (
-            "Nothing matches these filters."
+            t("Nothing matches these filters.")
           ) : (
             <>
-              {place.empty} {place.media && <HowToAdd what={place.media} />}
+              {place.empty} {place.media && <HowToAdd />}
             </>
           )
         }
@@ -154,14 +159,20 @@ export function HomeChooser() {
   if (all.length < 2) return null;
   const options = all.map((one): [string, string] => [
     one.id,
-    `${homeName(one)}${one.online ? "" : " (offline)"}`,
+    one.online ? homeName(one) : t("{name} (offline)", { name: homeName(one) }),
   ]);
   const choose = (id: string) => {
     chosenHome.value = id;
     if (route.value.parts.length > 1 || route.value.query.home) replace("#/");
   };
   return (
-    <Select label="Library" options={options} value={homeId.value} onChange={choose} isCompact />
+    <Select
+      label={t("Library")}
+      options={options}
+      value={homeId.value}
+      onChange={choose}
+      isCompact
+    />
   );
 }
 
@@ -185,10 +196,10 @@ function ViewShelf({ view, title, more = view }: { view: string; title: string; 
 function MusicShelves() {
   return (
     <>
-      <ViewShelf view="album-artists" title="Artists" more="artists" />
-      <ViewShelf view="most-played" title="Most played" />
-      <ViewShelf view="rated" title="Best rated" />
-      <ViewShelf view="genres" title="Genres" />
+      <ViewShelf view="album-artists" title={t("Artists")} more="artists" />
+      <ViewShelf view="most-played" title={t("Most played")} />
+      <ViewShelf view="rated" title={t("Best rated")} />
+      <ViewShelf view="genres" title={t("Genres")} />
     </>
   );
 }
@@ -197,31 +208,31 @@ function MixButton() {
   if (isOffline.value) return null;
   return (
     <Button icon={mdiInfinity} onClick={() => playMix({ home: homeId.value, id: "" })}>
-      Mix
+      {t("Mix")}
     </Button>
   );
 }
 
 const shelves = [
-  ["resume", "Continue playing"],
-  ["next-up", "Next up"],
-  ["recent-albums", "Recently added"],
-  ["history", "Recently played"],
-  ["playlists", "Playlists"],
-  ["films", "Films", "-added"],
-  ["series", "Series", "-added"],
-  ["photos", "Photos"],
+  ["resume", t("Continue playing")],
+  ["next-up", t("Next up")],
+  ["recent-albums", t("Recently added")],
+  ["history", t("Recently played")],
+  ["playlists", t("Playlists")],
+  ["films", t("Films"), "-added"],
+  ["series", t("Series"), "-added"],
+  ["photos", t("Photos")],
 ] as const;
 
 function Shortcuts() {
   return (
-    <nav class="shortcuts narrow-only" aria-label="Lists">
+    <nav class="shortcuts narrow-only" aria-label={t("Lists")}>
       <Shortcut name="favourites" />
       <Shortcut name="folders" />
       {keeps.value.length > 0 && (
         <a class="button" href="#/kept">
           <Icon path={mdiCellphoneCheck} />
-          On this device
+          {t("On this device")}
         </a>
       )}
     </nav>
@@ -251,30 +262,32 @@ export function StartScreen() {
   const isNamed = !!owner || (homes.value?.length ?? 0) > 1;
   return (
     <>
-      <Heading title={isNamed ? homeName(home.value) : "Home"} isTop>
+      <Heading title={isNamed ? homeName(home.value) : t("Home")} isTop>
         {has("recent-albums") && <MixButton />}
         <div class="narrow-only">
           <HomeChooser />
         </div>
-        <a class="icon-button narrow-only" href="#/settings" aria-label="Settings">
+        <a class="icon-button narrow-only" href="#/settings" aria-label={t("Settings")}>
           <Icon path={mdiCog} />
         </a>
       </Heading>
       {(signedIn()?.kind === "guest" || owner) && (
         <p class="about with-avatar">
           {owner && <Avatar name={owner.name} path={`/avatars/${owner.account}`} />}
-          This library is shared with you. You see what its owner has chosen.
+          {t("This library is shared with you. You see what its owner has chosen.")}
         </p>
       )}
       <HomeAlerts />
-      {person && <p class="about">Signed in as {person}</p>}
+      {person && <p class="about">{t("Signed in as {name}", { name: person })}</p>}
       {isOutdated && (
         <Empty icon={mdiFolder}>
-          This home runs an older Hearth. Upgrade it, or <a href="#/folders">browse its folders</a>.
+          {rich("This home runs an older Hearth. Upgrade it, or {link}.", {
+            link: <a href="#/folders">{t("browse its folders")}</a>,
+          })}
         </Empty>
       )}
       {isOffline.value && keeps.value.length > 0 && (
-        <ViewShelf view="kept" title="On this device" />
+        <ViewShelf view="kept" title={t("On this device")} />
       )}
       {error !== undefined && !isOutdated && <Failure error={error} retry={retry} />}
       {isLoading ? (
@@ -290,7 +303,7 @@ export function StartScreen() {
       )}
       {!isOffline.value && known.every(({ list }) => list.total === 0) && (
         <Empty icon={mdiFolder}>
-          No music, film or photo has been found yet in the media folders. <HowToAdd what="some" />
+          {t("No music, film or photo has been found yet in the media folders.")} <HowToAdd />
         </Empty>
       )}
     </>
@@ -321,10 +334,10 @@ export function MusicScreen() {
   const list = useList({ home: homeId.value, view: "recent-albums" });
   return (
     <>
-      <Heading title="Music" isTop>
+      <Heading title={t("Music")} isTop>
         {!!list.total && <MixButton />}
       </Heading>
-      <nav class="shortcuts" aria-label="Lists">
+      <nav class="shortcuts" aria-label={t("Lists")}>
         {places.map(
           ({ name, tab, isMinor }) =>
             tab === "music" && !isMinor && <Shortcut key={name} name={name} />,
@@ -333,11 +346,11 @@ export function MusicScreen() {
       {list.error !== undefined && <Failure error={list.error} retry={() => list.refresh()} />}
       {list.total === 0 && (
         <Empty icon={mdiAlbum}>
-          {isOffline.value ? nothingKept : noMusic} {!isOffline.value && <HowToAdd what="music" />}
+          {isOffline.value ? nothingKept : noMusic} {!isOffline.value && <HowToAdd />}
         </Empty>
       )}
-      <Shelf title="Recently added" list={list} more="#/recent-albums" />
-      {!!list.total && <ViewShelf view="history" title="Recently played" />}
+      <Shelf title={t("Recently added")} list={list} more="#/recent-albums" />
+      {!!list.total && <ViewShelf view="history" title={t("Recently played")} />}
     </>
   );
 }

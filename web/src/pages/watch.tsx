@@ -38,6 +38,7 @@ import { Button } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
 import { BackButton, useTitle } from "../ui/states";
+import { t } from "../words/words";
 
 /** An iPhone shows only the video element itself on the whole screen. */
 const iphone = video as { webkitEnterFullscreen?: () => void; webkitExitFullscreen?: () => void };
@@ -117,12 +118,12 @@ function Volume() {
     <div class="theatre-volume">
       <Button
         icon={level > 0 ? mdiVolumeHigh : mdiVolumeOff}
-        label={video.muted ? "Unmute" : "Mute"}
+        label={video.muted ? t("Unmute") : t("Mute")}
         onClick={toggleMute}
       />
       <input
         type="range"
-        aria-label="Volume"
+        aria-label={t("Volume")}
         max={1}
         step={0.05}
         value={level}
@@ -142,18 +143,26 @@ function Controls({ film, next }: { film: Film; next?: Item }) {
       <SeekBar position={film.position} duration={film.duration} onSeek={(to) => film.seek(to)} />
       <Button
         icon={video.paused ? mdiPlay : mdiPause}
-        label={video.paused ? "Play" : "Pause"}
+        label={video.paused ? t("Play") : t("Pause")}
         class="toggle"
         onClick={togglePause}
       />
-      <Button icon={mdiRewind10} label="Back 10 seconds" onClick={jump(-10)} />
-      <Button icon={mdiFastForward10} label="Forward 10 seconds" onClick={jump(10)} />
-      {next && <Button icon={mdiSkipNext} label="Next" onClick={() => playNext(next)} />}
+      <Button
+        icon={mdiRewind10}
+        label={t("Back {seconds} seconds", { seconds: jumpS })}
+        onClick={jump(-10)}
+      />
+      <Button
+        icon={mdiFastForward10}
+        label={t("Forward {seconds} seconds", { seconds: jumpS })}
+        onClick={jump(10)}
+      />
+      {next && <Button icon={mdiSkipNext} label={t("Next")} onClick={() => playNext(next)} />}
       <Volume />
       <span class="words" />
-      <Button icon={mdiSubtitlesOutline} label="Sound and subtitles" onClick={openTracks} />
-      <Button icon={mdiCogOutline} label="Playback" onClick={openQuality} />
-      <Button icon={mdiFullscreen} label="Full screen" onClick={toggleFullscreen} />
+      <Button icon={mdiSubtitlesOutline} label={t("Sound and subtitles")} onClick={openTracks} />
+      <Button icon={mdiCogOutline} label={t("Playback")} onClick={openQuality} />
+      <Button icon={mdiFullscreen} label={t("Full screen")} onClick={toggleFullscreen} />
     </div>
   );
 }
@@ -182,12 +191,12 @@ function CastButton({ film }: { film: Film }) {
   const receivers = (close: () => void) =>
     hasReceivers && (
       <Button icon={mdiCastVariant} onClick={() => (close(), film.cast())}>
-        Chromecast or AirPlay
+        {t("Chromecast or AirPlay")}
       </Button>
     );
   const open = async () => (await dialogs()).playOn(() => moveToTv(film, film.playing), receivers);
   if (!canPlayOn() && !hasReceivers) return null;
-  return <Button icon={mdiCast} label="Play on …" onClick={open} />;
+  return <Button icon={mdiCast} label={t("Play on …")} onClick={open} />;
 }
 
 function ChaptersButton({ film }: { film: Film }) {
@@ -195,7 +204,7 @@ function ChaptersButton({ film }: { film: Film }) {
   if (!item.chapters) return null;
   const open = () =>
     void openDialog((close) => (
-      <Dialog title="Chapters">
+      <Dialog title={t("Chapters")}>
         <Chapters
           item={item}
           position={film.position}
@@ -203,7 +212,7 @@ function ChaptersButton({ film }: { film: Film }) {
         />
       </Dialog>
     ));
-  return <Button icon={mdiFormatListNumbered} label="Chapters" onClick={open} />;
+  return <Button icon={mdiFormatListNumbered} label={t("Chapters")} onClick={open} />;
 }
 
 function Offers({ film, next }: { film: Film; next?: Item }) {
@@ -287,13 +296,13 @@ export function WatchScreen(props: { item: Item }) {
       {jumped !== 0 && (
         <span class={jumped < 0 ? "jumped left" : "jumped"}>
           {jumped < 0 ? "−" : "+"}
-          {Math.abs(jumped)} s
+          {t("{seconds} s", { seconds: Math.abs(jumped) })}
         </span>
       )}
       <div class="theatre-bar top">
         <BackButton />
         <span class="words">
-          <h1>{item.title}</h1>
+          <h1 dir="auto">{item.title}</h1>
           <span class="about">{about(item)}</span>
         </span>
         <ChaptersButton film={film} />
@@ -301,13 +310,13 @@ export function WatchScreen(props: { item: Item }) {
         {document.pictureInPictureEnabled && (
           <Button
             icon={mdiPictureInPictureBottomRight}
-            label="Picture in picture"
+            label={t("Picture in picture")}
             disabled={video.readyState === 0}
             onClick={() => video.requestPictureInPicture()}
           />
         )}
       </div>
-      {isLoading && <span class="spinner" role="status" aria-label="Loading" />}
+      {isLoading && <span class="spinner" role="status" aria-label={t("Loading")} />}
       <Trouble film={film} />
       <Offers film={film} next={next.value} />
       <div onClick={wake}>

@@ -18,6 +18,7 @@ import type { Output } from "./output_interface";
 import { removeAll, type Queue } from "../play_rules/queue";
 import { Remote, type Target } from "./remote";
 import { openViewer } from "./slide_viewer";
+import { t } from "../words/words";
 
 /** In `chosenOutput`: the person has left an output playing, and does not want to follow it. */
 const onlyHere = "here";
@@ -32,7 +33,7 @@ function open(target: Target): Remote {
   const opened: Remote = new Remote(target, () => {
     if (remote.peek() !== opened) return;
     use(undefined);
-    tell(`${target.name} is gone, so Hearth plays on this device.`);
+    tell(t("{name} is gone, so Hearth plays on this device.", { name: target.name }));
   });
   return opened;
 }

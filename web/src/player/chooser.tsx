@@ -16,6 +16,7 @@ import { disconnect, playHere, playOn as choose } from "./choice";
 import { playOne } from "./commands";
 import { current, remote } from "./output";
 import type { Target } from "./remote";
+import { t } from "../words/words";
 
 const list = async (query = ""): Promise<Renderer[]> =>
   (await get<Renderers>(`/renderers${query}`)).renderers;
@@ -41,17 +42,17 @@ function Chooser({ play, close, children }: ChooserProps): JSX.Element {
   };
   if (isAdding) {
     return (
-      <Dialog title="Play on">
+      <Dialog title={t("Play on")}>
         <AddScreen onAdded={({ id, name }) => pick({ id, name, kind: "screen" })} />
       </Dialog>
     );
   }
   return (
-    <Dialog title="Play on">
+    <Dialog title={t("Play on")}>
       <div class="menu outputs">
         {children ?? (
           <Button icon={mdiCellphone} pressed={!chosen} onClick={() => pick()}>
-            This device
+            {t("This device")}
           </Button>
         )}
         {targets.map((one) => (
@@ -68,22 +69,22 @@ function Chooser({ play, close, children }: ChooserProps): JSX.Element {
       {found.error !== undefined && <Failure error={found.error} />}
       {!found.value && found.error === undefined && <Loading />}
       {found.value?.length === 0 && can("renderers") && (
-        <p>No TV or speaker answered. It must be on, and in the same network as Hearth.</p>
+        <p>{t("No TV or speaker answered. It must be on, and in the same network as Hearth.")}</p>
       )}
       <div class="menu">
         {can("renderers") && (
           <Button icon={mdiRefresh} onClick={found.reload}>
-            Search again
+            {t("Search again")}
           </Button>
         )}
         {can("screens") && (
           <Button icon={mdiPlus} onClick={() => setAdding(true)}>
-            Add a screen
+            {t("Add a screen")}
           </Button>
         )}
         {chosen && current.value && (
           <Button icon={mdiCastOff} onClick={() => (disconnect(), close())}>
-            Disconnect, and let it play on
+            {t("Disconnect, and let it play on")}
           </Button>
         )}
       </div>

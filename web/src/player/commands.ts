@@ -3,7 +3,6 @@
 import type { Query } from "../requests/client";
 import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../requests/library";
 import type { Item } from "../api/types";
-import { count } from "../text/format";
 import { parseRoute } from "../state/route";
 import { isPlayable, isSlide } from "../library/contents";
 import { sequenceOf, type Sequence } from "../library/paged_list";
@@ -17,13 +16,14 @@ import * as player from "./output";
 import { prepare } from "./player";
 import { insert, queueOf, shuffle, shuffled } from "../play_rules/queue";
 import { openViewer } from "./slide_viewer";
+import { plural, t } from "../words/words";
 
 /** The most tracks that one tap adds. Each costs about a kilobyte to fetch. */
 const tracksMax = 2000;
 /** The most that a home keeps. */
 const queueMax = 10_000;
 const sampleSize = 100;
-const noMusic = "There is no music here that can be played now.";
+const noMusic = t("There is no music here that can be played now.");
 
 const isTrack = (item: Item) => item.kind === "audio" && isPlayable(item);
 const isSong = (item: Item) => isTrack(item) && !item.audiobook;
@@ -36,7 +36,14 @@ async function tracksOf(listing: Listing, query?: Query, isWanted = isTrack) {
   const { items, index } = await fetchQueue(listing, { kind: "audio", limit: tracksMax, ...query });
   const tracks = items.filter(isWanted);
   if (tracks.length === 0) throw new Error(noMusic);
-  if (items.length === tracksMax) tell(`The queue takes ${count(tracksMax, "track")} of these.`);
+  if (items.length === tracksMax)
+    tell(
+      plural(
+        tracksMax,
+        "The queue takes {n} track of these.",
+        "The queue takes {n} tracks of these.",
+      ),
+    );
   return {
     tracks,
     index: Math.min(items.slice(0, index).filter(isWanted).length, tracks.length - 1),
@@ -129,12 +136,17 @@ export async function sendSlides(list: Sequence, first: number): Promise<void> {
   const items = await list.fetchFrom(first, sentSlidesMax);
   await playItems(items.filter(isSlide));
   const isCut = first + items.length < (list.total ?? 0);
-  tellWhereShown(isCut ? ` The next ${count(items.length, "photo")} are queued.` : "");
+  tellWhereShown(
+    isCut
+      ? plural(items.length, "The next {n} photo is queued.", "The next {n} photos are queued.")
+      : "",
+  );
 }
 
 function tellWhereShown(more = ""): void {
   const remote = player.remote.value;
-  if (remote) tell(`The slide show has started on ${remote.target.name}.${more}`);
+  if (remote)
+    tell(`${t("The slide show has started on {name}.", { name: remote.target.name })} ${more}`);
 }
 
 export async function playSlides(list: Sequence, first: number): Promise<void> {
@@ -149,7 +161,7 @@ export async function playSlidesIn(container: Item): Promise<void> {
   const asked = route.value;
   const { items } = await fetchQueue(childrenOf(container), { limit: 10_000 });
   const slides = items.filter(isSlide);
-  if (slides.length === 0) throw new Error("There is no photo here that can be shown now.");
+  if (slides.length === 0) throw new Error(t("There is no photo here that can be shown now."));
   if (route.value === asked) openViewer(sequenceOf(slides), 0, true);
 }
 
@@ -161,7 +173,10 @@ async function sample(listing: Listing, total: number): Promise<Item[]> {
     const pages = offsets.splice(0, 20).map((offset) => fetchPage(listing, { offset, limit: 1 }));
     tracks.push(...(await Promise.all(pages)).flatMap(({ items }) => items.filter(isSong)));
   }
-  if (tracks.length > 0) tell(`${count(tracks.length, "track")} were drawn at random.`);
+  if (tracks.length > 0)
+    tell(
+      plural(tracks.length, "{n} track was drawn at random.", "{n} tracks were drawn at random."),
+    );
   return tracks;
 }
 
@@ -197,9 +212,11 @@ export async function enqueue(what: Item | Item[], place: "next" | "last"): Prom
   const tracks = isFiles ? [what].flat() : (await tracksOf(childrenOf(what))).tracks;
   await player.edit((queue) => {
     if (queue.entries.length + tracks.length <= queueMax) return insert(queue, tracks, place);
-    throw new Error(`The queue holds at most ${count(queueMax, "track")}. Clear it first.`);
+    throw new Error(
+      t("The queue holds at most {most} tracks. Clear it first.", { most: queueMax }),
+    );
   });
-  tell(`${count(tracks.length, "track")} added to the queue.`);
+  tell(plural(tracks.length, "{n} track added to the queue.", "{n} tracks added to the queue."));
 }
 
 /** While a TV is chosen, a link to the film player plays there. */

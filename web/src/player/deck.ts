@@ -9,6 +9,7 @@ import { isStranded, routed, wifiOrigin } from "../requests/wifi";
 import { copyOf } from "../store/copies";
 import { sourceOf } from "../gapless/source";
 import { GaplessStream, type StreamEvents } from "../gapless/stream";
+import { t } from "../words/words";
 
 export type DeckState = "paused" | "loading" | "playing" | "reconnecting";
 
@@ -286,7 +287,7 @@ export class Deck {
     const blamesFile = found.verdict === "served" && (error ?? this.stream) && !wasWaiting;
     if (blamesFile && !this.strike(found.item)) {
       this.enter("paused");
-      return this.events.failed(this, new Error("This browser cannot play the file."));
+      return this.events.failed(this, new Error(t("This browser cannot play the file.")));
     }
     this.reload();
   }

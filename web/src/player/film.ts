@@ -17,6 +17,7 @@ import { showSubtitles, video } from "./film_element";
 import { askPlan, lookAhead, playlistLoader, type PlanQuestion } from "./film_lookahead";
 import { asVersion, chosenVersions } from "./film_versions";
 import { measureLine } from "./slow_line";
+import { t } from "../words/words";
 
 /** `quality` is "auto" or one of `qualityNames`. The person's languages decide what is unset. */
 export type Choices = Pick<PlaybackRequest, "version" | "sound" | "subtitle" | "forcedOnly"> & {
@@ -146,8 +147,8 @@ export class Film {
         await new Promise((go) => video.addEventListener("loadedmetadata", go, { signal }));
     }
     await video.remote.prompt().catch(({ name }: Error) => {
-      if (name === "InvalidAccessError") tell("The film is ready. Tap the button again.");
-      else if (name !== "NotAllowedError") tell("This browser has found no TV to send it to.");
+      if (name === "InvalidAccessError") tell(t("The film is ready. Tap the button again."));
+      else if (name !== "NotAllowedError") tell(t("This browser has found no TV to send it to."));
     });
   }
 
@@ -213,7 +214,7 @@ export class Film {
     const library = usesLibrary ? await fetchHlsLibrary() : undefined;
     if (round !== this.round) return;
     if (plan instanceof ApiError) return this.waitOrFail(plan, () => this.load());
-    if (usesLibrary && !library) return this.fail(new Error("The player could not be fetched."));
+    if (usesLibrary && !library) return this.fail(new Error(t("The player could not be fetched.")));
     if (plan.version && plan.version !== this.playing.id)
       this.playing = asVersion(this.item, plan.version);
     this.status.value = { plan };
@@ -346,7 +347,7 @@ export class Film {
       lower.length > 0 ? await measureLine(urlOf(item, "media") ?? "", neededKbps) : Infinity;
     if (round !== this.round || kbps === Infinity) return;
     this.automatic.value = lower.find((name) => kbpsOf(name) <= kbps) ?? "low";
-    tell("The connection is slow, so the quality was lowered.");
+    tell(t("The connection is slow, so the quality was lowered."));
     this.play();
   }
 
@@ -398,6 +399,6 @@ export class Film {
       this.strikes = 0;
     }
     if (this.strikes <= 2) return this.load();
-    this.fail(new Error("This browser cannot play the film. Download it for another player."));
+    this.fail(new Error(t("This browser cannot play the film. Download it for another player.")));
   }
 }

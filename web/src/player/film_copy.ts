@@ -4,6 +4,7 @@ import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
 import { isOffline, subtitlesUrl } from "../requests/client";
 import { copyOf, copyUrl } from "../store/copies";
 import { asVersion } from "./film_versions";
+import { t } from "../words/words";
 
 /** The copy has one quality and one sound track. For others the home is asked, if it can be. */
 export function keptPlan(
@@ -25,7 +26,12 @@ export function keptPlan(
     (track !== planned && (isBurnt || track >= texts.length));
   if (isOther && !isOffline.peek()) return undefined;
   const textUrl = copyUrl(`${item.id} subtitles ${track}`);
-  const text = { action: "keep", reason: "They are on this device.", track, url: textUrl } as const;
+  const text = {
+    action: "keep",
+    reason: t("They are on this device."),
+    track,
+    url: textUrl,
+  } as const;
   const burnt = isBurnt ? plan.subtitles : undefined;
   return { ...plan, url, hls: false, subtitles: textUrl ? text : burnt };
 }

@@ -3,6 +3,7 @@
 
 import { complain } from "../state/notices";
 import { probe, retryDelay } from "../requests/diagnosis";
+import { t } from "../words/words";
 
 export const video = document.createElement("video");
 video.playsInline = true;
@@ -32,13 +33,13 @@ function loadSubtitles(url: string | undefined, tries = 0, wasServed = false): v
   shown?.remove();
   shown = undefined;
   if (!url) return;
-  const track = Object.assign(document.createElement("track"), { src: url, label: "Subtitles" });
+  const track = Object.assign(document.createElement("track"), { src: url, label: t("Subtitles") });
   track.onerror = async () => {
     const error = await probe(url);
     if (error ? error.isPassing : !wasServed) {
       setTimeout(() => track === shown && loadSubtitles(url, tries + 1, !error), retryDelay(tries));
     } else if (track === shown) {
-      complain("These subtitles could not be read. Choose others.");
+      complain(t("These subtitles could not be read. Choose others."));
     }
   };
   shown = video.appendChild(track);

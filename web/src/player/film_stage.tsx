@@ -10,6 +10,7 @@ import { video } from "./film_element";
 import { film as filmOnScreen } from "./media_session";
 import * as player from "./player";
 import { keepDelayFor } from "./subtitle_style";
+import { t } from "../words/words";
 
 interface StageOptions {
   /** In seconds. */
@@ -48,7 +49,7 @@ export function useFilm(item: Item, { start = 0, isPaused, hasControls, isSilent
 export function Trouble({ film }: { film: Film }) {
   const { plan, delay, error } = film.status.value;
   if (error) return <Failure error={error} retry={() => film.play()} />;
-  if (delay) return <Loading text={`${delay.message} Trying again …`} />;
+  if (delay) return <Loading text={`${delay.message} ${t("Trying again …")}`} />;
   return plan?.warning ? (
     <p class="film-warning" role="status">
       {plan.warning}

@@ -5,6 +5,7 @@ import type { Item, Version } from "../api/types";
 import { codecName, resolutionOf, type TrackName } from "../text/film_format";
 import { bytes, facts, length } from "../text/format";
 import { Select } from "../ui/controls";
+import { plural, t } from "../words/words";
 
 /** By the id of the film. Without an entry, the home chooses. */
 export const chosenVersions = signal<Record<string, string | undefined>>({});
@@ -27,9 +28,9 @@ export function asVersion(film: Item, id: string | undefined): Item {
 export function versionName(version: Version): TrackName {
   const { edition, parts, size = 0 } = version;
   const picture = facts(resolutionOf(version), version.hdr && "HDR");
-  const files = parts ? `${parts.length} parts` : bytes(size);
+  const files = parts ? plural(parts.length, "{n} part", "{n} parts") : bytes(size);
   const about = facts(codecName(version.videoCodec), length(version.durationMs), files);
-  return [edition ?? picture, version.available === false ? "Drive not connected" : about];
+  return [edition ?? picture, version.available === false ? t("Drive not connected") : about];
 }
 
 export function VersionChoice({ item }: { item: Item }) {
@@ -39,11 +40,11 @@ export function VersionChoice({ item }: { item: Item }) {
     facts(...versionName(each)),
   ]);
   // A file that was opened in its folder plays as it is.
-  if (!item.cardId) options.unshift(["", "Automatic"]);
+  if (!item.cardId) options.unshift(["", t("Automatic")]);
   return (
     <div class="version-choice">
       <Select
-        label="Version"
+        label={t("Version")}
         options={options}
         value={chosenVersions.value[item.id] ?? (item.cardId ? item.id : "")}
         onChange={(id) => chooseVersion(item, id || undefined)}

@@ -12,6 +12,7 @@ import { Deck, type DeckEvents, type DeckState } from "./deck";
 import { loudnessFactor } from "../play_rules/loudness";
 import type { Change, Output, Sleep } from "./output_interface";
 import { following, queueOf, type Entry, type Queue, type Repeat } from "../play_rules/queue";
+import { t } from "../words/words";
 
 export const queue = signal<Queue<Item>>(queueOf([]));
 const repeat = signal<Repeat>("off");
@@ -78,10 +79,10 @@ const events: DeckEvents = {
   failed(deck, error) {
     const isRefused = error instanceof ApiError && [401, 403, 429].includes(error.status);
     const index = following(queue.value, "off");
-    complain(`“${deck.item?.title}” cannot be played. ${error.message}`);
+    complain(`${t("“{title}” cannot be played.", { title: deck.item?.title })} ${error.message}`);
     if (!isRefused && index !== undefined && (failuresInRow += 1) < failuresInRowMax) jump(index);
   },
-  delayed: ({ message }) => tell(`The music is waiting. ${message}`),
+  delayed: ({ message }) => tell(`${t("The music is waiting.")} ${message}`),
   blocked() {
     if (!hasSwapped) return;
     maySwapDecks = hasSwapped = false;

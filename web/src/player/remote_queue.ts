@@ -7,6 +7,7 @@ import { itemOf } from "../requests/library";
 import type { Item, Playback, PlaybackQueue } from "../api/types";
 import type { Change } from "./output_interface";
 import { matched, queueOf, type Entry, type Queue } from "../play_rules/queue";
+import { t } from "../words/words";
 
 const pageLength = 500;
 export const triesMax = 6;
@@ -15,7 +16,7 @@ export const isStale = (error: unknown): boolean =>
   error instanceof ApiError && error.code === "queue_changed";
 
 /** Stands for an entry that was deleted, or that somebody with other folders has queued. */
-const hidden = { id: "", kind: "audio", title: "Not in your library", missing: true } as Item;
+const hidden = { id: "", kind: "audio", title: t("Not in your library"), missing: true } as Item;
 
 const idOf = (item: Item): string => item.id;
 
@@ -23,7 +24,7 @@ const idOf = (item: Item): string => item.id;
 export function fieldsOf({ entries, index, unshuffled }: Queue<Item>): object {
   const ids = (some: Entry<Item>[]): string[] => some.map(({ item }) => item.id);
   if (new Set(entries.flatMap(({ item }) => (item.id ? item.home : []))).size > 1)
-    throw new Error("A TV or speaker plays from one home at a time. Clear the queue first.");
+    throw new Error(t("A TV or speaker plays from one home at a time. Clear the queue first."));
   if (entries.length === 0) return { items: [] };
   const order = unshuffled && ids(unshuffled).filter(Boolean);
   return { items: ids(entries), index, shuffle: !!order, unshuffled: order };
@@ -89,7 +90,7 @@ export class RemoteQueue {
       }
     };
     return this.inTurn(save).catch((error: unknown) => {
-      throw new Error(`Your change was not made. ${messageOf(error)}`);
+      throw new Error(`${t("Your change was not made.")} ${messageOf(error)}`);
     });
   }
 

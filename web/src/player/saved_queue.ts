@@ -10,6 +10,7 @@ import { homeId, isSignedIn } from "../state/session";
 import { isRemote } from "./output";
 import * as player from "./player";
 import { queueOf } from "../play_rules/queue";
+import { t } from "../words/words";
 
 const tickMs = 10_000;
 
@@ -61,7 +62,7 @@ function saveQuietly(): void {
   saveQueue().catch((error: ApiError) => {
     if (error.isPassing || [401, 501].includes(error.status) || hasComplained) return;
     hasComplained = true;
-    complain(`The queue could not be saved for your other devices. ${error.message}`);
+    complain(`${t("The queue could not be saved for your other devices.")} ${error.message}`);
   });
 }
 

@@ -2,16 +2,17 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { clock, count, length } from "../text/format";
+import { clock, length } from "../text/format";
 import { Words } from "../items/items";
 import { bookSpeed } from "../state/preferences";
 import { Button, Select } from "../ui/controls";
 import { rows, Virtual } from "../ui/virtual";
 import * as player from "../player/output";
+import { plural, t } from "../words/words";
 
 const speeds = [0.75, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5].map((speed): [string, string] => [
   `${speed}`,
-  `${speed.toLocaleString()}× speed`,
+  t("{speed}× speed", { speed }),
 ]);
 
 export function Speed(): JSX.Element {
@@ -20,14 +21,14 @@ export function Speed(): JSX.Element {
     <div class="now-more">
       {!player.isRemote.value && (
         <Select
-          label="Speed"
+          label={t("Speed")}
           options={speeds}
           value={bookSpeed.value}
           onChange={(speed) => (bookSpeed.value = speed)}
           isCompact
         />
       )}
-      {leftS > 0 && <span class="about">{length(leftS * 1000)} left</span>}
+      {leftS > 0 && <span class="about">{t("{time} left", { time: length(leftS * 1000) })}</span>}
     </div>
   );
 }
@@ -54,13 +55,15 @@ export function ChapterList(): JSX.Element {
   return (
     <section class="queue">
       <div class="words">
-        <h2>Chapters</h2>
+        <h2>{t("Chapters")}</h2>
         <span class="about">
-          {index + 1} of {chapters.length}
+          {t("{number} of {total}", { number: index + 1, total: chapters.length })}
         </span>
       </div>
       {first > 0 && (
-        <Button onClick={() => setSkipped(0)}>Show {count(first, "earlier chapter")}</Button>
+        <Button onClick={() => setSkipped(0)}>
+          {plural(first, "Show {n} earlier chapter", "Show {n} earlier chapters")}
+        </Button>
       )}
       <Virtual counts={[chapters.length - first]} shape={rows} cell={cell} />
     </section>

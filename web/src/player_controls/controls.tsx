@@ -35,11 +35,12 @@ import * as player from "../player/output";
 import { OutputMark, PlayOnButton, SleepButton, TracksButton, Volume } from "./output_controls";
 import { shuffle, unshuffle, type Queue } from "../play_rules/queue";
 import { QueueList } from "./queue_list";
+import { t } from "../words/words";
 
 const RemoteOffers = lazy(async () => (await import("./film_offers")).RemoteOffers);
 
 function statusOf(item: Item): string {
-  if (player.state.value === "reconnecting") return "Connection lost. Trying again …";
+  if (player.state.value === "reconnecting") return t("Connection lost. Trying again …");
   const chapter = item.kind === "audio" && player.chapter.value;
   return chapter ? facts(chapter.title, item.artist) : about(item);
 }
@@ -68,7 +69,7 @@ function Toggle() {
   return (
     <Button
       icon={isPlaying.value ? mdiPause : mdiPlay}
-      label={isPlaying.value ? "Pause" : "Resume"}
+      label={isPlaying.value ? t("Pause") : t("Resume")}
       class={`toggle is-${state.value}`}
       disabled={state.value === "gone"}
       onClick={player.toggle}
@@ -81,18 +82,27 @@ function LongTransport() {
   const { skip, jumpS, hasNext } = player;
   return (
     <div class="transport">
-      <Button icon={mdiSkipPrevious} label="Previous" class="extra" onClick={player.previous} />
-      <Button icon={mdiRewind30} label={`Back ${jumpS} seconds`} onClick={() => skip(-jumpS)} />
+      <Button
+        icon={mdiSkipPrevious}
+        label={t("Previous")}
+        class="extra"
+        onClick={player.previous}
+      />
+      <Button
+        icon={mdiRewind30}
+        label={t("Back {seconds} seconds", { seconds: jumpS })}
+        onClick={() => skip(-jumpS)}
+      />
       <Toggle />
       <Button
         icon={mdiFastForward30}
-        label={`Forward ${jumpS} seconds`}
+        label={t("Forward {seconds} seconds", { seconds: jumpS })}
         class="extra"
         onClick={() => skip(jumpS)}
       />
       <Button
         icon={mdiSkipNext}
-        label="Next"
+        label={t("Next")}
         class="extra"
         disabled={!hasNext.value}
         onClick={player.next}
@@ -114,22 +124,27 @@ function Transport() {
     <div class="transport">
       <Button
         icon={mdiShuffleVariant}
-        label="Shuffle the queue"
+        label={t("Shuffle the queue")}
         class="extra"
         pressed={isShuffled}
         onClick={attempt(() => player.edit(isShuffled ? unshuffle : shuffleSongs))}
       />
-      <Button icon={mdiSkipPrevious} label="Previous" class="extra" onClick={player.previous} />
+      <Button
+        icon={mdiSkipPrevious}
+        label={t("Previous")}
+        class="extra"
+        onClick={player.previous}
+      />
       <Toggle />
       <Button
         icon={mdiSkipNext}
-        label="Next"
+        label={t("Next")}
         disabled={!player.hasNext.value}
         onClick={player.next}
       />
       <Button
         icon={repeat.value === "one" ? mdiRepeatOnce : mdiRepeat}
-        label={repeat.value === "one" ? "Repeat this track" : "Repeat"}
+        label={repeat.value === "one" ? t("Repeat this track") : t("Repeat")}
         class="extra"
         pressed={repeat.value !== "off"}
         onClick={cycle}
@@ -145,20 +160,20 @@ function FullPlayer({ close }: { close: () => void }) {
   const isReading = showsLyrics.value === "yes";
   const turnLyrics = () => (showsLyrics.value = isReading ? "no" : "yes");
   return (
-    <Dialog title="Now playing" class="full-player">
+    <Dialog title={t("Now playing")} class="full-player">
       {item && (
         <div class="full-layout">
           <div class="now">
             <div class="now-bar">
-              <Button icon={mdiChevronDown} label="Close the player" onClick={close} />
+              <Button icon={mdiChevronDown} label={t("Close the player")} onClick={close} />
               <span class="about">
-                {player.output.value.isConverted.value && "Converted by the home"}
+                {player.output.value.isConverted.value && t("Converted by the home")}
               </span>
               <TracksButton />
               {urlOf(item, "lyrics") && (
                 <Button
                   icon={mdiTextLong}
-                  label="Lyrics"
+                  label={t("Lyrics")}
                   pressed={isReading}
                   onClick={turnLyrics}
                 />
@@ -199,11 +214,11 @@ export function PlayerBar() {
   if (!item) return <OutputMark />;
   const open = () => void openDialog((close) => <FullPlayer close={close} />);
   return (
-    <section class="player-bar" aria-label="Player">
+    <section class="player-bar" aria-label={t("Player")}>
       <Progress />
       <OutputMark />
       <button type="button" class="row-main" onClick={open}>
-        <span class="unseen">Open the player: </span>
+        <span class="unseen">{t("Open the player:")} </span>
         <Cover item={item} size={128} />
         <Words title={item.title} about={statusOf(item)} />
       </button>
@@ -215,7 +230,7 @@ export function PlayerBar() {
         <FavouriteButton item={item} />
         <TracksButton />
         <PlayOnButton />
-        <Button icon={mdiPlaylistPlay} label="Show the queue" onClick={open} />
+        <Button icon={mdiPlaylistPlay} label={t("Show the queue")} onClick={open} />
         <Volume />
       </div>
     </section>

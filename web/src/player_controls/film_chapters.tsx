@@ -2,6 +2,7 @@ import type { Item } from "../api/types";
 import { clock } from "../text/format";
 import { Words } from "../items/items";
 import { chaptersOf, indexAt } from "../play_rules/chapters";
+import { t } from "../words/words";
 
 interface ChaptersProps {
   item: Item;
@@ -13,7 +14,7 @@ interface ChaptersProps {
 export function Chapters({ item, position = -1, onChoose }: ChaptersProps) {
   const current = indexAt(item.chapters ?? [], position);
   return (
-    <ul class="chapters" aria-label="Chapters">
+    <ul class="chapters" aria-label={t("Chapters")}>
       {chaptersOf(item).map(({ index, title, start }) => (
         <li key={index} class="row" aria-current={index === current || undefined}>
           <button type="button" class="row-main" onClick={() => onChoose(start)}>

@@ -17,6 +17,7 @@ import { video } from "../player/film_element";
 import { chooseVersion, versionName } from "../player/film_versions";
 import { current, remote } from "../player/output";
 import { subtitleDelayMs } from "../player/subtitle_style";
+import { locale, t } from "../words/words";
 import "../styles/evening.css";
 
 interface OptionsProps {
@@ -63,16 +64,16 @@ function Style({ sizePercent = 100, delayMs = 0, onChange }: StyleProps) {
   return (
     <>
       <Select
-        label="Subtitle size"
+        label={t("Subtitle size")}
         options={subtitleSizes.map(([percent, name]) => [`${percent}`, name])}
         value={`${sizePercent}`}
         onChange={(percent) => onChange({ sizePercent: Number(percent), delayMs })}
       />
-      <div class="stepper" role="group" aria-label="Subtitle delay">
-        <span>Delay</span>
-        <Button icon={mdiMinus} label="Show subtitles earlier" onClick={move(-delayStepMs)} />
+      <div class="stepper" role="group" aria-label={t("Subtitle delay")}>
+        <span>{t("Delay")}</span>
+        <Button icon={mdiMinus} label={t("Show subtitles earlier")} onClick={move(-delayStepMs)} />
         <output>{delayName(delayMs)}</output>
-        <Button icon={mdiPlus} label="Show subtitles later" onClick={move(delayStepMs)} />
+        <Button icon={mdiPlus} label={t("Show subtitles later")} onClick={move(delayStepMs)} />
       </div>
     </>
   );
@@ -102,12 +103,15 @@ function Tracks({ item, sound, subtitle, onSound, onSubtitle, children }: Tracks
     else if (track.languageTag) remember(item, { subtitles: track.languageTag });
     onSubtitle(at);
   };
-  const off: TrackName = ["Off", subtitles.some((one) => one.forced) ? "Forced lines appear" : ""];
+  const off: TrackName = [
+    t("Off"),
+    subtitles.some((one) => one.forced) ? t("Forced lines appear") : "",
+  ];
   return (
-    <Dialog title="Sound and subtitles">
+    <Dialog title={t("Sound and subtitles")}>
       {sounds.length > 0 && (
         <Options
-          legend="Sound"
+          legend={t("Sound")}
           names={sounds.map(soundName)}
           chosen={sound}
           onChoose={chooseSound}
@@ -115,13 +119,13 @@ function Tracks({ item, sound, subtitle, onSound, onSubtitle, children }: Tracks
       )}
       {subtitles.length > 0 ? (
         <Options
-          legend="Subtitles"
+          legend={t("Subtitles")}
           names={[off, ...subtitles.map(subtitleName)]}
           chosen={subtitle + 1}
           onChoose={(at) => chooseSubtitle(at - 1)}
         />
       ) : (
-        <p class="about">This film has no subtitles.</p>
+        <p class="about">{t("This film has no subtitles.")}</p>
       )}
       {!!item.subtitles?.length && subtitle < item.subtitles.length && children}
     </Dialog>
@@ -172,7 +176,7 @@ function RemoteTrackMenu() {
   // A TV needs seconds to change a track, and the choice shows meanwhile.
   const [wish, setWish] = useState<{ sound?: number; subtitle?: number }>({});
   useEffect(() => setWish({}), [item?.id, soundNumber, subtitleNumber, playback?.error]);
-  if (!item) return <Dialog title="Sound and subtitles">Nothing is playing.</Dialog>;
+  if (!item) return <Dialog title={t("Sound and subtitles")}>{t("Nothing is playing.")}</Dialog>;
   const onSound = (sound: number) => {
     setWish({ ...wish, sound });
     output?.chooseTracks({ sound: `${sound + 1}` });
@@ -191,12 +195,17 @@ function RemoteTrackMenu() {
 
 export const openRemoteTracks = (): void => void openDialog(() => <RemoteTrackMenu />);
 
-const actions = { keep: "Original", remux: "Copied", convert: "Converted" };
-const speeds = [0.5, 0.75, 1, 1.25, 1.5, 2].map((by): [string, string] => [`${by}`, `${by} ×`]);
+const actions = { keep: t("Original"), remux: t("Copied"), convert: t("Converted") };
+const speeds = [0.5, 0.75, 1, 1.25, 1.5, 2].map((by): [string, string] => [
+  `${by}`,
+  `${by.toLocaleString(locale)} ×`,
+]);
 
 function describe(quality: string): string {
   const limit = limitNamed(quality);
-  return limit ? `${limit.height}p, ${limit.videoKbps / 1000} Mbit/s` : "No limit";
+  return limit
+    ? t("{height}p, {rate} Mbit/s", { height: `${limit.height}`, rate: limit.videoKbps / 1000 })
+    : t("No limit");
 }
 
 function Versions({ film }: { film: Film }) {
@@ -204,14 +213,17 @@ function Versions({ film }: { film: Film }) {
   const chosen = film.choices.value.version ?? (cardId && film.playing.id);
   if (!versions) return null;
   const offered = cardId ? versions : [undefined, ...versions];
-  const automatic: TrackName = ["Automatic", chosen ? "" : `Now ${versionName(film.playing)[0]}`];
+  const automatic: TrackName = [
+    t("Automatic"),
+    chosen ? "" : t("Now {version}", { version: versionName(film.playing)[0] }),
+  ];
   const choose = (version?: string) => {
     chooseVersion(film.item, version);
     film.play({ version, sound: undefined, subtitle: undefined });
   };
   return (
     <Options
-      legend="Version"
+      legend={t("Version")}
       names={offered.map((each) => (each ? versionName(each) : automatic))}
       chosen={offered.findIndex((each) => each?.id === chosen)}
       onChoose={(at) => choose(offered[at]?.id)}
@@ -222,15 +234,21 @@ function Versions({ film }: { film: Film }) {
 export function QualityMenu({ film }: { film: Film }) {
   const { plan } = film.status.value;
   const [speed, setSpeed] = useState(`${video.playbackRate}`);
-  const qualities = Object.entries({ auto: "Automatic", ...qualityNames });
-  const streams = { Picture: plan?.picture, Sound: plan?.sound, Subtitles: plan?.subtitles };
-  const now = `${describe(film.automatic.value)} now, and lower on a slow line`;
+  const qualities = Object.entries({ auto: t("Automatic"), ...qualityNames });
+  const streams = {
+    [t("Picture")]: plan?.picture,
+    [t("Sound")]: plan?.sound,
+    [t("Subtitles")]: plan?.subtitles,
+  };
+  const now = t("{quality} now, and lower on a slow line", {
+    quality: describe(film.automatic.value),
+  });
   const changeSpeed = (by: string) => {
     video.playbackRate = video.defaultPlaybackRate = Number(by);
     setSpeed(by);
   };
   return (
-    <Dialog title="Playback">
+    <Dialog title={t("Playback")}>
       <dl class="plan">
         {Object.entries(streams).map(
           ([name, stream]) =>
@@ -246,12 +264,12 @@ export function QualityMenu({ film }: { film: Film }) {
       </dl>
       <Versions film={film} />
       <Options
-        legend="Quality"
+        legend={t("Quality")}
         names={qualities.map(([key, name]) => [name, key === "auto" ? now : describe(key)])}
         chosen={qualities.findIndex(([key]) => key === film.choices.value.quality)}
         onChoose={(at) => film.play({ quality: qualities[at]?.[0] })}
       />
-      <Select label="Speed" options={speeds} value={speed} onChange={changeSpeed} />
+      <Select label={t("Speed")} options={speeds} value={speed} onChange={changeSpeed} />
     </Dialog>
   );
 }

@@ -9,6 +9,7 @@ import { Words } from "../items/items";
 import { Button } from "../ui/controls";
 import { countdownS, skipAt, type Skip } from "../play_rules/evening";
 import * as player from "../player/output";
+import { t } from "../words/words";
 import "../styles/evening.css";
 
 export function SkipButton({ skip, onSkip }: { skip?: Skip; onSkip: (skip: Skip) => void }) {
@@ -23,8 +24,8 @@ export function SkipButton({ skip, onSkip }: { skip?: Skip; onSkip: (skip: Skip)
 function Countdown({ seconds, onCancel }: { seconds: number; onCancel: () => void }) {
   return (
     <div class="countdown">
-      <span role="timer">Next episode in {seconds} s</span>
-      <Button onClick={onCancel}>Cancel</Button>
+      <span role="timer">{t("Next episode in {seconds} s", { seconds })}</span>
+      <Button onClick={onCancel}>{t("Cancel")}</Button>
     </div>
   );
 }
@@ -46,11 +47,11 @@ export function UpNext({ next, hasEnded, onPlay }: UpNextProps) {
     return () => clearTimeout(timer);
   }, [isCounting, left]);
   return (
-    <section class="up-next" aria-label="Up next">
+    <section class="up-next" aria-label={t("Up next")}>
       <Cover item={next} size={320} />
       <Words title={next.title} about={about(next)} />
       <Button icon={mdiPlay} class="primary" onClick={onPlay}>
-        {next.role === "episode" ? "Next episode" : "Next part"}
+        {next.role === "episode" ? t("Next episode") : t("Next part")}
       </Button>
       {isCounting && <Countdown seconds={left} onCancel={() => setCancelled(true)} />}
     </section>

@@ -9,6 +9,7 @@ import { useLoad } from "../ui/use_load";
 import { Loaded } from "../ui/states";
 import { indexAt } from "../play_rules/chapters";
 import * as player from "../player/output";
+import { t } from "../words/words";
 
 /** For so long after the person has scrolled, the text does not follow the music. */
 const readingMs = 4000;
@@ -56,13 +57,13 @@ function TimedLines({ lines }: Pick<Lyrics, "lines">): JSX.Element {
 export function LyricsPanel({ item }: { item: Item }): JSX.Element {
   const lyrics = useLoad(() => fetchLyrics(item), `${item.id} ${isOffline.value}`);
   return (
-    <section class="lyrics" aria-label="Lyrics" tabIndex={0}>
+    <section class="lyrics" aria-label={t("Lyrics")} tabIndex={0}>
       <Loaded of={lyrics}>
         {({ timed, lines }) =>
           timed && lines.length > 0 ? (
             <TimedLines lines={lines} />
           ) : (
-            <p>{lines.map(({ text }) => text).join("\n") || "The lyrics are empty."}</p>
+            <p>{lines.map(({ text }) => text).join("\n") || t("The lyrics are empty.")}</p>
           )
         }
       </Loaded>

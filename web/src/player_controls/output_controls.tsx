@@ -13,7 +13,6 @@ import {
 } from "@mdi/js";
 import type { JSX } from "preact";
 import { sentence } from "../requests/client";
-import { count } from "../text/format";
 import { dialogs } from "../items/menu";
 import { tell } from "../state/notices";
 import { canPlayOn } from "../state/session";
@@ -22,13 +21,20 @@ import { openMenu } from "../ui/dialog";
 import { playHere } from "../player/choice";
 import { current, isPlaying, isRemote, output, remote, state } from "../player/output";
 import type { Sleep } from "../player/output_interface";
+import { plural, t } from "../words/words";
 
 const chooseOutput = async (): Promise<void> => (await dialogs()).playOn();
 
 export function PlayOnButton(): JSX.Element | null {
   if (!canPlayOn()) return null;
   const [icon, look] = isRemote.value ? [mdiCastConnected, "is-on"] : [mdiCast, ""];
-  return <Button icon={icon} label="Play on …" class={look} onClick={chooseOutput} />;
+  return <Button icon={icon} label={t("Play on …")} class={look} onClick={chooseOutput} />;
+}
+
+function stateOn(name: string): string {
+  if (state.value === "gone") return t("{name} is gone", { name });
+  if (isPlaying.value) return t("Playing on {name}", { name });
+  return current.value ? t("Paused on {name}", { name }) : t("Connected to {name}", { name });
 }
 
 /** Says where it plays, unless that is here. If the output is gone, it offers this device. */
@@ -37,19 +43,19 @@ export function OutputMark(): JSX.Element | null {
   const { target, playback } = remote.value;
   const { renderer: { name } = target, error, state: reported } = playback.value ?? {};
   const isGone = state.value === "gone";
-  const verb = isPlaying.value ? "Playing on" : current.value ? "Paused on" : "Connected to";
-  const trouble = reported === "taken_over" ? "Another app has taken it over" : error;
+  const trouble =
+    reported === "taken_over" ? t("Another app has taken it over.") : error && sentence(error);
   return (
     <div class={isGone ? "output-mark failed" : "output-mark"} role="status">
       <Button icon={isGone ? mdiCastOff : mdiCastConnected} onClick={chooseOutput}>
-        {isGone ? `${name} is gone` : `${verb} ${name}`}
+        {stateOn(name)}
       </Button>
       {isGone && (
         <Button class="primary" onClick={() => playHere()}>
-          {current.value ? "Continue here" : "Play here"}
+          {current.value ? t("Continue here") : t("Play here")}
         </Button>
       )}
-      {trouble && !isGone && <p>{sentence(trouble)}</p>}
+      {trouble && !isGone && <p>{trouble}</p>}
     </div>
   );
 }
@@ -69,7 +75,7 @@ export function Volume(): JSX.Element | null {
       <Icon path={mdiVolumeHigh} />
       <input
         type="range"
-        aria-label="Volume"
+        aria-label={t("Volume")}
         max={1}
         step={0.02}
         value={level}
@@ -85,15 +91,16 @@ export function Volume(): JSX.Element | null {
 export function TracksButton(): JSX.Element | null {
   if (current.value?.kind !== "video") return null;
   const open = async (): Promise<void> => (await import("./film_menus")).openRemoteTracks();
-  return <Button icon={mdiSubtitlesOutline} label="Sound and subtitles" onClick={open} />;
+  return <Button icon={mdiSubtitlesOutline} label={t("Sound and subtitles")} onClick={open} />;
 }
 
 const sleepMinutes = [5, 15, 30, 45, 60, 90];
 
 function describe(sleep: Sleep): string {
-  if (!sleep) return "The sleep timer is off.";
-  if (sleep === "track") return "It pauses when this has ended.";
-  return `It pauses in ${count(Math.max(1, Math.round((sleep - Date.now()) / 60_000)), "minute")}.`;
+  if (!sleep) return t("The sleep timer is off.");
+  if (sleep === "track") return t("It pauses when this has ended.");
+  const minutes = Math.max(1, Math.round((sleep - Date.now()) / 60_000));
+  return plural(minutes, "It pauses in {n} minute.", "It pauses in {n} minutes.");
 }
 
 function openSleepMenu(): void {
@@ -102,22 +109,24 @@ function openSleepMenu(): void {
     output.value.setSleep(sleep);
     tell(describe(sleep));
   };
-  openMenu(now ? `Sleep timer. ${describe(now)}` : "Sleep timer", [
+  openMenu(now ? `${t("Sleep timer")}. ${describe(now)}` : t("Sleep timer"), [
     ...sleepMinutes.map((minutes) => ({
-      text: count(minutes, "minute"),
+      text: plural(minutes, "{n} minute", "{n} minutes"),
       icon: mdiTimerOutline,
       run: () => set(Date.now() + minutes * 60_000),
     })),
     {
-      text: current.value?.kind === "audio" ? "End of this track" : "When this has ended",
+      text: current.value?.kind === "audio" ? t("End of this track") : t("When this has ended"),
       icon: mdiMusicNote,
       run: () => set("track"),
     },
-    !!now && { text: "Turn off", icon: mdiCloseCircleOutline, run: () => set(undefined) },
+    !!now && { text: t("Turn off"), icon: mdiCloseCircleOutline, run: () => set(undefined) },
   ]);
 }
 
 export function SleepButton(): JSX.Element {
   const isOn = !!output.value.sleep.value;
-  return <Button icon={mdiPowerSleep} label="Sleep timer" pressed={isOn} onClick={openSleepMenu} />;
+  return (
+    <Button icon={mdiPowerSleep} label={t("Sleep timer")} pressed={isOn} onClick={openSleepMenu} />
+  );
 }

@@ -13,7 +13,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
-import { about, count } from "../text/format";
+import { about } from "../text/format";
 import { Cover } from "../items/cover";
 import { obstacleOf } from "../library/contents";
 import { Words } from "../items/items";
@@ -24,6 +24,7 @@ import { EditableRow, RowEditor, type RowAction } from "../ui/row_editor";
 import { rows, Virtual } from "../ui/virtual";
 import * as player from "../player/output";
 import { moveBeside, moveNext, queueOf, removeAll, type Entry } from "../play_rules/queue";
+import { plural, t, tAs } from "../words/words";
 
 type Entries = Entry<Item>[];
 
@@ -45,10 +46,10 @@ function openEntryMenu(entry: Entry<Item>, at: number): void {
   const { entries, index } = player.queue.value;
   const moveTo = (to: number) => () => move(entries, at, to);
   openMenu(entry.item.title, [
-    at !== index && { text: "Play next", icon: mdiPlaylistPlay, run: () => playNext([entry]) },
-    at > 0 && { text: "Move up", icon: mdiArrowUp, run: moveTo(at - 1) },
-    at + 1 < entries.length && { text: "Move down", icon: mdiArrowDown, run: moveTo(at + 1) },
-    { text: "Remove from queue", icon: mdiPlaylistRemove, run: () => remove([entry]) },
+    at !== index && { text: t("Play next"), icon: mdiPlaylistPlay, run: () => playNext([entry]) },
+    at > 0 && { text: t("Move up"), icon: mdiArrowUp, run: moveTo(at - 1) },
+    at + 1 < entries.length && { text: t("Move down"), icon: mdiArrowDown, run: moveTo(at + 1) },
+    { text: t("Remove from queue"), icon: mdiPlaylistRemove, run: () => remove([entry]) },
   ]);
 }
 
@@ -58,7 +59,7 @@ function EndlessButton(): JSX.Element {
   return (
     <Button
       icon={mdiInfinity}
-      label="Go on with similar songs"
+      label={t("Go on with similar songs")}
       pressed={isEndless}
       onClick={turn}
     />
@@ -69,12 +70,25 @@ function EndlessButton(): JSX.Element {
 function actionsOn(listed: Entries): RowAction[] {
   const on = (run: (some: Entries) => unknown) => (indices: number[]) =>
     run(indices.flatMap((index) => listed[index] ?? []));
-  const save = { text: "Add to playlist", icon: mdiPlaylistPlus, run: on(addToPlaylist) };
+  const save = { text: t("Add to playlist"), icon: mdiPlaylistPlus, run: on(addToPlaylist) };
   return [
-    { text: "Play next", icon: mdiPlaylistPlay, run: on(playNext) },
+    { text: t("Play next"), icon: mdiPlaylistPlay, run: on(playNext) },
     ...(linkSecret ? [] : [save]),
-    { text: "Remove from queue", icon: mdiPlaylistRemove, run: on(remove) },
+    { text: t("Remove from queue"), icon: mdiPlaylistRemove, run: on(remove) },
   ];
+}
+
+function placeIn({ length }: Entries, index: number): string {
+  const number = index + 1;
+  return player.current.value?.kind === "audio"
+    ? plural(length, "{number} of {n} track", "{number} of {n} tracks", { number })
+    : plural(length, "{number} of {n} item", "{number} of {n} items", { number });
+}
+
+function showEarlier(count: number): string {
+  return player.current.value?.kind === "audio"
+    ? plural(count, "Show {n} earlier track", "Show {n} earlier tracks")
+    : plural(count, "Show {n} earlier item", "Show {n} earlier items");
 }
 
 export function QueueList(): JSX.Element {
@@ -84,7 +98,6 @@ export function QueueList(): JSX.Element {
   const first = Math.min(skipped, index);
   const listed = entries.slice(first);
   const isMusic = !linkSecret && player.current.value?.kind === "audio";
-  const noun = player.current.value?.kind === "audio" ? "track" : "item";
   const cell = (offset: number): JSX.Element | undefined => {
     const [entry, at] = [listed[offset], first + offset];
     return (
@@ -96,7 +109,7 @@ export function QueueList(): JSX.Element {
           </button>
           <Button
             icon={mdiDotsVertical}
-            label={`Move or remove ${entry.item.title}`}
+            label={t("Move or remove {title}", { title: entry.item.title })}
             onClick={() => openEntryMenu(entry, at)}
           />
         </EditableRow>
@@ -109,24 +122,22 @@ export function QueueList(): JSX.Element {
     <section class="queue">
       <div class="queue-head">
         <div class="words">
-          <h2>Queue</h2>
-          <span class="about">
-            {index + 1} of {count(entries.length, noun)}
-          </span>
+          <h2>{t("Queue")}</h2>
+          <span class="about">{placeIn(entries, index)}</span>
         </div>
         {isMusic && <EndlessButton />}
         {isMusic && (
           <Button
             icon={mdiPlaylistPlus}
-            label="Save as a playlist"
+            label={t("Save as a playlist")}
             onClick={() => addToPlaylist(entries)}
           />
         )}
-        <Button onClick={() => player.output.value.load(queueOf([]))}>Clear</Button>
+        <Button onClick={() => player.output.value.load(queueOf([]))}>
+          {tAs("verb", "Clear")}
+        </Button>
       </div>
-      {first > 0 && (
-        <Button onClick={() => setSkipped(0)}>Show {count(first, `earlier ${noun}`)}</Button>
-      )}
+      {first > 0 && <Button onClick={() => setSkipped(0)}>{showEarlier(first)}</Button>}
       <RowEditor
         total={listed.length}
         itemAt={itemAt}
