@@ -15,9 +15,9 @@ import { unlockVideo } from "./film_element";
 import { current, isPlaying, output, remote, state } from "./output";
 import * as player from "./player";
 import type { Output } from "./output_interface";
-import { removeAll, type Queue } from "../play_rules/queue";
 import { Remote, type Target } from "./remote";
 import { openViewer } from "./slide_viewer";
+import { snapshot, undoably } from "./undo";
 import { t } from "../words/words";
 
 /** In `chosenOutput`: the person has left an output playing, and does not want to follow it. */
@@ -45,17 +45,6 @@ function use(next: Remote | undefined, choice = ""): void {
   chosenOutput.value = next ? JSON.stringify({ id, name }) : choice;
 }
 
-/** What `source` plays at this moment, without the entries that `fits` refuses. */
-function snapshot(source: Output, fits: (item: Item) => boolean) {
-  if (source instanceof Remote) source.tick();
-  const whole = source.queue.peek();
-  const unfit = whole.entries.filter(({ item }) => item.missing || !fits(item));
-  const queue: Queue<Item> = removeAll(whole, unfit);
-  const isSame = queue.entries[queue.index] === whole.entries[whole.index];
-  const seconds = source === player.local ? player.exactPosition() : source.position.peek();
-  return { queue, seconds: isSame ? seconds : 0, isOn: source.state.peek() !== "paused" };
-}
-
 /** An output that is gone cannot be stopped, and need not be. */
 function release(source: Remote): void {
   const isGone = source.state.peek() === "gone";
@@ -70,21 +59,10 @@ function moveSleep(from: Output, to: Output): void {
   if (from === player.local) from.setSleep(undefined);
 }
 
-/** A film keeps the tracks that it has. */
-function tracksOf(source: Output): object | undefined {
-  const { soundNumber, subtitleNumber } =
-    (source instanceof Remote && source.playback.peek()) || {};
-  if (subtitleNumber === undefined) return undefined;
-  return {
-    sound: soundNumber ? `${soundNumber}` : undefined,
-    subtitles: `${subtitleNumber || "off"}`,
-  };
-}
-
 /** If the target does not play, the source goes on. */
 async function move(source: Output, target: Remote): Promise<void> {
   const home = current.peek()?.home;
-  const { queue, seconds, isOn } = snapshot(source, (item) => item.home === home);
+  const { queue, seconds, isOn, tracks } = snapshot(source, (item) => item.home === home);
   const wasPlaying = isPlaying.peek();
   const isHeardHere = source === player.local && state.peek() === "playing";
   const cues =
@@ -92,11 +70,11 @@ async function move(source: Output, target: Remote): Promise<void> {
   const handOver = (): void => void (remote.peek() && source.pause());
   const timer = cues ? setTimeout(handOver, cueMs) : undefined;
   if (wasPlaying && !cues) source.pause();
-  target.setRepeat(source.repeat.peek());
+  target.repeat.value = source.repeat.peek();
   const started = cues
     ? target.startLater(queue, seconds + (source.speed.peek() * cueMs) / 1000, cueMs - orderMs)
     : queue.entries.length > 0 &&
-      target.start(queue, seconds, { ...tracksOf(source), ...(!isOn && { paused: true }) });
+      target.start(queue, seconds, { ...tracks, ...(!isOn && { paused: true }) });
   use(target);
   try {
     await started;
@@ -125,10 +103,11 @@ export async function playOn(target: Target, play?: () => unknown): Promise<void
   if (remote.peek()?.target.id !== target.id) {
     const isIdle = state.peek() === "paused";
     const moves = !play && current.peek() && !(isIdle && (await isBusy(target)));
-    if (moves) return move(source, open(target));
+    const next = open(target);
+    if (moves) return undoably(() => move(source, next), next);
     const isOwn = !(source instanceof Remote) || source.playback.peek()?.own;
     if (isPlaying.peek() && isOwn) source.pause();
-    use(open(target));
+    use(next);
   }
   await play?.();
 }

@@ -13,9 +13,11 @@ import { show } from "./choice";
 import { unlockVideo } from "./film_element";
 import { drawSongs } from "./mix";
 import * as player from "./output";
+import type { Change } from "./output_interface";
 import { prepare } from "./player";
 import { insert, queueOf, shuffle, shuffled } from "../play_rules/queue";
 import { openViewer } from "./slide_viewer";
+import { undoably } from "./undo";
 import { plural, t } from "../words/words";
 
 /** The most tracks that one tap adds. Each costs about a kilobyte to fetch. */
@@ -54,16 +56,18 @@ async function tracksOf(listing: Listing, query?: Query, isWanted = isTrack) {
  * Plays `first` among the entries that `neighbours` fetches. This device starts before they have
  * come. Another output gets all in one order, because the phone may sleep after the tap.
  */
-async function playAmong(first: Item, neighbours: () => Promise<[Item[], Item[]]>): Promise<void> {
+function playAmong(first: Item, neighbours: () => Promise<[Item[], Item[]]>): Promise<void> {
   const mine = (wish += 1);
-  const output = player.output.value;
-  const startsAtOnce = !player.isRemote.value;
-  if (startsAtOnce) void output.start(queueOf([first]));
-  const [before, after] = await neighbours();
-  if (mine !== wish) return;
-  if (startsAtOnce)
-    await player.edit((queue) => insert(insert(queue, before, "first"), after, "last"));
-  else await player.start(queueOf([...before, first, ...after], before.length));
+  return undoably(async () => {
+    const output = player.output.value;
+    const startsAtOnce = !player.isRemote.value;
+    if (startsAtOnce) void output.start(queueOf([first]));
+    const [before, after] = await neighbours();
+    if (mine !== wish) return;
+    if (startsAtOnce)
+      await player.edit((queue) => insert(insert(queue, before, "first"), after, "last"));
+    else await player.start(queueOf([...before, first, ...after], before.length));
+  });
 }
 
 /** Plays `first` within what the home queues for `listing`. */
@@ -91,7 +95,7 @@ export async function playFrom(listing: Listing, index: number, item: Item): Pro
 /** Has the chosen TV or speaker play an item. `more` goes into the body of the home's route. */
 export async function playRemotely({ home, id }: Pick<Item, "home" | "id">, more?: object) {
   wish += 1;
-  await player.remote.value?.play({ home, item: id, ...more });
+  await undoably(() => player.remote.value?.play({ home, item: id, ...more }));
 }
 
 /** Plays the music in and below a list. `first` is its first entry, if that is known. */
@@ -125,7 +129,7 @@ export async function playItems(items: Item[]): Promise<void> {
   const files = items.filter(player.isRemote.value ? isPlayable : isTrack);
   if (files.length === 0) throw new Error(noMusic);
   wish += 1;
-  await player.start(queueOf(files));
+  await undoably(() => player.start(queueOf(files)));
 }
 
 /** The most photos and clips of a list that one tap sends to a TV. */
@@ -134,12 +138,14 @@ const sentSlidesMax = 2000;
 /** Plays the list from `first` on the chosen TV. */
 export async function sendSlides(list: Sequence, first: number): Promise<void> {
   const items = await list.fetchFrom(first, sentSlidesMax);
-  await playItems(items.filter(isSlide));
   const isCut = first + items.length < (list.total ?? 0);
-  tellWhereShown(
-    isCut
-      ? plural(items.length, "The next {n} photo is queued.", "The next {n} photos are queued.")
-      : "",
+  const cut = plural(
+    items.length,
+    "The next {n} photo is queued.",
+    "The next {n} photos are queued.",
+  );
+  await undoably(() =>
+    playItems(items.filter(isSlide)).then(() => tellWhereShown(isCut ? cut : "")),
   );
 }
 
@@ -156,7 +162,7 @@ export async function playSlides(list: Sequence, first: number): Promise<void> {
 
 /** The home says which files a slide show of the container has, as it does for a TV. */
 export async function playSlidesIn(container: Item): Promise<void> {
-  if (player.isRemote.value) return playOne(container).then(() => tellWhereShown());
+  if (player.isRemote.value) return undoably(() => playOne(container).then(() => tellWhereShown()));
   unlockVideo();
   const asked = route.value;
   const { items } = await fetchQueue(childrenOf(container), { limit: 10_000 });
@@ -180,13 +186,15 @@ async function sample(listing: Listing, total: number): Promise<Item[]> {
   return tracks;
 }
 
-export async function shuffleAll(listing: Listing, total = 0): Promise<void> {
+export function shuffleAll(listing: Listing, total = 0): Promise<void> {
   const mine = (wish += 1);
   prepare();
-  const drawn = total > tracksMax ? await sample(listing, total) : [];
-  const tracks = drawn.length > 0 ? drawn : (await tracksOf(listing, {}, isSong)).tracks;
-  const first = Math.floor(Math.random() * tracks.length);
-  if (mine === wish) await player.start(shuffle(queueOf(tracks, first)));
+  return undoably(async () => {
+    const drawn = total > tracksMax ? await sample(listing, total) : [];
+    const tracks = drawn.length > 0 ? drawn : (await tracksOf(listing, {}, isSong)).tracks;
+    const first = Math.floor(Math.random() * tracks.length);
+    if (mine === wish) await player.start(shuffle(queueOf(tracks, first)));
+  });
 }
 
 /** Starts an endless queue of songs that are like the item, or of any songs for an empty id. */
@@ -196,15 +204,16 @@ export async function playMix(like: Pick<Item, "home" | "id"> | Item): Promise<v
   const isOneSong = "kind" in like && like.kind === "audio";
   // The song that is playing goes on.
   if (isOneSong && player.isPlaying.value && player.current.value?.id === like.id) {
-    return player.edit(({ entries, index }) => ({
+    const alone: Change = ({ entries, index }) => ({
       entries: entries.slice(index, index + 1),
       index: 0,
       isEndless: true,
-    }));
+    });
+    return undoably(() => player.edit(alone));
   }
   const songs = isOneSong ? [like] : await drawSongs(like, []);
   if (songs.length === 0) throw new Error(noMusic);
-  if (mine === wish) await player.start({ ...queueOf(songs), isEndless: true });
+  if (mine === wish) await undoably(() => player.start({ ...queueOf(songs), isEndless: true }));
 }
 
 export async function enqueue(what: Item | Item[], place: "next" | "last"): Promise<void> {

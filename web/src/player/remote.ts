@@ -52,6 +52,7 @@ export class Remote implements Output {
   private timer: number | undefined;
   private readonly ticker = window.setInterval(() => this.tick(), tickMs);
   private readonly listeners = new AbortController();
+  private readonly firstPoll: Promise<void>;
 
   /** `onUnknown` is called if the home has no such output, and has never reported on it. */
   constructor(
@@ -65,7 +66,13 @@ export class Remote implements Output {
     const wake = (): void => void (document.hidden || this.poll(0));
     document.addEventListener("visibilitychange", wake, { signal: this.listeners.signal });
     addEventListener("online", wake, { signal: this.listeners.signal });
-    void this.poll(0);
+    this.firstPoll = this.poll(0);
+  }
+
+  /** Settles when `queue` is what the home has reported, or when that could not be fetched. */
+  async known(): Promise<void> {
+    await this.firstPoll;
+    await this.copy.settled();
   }
 
   /** Stops following the output, which plays on. */

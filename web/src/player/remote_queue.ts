@@ -58,6 +58,10 @@ export class RemoteQueue {
     );
   }
 
+  settled(): Promise<unknown> {
+    return this.lastTask;
+  }
+
   /** `play` has the home replace the queue, by `next` if that is known beforehand. */
   replace(play: () => Promise<Playback>, next?: Queue<Item>): Promise<Playback> {
     if (next) this.shown.value = next;

@@ -8,6 +8,7 @@ import {
   mdiPlaylistPlay,
   mdiPlaylistPlus,
   mdiPlaylistRemove,
+  mdiUndo,
 } from "@mdi/js";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -23,13 +24,19 @@ import { openMenu } from "../ui/dialog";
 import { EditableRow, RowEditor, type RowAction } from "../ui/row_editor";
 import { rows, Virtual } from "../ui/virtual";
 import * as player from "../player/output";
+import { bringBack, canBringBack, undoably } from "../player/undo";
 import { moveBeside, moveNext, queueOf, removeAll, type Entry } from "../play_rules/queue";
 import { plural, t, tAs } from "../words/words";
 
 type Entries = Entry<Item>[];
 
 const playNext = (some: Entries): Promise<void> => player.edit((queue) => moveNext(queue, some));
-const remove = (some: Entries): Promise<void> => player.edit((queue) => removeAll(queue, some));
+const clear = (): Promise<void> => undoably(() => player.output.value.load(queueOf([])));
+
+function remove(some: Entries): Promise<void> {
+  const edit = () => player.edit((queue) => removeAll(queue, some));
+  return some.length < player.queue.value.entries.length ? edit() : undoably(edit);
+}
 
 async function move(entries: Entries, from: number, to: number): Promise<void> {
   const [entry, other] = [entries[from], entries[to]];
@@ -91,13 +98,37 @@ function showEarlier(count: number): string {
     : plural(count, "Show {n} earlier item", "Show {n} earlier items");
 }
 
+function QueueHead(): JSX.Element {
+  const { entries, index } = player.queue.value;
+  const isMusic = !linkSecret && player.current.value?.kind === "audio";
+  return (
+    <div class="queue-head">
+      <div class="words">
+        <h2>{t("Queue")}</h2>
+        <span class="about">{placeIn(entries, index)}</span>
+      </div>
+      {isMusic && <EndlessButton />}
+      {isMusic && (
+        <Button
+          icon={mdiPlaylistPlus}
+          label={t("Save as a playlist")}
+          onClick={() => addToPlaylist(entries)}
+        />
+      )}
+      {canBringBack.value && (
+        <Button icon={mdiUndo} label={t("Bring back the last queue")} onClick={bringBack} />
+      )}
+      <Button onClick={clear}>{tAs("verb", "Clear")}</Button>
+    </div>
+  );
+}
+
 export function QueueList(): JSX.Element {
   const { entries, index } = player.queue.value;
   // Of a long queue, what has been played would push what comes next out of sight.
   const [skipped, setSkipped] = useState(Math.max(0, index - 3));
   const first = Math.min(skipped, index);
   const listed = entries.slice(first);
-  const isMusic = !linkSecret && player.current.value?.kind === "audio";
   const cell = (offset: number): JSX.Element | undefined => {
     const [entry, at] = [listed[offset], first + offset];
     return (
@@ -120,23 +151,7 @@ export function QueueList(): JSX.Element {
     listed[offset] && { id: `${listed[offset].key}`, title: listed[offset].item.title };
   return (
     <section class="queue">
-      <div class="queue-head">
-        <div class="words">
-          <h2>{t("Queue")}</h2>
-          <span class="about">{placeIn(entries, index)}</span>
-        </div>
-        {isMusic && <EndlessButton />}
-        {isMusic && (
-          <Button
-            icon={mdiPlaylistPlus}
-            label={t("Save as a playlist")}
-            onClick={() => addToPlaylist(entries)}
-          />
-        )}
-        <Button onClick={() => player.output.value.load(queueOf([]))}>
-          {tAs("verb", "Clear")}
-        </Button>
-      </div>
+      <QueueHead />
       {first > 0 && <Button onClick={() => setSkipped(0)}>{showEarlier(first)}</Button>}
       <RowEditor
         total={listed.length}

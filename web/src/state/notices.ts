@@ -4,22 +4,39 @@
 import { signal } from "@preact/signals";
 import { messageOf } from "../requests/client";
 
-export const notice = signal<{ text: string; isFailure: boolean } | undefined>(undefined);
+interface Notice {
+  text: string;
+  isFailure: boolean;
+  undo?: () => unknown;
+}
+
+export const notice = signal<Notice | undefined>(undefined);
 
 let timer: number | undefined;
 let failedAt = 0;
 
 /** A failure as fresh as this has not been read, and may be the reason for leaving the screen. */
 const unreadMs = 1000;
+const undoMs = 10_000;
 
 addEventListener("hashchange", () => {
   if (notice.peek()?.isFailure && Date.now() - failedAt > unreadMs) notice.value = undefined;
 });
 
-export function tell(text: string): void {
+function show(shown: Notice, forMs: number): void {
   clearTimeout(timer);
-  notice.value = { text, isFailure: false };
-  timer = window.setTimeout(() => (notice.value = undefined), 3000 + text.length * 50);
+  notice.value = shown;
+  timer = window.setTimeout(() => (notice.value = undefined), forMs);
+}
+
+export function tell(text: string): void {
+  show({ text, isFailure: false }, 3000 + text.length * 50);
+}
+
+/** Adds a button to what has just been told. */
+export function offerUndo(undo: () => unknown): void {
+  const shown = notice.peek();
+  if (shown && !shown.isFailure) show({ ...shown, undo }, undoMs);
 }
 
 export function complain(error: unknown): void {

@@ -8,6 +8,7 @@ import { useContext, useLayoutEffect, useRef } from "preact/hooks";
 import { notice } from "../state/notices";
 import { closeDialogsOnBack, enterDialogs, route } from "../state/router";
 import { Button, Field, Form } from "./controls";
+import { t } from "../words/words";
 
 interface Layer {
   key: number;
@@ -49,6 +50,7 @@ function Notices() {
       {shown && (
         <div class={shown.isFailure ? "notice failed" : "notice"}>
           <p>{shown.text}</p>
+          {shown.undo && <Button onClick={shown.undo}>{t("Undo")}</Button>}
           <Button icon={mdiClose} label="Dismiss" onClick={() => (notice.value = undefined)} />
         </div>
       )}
