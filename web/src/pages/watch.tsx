@@ -27,10 +27,13 @@ import { disconnect } from "../player/choice";
 import { playRemotely } from "../player/commands";
 import { skipAt, type Skip } from "../play_rules/evening";
 import type { Film } from "../player/film";
+import { useBedtime, type Halt } from "../player/film_bedtime";
 import { Chapters } from "../player_controls/film_chapters";
 import { video } from "../player/film_element";
 import { QualityMenu, TrackMenu } from "../player_controls/film_menus";
 import { SkipButton, UpNext } from "../player_controls/film_offers";
+import { SleepButton } from "../player_controls/output_controls";
+import { local } from "../player/player";
 import { Trouble, useFilm } from "../player/film_stage";
 import { back, isRevisited, replace, route } from "../state/router";
 import { canPlayOn, hrefOf, signedIn } from "../state/session";
@@ -215,7 +218,7 @@ function ChaptersButton({ film }: { film: Film }) {
   return <Button icon={mdiFormatListNumbered} label={t("Chapters")} onClick={open} />;
 }
 
-function Offers({ film, next }: { film: Film; next?: Item }) {
+function Offers({ film, next, halt }: { film: Film; next?: Item; halt: Halt }) {
   const skip = skipAt(film.playing, film.position);
   const isNearEnd = film.duration - film.position < Math.min(offerSeconds, film.duration / 10);
   // Whoever leaves in the credits has watched the episode, however long they are.
@@ -229,7 +232,7 @@ function Offers({ film, next }: { film: Film; next?: Item }) {
     <div class="offers">
       <SkipButton skip={skip} onSkip={onSkip} />
       {next && (isNearEnd || video.ended) && (
-        <UpNext next={next} hasEnded={video.ended} onPlay={() => goOn(next)} />
+        <UpNext next={next} hasEnded={video.ended} halt={halt} onPlay={() => goOn(next)} />
       )}
     </div>
   );
@@ -271,6 +274,7 @@ export function WatchScreen(props: { item: Item }) {
   const [item] = useState(props.item);
   const { stage, film } = useFilm(item, useStart(item));
   const { isAwake, wake, sleep } = usePlayback(film);
+  const halt = useBedtime(film);
   const next = useLoad(async () => (item.nextId ? fetchItem(item.home, item.nextId) : undefined));
   const isTouch = useRef(false);
   useTitle(item.title);
@@ -306,6 +310,7 @@ export function WatchScreen(props: { item: Item }) {
           <span class="about">{about(item)}</span>
         </span>
         <ChaptersButton film={film} />
+        <SleepButton on={local} item={film.playing} />
         <CastButton film={film} />
         {document.pictureInPictureEnabled && (
           <Button
@@ -318,7 +323,7 @@ export function WatchScreen(props: { item: Item }) {
       </div>
       {isLoading && <span class="spinner" role="status" aria-label={t("Loading")} />}
       <Trouble film={film} />
-      <Offers film={film} next={next.value} />
+      <Offers film={film} next={next.value} halt={halt} />
       <div onClick={wake}>
         <Controls film={film} next={next.value} />
       </div>

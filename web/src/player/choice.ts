@@ -100,16 +100,16 @@ async function isBusy({ id }: Target): Promise<boolean> {
  */
 export async function playOn(target: Target, play?: () => unknown): Promise<void> {
   const source = output.peek();
-  if (remote.peek()?.target.id !== target.id) {
-    const isIdle = state.peek() === "paused";
-    const moves = !play && current.peek() && !(isIdle && (await isBusy(target)));
-    const next = open(target);
-    if (moves) return undoably(() => move(source, next), next);
-    const isOwn = !(source instanceof Remote) || source.playback.peek()?.own;
-    if (isPlaying.peek() && isOwn) source.pause();
-    use(next);
-  }
+  if (remote.peek()?.target.id === target.id) return void (await play?.());
+  const isIdle = state.peek() === "paused";
+  const moves = !play && current.peek() && !(isIdle && (await isBusy(target)));
+  const next = open(target);
+  if (moves) return undoably(() => move(source, next), next);
+  const isOwn = !(source instanceof Remote) || source.playback.peek()?.own;
+  if (isPlaying.peek() && isOwn) source.pause();
+  use(next);
   await play?.();
+  if (play && isOwn) moveSleep(source, next);
 }
 
 /** Chooses this device, as `playOn` does. Call it in the tap, or iOS keeps silent. */
@@ -118,14 +118,15 @@ export async function playHere(play?: () => unknown): Promise<void> {
   if (!source) return void (await play?.());
   const { queue, seconds, isOn } = snapshot(source, ({ kind }) => kind === "audio");
   const moves = !play && item && !item.missing;
-  if (moves || (item && source.playback.peek()?.own)) release(source);
+  const takesOver = moves || (item && source.playback.peek()?.own);
+  if (takesOver) release(source);
   batch(() => {
     use(undefined);
     if (!moves || item.kind !== "audio") return;
     player.local.setRepeat(source.repeat.peek());
     (isOn ? player.start : player.load)(queue, seconds);
   });
-  if (moves) moveSleep(source, player.local);
+  if (takesOver) moveSleep(source, player.local);
   if (moves && item.kind !== "audio") continueShowing(source, item);
   await play?.();
 }

@@ -5,8 +5,8 @@ import type { Item } from "../api/types";
 import type { DeckState } from "./deck";
 import type { Entry, Queue, Repeat } from "../play_rules/queue";
 
-/** When the sleep timer pauses: at a time as `Date.now()` counts it, or when the track ends. */
-export type Sleep = number | "track" | undefined;
+/** When the sleep timer pauses: at a time as `Date.now()` counts it, or when that has ended. */
+export type Sleep = number | "chapter" | "track" | undefined;
 
 export type Change = (last: Queue<Item>) => Queue<Item>;
 

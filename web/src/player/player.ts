@@ -10,8 +10,9 @@ import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences"
 import { copyOf } from "../store/copies";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
 import { loudnessFactor } from "../play_rules/loudness";
-import type { Change, Output, Sleep } from "./output_interface";
+import type { Change, Output } from "./output_interface";
 import { following, queueOf, type Entry, type Queue, type Repeat } from "../play_rules/queue";
+import { chapterEndPassed, fallAsleep, isAsleep, sleep, sleepsAtEnd } from "./sleep";
 import { t } from "../words/words";
 
 export const queue = signal<Queue<Item>>(queueOf([]));
@@ -21,7 +22,6 @@ export const position = signal(0);
 const duration = signal(0);
 const isConverted = signal(false);
 export const seeks = signal(0);
-const sleep = signal<Sleep>(undefined);
 
 export const current = computed(() => queue.value.entries[queue.value.index]?.item);
 export const isPlaying = computed(() => state.value !== "paused");
@@ -41,6 +41,12 @@ let hasSwapped = false;
 const events: DeckEvents = {
   changed(deck) {
     if (deck !== active) return;
+    const heard = deck.state === "playing" && deck.item;
+    const end = heard ? chapterEndPassed(heard, position.peek(), deck.position) : undefined;
+    if (end !== undefined) {
+      fallAsleep();
+      return local.seek(end);
+    }
     batch(() => {
       state.value = deck.state;
       position.value = deck.position;
@@ -58,10 +64,10 @@ const events: DeckEvents = {
     if (deck !== active || !deck.item) return;
     count(deck.item);
     const index = following(queue.value, repeat.value);
-    const isAsleep = sleep.value === "track";
-    if (isAsleep) sleep.value = undefined;
+    const sleepsNow = sleepsAtEnd.value;
+    if (sleepsNow) sleep.value = undefined;
     if (index === undefined) load({ ...queue.value, index: 0 }, 0);
-    else if (isAsleep) load({ ...queue.value, index });
+    else if (sleepsNow) load({ ...queue.value, index });
     else jump(index, index === queue.value.index ? 0 : undefined);
   },
   advanced() {
@@ -100,19 +106,14 @@ effect(() => {
   adjust();
 });
 
-// A browser may delay the timers of a hidden page, but not while it plays sound.
-effect(() => {
-  if (typeof sleep.value !== "number") return;
-  const timer = setTimeout(() => {
-    sleep.value = undefined;
-    pause();
-    document.querySelector("video")?.pause();
-  }, sleep.value - Date.now());
-  return () => clearTimeout(timer);
+isAsleep.subscribe((isOver) => {
+  if (!isOver) return;
+  active.pause();
+  document.querySelector("video")?.pause();
 });
 
 function upcoming(): Entry<Item> | undefined {
-  if (sleep.value === "track") return undefined;
+  if (sleepsAtEnd.value) return undefined;
   return queue.value.entries[following(queue.value, repeat.value) ?? -1];
 }
 
@@ -240,6 +241,8 @@ export const local: Output = {
   jump: (entry) => jump(queue.value.entries.indexOf(entry)),
   resume: () => active.play(),
   seek(seconds) {
+    // A seek into another chapter is not the end of one.
+    position.value = seconds;
     active.seek(seconds);
     seeks.value += 1;
   },

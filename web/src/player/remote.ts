@@ -196,7 +196,10 @@ export class Remote implements Output {
   setSleep(sleep: Sleep): void {
     this.sleep.value = sleep;
     const afterMs = typeof sleep === "number" ? Math.max(1, sleep - Date.now()) : undefined;
-    this.tell("PUT", "sleep", { afterMs, afterTrack: sleep === "track" || undefined });
+    const [afterChapter, afterTrack] = ["chapter", "track"].map(
+      (end) => sleep === end || undefined,
+    );
+    this.tell("PUT", "sleep", { afterMs, afterChapter, afterTrack });
   }
 
   /** Chooses a film's sound or subtitles by their numbers from 1, or "off". */
@@ -258,9 +261,13 @@ export class Remote implements Output {
       if (playback.length > 0) this.repeat.value = playback.repeat ?? "off";
       this.duration.value = durationMs / 1000;
       this.isConverted.value = !!playback.transcoded;
-      this.sleep.value = sleep?.afterTrack
-        ? "track"
-        : sleep?.afterMs && this.reportedAt + sleep.afterMs;
+      if (sleep?.afterMs) this.sleep.value = this.reportedAt + sleep.afterMs;
+      else
+        this.sleep.value = sleep?.afterChapter
+          ? "chapter"
+          : sleep?.afterTrack
+            ? "track"
+            : undefined;
       this.clock = { seconds: positionMs / 1000, at: this.reportedAt };
       this.seeks.value += 1;
       this.tick();

@@ -178,7 +178,7 @@ function FullPlayer({ close }: { close: () => void }) {
                   onClick={turnLyrics}
                 />
               )}
-              <SleepButton />
+              <SleepButton on={player.output.value} item={item} />
               <PlayOnButton />
               <MoreButton item={item} />
             </div>

@@ -8,6 +8,7 @@ import { Cover } from "../items/cover";
 import { Words } from "../items/items";
 import { Button } from "../ui/controls";
 import { countdownS, skipAt, type Skip } from "../play_rules/evening";
+import type { Halt } from "../player/film_bedtime";
 import * as player from "../player/output";
 import { t } from "../words/words";
 import "../styles/evening.css";
@@ -34,13 +35,14 @@ interface UpNextProps {
   next: Item;
   /** The countdown runs once the film has ended. */
   hasEnded: boolean;
+  halt: Halt;
   onPlay: () => void;
 }
 
-export function UpNext({ next, hasEnded, onPlay }: UpNextProps) {
+export function UpNext({ next, hasEnded, halt, onPlay }: UpNextProps) {
   const [left, setLeft] = useState(countdownS);
   const [isCancelled, setCancelled] = useState(next.role !== "episode" || next.available === false);
-  const isCounting = hasEnded && !isCancelled;
+  const isCounting = hasEnded && !isCancelled && !halt;
   useEffect(() => {
     if (!isCounting) return setLeft(countdownS);
     const timer = setTimeout(() => (left > 1 ? setLeft(left - 1) : onPlay()), 1000);
@@ -53,6 +55,11 @@ export function UpNext({ next, hasEnded, onPlay }: UpNextProps) {
       <Button icon={mdiPlay} class="primary" onClick={onPlay}>
         {next.role === "episode" ? t("Next episode") : t("Next part")}
       </Button>
+      {halt === "untouched" && (
+        <p class="countdown" role="alert">
+          {t("Are you still watching?")}
+        </p>
+      )}
       {isCounting && <Countdown seconds={left} onCancel={() => setCancelled(true)} />}
     </section>
   );
@@ -62,7 +69,8 @@ export function UpNext({ next, hasEnded, onPlay }: UpNextProps) {
 export function RemoteOffers({ item }: { item: Item }) {
   const { sleep } = player.output.value;
   const left = Math.ceil(player.duration.value - player.position.value);
-  const continues = item.role === "episode" && player.hasNext.value && sleep.value !== "track";
+  const continues =
+    item.role === "episode" && player.hasNext.value && typeof sleep.value !== "string";
   if (continues && player.duration.value > 0 && left <= countdownS) {
     return <Countdown seconds={left} onCancel={() => player.output.value.setSleep("track")} />;
   }

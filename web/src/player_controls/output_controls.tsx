@@ -5,13 +5,15 @@ import {
   mdiCastConnected,
   mdiCastOff,
   mdiCloseCircleOutline,
-  mdiMusicNote,
+  mdiFlagCheckered,
+  mdiFormatListNumbered,
   mdiPowerSleep,
   mdiSubtitlesOutline,
   mdiTimerOutline,
   mdiVolumeHigh,
 } from "@mdi/js";
 import type { JSX } from "preact";
+import type { Item } from "../api/types";
 import { sentence } from "../requests/client";
 import { dialogs } from "../items/menu";
 import { tell } from "../state/notices";
@@ -20,7 +22,7 @@ import { Button, Icon } from "../ui/controls";
 import { openMenu } from "../ui/dialog";
 import { playHere } from "../player/choice";
 import { current, isPlaying, isRemote, output, remote, state } from "../player/output";
-import type { Sleep } from "../player/output_interface";
+import type { Output, Sleep } from "../player/output_interface";
 import { plural, t } from "../words/words";
 
 const chooseOutput = async (): Promise<void> => (await dialogs()).playOn();
@@ -41,7 +43,12 @@ function stateOn(name: string): string {
 export function OutputMark(): JSX.Element | null {
   if (!remote.value) return null;
   const { target, playback } = remote.value;
-  const { renderer: { name } = target, error, state: reported } = playback.value ?? {};
+  const {
+    renderer: { name } = target,
+    error,
+    state: reported,
+    asksIfWatching,
+  } = playback.value ?? {};
   const isGone = state.value === "gone";
   const trouble =
     reported === "taken_over" ? t("Another app has taken it over.") : error && sentence(error);
@@ -55,6 +62,7 @@ export function OutputMark(): JSX.Element | null {
           {current.value ? t("Continue here") : t("Play here")}
         </Button>
       )}
+      {asksIfWatching && !isGone && <p>{t("Are you still watching?")}</p>}
       {trouble && !isGone && <p>{trouble}</p>}
     </div>
   );
@@ -98,15 +106,16 @@ const sleepMinutes = [5, 15, 30, 45, 60, 90];
 
 function describe(sleep: Sleep): string {
   if (!sleep) return t("The sleep timer is off.");
+  if (sleep === "chapter") return t("It pauses when this chapter has ended.");
   if (sleep === "track") return t("It pauses when this has ended.");
   const minutes = Math.max(1, Math.round((sleep - Date.now()) / 60_000));
   return plural(minutes, "It pauses in {n} minute.", "It pauses in {n} minutes.");
 }
 
-function openSleepMenu(): void {
-  const now = output.value.sleep.value;
+function openSleepMenu(on: Output, item: Item): void {
+  const now = on.sleep.value;
   const set = (sleep: Sleep): void => {
-    output.value.setSleep(sleep);
+    on.setSleep(sleep);
     tell(describe(sleep));
   };
   openMenu(now ? `${t("Sleep timer")}. ${describe(now)}` : t("Sleep timer"), [
@@ -115,18 +124,31 @@ function openSleepMenu(): void {
       icon: mdiTimerOutline,
       run: () => set(Date.now() + minutes * 60_000),
     })),
+    (item.chapters?.length ?? 0) > 1 && {
+      text: t("End of this chapter"),
+      icon: mdiFormatListNumbered,
+      run: () => set("chapter"),
+    },
     {
-      text: current.value?.kind === "audio" ? t("End of this track") : t("When this has ended"),
-      icon: mdiMusicNote,
+      text:
+        item.kind === "audio" && !item.audiobook
+          ? t("End of this track")
+          : t("When this has ended"),
+      icon: mdiFlagCheckered,
       run: () => set("track"),
     },
     !!now && { text: t("Turn off"), icon: mdiCloseCircleOutline, run: () => set(undefined) },
   ]);
 }
 
-export function SleepButton(): JSX.Element {
-  const isOn = !!output.value.sleep.value;
+export function SleepButton({ on, item }: { on: Output; item: Item }): JSX.Element {
+  const open = (): void => openSleepMenu(on, item);
   return (
-    <Button icon={mdiPowerSleep} label={t("Sleep timer")} pressed={isOn} onClick={openSleepMenu} />
+    <Button
+      icon={mdiPowerSleep}
+      label={t("Sleep timer")}
+      pressed={!!on.sleep.value}
+      onClick={open}
+    />
   );
 }
