@@ -8,6 +8,7 @@ import type { Item, Page } from "../api/types";
 import { opensOffline } from "../state/app_copy";
 import { revision } from "../state/session";
 import { remember, remembered } from "../store/database";
+import { markOf, useFollowing } from "./following";
 import { t } from "../words/words";
 
 const pageSize = 100;
@@ -70,6 +71,14 @@ export class PagedList implements Sequence {
     return isInside
       ? this.pages.get(Math.floor(index / pageSize))?.items[index % pageSize]
       : undefined;
+  }
+
+  /** What tells whether the home's list has changed. Results of a search and mixes stay. */
+  get mark(): string | undefined {
+    const { words, seed } = this.listing;
+    const isBusy = this.fetching.size > 0 || this.unsaved > 0;
+    if (words || seed !== undefined || isBusy || this.usesCursors || this.error) return undefined;
+    return markOf(this.total, this.at(0));
   }
 
   firstPage(): Item[] {
@@ -139,7 +148,9 @@ export class PagedList implements Sequence {
   }
 
   private fetchWanted(): void {
-    for (const number of this.state.peek().error || this.unsaved ? [] : this.wanted) {
+    // The first page is kept, so it must not stay stale.
+    const numbers = this.pages.has(0) ? [...this.wanted, 0] : this.wanted;
+    for (const number of this.state.peek().error || this.unsaved ? [] : numbers) {
       const isThere = this.pages.get(number)?.round === this.round || this.fetching.has(number);
       if (!isThere && this.fetching.size < requestsAtOnce) void this.fetch(number);
     }
@@ -203,9 +214,11 @@ export function useRemembered(list: PagedList, length: number): void {
 }
 
 export function useList(listing: Listing): PagedList {
-  return useMemo(() => {
-    const list = listOf(listing);
-    list.refresh();
-    return list;
+  const list = useMemo(() => {
+    const known = listOf(listing);
+    known.refresh();
+    return known;
   }, [JSON.stringify(listing), revision.value]);
+  useFollowing(listing, () => list.mark);
+  return list;
 }

@@ -13,6 +13,7 @@ import {
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { stored } from "../browser/storage";
 import { isOffline, lacksView, withQuery } from "../requests/client";
 import { homeName } from "../text/format";
 import { knownContents } from "../library/contents";
@@ -83,9 +84,15 @@ export function HowToAdd() {
   return <>{rich("Copy some into one of those folders, or {link}.", { link })}</>;
 }
 
+/** The order that the address names, or else the one that was last chosen in this browser. */
+function orderOf({ name, sorts }: Place): string | undefined {
+  const last = stored.get(`order-${name}`);
+  return route.value.query.sort ?? sorts?.find(([sort]) => sort === last)?.[0];
+}
+
 export function PlaceScreen({ place }: { place: Place }) {
   const { name, sorts, views } = place;
-  const sort = route.value.query.sort || undefined;
+  const sort = orderOf(place) || undefined;
   const view =
     views?.find(([one]) => one === route.value.query.view)?.[0] ?? views?.[0]?.[0] ?? name;
   const { unwatched, genre, collection } = route.value.query;
@@ -102,8 +109,10 @@ export function PlaceScreen({ place }: { place: Place }) {
   const isUnknown = !route.value.query.view && view !== name && lacksView(list.error);
   useEffect(() => void (isUnknown && show(name)), [isUnknown]);
   const hasMusic = list.firstPage().some((item) => knownContents(item)?.hasMusic ?? true);
-  const order = (by: string) =>
+  const order = (by: string) => {
+    stored.set(`order-${name}`, by);
     replace(withQuery(`#/${name}`, { ...filter, sort: by || undefined }));
+  };
   return (
     <>
       <Heading title={place.title} isTop={place.tab === "films"}>
