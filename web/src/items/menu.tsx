@@ -34,11 +34,11 @@ import { isOffline } from "../requests/client";
 import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { creditsOf } from "../text/music";
-import { enqueue, playMix } from "../player/commands";
+import { enqueue, playMix, playOne } from "../player/commands";
 import { tell } from "../state/notices";
 import { back, go, route } from "../state/router";
-import { can, canPlayOn, hrefOf } from "../state/session";
-import { keeps } from "../store/keeps";
+import { can, canPlayOn, homes, hrefOf } from "../state/session";
+import { keeps, keptItems } from "../store/keeps";
 import { Button } from "../ui/controls";
 import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
 import {
@@ -52,6 +52,7 @@ import {
 import {
   isPlayable,
   knownContents,
+  mayAskHome,
   searchContents,
   unknownContents,
   type Contents,
@@ -120,7 +121,7 @@ function mixChoices(item: Item, hasMusic: boolean): Choice[] {
   const isMusic =
     item.kind === "audio" ||
     ["album", "artist", "genre", "playlist"].includes(item.collection ?? "");
-  if (!isMusic || !hasMusic || item.audiobook || linkSecret) return [];
+  if (!isMusic || !hasMusic || item.audiobook || !mayAskHome()) return [];
   const showSimilar = () => {
     closeDialogs();
     go(hrefOf(item, "similar"));
@@ -153,7 +154,7 @@ function progressChoices(item: Item): (Choice | false)[] {
   ];
 }
 
-function keepChoice(item: Item): Choice | false {
+function keepChoice(item: Item, hasFiles: boolean): Choice | false {
   if (keeps.value.some((keep) => keep.item.id === item.id)) {
     const run = async () => (await keeping()).remove(item);
     return { text: t("Remove from this device"), icon: mdiCellphoneRemove, run };
@@ -162,22 +163,53 @@ function keepChoice(item: Item): Choice | false {
   const mayKeep = isFeature(item) || item.kind === "video" || item.kind === "audio" || isList;
   const run = async () => (await keeping()).askToKeep(item);
   const choice = { text: t("Keep on this device"), icon: mdiCellphoneArrowDown, run };
-  return mayKeep && !linkSecret && !isOffline.value && isPlayable(item) && choice;
+  return mayKeep && hasFiles && mayAskHome() && choice;
 }
 
-function openItemMenu(item: Item, { hasMusic }: Contents, place?: Place): void {
-  const hasFiles =
-    isPlayable(item) && !(item.collection?.startsWith("playlist") && !item.childCount);
-  const isElsewhere = (id?: string) => !linkSecret && !!id && route.value.parts[1] !== id;
-  const isOwn = !linkSecret;
-  const goTo =
-    (id = "") =>
-    () => {
+function goToChoices(item: Item): (Choice | false)[] {
+  const goTo = (id: string | undefined, text: string, icon: string): Choice | false => {
+    if (!id || linkSecret || route.value.parts[1] === id) return false;
+    const run = () => {
       closeDialogs();
       go(hrefOf({ home: item.home, id }));
     };
+    return (!isOffline.value || keptItems.value.has(id)) && { text, icon, run };
+  };
+  return [
+    goTo(item.seriesId, t("Go to series"), mdiTelevisionClassic),
+    goTo(item.albumId, t("Go to album"), mdiAlbum),
+    goTo(item.artistId, t("Go to artist"), mdiAccountMusic),
+  ];
+}
+
+interface MoreProps {
+  item: Item;
+  place?: Place;
+  /** Saves the search, if the screen knows them already. */
+  contents?: Contents;
+  /** What "Play on …" plays, if not the item by itself. With false, it is not offered. */
+  play?: (() => Promise<void>) | false;
+}
+
+function openItemMenu(
+  { item, place, play = () => playOne(item) }: MoreProps,
+  { hasMusic }: Contents,
+): void {
+  const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
+  const isEmpty = isPlaylist && !item.childCount;
+  const canFetch = isPlayable(item) && !isEmpty && !isOffline.value;
+  const isOfFriend = homes.value?.some(({ id, owner }) => id === item.home && owner);
   const open =
-    (name: "addToPlaylist" | "download" | "exportM3u" | "playOn" | "shareLink" | "showDetails") =>
+    (
+      name:
+        | "addToPlaylist"
+        | "download"
+        | "exportM3u"
+        | "shareLink"
+        | "showCredits"
+        | "showDetails"
+        | "showShotFiles",
+    ) =>
     async () =>
       (await dialogs())[name](item);
   const favourite = {
@@ -187,74 +219,66 @@ function openItemMenu(item: Item, { hasMusic }: Contents, place?: Place): void {
   };
   const inPlaylist = place ? entryChoices(item, place) : [];
   if (item.missing) return openMenu(item.title, [isFavourite(item) && favourite, ...inPlaylist]);
-  const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
+  const isOwnPlaylist = item.collection === "playlist" && item.sharedBy === undefined;
   openMenu(item.title, [
     ...progressChoices(item),
     hasMusic && { text: t("Play next"), icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
     hasMusic && { text: t("Add to queue"), icon: mdiTrayPlus, run: () => enqueue(item, "last") },
-    isOwn &&
-      hasMusic && { text: t("Add to playlist"), icon: mdiPlaylistPlus, run: open("addToPlaylist") },
+    hasMusic &&
+      mayAskHome() && {
+        text: t("Add to playlist"),
+        icon: mdiPlaylistPlus,
+        run: open("addToPlaylist"),
+      },
     ...mixChoices(item, hasMusic),
-    isOwn && favourite,
-    isOwn && { text: t("Rate"), icon: mdiStarOutline, run: () => askRating(item) },
+    !linkSecret && favourite,
+    !linkSecret && { text: t("Rate"), icon: mdiStarOutline, run: () => askRating(item) },
     ...inPlaylist,
-    isElsewhere(item.seriesId) && {
-      text: t("Go to series"),
-      icon: mdiTelevisionClassic,
-      run: goTo(item.seriesId),
-    },
-    isElsewhere(item.albumId) && {
-      text: t("Go to album"),
-      icon: mdiAlbum,
-      run: goTo(item.albumId),
-    },
-    isElsewhere(item.artistId) && {
-      text: t("Go to artist"),
-      icon: mdiAccountMusic,
-      run: goTo(item.artistId),
-    },
+    ...goToChoices(item),
     creditsOf(item).length > 1 && {
       text: t("Credits"),
       icon: mdiAccountGroup,
-      run: async () => (await dialogs()).showCredits(item),
+      run: open("showCredits"),
     },
-    hasFiles && canPlayOn() && { text: t("Play on …"), icon: mdiCast, run: open("playOn") },
-    can("links") && { text: t("Share a link"), icon: mdiLinkVariant, run: open("shareLink") },
-    keepChoice(item),
-    hasFiles && { text: t("Download"), icon: mdiDownload, run: open("download") },
-    !!item.otherFileIds && {
-      text: t("Files of this shot"),
-      icon: mdiDownload,
-      run: async () => (await dialogs()).showShotFiles(item),
-    },
-    isOwn && isPlaylist && { text: t("Export as M3U"), icon: mdiExport, run: open("exportM3u") },
+    play &&
+      canFetch &&
+      canPlayOn() && {
+        text: t("Play on …"),
+        icon: mdiCast,
+        run: async () => (await dialogs()).playOn(play),
+      },
+    can("links") &&
+      mayAskHome() &&
+      !isOfFriend && { text: t("Share a link"), icon: mdiLinkVariant, run: open("shareLink") },
+    keepChoice(item, canFetch),
+    canFetch && { text: t("Download"), icon: mdiDownload, run: open("download") },
+    canFetch &&
+      !!item.otherFileIds && {
+        text: t("Files of this shot"),
+        icon: mdiDownload,
+        run: open("showShotFiles"),
+      },
+    isPlaylist &&
+      mayAskHome() && { text: t("Export as M3U"), icon: mdiExport, run: open("exportM3u") },
     item.kind !== "container" && {
       text: t("Details"),
       icon: mdiInformationOutline,
       run: open("showDetails"),
     },
-    ...(isOwn && item.collection === "playlist" && item.sharedBy === undefined
-      ? playlistChoices(item)
-      : []),
+    ...(isOwnPlaylist && mayAskHome() ? playlistChoices(item) : []),
   ]);
 }
 
-interface MoreProps {
-  item: Item;
-  place?: Place;
-  /** Saves the search, if the screen knows them already. */
-  contents?: Contents;
-}
-
-export function MoreButton({ item, place, contents }: MoreProps) {
+export function MoreButton(props: MoreProps) {
+  const { item, place, contents } = props;
   if (item.missing && (linkSecret || (!place && !isFavourite(item)))) return null;
   const search = async () => {
     const asked = route.value;
     const found = await searchContents(item).catch(() => unknownContents);
-    if (route.value === asked) openItemMenu(item, found, place);
+    if (route.value === asked) openItemMenu(props, found);
   };
   const known = contents ?? knownContents(item);
-  const open = () => (known ? openItemMenu(item, known, place) : search());
+  const open = () => (known ? openItemMenu(props, known) : search());
   return (
     <Button
       icon={mdiDotsVertical}

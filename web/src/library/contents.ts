@@ -1,6 +1,7 @@
 // Finds out what can be played in a container, so that nothing is offered that cannot work.
 
-import { childrenOf, fetchPage, fetchQueue } from "../requests/library";
+import { isOffline } from "../requests/client";
+import { childrenOf, fetchPage, fetchQueue, linkSecret } from "../requests/library";
 import { isOutOfReach } from "../requests/offline";
 import type { Item } from "../api/types";
 import { t } from "../words/words";
@@ -17,6 +18,9 @@ const homePatienceMs = 1500;
 
 export const isPlayable = (item: Item) =>
   !item.missing && item.available !== false && !isOutOfReach(item);
+
+/** Whether the person can have the home draw a mix, or change a playlist. */
+export const mayAskHome = (): boolean => !linkSecret && !isOffline.value;
 
 /** Why an item that is in the library cannot play now. */
 export function obstacleOf(item: Item): string | undefined {

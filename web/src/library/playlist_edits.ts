@@ -1,9 +1,10 @@
 // Reorders and removes the entries of a playlist. The API replaces all entries at once, so each
 // edit is applied to what the home has now. Missing entries stay by being sent along.
 
-import { childrenOf, fetchAll, linkSecret } from "../requests/library";
+import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
 import { changePlaylist } from "./changes";
+import { mayAskHome } from "./contents";
 import { listOf } from "./paged_list";
 import { t } from "../words/words";
 
@@ -56,8 +57,8 @@ export function removeEntries(playlist: Item, entries: Item[], indices: number[]
   });
 }
 
-/** The container, if it is a playlist whose entries the person may edit. */
+/** The container, if it is a playlist whose entries the person may edit now. */
 export function ownPlaylist(container?: Item): Item | undefined {
   const isOwn = container?.collection === "playlist" && container.sharedBy === undefined;
-  return isOwn && !container.rules && !linkSecret ? container : undefined;
+  return isOwn && !container.rules && mayAskHome() ? container : undefined;
 }

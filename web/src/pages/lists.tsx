@@ -117,7 +117,7 @@ export function PlaceScreen({ place }: { place: Place }) {
     <>
       <Heading title={place.title} isTop={place.tab === "films"}>
         {!!list.total && <span class="about wide-only">{list.total.toLocaleString(locale)}</span>}
-        {name === "playlists" && (
+        {name === "playlists" && !isOffline.value && (
           <Button icon={mdiPlus} label={t("New playlist")} onClick={createPlaylist} />
         )}
         {views && (

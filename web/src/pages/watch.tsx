@@ -17,7 +17,7 @@ import {
   mdiVolumeOff,
 } from "@mdi/js";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { withQuery } from "../requests/client";
+import { isOffline, withQuery } from "../requests/client";
 import { fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
 import { about } from "../text/format";
@@ -198,7 +198,7 @@ function CastButton({ film }: { film: Film }) {
       </Button>
     );
   const open = async () => (await dialogs()).playOn(() => moveToTv(film, film.playing), receivers);
-  if (!canPlayOn() && !hasReceivers) return null;
+  if (isOffline.value || (!canPlayOn() && !hasReceivers)) return null;
   return <Button icon={mdiCast} label={t("Play on …")} onClick={open} />;
 }
 

@@ -4,7 +4,7 @@ import { mdiCast, mdiCastOff, mdiCellphone, mdiPlus, mdiRefresh } from "@mdi/js"
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { get } from "../requests/client";
-import type { Item, Renderer, Renderers } from "../api/types";
+import type { Renderer, Renderers } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { AddScreen } from "../household/add_screen";
 import { complain } from "../state/notices";
@@ -13,7 +13,6 @@ import { Button } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Failure, Loading } from "../ui/states";
 import { disconnect, playHere, playOn as choose } from "./choice";
-import { playOne } from "./commands";
 import { current, remote } from "./output";
 import type { Target } from "./remote";
 import { t } from "../words/words";
@@ -93,14 +92,13 @@ function Chooser({ play, close, children }: ChooserProps): JSX.Element {
 }
 
 /**
- * Lets the person choose an output, and then plays `what` there. Without it, playback moves.
+ * Lets the person choose an output, and then calls `play`. Without it, playback moves.
  * `here` makes what is offered in place of this device.
  */
 export function playOn(
-  what?: Item | (() => unknown),
+  play?: () => unknown,
   here?: (close: () => void) => ComponentChildren,
 ): void {
-  const play = typeof what === "object" ? () => playOne(what) : what;
   void openDialog((close) => (
     <Chooser play={play} close={close}>
       {here?.(close)}

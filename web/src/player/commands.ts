@@ -5,10 +5,11 @@ import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../re
 import type { Item } from "../api/types";
 import { parseRoute } from "../state/route";
 import { isPlayable, isSlide } from "../library/contents";
-import { sequenceOf, type Sequence } from "../library/paged_list";
+import { PagedList, sequenceOf, type Sequence } from "../library/paged_list";
 import { complain, tell } from "../state/notices";
 import { route } from "../state/router";
 import { homeId } from "../state/session";
+import { closeDialogs } from "../ui/dialog";
 import { show } from "./choice";
 import { unlockVideo } from "./film_element";
 import { drawSongs } from "./mix";
@@ -158,6 +159,16 @@ function tellWhereShown(more = ""): void {
 export async function playSlides(list: Sequence, first: number): Promise<void> {
   if (player.isRemote.value) await sendSlides(list, first);
   else openViewer(list, first, true);
+}
+
+/** Plays the entry `index` of a list with what a tap on it would bring along. */
+export async function playListed(list: Sequence, index: number, item: Item): Promise<void> {
+  if (item.kind === "audio" && list instanceof PagedList)
+    return playFrom(list.listing, index, item);
+  if (item.kind !== "image") return playOne(item);
+  // A second viewer must not open above the one whose menu this is.
+  if (!player.isRemote.value) closeDialogs();
+  await playSlides(list, index);
 }
 
 /** The home says which files a slide show of the container has, as it does for a TV. */

@@ -180,7 +180,7 @@ function FullPlayer({ close }: { close: () => void }) {
               )}
               <SleepButton on={player.output.value} item={item} />
               <PlayOnButton />
-              <MoreButton item={item} />
+              <MoreButton item={item} play={false} />
             </div>
             {urlOf(item, "lyrics") && isReading ? (
               <LyricsPanel key={item.id} item={item} />

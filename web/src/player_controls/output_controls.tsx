@@ -14,7 +14,7 @@ import {
 } from "@mdi/js";
 import type { JSX } from "preact";
 import type { Item } from "../api/types";
-import { sentence } from "../requests/client";
+import { isOffline, sentence } from "../requests/client";
 import { dialogs } from "../items/menu";
 import { tell } from "../state/notices";
 import { canPlayOn } from "../state/session";
@@ -28,7 +28,7 @@ import { plural, t } from "../words/words";
 const chooseOutput = async (): Promise<void> => (await dialogs()).playOn();
 
 export function PlayOnButton(): JSX.Element | null {
-  if (!canPlayOn()) return null;
+  if (!canPlayOn() || (isOffline.value && !isRemote.value)) return null;
   const [icon, look] = isRemote.value ? [mdiCastConnected, "is-on"] : [mdiCast, ""];
   return <Button icon={icon} label={t("Play on …")} class={look} onClick={chooseOutput} />;
 }

@@ -12,11 +12,10 @@ import {
 } from "@mdi/js";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { about } from "../text/format";
 import { Cover } from "../items/cover";
-import { obstacleOf } from "../library/contents";
+import { mayAskHome, obstacleOf } from "../library/contents";
 import { Words } from "../items/items";
 import { dialogs } from "../items/menu";
 import { Button } from "../ui/controls";
@@ -80,7 +79,7 @@ function actionsOn(listed: Entries): RowAction[] {
   const save = { text: t("Add to playlist"), icon: mdiPlaylistPlus, run: on(addToPlaylist) };
   return [
     { text: t("Play next"), icon: mdiPlaylistPlay, run: on(playNext) },
-    ...(linkSecret ? [] : [save]),
+    ...(mayAskHome() ? [save] : []),
     { text: t("Remove from queue"), icon: mdiPlaylistRemove, run: on(remove) },
   ];
 }
@@ -100,7 +99,7 @@ function showEarlier(count: number): string {
 
 function QueueHead(): JSX.Element {
   const { entries, index } = player.queue.value;
-  const isMusic = !linkSecret && player.current.value?.kind === "audio";
+  const isMusic = mayAskHome() && player.current.value?.kind === "audio";
   return (
     <div class="queue-head">
       <div class="words">
