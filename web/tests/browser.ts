@@ -97,7 +97,7 @@ async function serveFrom(context: BrowserContext, folder: string): Promise<void>
  * Drawing takes most of Chromium's time without a GPU, and a transparent page is not drawn. It is
  * still laid out, plays and takes clicks. Axe would pass over it, so `inspect` makes it opaque.
  */
-function makeTransparent(): void {
+export function makeTransparent(): void {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync("html:not([data-drawn]) { opacity: 0 }");
   document.adoptedStyleSheets = [sheet];
