@@ -42,7 +42,7 @@ async function askMark(listing: Listing): Promise<string> {
  */
 export function useFollowing(listing: Listing, shown?: () => string | undefined): void {
   useEffect(() => {
-    const asked = shown ? undefined : askMark(listing).catch(() => "");
+    const asked = shown || isOffline.peek() ? undefined : askMark(listing).catch(() => "");
     const check = async (): Promise<boolean> => {
       const known = shown ? shown() : await asked;
       return known !== undefined && known !== (await askMark(listing));

@@ -9,6 +9,7 @@ import {
   listOffset,
   sectionTops,
   visibleSections,
+  type Cell,
   type Grid,
 } from "./windowing";
 
@@ -108,6 +109,27 @@ function useReveal(element: RefObject<HTMLElement>, grid: Grid, wanted?: { index
   });
 }
 
+/** When cells come or go above the screen, this scrolls along, so that those on it stay there. */
+function useAnchor(grid: Grid, first: Cell | undefined, idAt: VirtualProps["idAt"]) {
+  const total = grid.counts.reduce((sum, count) => sum + count, 0);
+  const anchor = useRef<Cell & { id: string }>();
+  // A new length is known before the page that holds the anchor has come.
+  const anchoredTotal = useRef(total);
+  useLayoutEffect(() => {
+    const [last, grown] = [anchor.current, total - anchoredTotal.current];
+    const idThere = last && idAt?.(last.index);
+    for (let by = 1; last && idThere !== last.id && by <= Math.abs(grown); by += 1) {
+      const index = last.index + by * Math.sign(grown);
+      if (idAt?.(index) !== last.id) continue;
+      anchor.current = { ...last, index, top: cellTop(grid, index) };
+      anchoredTotal.current = total;
+      return scrollBy(0, anchor.current.top - last.top);
+    }
+    const id = first && idAt?.(first.index);
+    if (id || !first) anchor.current = first && id ? { ...first, id } : undefined;
+  });
+}
+
 export interface VirtualHandle {
   scrollToSection(section: number): void;
   /** The index of the first cell of which most is on the screen. */
@@ -123,6 +145,8 @@ interface VirtualProps {
   onRange?: (first: number, last: number) => void;
   handle?: RefObject<VirtualHandle>;
   reveal?: { index: number };
+  /** Names the item of a cell, once that is known. */
+  idAt?: (index: number) => string | undefined;
 }
 
 export function Virtual({ counts, shape, titles, cell, onRange, handle, ...rest }: VirtualProps) {
@@ -143,6 +167,7 @@ export function Virtual({ counts, shape, titles, cell, onRange, handle, ...rest 
   useEffect(() => {
     if (first !== undefined && last !== undefined) onRange?.(first, last);
   });
+  useAnchor(grid, view.from > 0 ? cells.find(({ top }) => top >= view.from) : undefined, rest.idAt);
   if (handle) {
     const start = () => scrollY + (element.current?.getBoundingClientRect().top ?? 0);
     const scrollToSection = (at: number) =>
