@@ -31,6 +31,8 @@ type SiteKey =
   | "token"
   | "clocks"
   | "chromiumFlag"
+  | "word"
+  | "background"
   | "data";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
 
@@ -104,12 +106,17 @@ export function makeTransparent(): void {
 }
 
 /** A page in a profile of its own. The phone journey checks certificates; these tests do not. */
-export async function open(url: string, viewport = desktop, hasTouch = false): Promise<Page> {
+export async function open(
+  url: string,
+  viewport = desktop,
+  hasTouch = false,
+  locale = "en-GB",
+): Promise<Page> {
   const context = await browser.newContext({
     viewport,
     hasTouch,
     ignoreHTTPSErrors: true,
-    locale: "en-GB",
+    locale,
     // Without a GPU, every frame of a spinner is drawn by the CPU.
     reducedMotion: sweep("reduce", "no-preference"),
   });
@@ -164,16 +171,18 @@ export async function find(page: Page, title: string): Promise<void> {
 }
 
 /** Asks the API as the page's login. */
-export const ask = <T>(page: Page, path: string, method = "GET") =>
+export const ask = <T>(page: Page, path: string, method = "GET", json?: object) =>
   page.evaluate(
-    async ({ path, method }) => {
+    async ({ path, method, body }) => {
       const headers = {
         "Hearth-Page": "1",
         "Hearth-Page-Key": localStorage.getItem("page-key") ?? "",
+        ...(body && { "Content-Type": "application/json" }),
       };
-      return (await fetch(`/api/v1/${path}`, { method, headers })).json() as Promise<T>;
+      const answer = await fetch(`/api/v1/${path}`, { method, headers, body });
+      return (answer.status === 204 ? undefined : answer.json()) as Promise<T>;
     },
-    { path, method },
+    { path, method, body: JSON.stringify(json) },
   );
 
 /** It asks ever more seldom, so what it waits for has to last. */
@@ -222,7 +231,7 @@ export async function plays(page: Page, seconds = 0.1, selector = activeAudio): 
   return playback(page, selector);
 }
 
-async function findings(page: Page): Promise<string[]> {
+export async function findings(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axeSource);
   return page.evaluate(async () => {
     document.documentElement.toggleAttribute("data-drawn", true);
@@ -238,6 +247,12 @@ async function findings(page: Page): Promise<string[]> {
   });
 }
 
+/** Saves a picture in the folder that HEARTH_SCREENSHOTS names, if it names one. */
+export async function screenshot(page: Page, name: string): Promise<void> {
+  const file = `${name.replace(/\W+/g, "-")}-${page.viewportSize()?.width}.png`;
+  if (screenshots) await page.screenshot({ path: join(screenshots, file) });
+}
+
 const scrollsSideways = (page: Page) =>
   page.evaluate(async () => {
     await new Promise((settle) => requestAnimationFrame(() => requestAnimationFrame(settle)));
@@ -249,7 +264,6 @@ const scrollsSideways = (page: Page) =>
 /**
  * Checks the screen as it is for overflow and with axe, at 360 px in the dark theme and on a
  * desktop in the light one. The quick command runs axe only at the size nearest to the page's own.
- * With HEARTH_SCREENSHOTS naming a folder, it also saves both there.
  */
 export async function inspect(page: Page, name: string): Promise<void> {
   const viewport = page.viewportSize() ?? desktop;
@@ -262,8 +276,7 @@ export async function inspect(page: Page, name: string): Promise<void> {
     if (isThorough) await page.emulateMedia({ colorScheme: size === phone ? "dark" : "light" });
     if (await scrollsSideways(page)) found.push(`it scrolls sideways at ${size.width} px`);
     if (isThorough) found.push(...(await findings(page)));
-    if (screenshots)
-      await page.screenshot({ path: join(screenshots, `${name}-${size.width}.png`) });
+    await screenshot(page, name);
   }
   await page.setViewportSize(viewport);
   assert.deepEqual(found, [], name);

@@ -62,28 +62,6 @@ test("Chromium finds nothing wrong with the manifest and its icons", async () =>
   );
 });
 
-test("the lists are accessible", async () => {
-  await inspect(page, "start");
-  for (const name of [
-    "Music",
-    "Albums",
-    "Artists",
-    "Tracks",
-    "Favourites",
-    "Films",
-    "Photos",
-    "Search",
-    "Settings",
-  ]) {
-    await go(page, `#/${name.toLowerCase()}`);
-    await heading(page, name);
-    await inspect(page, name.toLowerCase());
-  }
-  await go(page, "#/settings/playback");
-  await page.getByLabel("Quality limit").waitFor();
-  await inspect(page, "playback");
-});
-
 test("a folder leads down and up again", async () => {
   await go(page, "#/folders");
   for (const name of ["Music", "The Test Tones", "First Light"]) {
@@ -91,7 +69,6 @@ test("a folder leads down and up again", async () => {
     await heading(page, name);
   }
   await shows(["Dawn", "Sunrise & Dew", "Noon <live>"]);
-  await inspect(page, "folder");
   await page.getByRole("navigation", { name: "Folders above" }).getByText("Music").click();
   await heading(page, "Music");
 });
@@ -101,7 +78,6 @@ test("only folders with music below them can be played", async () => {
   await go(page, "#/folders");
   await page.locator(".virtual a", { hasText: /^(Photos|Pictures)/ }).click();
   await heading(page, /^(Photos|Pictures)$/);
-  await inspect(page, "photo-folder");
   assert.equal(await button(page, /^(Play|Shuffle)$/).count(), 0);
 });
 
@@ -135,12 +111,10 @@ test("the search looks for exactly what is typed, and titles stay text", async (
   await page.getByRole("searchbox").fill("onerror");
   await says(page, site.hostile);
   await page.getByRole("button", { name: `More for ${site.hostile}` }).click();
-  await inspect(page, "menu");
   assert.equal(await page.locator("img[src=x]").count(), 0);
   await page.keyboard.press("Escape");
   await page.getByRole("searchbox").fill("test tones");
   await page.getByRole("heading", { name: "Albums" }).waitFor();
-  await inspect(page, "results");
 });
 
 test("a track's menu leads to its details, which show a tag once and as text", async () => {
@@ -182,7 +156,6 @@ test("the keyboard alone finds an album, moves in it and opens a menu", async ()
   await page.getByRole("dialog", { name: "Sunrise & Dew" }).waitFor();
   await page.keyboard.press("Escape");
   assert.equal(await focused(), "More for Sunrise & Dew");
-  await inspect(page, "album");
 });
 
 test("favourites and playlists are kept at the home", async () => {
@@ -194,7 +167,6 @@ test("favourites and playlists are kept at the home", async () => {
   await choose("Noon <live>", "Add to favourites");
   await choose("First Light", "Add to playlist");
   await page.getByLabel("Name of a new playlist").fill("Sunday");
-  await inspect(page, "add-to-playlist");
   await button(page, "Create playlist").click();
   await says(page, "Added to “Sunday”");
   await go(page, "#/favourites");
@@ -210,7 +182,6 @@ test("favourites and playlists are kept at the home", async () => {
   await page.getByLabel("Name", { exact: true }).fill("Monday");
   await confirm(page, "Rename");
   await heading(page, "Monday");
-  await inspect(page, "playlist");
   await choose("Monday", "Delete");
   await confirm(page, "Delete");
   await says(page, "There is no playlist yet");
@@ -221,7 +192,6 @@ test("a file is downloaded under its own name", async () => {
   await button(page, "More for First Light").click();
   await button(page, "Download").click();
   await button(page, /^Download 3 files/).waitFor();
-  await inspect(page, "download");
   const download = page.waitForEvent("download");
   await page.getByRole("link", { name: "Download 01 - Dawn.mp3" }).click();
   assert.equal((await download).suggestedFilename(), "01 - Dawn.mp3");

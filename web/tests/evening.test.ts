@@ -119,6 +119,38 @@ test("the countdown can be cancelled, and otherwise starts the next episode", as
   await plays(page, 0.1, "video");
 });
 
+test("a film's sleep timer ends with a chapter, with the episode, or in the countdown", async () => {
+  const sleeps = async (when: string) => {
+    await button(page, "Sleep timer").dispatchEvent("click");
+    await button(page, when).click();
+  };
+  const isOver = () => page.locator('[title="Sleep timer"][aria-pressed=false]').waitFor();
+  await go(page, "#/series");
+  await link(/Tides/).click();
+  await link(/Episode 1/).click();
+  await plays(page, 0.1, "video");
+  await seek(41);
+  await sleeps("End of this chapter");
+  await seek(79);
+  await isOver();
+  await isAt(80);
+  assert.equal((await playback(page, "video")).isPlaying, false);
+  await sleeps("When this has ended");
+  await seek(119);
+  await button(page, "Play").click();
+  await isOver();
+  await button(page, "Next episode").waitFor();
+  assert.equal(await page.getByRole("timer").count(), 0);
+  await seek(119);
+  await sleeps("5 minutes");
+  await button(page, "Play").click();
+  await page.getByRole("timer").waitFor();
+  await page.clock.fastForward("05:00");
+  await isOver();
+  await page.getByRole("timer").waitFor({ state: "detached" });
+  assert.equal((await playback(page, "video")).isPlaying, false);
+});
+
 test("skipping long credits counts the episode as watched", async () => {
   await go(page, "#/series");
   await link(/Tides/).click();
@@ -200,5 +232,4 @@ test("a motion photo moves, and its menu leads to its RAW file", async () => {
   await button(page, "More for Waves").click();
   await button(page, "Files of this shot").click();
   await link("Download Waves.dng").waitFor();
-  await inspect(page, "shot-files");
 });

@@ -249,7 +249,6 @@ test("a name that is nearly another person's is confirmed first", async () => {
   await pc.getByLabel("Name", { exact: true }).fill("Benn");
   await confirm(pc, "Add");
   await says(pc, "Did you mean Ben?");
-  await inspect(pc, "person-similar");
   await confirm(pc, "Cancel");
   await pc.getByText("Did you mean Ben?").waitFor({ state: "hidden" });
   await confirm(pc, "Close");

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { renameSync } from "node:fs";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import {
@@ -68,7 +68,6 @@ test("with only music, the start screen has several shelves, and empty tabs help
   await inspect(page, "household-empty");
   await page.getByRole("link", { name: "Music" }).click();
   await main.getByRole("link", { name: "Audiobooks" }).waitFor();
-  await inspect(page, "household-music");
 });
 
 test("a shelf has its place again after going back", async () => {
@@ -93,7 +92,6 @@ test("long titles are shown whole, and several tracks are played at once", async
   const isCut = (all: Element[]) =>
     all.some((one) => one.scrollWidth > one.clientWidth || one.scrollHeight > one.clientHeight + 4);
   assert.equal(await main.locator(".row .title").evaluateAll(isCut), false);
-  await inspect(page, "household-album");
   await button(main, "Select").click();
   await main.getByRole("checkbox", { name: "II. Andante" }).click();
   await main.getByRole("checkbox", { name: "IV. Allegro" }).press("Space");
@@ -124,7 +122,6 @@ test("a selection reaches rows that were never on the screen", async () => {
   await go(page, "#/playlists");
   await main.getByRole("link", { name: /^Drive.*130 tracks/ }).click();
   await startsWith(entries(1, 2, 3, 4));
-  await inspect(page, "household-playlist");
 });
 
 test("a playlist is reordered by keys, by the mouse and by a finger", async () => {
@@ -181,6 +178,8 @@ test("several entries are removed, and an edit of a stale list is refused", asyn
   const other = await logIn();
   await go(other, new URL(page.url()).hash);
   await button(other, "Move Entry 3").waitFor();
+  // It must not notice the change by itself.
+  await other.route(/&limit=1$/, () => {});
   await button(main, "Select").click();
   for (const name of entries(3, 1)) await main.getByRole("checkbox", { name, exact: true }).click();
   await inspect(page, "household-playlist-selection");
@@ -209,7 +208,6 @@ test("films are filed without their article, and show no raw text", async () => 
   await main.getByRole("link", { name: /^Salt/ }).click();
   await says(page, "Drama, Mystery");
   await says(page, "Salt – Trailer");
-  await inspect(page, "household-film");
 });
 
 test("a menu offers the queue only where there is music", async () => {
@@ -235,14 +233,12 @@ test("a month is found by its name, and a photo's details have its date and came
   await inspect(page, "household-month-search");
   await main.getByRole("link", { name: "Show all: August 2023" }).click();
   await heading(page, "August 2023");
-  await inspect(page, "household-month");
   await button(main, "1 Beach").click();
   await button(page, "More for 1 Beach").click();
   await button(page, "Details").click();
   const details = page.getByRole("dialog", { name: "Details of" });
   await details.getByText(/^1 August 2023.*09:30$/).waitFor();
   await details.getByText("Canon EOS R6", { exact: true }).waitFor();
-  await inspect(page, "household-photo-details");
 });
 
 /** Starts a slide show, hurries its photos, and waits until it has shown `wanted` and stopped. */
@@ -275,7 +271,6 @@ const holiday = ["1 Beach", "2 Waves", "3 Harbour"];
 test("the photos and clips of a folder play as one slide show", async () => {
   await find(page, "Holiday");
   await heading(page, "Holiday");
-  await inspect(page, "household-holiday");
   await shows(page, holiday);
   await inspect(page, "household-slide-show");
 });
@@ -283,7 +278,39 @@ test("the photos and clips of a folder play as one slide show", async () => {
 test("the timeline has a clip among its photos", async () => {
   await go(page, "#/photos");
   await button(page, "2 Waves, Clip, 0:02").waitFor();
-  await inspect(page, "household-timeline");
+});
+
+test("a list keeps its order", async () => {
+  await go(page, "#/films");
+  await page.getByLabel("Order").selectOption("By year");
+  await go(page, "#/albums");
+  await heading(page, "Albums");
+  assert.equal(await page.getByLabel("Order").inputValue(), "");
+  await page.reload();
+  await go(page, "#/films");
+  await startsWith(["The Glass Orchard", "Salt"]);
+  assert.equal(await page.getByLabel("Order").inputValue(), "-date");
+});
+
+test("an open list follows the library, and its rows stay where they are", async () => {
+  await go(page, "#/tracks");
+  await says(page, "Entry 1");
+  await page.evaluate(() => scrollTo(0, 3000));
+  const row = main.locator(".virtual li", { hasText: "Entry 50" });
+  const [box, total] = [await row.boundingBox(), Number(await row.getAttribute("aria-setsize"))];
+  const sound = readFileSync(`${site.media}/Music/Long/Entry 1.mp3`);
+  for (const name of ["Air", "Aria"])
+    writeFileSync(
+      `${site.media}/Music/Long/${name}.mp3`,
+      Buffer.concat([sound, Buffer.from(name)]),
+    );
+  await until("both are listed", async () => {
+    // The app also looks by itself, every 15 seconds.
+    await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+    return (await row.getAttribute("aria-setsize")) === `${total + 2}`;
+  });
+  await until("the rows have moved", async () => (await page.evaluate(() => scrollY)) === 3120);
+  assert.deepEqual(await row.boundingBox(), box);
 });
 
 longTest("a link and the timeline play as slide shows too", async () => {

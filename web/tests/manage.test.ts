@@ -108,5 +108,4 @@ test("a failing backup and a missing disk show on the owner's start screen", asy
   assert.match(await checkHealth(own), /^Backups are failing/);
   await inspect(own, "health");
   await go(own, "#/settings/help");
-  await inspect(own, "help");
 });

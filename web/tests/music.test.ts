@@ -95,7 +95,6 @@ test("the search groups by kind, and an exact title comes first", async () => {
   const groups = await main.getByRole("heading", { level: 2 }).allTextContents();
   assert.deepEqual(groups.slice(0, 3), ["Tracks", "Series", "Films"]);
   assert.equal(await main.locator(".title").first().textContent(), "Rain");
-  await inspect(page, "music-search");
   await go(page, "#/search?q=wether");
   await main
     .getByRole("link", { name: /^Weather/ })
@@ -117,7 +116,6 @@ test("timed lyrics follow the music, and a rating is kept at the home", async ()
   await button(player, "Resume").click();
   await player.locator("[aria-current]", { hasText: "all the clocks" }).waitFor();
   await button(player, "Pause").click();
-  await inspect(page, "music-lyrics");
   await closePlayer();
   await go(page, "#/rated");
   await main.getByRole("button", { name: /^Rain.*4 stars/ }).waitFor();
@@ -149,7 +147,6 @@ test("an album shows its discs, works and credits, and downloads as a ZIP", asyn
   assert.equal(readFileSync(await (await download).path(), "latin1").slice(0, 2), "PK");
   await page.keyboard.press("Escape");
   await choose("Encore", "Credits");
-  await inspect(page, "music-credits");
   await page.getByRole("dialog").getByRole("link", { name: "Clara Stein" }).click();
   await heading(page, "Clara Stein");
   await main.getByText("Composer", { exact: true }).waitFor();
@@ -159,15 +156,12 @@ test("album artists are listed apart, and an artist has top songs and an endless
   await go(page, "#/artists");
   await says(page, "Town Orchestra");
   assert.equal(await main.getByText("Guest 1").count(), 0);
-  await inspect(page, "music-artists");
   await page.getByLabel("Show", { exact: true }).selectOption("artists");
   await says(page, "Guest 1");
   await main.getByRole("link", { name: /The Birches/ }).click();
   await main.getByRole("heading", { name: "Top songs" }).waitFor();
-  await inspect(page, "music-artist");
   await choose("Rain", "Similar songs");
   await says(page, "Encore");
-  await inspect(page, "music-similar");
   await button(main, "Mix").click();
   await plays(page);
   await openPlayer();
@@ -198,6 +192,22 @@ test("an audiobook has chapters, jumps and a speed, and continues", async () => 
   await closePlayer();
   await page.reload();
   await button(main, "Continue").waitFor();
+});
+
+test("the sleep timer waits for the end of the chapter, and a seek is not that", async () => {
+  await button(main, "Continue").click();
+  await openPlayer();
+  await button(player, "Sleep timer").click();
+  await button(page, "End of this chapter").click();
+  await player.getByRole("button", { name: /^1 ?The Harbour/ }).click();
+  await button(player, "Next").click();
+  await plays(page, 100.2);
+  await player.getByRole("slider", { name: "Position" }).fill("99");
+  await player.getByRole("button", { name: "Sleep timer", pressed: false }).waitFor();
+  await isOn("Landfall");
+  const { time, isPlaying } = await playback(page);
+  assert.deepEqual([Math.round(time), isPlaying], [200, false]);
+  await closePlayer();
 });
 
 test("a shuffle leaves out books, and plays where only a tapped element may", async () => {

@@ -151,6 +151,46 @@ test("the sleep timer pauses either output, and the music comes back at its plac
   assert.ok(await isSilent(page));
 });
 
+/** Undo is offered for ten seconds, which a slow machine may miss, so the page presses it itself. */
+async function undoes(told: string, change: () => Promise<void>): Promise<void> {
+  const undone = page.waitForFunction(
+    (text) => {
+      const offer = document.querySelector<HTMLElement>(".notice .button");
+      return offer?.previousSibling?.textContent === text && (offer.click(), true);
+    },
+    told,
+    { polling: 50 },
+  );
+  await Promise.all([undone, change()]);
+}
+
+test("a queue that was replaced or cleared comes back at its place, on either output", async () => {
+  await button(player(), "Resume").click();
+  await player().getByRole("slider", { name: "Position" }).fill("50");
+  for (const output of ["TV", "This device"]) {
+    const goesOn = async (): Promise<void> => {
+      await button(bar(), /^Open the player.*Crane/).waitFor({ state: "attached" });
+      await (output === "TV" ? tvPlays(50) : plays(page, 50));
+      if (!(await player().isVisible())) await openPlayer();
+      await hasQueue("Anchor Daisy Crane");
+    };
+    await playOn(output, player());
+    await goesOn();
+    await button(player(), "Close the player").click();
+    await find(page, "Meadow");
+    await undoes("The queue was replaced.", () => button(page.getByRole("main"), /^Elder/).click());
+    await goesOn();
+    for (const titles of ["Daisy Elder", "Anchor Daisy Crane"]) {
+      await button(player(), "Bring back the last queue").click();
+      await hasQueue(titles);
+    }
+    await goesOn();
+    await undoes("The queue was cleared.", () => button(player(), "Clear").click());
+    await goesOn();
+  }
+  await button(player(), "Pause").click();
+});
+
 test("several tracks of the queue are removed at once", async () => {
   await button(player(), "Select").click();
   for (const name of ["Anchor", "Daisy"]) await player().getByRole("checkbox", { name }).click();
@@ -296,4 +336,26 @@ test("a screen that vanishes is shown as gone, and this device goes on from its 
   assert.ok(time >= 90 && time < 120, `${time}`);
   await openPlayer();
   await hasQueue("Daisy Elder");
+});
+
+test("after three episodes that nobody has touched, the fourth waits for an answer", async () => {
+  const watcher = await logIn();
+  await watcher.clock.install();
+  await go(watcher, "#/series");
+  await watcher.getByRole("link", { name: /Tide Tables/ }).click();
+  await watcher.getByRole("link", { name: /Episode 1/ }).click();
+  for (const episode of ["Episode 1", "Episode 2", "Episode 3"]) {
+    await until(`${episode} begins`, async () => {
+      await watcher.clock.runFor(1000);
+      return watcher.locator(".watch h1", { hasText: episode }).isVisible();
+    });
+    await plays(watcher, 0.1, "video");
+    await watcher.$eval("video", (film) => (film.currentTime = film.duration - 0.5));
+  }
+  await says(watcher, "Are you still watching?");
+  assert.equal(await watcher.getByRole("timer").count(), 0);
+  await button(watcher, "Next episode").click();
+  await heading(watcher, "Episode 4");
+  await plays(watcher, 0.1, "video");
+  await watcher.context().close();
 });

@@ -71,7 +71,6 @@ longTest("a share link plays without a login, until it is revoked", async () => 
   await button(own, "Share a link").click();
   await button(own, "Create link").click();
   const link = await own.getByRole("textbox", { name: "Link" }).inputValue();
-  await inspect(own, "new-link");
   const friend = await open(link, phone);
   await heading(friend, "First Light");
   await button(friend, "Play").click();

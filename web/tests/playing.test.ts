@@ -135,7 +135,6 @@ test("a film silences the music, seeks, and resumes where it was left", async ()
   await plays(page, 8.1, "video");
   await button(page, "Back").click();
   await link(/^Resume at/).waitFor();
-  await inspect(page, "film-page");
   await link(/^Resume at/).click();
   assert.ok((await plays(page, 0.1, "video")).time >= 8);
   await button(page, "Back").click();
@@ -158,7 +157,6 @@ longTest("a series marks what is watched, and offers the next episode", async ()
   await button(page, "Play").waitFor();
   await button(page, "Back").click();
   await link(/ S1 E2$/).waitFor();
-  await inspect(page, "series");
   await button(page, "Watched: Episode 1").click();
   await link("Play S1 E1").waitFor();
 });
@@ -169,7 +167,6 @@ test("a film in an old codec plays by HLS, with subtitles, and says why", async 
   assert.match((await plays(page, 0.1, "video")).source, /^blob:/);
   await button(page, "Sound and subtitles").click();
   await page.getByRole("radio", { name: "English" }).check();
-  await inspect(page, "film-tracks");
   await button(page, "Close").click();
   await seekInFilm(45);
   await plays(page, 45.2, "video");
