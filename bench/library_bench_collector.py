@@ -33,6 +33,7 @@ SEARCHED = [f"view={view}&" for view in
 WORDS = ["the", files.RARE_WORD, "xylofonist", "nowhere", "blue night", "a", "лоба"]
 SUBSONIC_LISTS: dict[str, tuple[str, dict[str, str | int]]] = {
     "getArtists": ("getArtists", {}),
+    "getArtists again": ("getArtists", {}),  # Without the first request after a start.
     "getGenres": ("getGenres", {}),
     "20 newest albums": ("getAlbumList2", {"type": "newest", "size": 20}),
     "20 frequent albums": ("getAlbumList2", {"type": "frequent", "size": 20}),
