@@ -10,12 +10,14 @@
 
 #include "checkout_paths.hpp"
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
 #include <optional>
 #include <set>
 #include <string>
+#include <unistd.h>
 #include <utility>
 #include <vector>
 
@@ -52,10 +54,23 @@ bool hunt_in_raft_swarm(const Mutant& mutant) {
   return false;
 }
 
+/// Becomes the script, which prints the row. It returns only if that cannot start.
+bool hunt_in_model(std::string mutant) {
+  std::string script = HEARTH_SOURCE_DIR "/tests/mutants/hunt_in_model.sh";
+  auto build = std::filesystem::read_symlink("/proc/self/exe").parent_path().string();
+  const std::array<char*, 4> words{script.data(), build.data(), mutant.data(), nullptr};
+  ::execv(script.c_str(), words.data());
+  fmt::print(stderr, "hearth-mutants: {} does not start\n", script);
+  return false;
+}
+
 /// Other checkers may speak as well: only that of the mutant's promise counts.
 bool hunt(const Mutant& mutant) {
   if (mutant.drill == mutants::raft_swarm) {
     return hunt_in_raft_swarm(mutant);
+  }
+  if (mutant.drill == mutants::access_model) {
+    return hunt_in_model(mutant.name);
   }
   const auto drill = load(mutant.drill);
   std::string others = "no other checker spoke";
@@ -110,6 +125,9 @@ std::optional<std::pair<std::uint64_t, std::string>> first_failure(std::string_v
 
 /// Without a mistake it holds, with each of the seeds that mutants are hunted with.
 bool hunt_nothing(std::string_view ground) {
+  if (ground == mutants::access_model) {
+    return hunt_in_model({});
+  }
   const auto name = fmt::format("{}{}", no_mutant, ground);
   std::uint64_t seeds = 0;
   if (const auto failure = first_failure(ground, seeds)) {
@@ -121,8 +139,8 @@ bool hunt_nothing(std::string_view ground) {
 }
 
 int replay(const Mutant& mutant, std::uint64_t seed) {
-  if (mutant.drill == mutants::raft_swarm) {
-    fmt::print(stderr, "hearth-mutants: only drills can be replayed, not the Raft swarm\n");
+  if (mutant.drill == mutants::raft_swarm || mutant.drill == mutants::access_model) {
+    fmt::print(stderr, "hearth-mutants: only drills can be replayed, not {}\n", mutant.drill);
     return 2;
   }
   sim::ReplaySettings settings;

@@ -12,7 +12,7 @@ struct Mutant {
   std::string name;
   /// Whose checker must notice: "P1", "no error lines", "steady state"; any of the swarm's: "Raft".
   std::string promise;
-  std::string drill;  ///< That makes it matter: a file of drills/, or `raft_swarm`.
+  std::string drill;  ///< That makes it matter: a file of drills/, or one of the two names below.
   std::string says;   ///< What was done wrong.
 };
 
@@ -26,6 +26,9 @@ inline constexpr std::string_view objectives = "objectives";
 /// In place of a drill: groups of replicas alone, tests/actors/replication/raft_swarm.hpp.
 inline constexpr std::string_view raft_swarm = "raft-swarm";
 inline constexpr std::uint64_t raft_swarm_seeds = 50'000;
+
+/// In place of a drill: the model test of access, on real processes. See hunt_in_model.sh.
+inline constexpr std::string_view access_model = "access-model";
 
 /// Every mutant there is, by file and name. Exits if the table cannot be read.
 [[nodiscard]] const std::vector<Mutant>& all();

@@ -1,8 +1,8 @@
 """Drives a real home through random steps, and compares what each user gets with a model.
 
-HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The long run's four fail if a
-link does not check its file's content, or if a rebuilt catalogue gives out a folder's id again.
-The quick run has one seed, and finds those two faults with lost_access_test.
+HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The long run's four of the first
+case fail if a link does not check its file's content, or if a rebuilt catalogue gives out a
+folder's id again. The quick run has one seed, and finds those two faults with lost_access_test.
 """
 
 import json
@@ -15,7 +15,9 @@ import unittest
 
 from access.model_household import PERSONS, Household
 from access.model_media import BALLAST
+from access.model_releases import FIRST_SIZE
 from access.model_users import App, Screen
+from access.model_works import ManagedHousehold, Marks, playlist_name
 from suite import sweep
 
 STEPS = sweep(12, 30)
@@ -25,16 +27,22 @@ class AccessModelTest(unittest.TestCase):
     maxDiff = None
 
     def test_nobody_gets_more_than_they_were_given_and_nothing_is_lost_unreported(self):
+        self.run_seeds(Household, sweep(1, 4), STEPS)
+
+    def test_every_work_that_has_a_file_has_its_history_and_nobody_gets_more(self):
+        self.run_seeds(ManagedHousehold, sweep(2, 4), STEPS + 3)  # Three steps set the scene.
+
+    def run_seeds(self, household, count, steps):
         first = int(os.environ.get("HEARTH_SEED", "1"))
-        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", sweep(1, 4)))):
+        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", count))):
             with (
                 self.subTest(seed=seed),
                 tempfile.TemporaryDirectory(prefix="hearth-") as work,
-                Household(pathlib.Path(work), seed) as self.home,
+                household(pathlib.Path(work), seed) as self.home,
             ):
                 self.chance, story = random.Random(seed), []
                 try:
-                    for _ in range(STEPS):
+                    for _ in range(steps):
                         story.append(self.home.step())
                         self.check()
                 except Exception as failure:
@@ -48,6 +56,9 @@ class AccessModelTest(unittest.TestCase):
         for person in (None, *PERSONS):
             if user := self.home.login_of(person) if person else self.home.owner:
                 self.check_lists(user, person)
+                seen = self.home.seen_releases(user) if self.home.now.marks else {}
+                for releases in filter(None, seen.values()):
+                    self.check_history(user, person, releases)
 
     def check_library(self):
         """The owner sees the disk as it is. That tells which node each id stands for now."""
@@ -114,8 +125,11 @@ class AccessModelTest(unittest.TestCase):
         shown = {
             each["title"]: user.page(f"items?parent={each['id']}")
             for each in user.page("views/playlists")
+            if not each["title"].startswith("Work ")
         }
-        shown["favourites"] = user.page("views/favourites")
+        shown["favourites"] = [
+            each for each in user.page("views/favourites") if each.get("size", 0) < FIRST_SIZE
+        ]
         kept = {
             name: set(songs)
             for (owner, name), songs in self.home.now.lists.items()
@@ -131,6 +145,25 @@ class AccessModelTest(unittest.TestCase):
             self.assertEqual(found - songs, set(), f"{user} has gained these in {name}")
             playable = self.nodes_in([item for item in items if not item.get("missing")])
             self.assertEqual(playable, songs & visible & set(self.home.ids), f"{name} of {user}")
+
+    def check_history(self, user, person, releases):
+        """`releases` are those of one work that the user sees."""
+        work = releases[0].work
+        ids, lost = self.home.ids, f"{user} has lost the history of {work.folder}"
+        cards = [[ids[file] for file in each.cards] for each in releases]
+        shown = [{Marks.of(user.call(f"items/{card}")) for card in each} for each in cards]
+        wanted = {self.home.now.marks.get((person, work), Marks.of({}))}
+        if work.kind == "film":
+            self.assertEqual(shown, [wanted] * len(releases), lost)
+        else:  # A second copy of a song, or a double episode beside single ones, has its own marks.
+            self.assertIn(wanted, shown, lost)
+            self.assertLessEqual(set().union(*shown), wanted | {Marks.of({})}, user)
+        playlists = {each["title"]: each["id"] for each in user.page("views/playlists")}
+        for author in {person} if work.kind == "song" else {person, None}:
+            if (author, work) in self.home.now.marks:
+                name = playlist_name(author, work)
+                entries = user.page(f"items?parent={playlists[name]}")
+                self.assertIn([each["id"] for each in entries], cards, f"{lost} in {name}")
 
 
 if __name__ == "__main__":

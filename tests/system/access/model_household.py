@@ -33,9 +33,10 @@ class Stored:
     credentials: set = dataclasses.field(default_factory=set)
     limits: dict = dataclasses.field(default_factory=dict)  # The roots of each person.
     lists: dict = dataclasses.field(default_factory=dict)  # Songs by (person, name of the list).
+    marks: dict = dataclasses.field(default_factory=dict)  # By (person, work).
 
     def copy(self):
-        return Stored(*map(copy.copy, (self.credentials, self.limits, self.lists)))
+        return Stored(*map(copy.copy, (self.credentials, self.limits, self.lists, self.marks)))
 
 
 class Household:
@@ -220,13 +221,10 @@ class Household:
     def folder(self):
         return self.node(lambda node: not node.content and node in self.ids)
 
-    def limit(self):
+    def limit(self, counts=(0, 1, 1, 1, 1, 2)):
         name = self.chance.choice(PERSONS)
-        roots = tuple(
-            dict.fromkeys(
-                filter(None, [self.folder() for _ in range(self.chance.choice([0, 1, 1, 1, 1, 2]))])
-            )
-        )
+        chosen = [self.folder() for _ in range(self.chance.choice(counts))]
+        roots = tuple(dict.fromkeys(filter(None, chosen)))
         self.pc.call(
             "POST",
             "persons",
@@ -388,11 +386,12 @@ class Household:
         self.backups.append((file, self.now.copy()))
         return f"back up to {file.stem}"
 
+    def changes_on_disk(self):
+        return [self.make_folder, self.move, self.delete, self.overwrite, self.swap]
+
     def restart(self):
         self.pc.stop()
-        change = self.chance.choice(
-            [self.make_folder, self.move, self.delete, self.overwrite, self.swap]
-        )()
+        change = self.chance.choice(self.changes_on_disk())()
         self.start()
         return f"restart, after {change}"
 
@@ -407,7 +406,7 @@ class Household:
         said = self.pc.operate("backup", "restore", file, *flags or [])
         # The model gives up only what the command has told of.
         if "positions after" in said:
-            self.now.lists = dict(stored.lists)
+            self.now.lists, self.now.marks = dict(stored.lists), dict(stored.marks)
         if "as they were earlier" in said or "stay as they were" not in said and not stored.limits:
             self.now.limits = dict(stored.limits)
         if "stay as they were" not in said:

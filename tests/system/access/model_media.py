@@ -89,11 +89,11 @@ class Media:
             (node for node in self.nodes if (node.parent, node.name) == (parent, name)), None
         )
 
-    def make(self, parent, name):
+    def make(self, parent, name, content=None):
         node = Node(len(self.nodes), name, parent)
         self.nodes.append(node)
         if "." in name:
-            node.content = (wav if node.is_song else png)(node.number)
+            node.content = content or (wav if node.is_song else png)(node.number)
             self.path(node).write_bytes(node.content)
         else:
             self.path(node).mkdir()
