@@ -36,13 +36,18 @@ void expect_dormant_homes_back(Scene& scene, Instant end) {
   if (scene.world().away_households().empty()) {
     return;
   }
-  while (homes_short_of(2, scene) > 0 && scene.now() < end) {
-    scene.world().run_for(std::chrono::seconds(1));
-  }
+  const auto await_two_each = [&scene](Instant until) {
+    while (homes_short_of(2, scene) > 0 && scene.now() < until) {
+      scene.world().run_for(std::chrono::seconds(1));
+    }
+  };
+  await_two_each(end);
   if (const auto missing = homes_short_of(1, scene); missing > 0) {
     scene.violate("P6", "world",
                   fmt::format("{} homes have no super-peer after a restart of all nodes", missing));
   }
+  // A home that yields to a herd has its second one within 70 s (docs/operating/capacity.md).
+  await_two_each(end + std::chrono::seconds(40));
 }
 
 }  // namespace hearth::sim
