@@ -179,7 +179,11 @@ void EdgeEngineMachine::pass_to_site(ConnectionId id, std::uint16_t port, Instan
   browser.pending->is_for_site = true;
   browser.pending->gives_up_at = now;  // There is no second place to try.
   set_deadline(id, now + limits_.first_attempt_deadline);
-  out.emplace_back(Connect{begin_attempt(id), {{"127.0.0.1", port}}});
+  const auto& received = browser.pending->reader.received();
+  const bool is_check = std::string(received.begin(), received.end()).starts_with("GET /healthz");
+  out.emplace_back(Connect{begin_attempt(id),
+                           {{"127.0.0.1", port}},
+                           is_check ? std::optional(browser.source) : std::nullopt});
 }
 
 std::uint64_t EdgeEngineMachine::begin_attempt(ConnectionId id) {

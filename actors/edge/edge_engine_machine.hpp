@@ -68,6 +68,7 @@ inline constexpr std::string_view proxy_source = "proxy";
 struct Connect {
   std::uint64_t attempt = 0;
   std::vector<seal::Endpoint> endpoints;
+  std::optional<std::string> checker = {};  ///< The source, if the request is a health check.
 };
 /// Get a data connection from the pool, and report the outcome to `connected` or `refused`.
 struct OpenData {

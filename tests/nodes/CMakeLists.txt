@@ -1,7 +1,8 @@
 hearth_test(nodes
   SOURCES nodes/cluster/relay/splice_engine_test.cpp
     nodes/cluster/relay/flow_window_test.cpp
-  LINKS hearth::node_relay)
+    nodes/cluster/edge/listen_gate_test.cpp
+  LINKS hearth::node_edge hearth::node_relay hearth::node_socket)
 
 hearth_test(nodes_web
   SOURCES

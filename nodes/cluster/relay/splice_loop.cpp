@@ -19,11 +19,6 @@ namespace {
 constexpr int events_max = 512;
 /// Few, so that a slow loop finishes what it has begun.
 constexpr int accepts_per_turn = 8;
-constexpr Millis backlog_wait_max{1000};
-/// By then DNS has given this server up, so a short backlog loses no health check that would count.
-constexpr Millis backlog_late_for{5000};
-constexpr int backlog_short = 8;
-constexpr Millis backlog_short_for{30'000};
 /// After so much the loop looks for events, so that a new stream does not wait for all others.
 constexpr std::uint64_t bytes_per_round = 4U << 20U;
 constexpr int turns_per_round = 256;
@@ -200,25 +195,9 @@ void SpliceLoop::accept_all(int listener) {
     counters_.accepted.fetch_add(1, std::memory_order_relaxed);
     const auto source = name_source_(socket.get());
     const auto waited = time_in_backlog(socket.get());
-    fit_backlog(waited);
     if (const auto id = add_leg(std::move(socket))) {
       apply(machine_.accepted(*id, source, now_));
       machine_.waited(waited);
-    }
-  }
-}
-
-/// When even refusing takes too long, the kernel has to drop calls, which costs nothing. The calls
-/// that a pause has held up are accepted in a moment, and do not count.
-void SpliceLoop::fit_backlog(Millis waited) {
-  late_since_ = waited > backlog_wait_max ? std::min(late_since_, now_) : Instant::max();
-  if (late_since_ < now_ - backlog_late_for) {
-    short_backlog_until_ = now_ + backlog_short_for;
-  }
-  const bool is_short = now_ < short_backlog_until_;
-  if (is_short != std::exchange(is_backlog_short_, is_short)) {
-    for (const auto& listener : listeners_) {
-      ::listen(listener.get(), is_short ? backlog_short : SOMAXCONN);
     }
   }
 }

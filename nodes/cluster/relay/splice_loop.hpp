@@ -46,7 +46,6 @@ class SpliceLoop {
   bool take_orders();
   void accept_all(int listener);
   void shed(int listener);
-  void fit_backlog(Millis waited);
 
   /// Carries out `effects`, then tells the machine of what broke meanwhile.
   void apply(SpliceEffects effects);
@@ -71,9 +70,6 @@ class SpliceLoop {
   [[nodiscard]] int wait_ms() const;
 
   std::vector<UniqueFd> listeners_;
-  Instant late_since_ = Instant::max();  ///< From then on every call had waited too long.
-  Instant short_backlog_until_{};
-  bool is_backlog_short_ = false;
   SpliceRules& machine_;
   OrderQueue& queue_;
   SpliceCounters& counters_;
