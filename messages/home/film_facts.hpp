@@ -64,11 +64,13 @@ struct FilmCredits {
   friend bool operator==(const FilmCredits&, const FilmCredits&) = default;
 };
 
-/// How far another program's user has watched a video, by its NFO file. No answer carries it.
+/// What another program's user has marked of a video, by its NFO file. No answer carries it.
 struct StatedViewing {
   std::uint32_t play_count = 0;  ///< At least 1 if it is marked as watched.
   std::int64_t played_at_ms = 0;
   std::uint64_t position_ms = 0;
+  std::uint8_t rating = 0;  ///< Stars, or zero for none.
+  bool is_favourite = false;
   friend bool operator==(const StatedViewing&, const StatedViewing&) = default;
 };
 

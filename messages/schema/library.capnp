@@ -103,6 +103,8 @@ struct StatedViewing {
   playCount @0 :UInt32;
   playedAtMs @1 :Int64;
   positionMs @2 :UInt64;
+  rating @3 :UInt8;
+  isFavourite @4 :Bool;
 }
 
 struct EmbeddedMotion {

@@ -114,6 +114,7 @@ void clean(ItemDetails& details) {
   clean(details.film.motion.video_codec, limits::name_bytes_max);
   zero_above(details.film.motion.size, motion_bytes_max);
   zero_above(details.film.viewing.position_ms, duration_ms_max);
+  zero_above(details.film.viewing.rating, rating_max);
   for (auto* number : {&details.film.season, &details.film.episode, &details.film.last_episode}) {
     zero_above(*number, track_max);
   }

@@ -289,6 +289,12 @@ StatedViewing nfo_viewing(const xmlNode* root) {
   for (const auto* resume : xml_children(root, "resume")) {
     viewing.position_ms = nfo_thousandths(nfo_field(resume, {"position"}));
   }
+  viewing.is_favourite = is_one_of(ascii_lower(nfo_field(root, {"isuserfavorite"})), "true 1");
+  // Kodi and Jellyfin rate from 1 to 10. Half a star counts as a whole one.
+  if (const auto rating = nfo_thousandths(nfo_field(root, {"userrating"}));
+      rating != 0 && rating <= 10'000) {
+    viewing.rating = static_cast<std::uint8_t>(std::max<std::uint64_t>((rating + 1000) / 2000, 1));
+  }
   return viewing;
 }
 

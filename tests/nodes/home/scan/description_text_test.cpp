@@ -66,6 +66,11 @@ TEST(NfoFile, SaysHowFarAFilmWasWatched) {
                     "<resume><position>61.500000</position><total>90</total></resume>"),
             (StatedViewing{2, 86'401'000, 61'500}));
   EXPECT_EQ(viewing("<watched>True</watched>"), StatedViewing{1});
+  EXPECT_EQ(viewing("<isuserfavorite>true</isuserfavorite><userrating>7</userrating>"),
+            (StatedViewing{.rating = 4, .is_favourite = true}));
+  EXPECT_EQ(viewing("<userrating>0.5</userrating>"), StatedViewing{.rating = 1});
+  EXPECT_EQ(viewing("<isuserfavorite>false</isuserfavorite><userrating>70</userrating>"),
+            StatedViewing{});
   EXPECT_EQ(viewing("<playcount>1</playcount><watched>false</watched>"), StatedViewing{});
   EXPECT_EQ(viewing("<playcount>-1</playcount><lastplayed>1601-01-01</lastplayed>"),
             StatedViewing{});
