@@ -176,6 +176,7 @@ struct ItemContext {
   /// Of a track or an album: those of its artists whose id does not follow from the name alone.
   std::vector<ItemId> namesakes = {};
   PlaylistFacts playlist = {};
+  std::uint16_t picture_stamp = 0;  ///< It changes when `picture` looks different. Zero: unknown.
   friend bool operator==(const ItemContext&, const ItemContext&) = default;
 };
 

@@ -161,6 +161,7 @@ void Codec<ItemContext>::write(Wire::Builder to, const ItemContext& from) {
     write_list(to.initDiscs(count_of(from.discs)), from.discs);
   }
   to.setRoles(from.roles);
+  to.setPictureStamp(from.picture_stamp);
   if (!from.namesakes.empty()) {
     write_ids(to.initNamesakes(count_of(from.namesakes)), from.namesakes);
   }
@@ -186,6 +187,7 @@ ItemContext Codec<ItemContext>::read(Wire::Reader from, FieldReader& in) {
       .roles = from.getRoles(),
       .namesakes = in.ids<ItemId>(from.getNamesakes(), namesakes_max, "namesakes"),
       .playlist = Codec<PlaylistFacts>::read(from.getPlaylist(), in),
+      .picture_stamp = from.getPictureStamp(),
   };
 }
 

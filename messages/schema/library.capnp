@@ -275,6 +275,7 @@ struct ItemContext $Codec.handWritten {
   roles @15 :UInt32;
   namesakes @16 :List(Data);
   playlist @17 :PlaylistFacts;
+  pictureStamp @18 :UInt16;
 }
 
 enum RenditionFormat {

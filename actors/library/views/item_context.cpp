@@ -47,6 +47,21 @@ ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
   return item_version_of(view_id(View::artists), items.index().revision(), 0, taste);
 }
 
+/// A cover or poster beside a file is an item too, with a version of its own.
+std::uint16_t picture_stamp_of(const LibraryView& view, const ItemId& picture) {
+  const auto& store = view.store();
+  const auto file = picture.is_zero() ? no_slot : store.find(picture);
+  if (file == no_slot) {
+    return 0;
+  }
+  const auto& entry = store.at(file);
+  const auto cover = entry.art_path != TextId::empty && has_cover(store, view.scope(), entry)
+                         ? store.find(store.text(entry.folder), store.text(entry.art_path))
+                         : no_slot;
+  const auto& version = store.at(cover == no_slot ? file : cover).version;
+  return static_cast<std::uint16_t>(id_hash(version.view()));
+}
+
 }  // namespace
 
 Item ItemDescriber::describe(Ref ref) {
@@ -77,6 +92,7 @@ Item ItemDescriber::describe(Ref ref) {
     describe_list(ref, item);
   }
   films_.describe(ref, item);
+  item.context.picture_stamp = picture_stamp_of(items_.view(), item.context.picture);
   if (ref.is_entry() && !items_.is_folder(ref)) {
     item.context.file_name = name_of(items_.store(), ref.slot());
   }

@@ -81,6 +81,11 @@ std::uint64_t seconds_of(std::uint64_t duration_ms) {
   return duration_ms == 0 ? 0 : std::max<std::uint64_t>(1, (duration_ms + 500) / 1000);
 }
 
+std::string cover_art_id(const home::Item& item) {
+  const auto stamp = item.context.picture_stamp;
+  return id_or_empty(item.context.picture) + (stamp == 0 ? "" : '-' + std::to_string(stamp));
+}
+
 std::string download_path(const home::Item& file) {
   // An older home names no album artist for the album as a whole.
   const auto& tagged = file.details.album_artist.empty() ? file.artist : file.details.album_artist;
@@ -98,7 +103,7 @@ Element child_of(Format format, const home::Item& item) {
       .optional_text("parent", is_album ? id_or_empty(item.context.artist) : to_text(item.parent))
       .flag("isDir", item.kind == home::ItemKind::container)
       .text("title", item.title + std::string(media::colour_warning_in_title(item)))
-      .optional_text("coverArt", id_or_empty(item.context.picture))
+      .optional_text("coverArt", cover_art_id(item))
       .optional_time("created", item.added_at_ms);
   add_marks(child, item.context.marks);
   if (is_playable(item)) {
@@ -133,7 +138,7 @@ Element album_of(Format format, const home::Item& album) {
   Element element(format);
   element.text("id", to_text(album.id))
       .text("name", album.title)
-      .optional_text("coverArt", id_or_empty(album.context.picture))
+      .optional_text("coverArt", cover_art_id(album))
       .number("songCount", album.context.child_count)
       .number("duration", seconds_of(album.duration_ms))
       .time("created", album.added_at_ms)
@@ -145,7 +150,7 @@ Element album_of(Format format, const home::Item& album) {
 
 Element artist_of(Format format, const home::Item& artist) {
   auto element = index_entry_of(format, artist);
-  element.optional_text("coverArt", id_or_empty(artist.context.picture))
+  element.optional_text("coverArt", cover_art_id(artist))
       .number("albumCount", artist.context.child_count);
   add_artist_tags(format, element, artist);
   return element;

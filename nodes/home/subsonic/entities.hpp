@@ -17,6 +17,10 @@ namespace hearth::subsonic {
 /// Rounded, and at least 1 for anything that has a duration.
 [[nodiscard]] std::uint64_t seconds_of(std::uint64_t duration_ms);
 
+/// The id of its picture, or nothing. Apps cache covers by it, so it ends in "-" and a number that
+/// changes with the picture.
+[[nodiscard]] std::string cover_art_id(const home::Item& item);
+
 /// A relative path made from the tags, under which apps store downloads. No part of it is empty,
 /// begins with a dot or contains a separator.
 [[nodiscard]] std::string download_path(const home::Item& file);

@@ -124,7 +124,9 @@ void serve_cover(const CallPtr& call, const ItemId& id, std::uint32_t side) {
 }
 
 void get_cover_art(const CallPtr& call) {
-  const auto id = call->parameters().id("id");
+  const auto given = call->parameters().text("id");
+  const auto stamped = ItemId::parse(given.substr(0, given.find('-')));  // See `cover_art_id`.
+  const auto id = stamped ? *stamped : call->parameters().id("id");
   const auto side = call->parameters().number("size", 0);
   if (call->check_parameters()) {
     serve_cover(call, id, side);

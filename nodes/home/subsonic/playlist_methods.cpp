@@ -52,7 +52,6 @@ std::int64_t playlist_changed_ms(Call& call, const home::Item& playlist) {
 Element playlist_of(Call& call, const home::Item& playlist, std::size_t song_count) {
   const auto& facts = playlist.context.playlist;
   const auto author = facts.author.empty() ? "Owner" : facts.author;
-  const auto& picture = playlist.context.picture;
   auto element = call.element();
   element.text("id", to_text(playlist.id))
       .text("name", playlist.title)
@@ -63,7 +62,7 @@ Element playlist_of(Call& call, const home::Item& playlist, std::size_t song_cou
       .number("duration", seconds_of(playlist.duration_ms))
       .time("created", playlist.added_at_ms)
       .time("changed", playlist_changed_ms(call, playlist))
-      .optional_text("coverArt", picture.is_zero() ? "" : to_text(picture))
+      .optional_text("coverArt", cover_art_id(playlist))
       .flag("readonly", playlist.collection == home::Collection::playlist_file ||
                             facts.is_foreign || !facts.rules.empty());
   return element;

@@ -55,6 +55,8 @@ def corrected(record):
 def known_part(actual, expected):
     """Returns `actual` without the JSON fields that were added after `expected` was recorded."""
     if isinstance(actual, dict) and isinstance(expected, dict):
+        if "coverArt" in actual:  # The id of a cover has gained a stamp after a hyphen.
+            actual = actual | {"coverArt": actual["coverArt"].partition("-")[0]}
         return {key: known_part(actual[key], expected[key]) for key in expected if key in actual}
     if isinstance(actual, list) and isinstance(expected, list) and len(actual) == len(expected):
         return [known_part(*pair) for pair in zip(actual, expected, strict=True)]
