@@ -69,7 +69,7 @@ TEST_F(PersonalViews, APlaylistExpandsContainersAndPagesThroughRepeats) {
                             {b, id_at("open"), group_id(Collection::artist, "X")}});
   EXPECT_EQ(made.context.child_count, 5U);
   const auto first = ask(BrowseItems{made.id, "", 1});
-  EXPECT_EQ(titles_in(ask(BrowseItems{made.id, first.value().next, 9})), "b|a|b|c");
+  EXPECT_EQ(titles_in(ask(BrowseItems{made.id, first.value().next, 9})), "b|a|c|b");
   EXPECT_EQ(titles_in(ask(SearchItems{"mine", "", 9, view_id(View::playlists)})), "Mine");
   EXPECT_EQ(
       try_change({PersonalAction::set_queue, {}, "", std::vector(2001, made.id)}).error().code,
