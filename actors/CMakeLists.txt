@@ -56,6 +56,7 @@ hearth_layer(machines FOLDER actors
     library/personal/personal_data.cpp library/personal/personal_import.cpp
     library/personal/change_stamps.cpp library/personal/late_changes.cpp
     library/personal/personal_library.cpp library/personal/personal_log.cpp
+    library/personal/playlist_copies.cpp
     library/personal/playlist_files.cpp library/personal/playlist_lists.cpp
     library/personal/recording.cpp library/personal/recording_index.cpp
     library/personal/recording_tracker.cpp library/personal/relinker.cpp
@@ -154,6 +155,7 @@ hearth_layer(machines FOLDER actors
     library/personal/personal_budget.hpp library/personal/personal_data.hpp
     library/personal/change_stamps.hpp library/personal/late_changes.hpp
     library/personal/personal_library.hpp library/personal/personal_log.hpp
+    library/personal/playlist_copies.hpp
     library/personal/playlist_files.hpp library/personal/playlist_lists.hpp
     library/personal/recording.hpp library/personal/recording_index.hpp
     library/personal/recording_tracker.hpp library/personal/relinker.hpp

@@ -238,7 +238,8 @@ struct PersonalNotice {
   Kind kind = Kind::played;
   AccountId account = {};  ///< Zero: the home's owner.
   Item item = {};          ///< What was played. Imported history is not told.
-  std::int64_t at_ms = 0;  ///< When it was played.
+  std::int64_t at_ms = 0;  ///< When it was counted, or when it began.
+  bool is_beginning = false;
 };
 
 /// Where the bytes of a stream are, and that they must still be the same file.

@@ -74,7 +74,8 @@ bool is_new_play(const ChangePersonal& wanted, const LibraryView& view) {
 PersonalNotice play_notice(const ChangePersonal& play, const LibraryCaller& caller, Item item) {
   const auto now_ms = caller.now.time_since_epoch().count();
   return {PersonalNotice::Kind::played, caller.account, std::move(item),
-          play.at_ms > 0 ? std::min(now_ms, play.at_ms) : now_ms};
+          play.at_ms > 0 ? std::min(now_ms, play.at_ms) : now_ms,
+          play.at_ms > 0 && play.index == static_cast<std::uint32_t>(PlayTime::began)};
 }
 
 }  // namespace
@@ -143,6 +144,9 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   }
   auto budget = WorkBudget::unlimited();
   static_cast<void>(catch_up(question, caller, step, budget));
+  if (!is_disk_full_ && subject_asked(question) == view_id(View::playlists)) {
+    personal_.drop_copies_of_files(caller, step);
+  }
   const auto view = personal_.view_for(caller, catalogue_);
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
     return as_answer(index_.browse(*query, view));

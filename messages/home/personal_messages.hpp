@@ -15,19 +15,23 @@ namespace hearth::home {
 enum class PersonalAction : std::uint8_t {
   favourite = 0,         ///< `item`
   unfavourite = 1,       ///< `item`
-  count_play = 2,        ///< `item`, `keeps_position`
+  count_play = 2,        ///< `item`, `keeps_position`, and in `index` a `PlayTime`
   set_position = 3,      ///< `item`, `position_ms`, and `keeps_position` for a mere bookmark
   create_playlist = 4,   ///< `name`, `items`, `edit`
   rename_playlist = 5,   ///< `item`, `edit`, and `name` unless that stays
   replace_playlist = 6,  ///< `item`, `items`, `with_missing`
-  extend_playlist = 7,   ///< `item`, `items`
+  extend_playlist = 7,   ///< `item`, `items`. With an `index`, an import fills a copy: no edit.
   delete_playlist = 8,   ///< `item`
   set_queue = 9,         ///< `items`, `index`, `position_ms`, and the app's `name`
   // These are stored as the actions above. Their answer lists the imported items that are missing,
   // and those that several files fit, whose number is their `child_count`.
-  import_marks = 10,     ///< `imported`, each with its marks
-  import_playlist = 11,  ///< `imported`, `offset`, `name`, `edit`, and `at_ms` of its creation
-  import_queue = 12,     ///< `imported`, `offset`, `index`, `position_ms`, `at_ms`
+  /// `imported`, each with its marks. An album may have one of its songs in `versions`.
+  import_marks = 10,
+  /// `imported`, `offset`, `name`, `edit`, `at_ms` of its creation, and in `index` a
+  /// `PlaylistOrigin`. If a playlist file stands in its place, the answer has only that file, with
+  /// the number of `imported` as its `child_count`, and for one of the parts with its title.
+  import_playlist = 11,
+  import_queue = 12,  ///< `imported`, `offset`, `index`, `position_ms`, `at_ms`
   // These are stored in fields of `PersonalChanged`.
   set_rating = 13,     ///< `item`, and in `index` 1 to 5 stars or zero for none
   set_watched = 14,    ///< `item`: a file, or a container for all its files
@@ -35,6 +39,15 @@ enum class PersonalAction : std::uint8_t {
   set_languages = 16,  ///< `languages`. The answer has the view `films`.
   /// Imports the marks that NFO files state. The answer's `total` counts the videos that have any.
   import_watched = 17,
+};
+
+/// What the `at_ms` of a play is. Without one, it is counted now.
+enum class PlayTime : std::uint8_t { began = 0, counted = 1 };
+
+enum class PlaylistOrigin : std::uint8_t {
+  own = 0,        ///< It was made in Hearth.
+  elsewhere = 1,  ///< It comes from another program.
+  read_only = 2,  ///< That program filled it from a file or by rules.
 };
 
 inline constexpr std::size_t imported_items_max = 200;  ///< In one change.

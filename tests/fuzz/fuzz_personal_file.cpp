@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto changes =
       hearth::gateway::read_personal_file({reinterpret_cast<const char*>(data), size});
   for (const auto& change :
-       changes ? changes.value() : std::vector<hearth::home::ChangePersonal>()) {
+       changes ? changes.value().changes : std::vector<hearth::home::ChangePersonal>()) {
     const hearth::home::PersonalChanged sent{{}, 0, change};
     HEARTH_CHECK(hearth::decode<hearth::home::PersonalChanged>(hearth::encode(sent)).value() ==
                  sent);

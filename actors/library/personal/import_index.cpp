@@ -20,9 +20,9 @@ namespace hearth::home {
 
 namespace {
 
-constexpr Slot import_key_count = 7;
+constexpr Slot import_key_count = 8;
 /// The keys before this one are narrow. The others are tried only if those find nothing.
-constexpr Slot first_broad_import_key = 4;
+constexpr Slot first_broad_import_key = 5;
 constexpr std::size_t import_indexing_units = 4;
 /// No more files with one key are compared. Only "Track 01" and the like have so many.
 constexpr std::size_t import_candidates_max = 64;
@@ -36,6 +36,12 @@ std::string import_letters(std::string_view text) {
 
 std::string artist_letters(std::string_view artist) {
   return import_letters(without_article(main_artist(artist)));
+}
+
+/// Navidrome appends a song's subtitle to its title, and an album's version to its name.
+std::string with_suffix(std::string_view name, std::string_view tag) {
+  return tag.empty() ? ""
+                     : std::string(name) + " (" + std::string(tag.substr(0, tag.find("; "))) + ')';
 }
 
 /// The title of a film or an episode as a whole, folded, and a film's year.
@@ -84,7 +90,8 @@ struct ImportClues {
         size(item.size),
         disc(item.details.disc),
         track(item.track),
-        whole(whole_title_of(item)) {}
+        whole(whole_title_of(item)),
+        full_title(title) {}
 
   ImportClues(const CatalogueStore& store, Slot slot)
       : kind(store.at(slot).kind),
@@ -98,7 +105,24 @@ struct ImportClues {
         disc(store.at(slot).disc),
         track(store.at(slot).track),
         whole(whole_title_of(store.at(slot))),
-        part(film_facts(store.at(slot)).part) {}
+        part(film_facts(store.at(slot)).part),
+        full_title(
+            import_letters(with_suffix(store.at(slot).title(), store.tag(slot, "subtitle")))) {}
+
+  /// Gives a file the decorated names that `wanted` has for it.
+  void decorate_like(const ImportClues& wanted, const CatalogueStore& store, Slot slot) {
+    if (!full_title.empty() && full_title == wanted.title) {
+      title = full_title;
+    }
+    if (album == wanted.album) {
+      return;
+    }
+    const auto full =
+        with_suffix(store.text(store.at(slot).album), store.tag(slot, "albumversion"));
+    if (!full.empty() && import_letters(album_title(full)) == wanted.album) {
+      album = wanted.album;
+    }
+  }
 
   /// Zero stands for none.
   [[nodiscard]] std::array<std::uint64_t, import_key_count> keys() const {
@@ -115,6 +139,7 @@ struct ImportClues {
             key(2, title, artist),
             key(3, title, album),
             key(4, stem, import_letters(folder.second)),
+            key(8, full_title, artist.empty() ? full_title : artist),
             key(5, title, title),
             key(6, stem, stem),
             key(7, whole.letters, whole.letters)};
@@ -132,6 +157,7 @@ struct ImportClues {
   std::uint32_t track;
   WholeTitle whole;
   std::uint32_t part = 0;
+  std::string full_title;  ///< With its subtitle. Empty for a file that has none.
 };
 
 template <class Value>
@@ -209,10 +235,13 @@ bool may_be_extended(const std::string& one, const std::string& other) {
 }
 
 /// Files of one length often have one size, so a size does not outweigh another artist or album.
+/// With the file's own path it does: gonic names an album after its folder, and any of the artists.
 bool size_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
+  const bool has_path = tail.is_whole && tail.has_extension && tail.parts > 1;
   return wanted.size != 0 && wanted.size == file.size &&
-         (tail.parts != 0 || wanted.title == file.title) &&
-         may_be_extended(wanted.artist, file.artist) && may_be_extended(wanted.album, file.album);
+         (has_path || ((tail.parts != 0 || wanted.title == file.title) &&
+                       may_be_extended(wanted.artist, file.artist) &&
+                       may_be_extended(wanted.album, file.album)));
 }
 
 /// "Ann/Live/01 Intro" is not the "01 Intro" of her other album, but "Ann/01 Intro" may be.
@@ -387,6 +416,7 @@ ImportMatch ImportIndex::find(const Item& wanted, const LibraryItems& items) {
         return false;
       }
       ImportClues own(store, file);
+      own.decorate_like(clues, store, file);
       if (!view.scope().is_all()) {
         own.path = path_in_scope(view, file);
       }

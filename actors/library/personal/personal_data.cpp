@@ -56,7 +56,8 @@ void edit_playlist(Playlist& playlist, const ChangePersonal& change, std::int64_
   playlist.rules = change.edit.rules.value_or(playlist.rules);
   playlist.is_shared = change.edit.sets_sharing ? change.edit.is_shared : playlist.is_shared;
   // Apps compare these times in seconds, so each is in a later one, whatever the clock says.
-  if (playlist != before && change.action != PersonalAction::create_playlist) {
+  const bool fills_copy = change.action == PersonalAction::extend_playlist && change.index != 0;
+  if (playlist != before && change.action != PersonalAction::create_playlist && !fills_copy) {
     const auto last_s = std::max(before.changed_at_ms, before.created_at_ms) / 1000;
     playlist.changed_at_ms = std::max(at_ms, (last_s + 1) * 1000);
   }

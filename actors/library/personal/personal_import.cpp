@@ -4,6 +4,7 @@
 #include "actors/library/music/tag_values.hpp"
 #include "actors/library/personal/import_index.hpp"
 #include "actors/library/personal/personal_library.hpp"
+#include "actors/library/personal/playlist_copies.hpp"
 #include "actors/library/views/text_folding.hpp"
 #include "messages/base/names.hpp"
 
@@ -105,21 +106,81 @@ bool add_queue(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
   return true;
 }
 
+PlaylistOrigin origin_in(const ChangePersonal& wanted) {
+  const bool is_known = wanted.action == PersonalAction::import_playlist && !wanted.edit.rules &&
+                        !wanted.edit.is_shared &&
+                        wanted.index <= static_cast<std::uint32_t>(PlaylistOrigin::read_only);
+  return is_known ? static_cast<PlaylistOrigin>(wanted.index) : PlaylistOrigin::own;
+}
+
+/// Lets `origin_of` recognise the playlist that `event` creates or continues.
+void keep_origin(const ChangePersonal& wanted, const LibraryView& view, PersonalChanged& event) {
+  const auto origin = origin_in(wanted);
+  if (origin == PlaylistOrigin::own) {
+    return;
+  }
+  const auto& playlists = view.personal().playlists();
+  if (event.change.action == PersonalAction::create_playlist) {
+    const Playlist copy{.name = trimmed_name(wanted.name), .created_at_ms = event.at_ms};
+    event.change.id = copy_change_id(event.account, copy, origin);
+    if (playlists.contains(subject_of(event.change))) {  // An earlier copy was renamed.
+      event.change.id = wanted.id;
+    }
+  } else if (const auto& copy = playlists.at(event.change.item);
+             (wanted.offset != 0 || origin == PlaylistOrigin::read_only) &&
+             origin_of(view, copy) == origin) {
+    event.change.index = wanted.index;
+  }
+}
+
+/// The answer to a part of a playlist that is there as a file. Entries can be compared only at the
+/// last part, which is short. The earlier parts have then made a copy.
+std::optional<Item> file_instead(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
+                                 const LibraryItems& items) {
+  const auto origin = origin_in(wanted);
+  const bool is_last = ids.size() < imported_items_max;
+  if (origin == PlaylistOrigin::own || (origin == PlaylistOrigin::elsewhere && !is_last)) {
+    return std::nullopt;
+  }
+  const PlaylistOriginals originals(items);
+  Playlist whole{.name = trimmed_name(wanted.name), .comment = wanted.edit.comment.value_or("")};
+  auto file = originals.find(whole, origin);
+  const bool is_told = !file || wanted.offset == 0;
+  if (const auto* begun = playlist_like(wanted.name, wanted.at_ms, items.view().personal(), false);
+      begun != nullptr && begun->items.size() >= wanted.offset) {
+    whole.items.assign(begun->items.begin(), begun->items.begin() + wanted.offset);
+  }
+  if (!file && is_last && whole.items.size() == wanted.offset) {
+    whole.items.insert(whole.items.end(), ids.begin(), ids.end());
+    file = originals.find(whole, origin);
+  }
+  if (!file) {
+    return std::nullopt;
+  }
+  Item answer;
+  answer.id = items.id(*file);
+  answer.title = is_told ? whole.name : "";
+  answer.collection = Collection::playlist_file;
+  answer.context.child_count = static_cast<std::uint32_t>(ids.size());
+  return answer;
+}
+
 /// `ids` are those of `wanted.imported` at this home.
 std::optional<PersonalChanged> import_event(const ChangePersonal& wanted,
                                             const std::vector<ItemId>& ids,
-                                            const LibraryCaller& caller, const PersonalData& data) {
+                                            const LibraryCaller& caller, const LibraryView& view) {
   PersonalChanged event{caller.account,
                         wanted.at_ms != 0 ? wanted.at_ms : caller.now.time_since_epoch().count(),
                         {.id = wanted.id}};
   const auto add = wanted.action == PersonalAction::import_marks      ? add_marks
                    : wanted.action == PersonalAction::import_playlist ? add_entries
                                                                       : add_queue;
-  const bool lacks_any = add(wanted, ids, data, event);
+  const bool lacks_any = add(wanted, ids, view.personal(), event);
   event.change.edit.is_shared = event.change.edit.is_shared && caller.family;
   if (event.change.action == PersonalAction::extend_playlist) {
     event.at_ms = caller.now.time_since_epoch().count();
   }
+  keep_origin(wanted, view, event);
   return lacks_any ? std::optional(std::move(event)) : std::nullopt;
 }
 
@@ -188,14 +249,30 @@ void match_file(const ChangePersonal& wanted, std::size_t at, const LibraryItems
   }
 }
 
-/// An album or artist from elsewhere has the id that its names give.
-ItemId group_named(const Item& item, const LibraryItems& items) {
+/// The album of the song that `album` came with. Servers append a version to its title and choose
+/// their own artist, and editions share both. The song may also be on a wholly different album.
+std::optional<Ref> album_of_song(const Item& album, const LibraryItems& items, ImportIndex& index) {
+  const auto song = album.versions.empty() ? no_slot : index.find(album.versions[0], items).file;
+  const auto group = song == no_slot ? no_slot : items.groups().group_of(song);
+  if (group == no_slot || items.groups().at(group).collection != Collection::album) {
+    return std::nullopt;
+  }
+  const auto title = fold_letters(items.groups().at(group).title);
+  return !title.empty() && fold_letters(album.title).starts_with(title)
+             ? std::optional(Ref(Ref::Table::groups, group))
+             : std::nullopt;
+}
+
+/// Otherwise an album, artist or genre has the id that its names give. If it is missing, its marks
+/// wait under that id.
+ItemId group_from_elsewhere(const Item& item, const LibraryItems& items, ImportIndex& index) {
   const auto& artist = item.details.album_artist.empty() ? item.artist : item.details.album_artist;
   const bool is_album = item.collection == Collection::album;
-  const auto ref =
-      items.find(is_album ? group_id(Collection::album, album_title(item.title), artist)
-                          : group_id(item.collection, item.title));
-  return ref ? items.id(*ref) : ItemId{};
+  const auto named = is_album ? group_id(Collection::album, album_title(item.title), artist)
+                              : group_id(item.collection, item.title);
+  const auto of_song = is_album ? album_of_song(item, items, index) : std::nullopt;
+  const auto ref = of_song ? of_song : items.find(named);
+  return ref ? items.id(*ref) : named;
 }
 
 ImportedItems match_items(const ChangePersonal& wanted, const LibraryItems& items,
@@ -214,10 +291,11 @@ ImportedItems match_items(const ChangePersonal& wanted, const LibraryItems& item
     auto& id = imported.ids[at] = *next++;
     if (id.is_zero() && item.collection >= Collection::artist &&
         item.collection <= Collection::genre) {
-      id = group_named(item, items);
+      id = group_from_elsewhere(item, items, index);
     }
     if (item.collection != Collection::playlist && !items.find(id)) {
       imported.unmatched.items.push_back(item);
+      imported.unmatched.items.back().versions.clear();
     }
   }
   return imported;
@@ -230,8 +308,33 @@ bool PersonalLibrary::prepare_import(const ChangePersonal& wanted, const Catalog
   if (!import_index_) {
     import_index_ = std::make_shared<ImportIndex>();
   }
-  return std::ranges::none_of(wanted.imported, is_from_elsewhere) ||
+  const auto needs_index = [](const Item& item) {
+    return is_from_elsewhere(item) || !item.versions.empty();
+  };
+  return std::ranges::none_of(wanted.imported, needs_index) ||
          import_index_->advance(store, budget);
+}
+
+void PersonalLibrary::drop_copies_of_files(const LibraryCaller& caller, const PersonalStep& step) {
+  const auto view = view_for(caller, step.catalogue);
+  if (view.personal().playlists().empty()) {
+    return;
+  }
+  const auto items = step.index.items(view);
+  const PlaylistOriginals originals(items);
+  std::vector<ItemId> copies;
+  for (const auto& [id, playlist] : view.personal().playlists()) {
+    if (!originals.is_empty() && originals.find(playlist, origin_of(view, playlist))) {
+      copies.push_back(id);
+    }
+  }
+  for (const auto& id : copies) {
+    add_to_log({caller.account,
+                caller.now.time_since_epoch().count(),
+                {.action = PersonalAction::delete_playlist, .item = id, .id = ChangeId{id.bytes}}},
+               items, step);
+  }
+  write(step);
 }
 
 Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
@@ -245,7 +348,12 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
   auto imported = match_items(wanted, items, tracker_, *import_index_);
-  if (wanted.is_preview) {
+  const auto file = file_instead(wanted, imported.ids, items);
+  if (file) {
+    imported.unmatched.items = {*file};
+  }
+  const bool completes_copy = file && !file->title.empty() && wanted.offset != 0;
+  if (wanted.is_preview || (file && !completes_copy)) {
     return std::move(imported.unmatched);
   }
   if (!imported.found.empty()) {
@@ -255,10 +363,13 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
     relinker_.relink(caller.account, {imported.found}, relinking(step));
     write(step);
   }
-  const auto event = import_event(wanted, imported.ids, caller, log_.of(caller.account));
+  const auto event = import_event(wanted, imported.ids, caller, view_for(caller, step.catalogue));
   if (const auto recorded = event ? record(*event, items, step, imported.unknown) : Result<void>();
       !recorded) {
     return recorded.error();
+  }
+  if (file) {
+    drop_copies_of_files(caller, step);
   }
   return std::move(imported.unmatched);
 }
@@ -279,7 +390,8 @@ Result<ItemsPage> PersonalLibrary::import_watched(const ChangePersonal& wanted,
       continue;
     }
     const auto& stated = film_facts(store.at(slot)).viewing;
-    if (stated.play_count == 0 && stated.position_ms == 0) {
+    if (stated.play_count == 0 && stated.position_ms == 0 && stated.rating == 0 &&
+        !stated.is_favourite) {
       continue;
     }
     ++page.total;
@@ -288,7 +400,9 @@ Result<ItemsPage> PersonalLibrary::import_watched(const ChangePersonal& wanted,
     }
     // A time in the future would outrank every position that is saved until then.
     const auto played_at_ms = stated.played_at_ms <= empty.at_ms ? stated.played_at_ms : 0;
-    add_lacking_marks(store.at(slot).id, {0, stated.play_count, played_at_ms, stated.position_ms},
+    add_lacking_marks(store.at(slot).id,
+                      {stated.is_favourite ? empty.at_ms : 0, stated.play_count, played_at_ms,
+                       stated.position_ms, stated.rating, stated.rating != 0},
                       view.personal(), events.back());
   }
   for (const auto& event : events) {

@@ -43,6 +43,9 @@ class PersonalLibrary {
   [[nodiscard]] Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,
                                          const PersonalStep& step);
 
+  /// Deletes the imported playlists whose files have arrived since. See playlist_copies.hpp.
+  void drop_copies_of_files(const LibraryCaller& caller, const PersonalStep& step);
+
   /// Drops all that the account has stored, also from the log. Returns whether there was anything.
   bool erase(const AccountId& account, const PersonalStep& step);
 

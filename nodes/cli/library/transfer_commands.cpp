@@ -9,6 +9,7 @@
 #include "nodes/common/support/text/terminal.hpp"
 #include "storage/input/bounded_json.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
@@ -104,6 +105,15 @@ struct ImportReport {
     matched += number_at(answer, "matched");
     missing.add(list_at(answer, "missing"));
     ambiguous.add(list_at(answer, "ambiguous"));
+    if (const auto found = answer.find("leftOut"); found != answer.end()) {
+      left_out.playlists += number_at(*found, "playlists");
+      left_out.marks += number_at(*found, "marks");
+    }
+    for (const auto& note : list_at(answer, "notes")) {
+      if (note.is_string() && std::ranges::count(notes, note.get<std::string>()) == 0) {
+        notes.push_back(note.get<std::string>());
+      }
+    }
   }
 
   void print_json(const LibraryOptions& options, const ImportWish& wish) const {
@@ -127,7 +137,8 @@ struct ImportReport {
       return;
     }
     fmt::print(options.out, "{} {}.\n", wish.is_preview ? "This would import" : "Imported",
-               summary_of(counts.playlists, wish.reads_nfo ? matched : counts.marks));
+               summary_of(counts.playlists - left_out.playlists,
+                          wish.reads_nfo ? matched : counts.marks - left_out.marks));
     if (wish.is_preview && !wish.reads_nfo) {
       fmt::print(options.out,
                  "Marked items and playlist entries together: {} ({} matched, {} ambiguous, {} "
@@ -150,6 +161,7 @@ struct ImportReport {
 
   bool has_begun = false;
   std::uint64_t matched = 0;
+  ImportCounts left_out;
   UnmatchedItems missing;
   UnmatchedItems ambiguous;
   std::vector<std::string> notes;

@@ -22,6 +22,7 @@ namespace {
 using ItunesJson = nlohmann::ordered_json;
 
 constexpr std::size_t itunes_result_bytes_max = std::size_t{256} << 20U;
+constexpr std::size_t track_overhead_bytes = 64;  ///< What a table takes for each track.
 
 std::uint64_t plist_number(std::string_view text, int base = 10) {
   std::uint64_t number = 0;
@@ -124,7 +125,8 @@ class ItunesConverter {
       put_known(item, name, static_cast<std::uint32_t>(track.number(key)));
     }
     put_known(item, "size", track.number("Size"));
-    tracks_[track.number("Track ID")] = itunes_text(item);
+    track_bytes_ +=
+        (tracks_[track.number("Track ID")] = itunes_text(item)).size() + track_overhead_bytes;
     const auto described = item.size();
     // "Play Date" is local time. A track may have a date and no count.
     const auto played_at = track.text("Play Date UTC");
@@ -145,6 +147,17 @@ class ItunesConverter {
         !playlist.flag("Folder") && playlist.raw("Visible") != "false") {
       playlists_.push_back(std::move(playlist));
     }
+  }
+
+  /// Ask after each record, because a file can have millions of small ones.
+  [[nodiscard]] Result<void> check_size() const {
+    if (playlists_.size() > home::playlists_max) {
+      return Error{ErrorCode::value_invalid, "has more than 1000 playlists: delete some"};
+    }
+    if (std::max(track_bytes_, marks_.size()) > itunes_result_bytes_max) {
+      return Error{ErrorCode::value_invalid, "has too many tracks: export a part of the library"};
+    }
+    return {};
   }
 
   Result<std::string> finish() {
@@ -200,6 +213,7 @@ class ItunesConverter {
   std::set<std::string> albums_;
   std::vector<PlistRecord> playlists_;
   std::string marks_;
+  std::size_t track_bytes_ = 0;
 };
 
 /// PlistWalk follows the tags of a library. Its records are at depth 3: in the root, and there in
@@ -270,6 +284,9 @@ Result<std::string> convert_itunes_library(std::string_view content) {
     const auto next = text.find('<', end);
     if (!is_comment) {
       walk.take(text.substr(at + 1, end - at - 1), text.substr(end + 1, next - end - 1));
+    }
+    if (const auto checked = walk.converter.check_size(); !checked) {
+      return checked.error();
     }
     at = next;
   }

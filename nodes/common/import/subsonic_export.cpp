@@ -62,6 +62,30 @@ std::string server_tag(const ServerJson& object, const char* name) {
   return is_filler ? "" : text;
 }
 
+/// Of several artists, gonic's `artist` is any one. Navidrome joins them by a bullet.
+std::string server_artist(const ServerJson& object) {
+  auto artist = server_tag(object, "displayArtist");
+  if (artist.empty()) {
+    artist = server_tag(object, "artist");
+  }
+  constexpr std::string_view bullet = " \xE2\x80\xA2 ";
+  std::string joined;
+  std::string_view rest = artist;
+  for (auto at = rest.find(bullet); at != std::string_view::npos; at = rest.find(bullet)) {
+    joined.append(rest.substr(0, at)).append("; ");
+    rest.remove_prefix(at + bullet.size());
+  }
+  return joined.append(rest);
+}
+
+bool is_gonic(const ServerJson& answer) {
+  return text_or_digits_in(answer, "type") == "gonic";
+}
+
+bool has_marks(const ServerJson& stated) {
+  return stated.contains("starred") || amount_in(stated, "userRating") != 0;
+}
+
 void put_stated(ServerJson& json, const char* name, ServerJson value) {
   const auto* text = value.get_ptr<const std::string*>();
   if (text != nullptr ? !text->empty() : value != 0) {
@@ -73,7 +97,7 @@ ServerJson server_song(const ServerJson& song) {
   auto item = ServerJson::object();
   put_stated(item, "kind", member_of(song, "isVideo") == true ? "video" : "");
   item["title"] = text_or_digits_in(song, "title");
-  put_stated(item, "artist", server_tag(song, "artist"));
+  put_stated(item, "artist", server_artist(song));
   put_stated(item, "album", server_tag(song, "album"));
   put_stated(item, "path", text_or_digits_in(song, "path"));
   put_stated(item, "recordingId", text_or_digits_in(song, "musicBrainzId"));
@@ -83,6 +107,16 @@ ServerJson server_song(const ServerJson& song) {
   put_stated(item, "size", amount_in(song, "size", 1e15));
   if (text_or_digits_in(item, "title").empty() && !item.contains("path")) {
     item["title"] = "Untitled";
+  }
+  return item;
+}
+
+/// The home finds an album by one of its songs, whatever the server has made of its names.
+ServerJson server_album(std::string title, const ServerJson& album, const ServerJson& songs) {
+  ServerJson item{
+      {"collection", "album"}, {"title", std::move(title)}, {"artist", server_artist(album)}};
+  if (!songs.empty()) {
+    item["song"] = server_song(songs[0]);
   }
   return item;
 }
@@ -205,7 +239,9 @@ class SubsonicPart {
 
   Result<void> greet() {
     auto answer = call("ping");
-    if (!answer && refusal_) {  // Servers that keep only a hash of the password take no token.
+    // Servers that keep only a hash of the password take no token. They say so with 41 or 42, or
+    // miss the parameter. A wrong login is 40, and must not put the password into an address.
+    if (refusal_ == 41U || refusal_ == 42U || refusal_ == 10U) {
       at_.sends_password = true;
       answer = call("ping");
     }
@@ -247,20 +283,21 @@ class SubsonicPart {
       return {};
     }
     for (const auto& album : page) {
-      if (!at_.has_songs) {
+      auto its_songs = ServerJson::array();
+      if (!at_.has_songs || has_marks(album)) {
         const auto opened =
             call("getAlbum", "&id=" + percent_encoded(text_or_digits_in(album, "id")));
         if (!opened && !is_missing()) {
           return opened.error();
         }
-        add_songs(opened ? server_list(opened.value(), "album", "song") : ServerJson());
+        its_songs = server_list(opened ? opened.value() : ServerJson(), "album", "song");
       }
-      add_marks({{"collection", "album"},
-                 {"title", server_tag(album, "name")},
-                 {"artist", server_tag(album, "artist")}},
-                album);
+      if (!at_.has_songs) {
+        add_songs(its_songs);
+      }
+      add_marks(server_album(server_tag(album, "name"), album, its_songs), album);
       ++at_.offset;
-      if (!at_.has_songs && elapsed() > export_part_goal) {
+      if (!its_songs.empty() && elapsed() > export_part_goal) {
         break;
       }
     }
@@ -294,10 +331,9 @@ class SubsonicPart {
       return opened;
     }
     const auto& album = member_of(opened.value(), "album");
-    return ServerJson{
-        {"collection", "album"},
-        {"title", album.is_object() ? server_tag(album, "name") : server_tag(folder, "title")},
-        {"artist", server_tag(album.is_object() ? album : folder, "artist")}};
+    return server_album(album.is_object() ? server_tag(album, "name") : server_tag(folder, "title"),
+                        album.is_object() ? album : folder,
+                        server_list(opened.value(), "album", "song"));
   }
 
   /// Older servers keep an album's rating, and the star of an app that browses folders, with its
@@ -316,7 +352,7 @@ class SubsonicPart {
     }
     for (const auto& folder : page) {
       ++at_.offset;
-      if (!folder.contains("starred") && amount_in(folder, "userRating") == 0) {
+      if (!has_marks(folder)) {
         continue;
       }
       const auto album = album_in(folder);
@@ -351,17 +387,31 @@ class SubsonicPart {
     return {};
   }
 
-  void add_playlist(const ServerJson& head, const ServerJson& entries) {
+  /// `namesakes` playlists before it have its name.
+  void add_playlist(const ServerJson& head, const ServerJson& opened, std::size_t namesakes) {
+    const auto entries = server_list(opened, "playlist", "entry");
+    const auto comment = text_or_digits_in(head, "comment");
+    // Older versions of Navidrome say it only by their comment.
+    const bool is_read_only = head.contains("readonly") ? member_of(head, "readonly") == true
+                                                        : comment.starts_with("Auto-imported from");
+    // gonic's "created" is the last change, by which a second import would not know the playlist.
+    const bool is_dated = !is_gonic(opened);
     std::size_t at = 0;
     do {
-      ServerJson playlist{{"name", playlist_name(text_or_digits_in(head, "name"),
-                                                 1 + at / home::playlist_items_max)}};
-      put_stated(playlist, "createdAt", text_or_digits_in(head, "created"));
-      put_stated(playlist, "comment",
-                 shortened(text_or_digits_in(head, "comment"), home::playlist_comment_bytes_max));
+      ServerJson playlist{
+          {"name", playlist_name(text_or_digits_in(head, "name"),
+                                 1 + (is_dated ? 0 : namesakes) + at / home::playlist_items_max)}};
+      put_stated(playlist, "createdAt", is_dated ? text_or_digits_in(head, "created") : "");
+      put_stated(playlist, "comment", shortened(comment, home::playlist_comment_bytes_max));
+      if (is_read_only) {
+        playlist["readonly"] = true;
+      }
       auto& items = playlist["items"] = ServerJson::array();
       for (; at < entries.size() && items.size() < home::playlist_items_max; ++at) {
         items.push_back(server_song(entries[at]));
+        if (is_gonic(opened)) {  // In a playlist, its "album" is the name of the folder.
+          items.back().erase("album");
+        }
       }
       part_["playlists"].push_back(std::move(playlist));
     } while (at < entries.size());
@@ -384,7 +434,11 @@ class SubsonicPart {
         return opened.error();
       }
       if (is_own && opened) {
-        add_playlist(head, server_list(opened.value(), "playlist", "entry"));
+        const auto namesakes = std::count_if(&all[0], &head, [&head](const ServerJson& each) {
+          return member_of(each, "name") == member_of(head, "name") &&
+                 member_of(each, "owner") == member_of(head, "owner");
+        });
+        add_playlist(head, opened.value(), static_cast<std::size_t>(namesakes));
       } else {
         part_["notes"].push_back(
             fmt::format("The playlist \"{}\" is left out, because {}.",

@@ -17,6 +17,7 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace hearth::gateway {
@@ -24,6 +25,15 @@ namespace hearth::gateway {
 namespace {
 
 using FileJson = nlohmann::ordered_json;
+
+/// This is more than a request has room for, unless they are bare paths. Each takes 2 KiB.
+constexpr std::size_t request_items_max = 40'000;
+constexpr std::size_t import_notes_max = 16;
+
+struct ReadFindings {
+  std::string problem;  ///< The first mistake.
+  std::set<std::string> notes;
+};
 
 /// Pairs each member of an exported item with its field. A time is in milliseconds.
 template <class AnyItem, class Visit>
@@ -66,9 +76,8 @@ struct MemberWriter {
 /// MemberReader reads the members of one object. An absent one leaves its field alone.
 class MemberReader {
  public:
-  /// The first mistake goes into `problem`.
-  MemberReader(const FileJson& json, std::string place, std::string& problem)
-      : json_(json), place_(std::move(place)), problem_(problem) {
+  MemberReader(const FileJson& json, std::string place, ReadFindings& findings)
+      : json_(json), place_(std::move(place)), findings_(findings) {
     expect(json.is_object(), "", "an object");
   }
 
@@ -137,34 +146,67 @@ class MemberReader {
     if (list == nullptr || !expect(list->is_array(), name, "a list")) {
       return;
     }
-    for (std::size_t i = 0; i < list->size() && problem_.empty(); ++i) {
+    for (std::size_t i = 0; i < list->size() && findings_.problem.empty(); ++i) {
       // A text alone is a path.
       const auto& given = (*list)[i];
       const auto path = given.is_string() ? FileJson{{"path", given}} : FileJson();
       MemberReader each(given.is_string() ? path : given, fmt::format("{}/{}/{}", place_, name, i),
-                        problem_);
+                        findings_);
       read(each);
+      each.note_unread();
+    }
+  }
+
+  /// Calls `read` with the object `name`, if there is one.
+  template <class Read>
+  void object(const char* name, const Read& read) {
+    if (const auto* given = find(name)) {
+      MemberReader inner(*given, fmt::format("{}/{}", place_, name), findings_);
+      read(inner);
+      inner.note_unread();
+    }
+  }
+
+  void note(std::string sentence) {
+    if (findings_.notes.size() < import_notes_max) {
+      findings_.notes.insert(std::move(sentence));
+    }
+  }
+
+  /// Earlier releases took unknown members, so they are named and not refused.
+  void note_unread() {
+    constexpr std::size_t shown_bytes_max = 64;
+    for (auto at = json_.begin(); json_.is_object() && at != json_.end(); ++at) {
+      if (std::ranges::count(read_, &*at) == 0) {
+        note(fmt::format(R"(The member "{}" is unknown, and was ignored.)",
+                         home::clean_text(at.key(), shown_bytes_max)));
+      }
     }
   }
 
   bool expect(bool holds, std::string_view name, std::string_view what) {
-    if (!holds && problem_.empty()) {
-      problem_ = fmt::format("{}/{} must be {}", place_, name, what);
+    if (!holds && findings_.problem.empty()) {
+      findings_.problem = fmt::format("{}/{} must be {}", place_, name, what);
     }
     return holds;
   }
 
-  [[nodiscard]] const FileJson* find(const char* name) const {
-    const auto found = json_.find(name);
-    const bool is_absent = found == json_.end() || found->is_null() ||
-                           (found->is_string() && found->get_ref<const std::string&>().empty());
+  [[nodiscard]] const FileJson* find(const char* name) {
+    const auto found = json_.find(std::string_view(name));
+    if (found == json_.end()) {
+      return nullptr;
+    }
+    read_.push_back(&*found);
+    const bool is_absent =
+        found->is_null() || (found->is_string() && found->get_ref<const std::string&>().empty());
     return is_absent ? nullptr : &*found;
   }
 
  private:
   const FileJson& json_;
   std::string place_;
-  std::string& problem_;
+  ReadFindings& findings_;
+  std::vector<const FileJson*> read_;
 };
 
 /// Turns a file URL or a Windows path into a path with slashes.
@@ -183,7 +225,8 @@ std::string with_slashes(std::string path) {
 void read_flags(MemberReader& in, home::PersonalMarks& marks, std::int64_t now_ms) {
   marks.played_at_ms = std::max<std::int64_t>(marks.played_at_ms, 0);  // Go's zero is the year 1.
   marks.favourite_at_ms = std::max<std::int64_t>(marks.favourite_at_ms, 0);
-  if ((in.flag("favourite") || in.flag("favorite")) && marks.favourite_at_ms == 0) {
+  const bool is_favorite = in.flag("favorite");
+  if ((in.flag("favourite") || is_favorite) && marks.favourite_at_ms == 0) {
     marks.favourite_at_ms = now_ms;
   }
   if (in.flag("watched")) {
@@ -219,9 +262,25 @@ home::Item read_item(MemberReader& in, std::int64_t now_ms) {
   if (item.id.is_zero()) {
     item.context.file_name = with_slashes(std::move(item.context.file_name));
   }
+  for (const auto* name : {"missing", "candidates"}) {  // Exports and reports have these.
+    static_cast<void>(in.find(name));
+  }
   in.expect(!item.title.empty() || !item.context.file_name.empty() || !item.id.is_zero() ||
                 !item.details.tags.empty(),
             "title", "given, or else a path");
+  return item;
+}
+
+home::Item read_listed_item(MemberReader& in, home::PersonalAction action, std::int64_t now_ms) {
+  auto item = read_item(in, now_ms);
+  if (action != home::PersonalAction::import_marks) {
+    if (item.context.marks != home::PersonalMarks{}) {
+      in.note(R"(The marks of a list's entries were ignored: give them under "marks".)");
+    }
+  } else if (item.collection == home::Collection::album) {
+    in.object("song",
+              [&](MemberReader& song) { item.versions.push_back(read_item(song, now_ms)); });
+  }
   return item;
 }
 
@@ -252,12 +311,21 @@ void add_changes(MemberReader& in, const char* name, home::ChangePersonal change
       change.offset += home::imported_items_max;
       changes.push_back(change);
     }
-    changes.back().imported.push_back(read_item(each, now_ms));
+    changes.back().imported.push_back(read_listed_item(each, change.action, now_ms));
   });
+  // The home knows the end of a playlist by a short part.
+  if (change.action == home::PersonalAction::import_playlist &&
+      changes.back().imported.size() == home::imported_items_max) {
+    change.offset += home::imported_items_max;
+    changes.push_back(change);
+  }
 }
 
-home::ChangePersonal read_playlist_head(MemberReader& in) {
+home::ChangePersonal read_playlist_head(MemberReader& in, bool is_export) {
+  using home::PlaylistOrigin;
   home::ChangePersonal change{home::PersonalAction::import_playlist};
+  const auto origin = in.flag("readonly") ? PlaylistOrigin::read_only : PlaylistOrigin::elsewhere;
+  change.index = static_cast<std::uint32_t>(is_export ? PlaylistOrigin::own : origin);
   in.text("name", change.name);
   in.expect(check_new_name(change.name).ok(), "name", "a name of 1 to 256 bytes");
   in.time("createdAt", change.at_ms);
@@ -320,7 +388,7 @@ std::string m3u_entry(const home::Item& item) {
                      path);
 }
 
-Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view text, WallTime now) {
+Result<PersonalFile> read_personal_file(std::string_view text, WallTime now) {
   const auto now_ms = now.time_since_epoch().count();
   auto parsed = input::parse_json<FileJson>(text);
   if (!parsed) {
@@ -337,45 +405,45 @@ Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view te
     return Error{ErrorCode::value_invalid,
                  "this is not a file of Hearth's personal data: give one that an export wrote"};
   }
-  // The home takes about 30 microseconds an item. No export has so many in one request.
-  if (count_items(json) > home::playlist_items_max) {
+  if (count_items(json) > request_items_max) {
     return Error{ErrorCode::value_invalid,
-                 "a request imports at most 10000 items: divide the file, as `hearth personal "
+                 "a request imports at most 40000 items: divide the file, as `hearth personal "
                  "import` and the app do"};
   }
-  std::string problem;
-  MemberReader in(json, "", problem);
+  ReadFindings findings;
+  MemberReader in(json, "", findings);
+  const bool is_export = in.find("format") != nullptr;
   std::uint32_t version = personal_file_version;
   in.number("version", version);
   in.expect(version == personal_file_version, "version", "1: upgrade Hearth for a later one");
   std::vector<home::ChangePersonal> changes;
-  const auto* playlists = in.find("playlists");
-  in.expect(playlists == nullptr || playlists->size() <= home::playlists_max, "playlists",
-            "a list of at most 1000");
-  in.each_object("playlists", [&changes, now_ms](MemberReader& playlist) {
-    add_changes(playlist, "items", read_playlist_head(playlist), changes, now_ms);
+  std::set<std::pair<std::string, std::int64_t>> playlists;  // A list may have several pieces.
+  in.each_object("playlists", [&](MemberReader& playlist) {
+    auto head = read_playlist_head(playlist, is_export);
+    playlists.emplace(head.name, head.at_ms);
+    in.expect(playlists.size() <= home::playlists_max, "playlists", "a list of at most 1000");
+    add_changes(playlist, "items", std::move(head), changes, now_ms);
   });
   add_changes(in, "marks", {home::PersonalAction::import_marks}, changes, now_ms);
-  if (const auto* given = in.find("queue")) {
-    MemberReader queue(*given, "/queue", problem);
+  in.object("queue", [&](MemberReader& queue) {
     home::ChangePersonal change{home::PersonalAction::import_queue};
     queue.number("index", change.index);
     queue.number("positionMs", change.position_ms);
     queue.time("changedAt", change.at_ms);
     queue.number("offset", change.offset);
     add_changes(queue, "items", std::move(change), changes, now_ms);
-  }
-  if (const auto* given = in.find("languages")) {
-    MemberReader languages(*given, "/languages", problem);
+  });
+  in.object("languages", [&changes](MemberReader& languages) {
     auto& change = changes.emplace_back(home::ChangePersonal{home::PersonalAction::set_languages});
     languages.text("sound", change.languages.sound);
     languages.text("subtitles", change.languages.subtitles);
     languages.expect(home::check_languages(change.languages).ok(), "", "languages such as en");
+  });
+  in.note_unread();
+  if (!findings.problem.empty()) {
+    return Error{ErrorCode::value_invalid, findings.problem};
   }
-  if (!problem.empty()) {
-    return Error{ErrorCode::value_invalid, problem};
-  }
-  return changes;
+  return PersonalFile{std::move(changes), std::move(findings.notes)};
 }
 
 }  // namespace hearth::gateway

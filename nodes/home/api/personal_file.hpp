@@ -5,6 +5,7 @@
 #include "messages/home/personal_messages.hpp"
 
 #include <nlohmann/json_fwd.hpp>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,10 +21,14 @@ inline constexpr int personal_file_version = 1;
 /// The lines of an M3U file for an item of such a listing.
 [[nodiscard]] std::string m3u_entry(const home::Item& item);
 
+struct PersonalFile {
+  std::vector<home::ChangePersonal> changes = {};
+  std::set<std::string> notes = {};  ///< Sentences about what was ignored.
+};
+
 /// Returns the changes that import `text`, which is an exported file, a part of one, or what a
 /// script wrote. `now` dates the favourites that state no time.
 /// Errors: `value_invalid`, with the place of the mistake.
-[[nodiscard]] Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view text,
-                                                                           WallTime now = {});
+[[nodiscard]] Result<PersonalFile> read_personal_file(std::string_view text, WallTime now = {});
 
 }  // namespace hearth::gateway

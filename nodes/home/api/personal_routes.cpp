@@ -133,6 +133,9 @@ Result<home::ChangePersonal> with_id_and_time(home::ChangePersonal change,
   }
   if (query->find("ageMs")) {
     change.at_ms = std::max<std::int64_t>(now.time_since_epoch().count() - age_ms.value(), 1);
+    if (change.action == PersonalAction::count_play) {
+      change.index = static_cast<std::uint32_t>(home::PlayTime::counted);
+    }
   }
   return change;
 }
@@ -158,6 +161,7 @@ void record_change(const ApiContext& context, const PersonalRoute& route,
   const auto body = json_body(exchange->request(), route.members);
   auto change = body ? change_in(body.value()) : body.error();
   if (change) {
+    change.value().action = route.action;
     change = with_id_and_time(std::move(change.value()), exchange->request(), context.now());
   }
   if (!home || !item || !change) {
@@ -166,7 +170,6 @@ void record_change(const ApiContext& context, const PersonalRoute& route,
                                                : change.error()));
     return;
   }
-  change.value().action = route.action;
   change.value().item = item.value();
   const auto urls = urls_for(context, exchange->request(), home.value());
   context.library.record(home.value(), std::move(change.value()),

@@ -33,6 +33,10 @@ std::string dumped(const TransferJson& json) {
   return json.dump(-1, ' ', false, TransferJson::error_handler_t::replace);
 }
 
+bool has_no_marks(const Item& item) {
+  return item.context.marks == home::PersonalMarks{};
+}
+
 /// Transfer is one request that takes many questions. It lives while one is under way, and an error
 /// answers the request.
 class Transfer final : public std::enable_shared_from_this<Transfer> {
@@ -70,7 +74,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   }
 
   /// Error: `value_invalid` for the query of `request`.
-  Result<void> import_all(std::vector<home::ChangePersonal> changes, const http::Request& request) {
+  Result<void> import_all(PersonalFile file, const http::Request& request) {
     const auto query = http::Query::parse(request.query);
     const auto preview = query ? query->find("preview").value_or("false") : "";
     const auto person = query ? query->find("person") : std::nullopt;
@@ -78,14 +82,20 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
       return Error{ErrorCode::value_invalid, "preview is true or false, and person is a name"};
     }
     const bool is_preview = preview == "true";
-    for (auto& change : changes) {
+    notes_ = std::move(file.notes);
+    for (auto& change : file.changes) {
       // Languages are set, not imported, so they have no preview and no other person.
       if (home::is_import(change) || (!is_preview && !person)) {
         change.is_preview = is_preview;
         change.person = person.value_or("");
         matched_ += change.imported.size();
         tells_matched_ = is_preview || change.action == home::PersonalAction::import_watched;
+        if (change.action == home::PersonalAction::import_marks) {
+          marks_left_out_ += std::ranges::count_if(change.imported, has_no_marks);
+        }
         changes_.push_back(std::move(change));
+      } else if (person) {
+        notes_.insert("Languages are not imported for another person.");
       }
     }
     import_change(0);
@@ -214,14 +224,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   /// a write to the disk. Any other change waits for those before it.
   void import_change(std::size_t first) {
     if (first == changes_.size()) {
-      TransferJson answer{{"missing", std::move(missing_)}};
-      if (!ambiguous_.empty()) {
-        answer["ambiguous"] = std::move(ambiguous_);
-      }
-      if (tells_matched_) {
-        answer["matched"] = matched_;
-      }
-      exchange_->respond(ok(answer));
+      answer_import();
       return;
     }
     constexpr std::size_t together_max = 16;
@@ -247,19 +250,32 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   }
 
   void take_answers(std::size_t next) {
+    const auto action = changes_[next - 1].action;
     for (const auto& page : std::exchange(answers_, {})) {
       if (!page->ok()) {
         exchange_->respond(http::problem_of(with_personal_limits(page->error())));
         return;
       }
       matched_ += page->value().total;
-      std::ranges::for_each(page->value().items, [this](const Item& item) { report(item); });
+      for (const auto& item : page->value().items) {
+        report(item, action);
+      }
     }
     import_change(next);
   }
 
-  void report(const Item& unmatched) {
+  void report(const Item& unmatched, home::PersonalAction action) {
     if (unmatched.collection == home::Collection::view) {
+      return;
+    }
+    if (unmatched.collection == home::Collection::playlist_file &&
+        action == home::PersonalAction::import_playlist) {
+      matched_ -= unmatched.context.child_count;
+      if (!unmatched.title.empty()) {
+        ++playlists_left_out_;
+        notes_.insert(fmt::format(
+            R"(The playlist "{}" is left out, because it is there as a file.)", unmatched.title));
+      }
       return;
     }
     --matched_;
@@ -269,7 +285,26 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     } else {
       json["candidates"] = unmatched.context.child_count;
       ambiguous_.push_back(std::move(json));
+      marks_left_out_ +=
+          action == home::PersonalAction::import_marks && !has_no_marks(unmatched) ? 1 : 0;
     }
+  }
+
+  void answer_import() {
+    TransferJson answer{{"missing", std::move(missing_)}};
+    if (!ambiguous_.empty()) {
+      answer["ambiguous"] = std::move(ambiguous_);
+    }
+    if (tells_matched_) {
+      answer["matched"] = matched_;
+    }
+    if (playlists_left_out_ != 0 || marks_left_out_ != 0) {
+      answer["leftOut"] = {{"playlists", playlists_left_out_}, {"marks", marks_left_out_}};
+    }
+    if (!notes_.empty()) {
+      answer["notes"] = notes_;
+    }
+    exchange_->respond(ok(answer));
   }
 
   media::MediaSource& library_;
@@ -282,6 +317,9 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   std::vector<std::optional<Result<home::ItemsPage>>> answers_;  ///< To the changes under way.
   TransferJson missing_ = TransferJson::array();
   TransferJson ambiguous_ = TransferJson::array();
+  std::set<std::string> notes_;
+  std::ptrdiff_t playlists_left_out_ = 0;
+  std::ptrdiff_t marks_left_out_ = 0;
   std::size_t matched_ = 0;
   bool tells_matched_ = false;
 };
@@ -309,13 +347,14 @@ Result<void> start_export(Transfer& transfer, const http::Request& /*request*/,
 
 Result<void> start_import(Transfer& transfer, const http::Request& request,
                           const http::PathValues& /*values*/) {
-  auto changes = read_personal_file(request.body, wall_now());
-  return changes ? transfer.import_all(std::move(changes.value()), request) : changes.error();
+  auto file = read_personal_file(request.body, wall_now());
+  return file ? transfer.import_all(std::move(file.value()), request) : file.error();
 }
 
 Result<void> start_nfo_import(Transfer& transfer, const http::Request& request,
                               const http::PathValues& /*values*/) {
-  return transfer.import_all({home::ChangePersonal{home::PersonalAction::import_watched}}, request);
+  return transfer.import_all(
+      {.changes = {home::ChangePersonal{home::PersonalAction::import_watched}}}, request);
 }
 
 Result<void> start_m3u(Transfer& transfer, const http::Request& /*request*/,

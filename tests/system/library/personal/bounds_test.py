@@ -11,7 +11,7 @@ import zlib
 from access.family_site import FamilySite, ffmpeg, make_song, titles
 from home.backup_site import crc32c
 from servers.serve_test import NOT_FOUND, PROGRAM, USAGE
-from suite import long_only
+from suite import long_only, sweep
 
 HEAD = {"format": "hearth personal data", "version": 1}
 
@@ -74,12 +74,24 @@ class BoundsTest(FamilySite):
         for members, status in (({"marks": [{}] * 130_000}, 400),
                                 ({f"{number}": 0 for number in range(40_000)}, 200),
                                 ({"marks": [{"title": "e" + "\u0301\u0323" * 43_000}]}, 200),
-                                ({"playlists": [{"name": "a", "items": []}] * 18_000}, 400),
+                                ({"playlists": [{"name": f"{number}", "items": []}
+                                                for number in range(15_000)]}, 400),
                                 ({"marks": deep}, 400)):
             before = self.cpu_s()
             self.assertEqual(self.post(ben, "personal", HEAD | members)[0], status)
             # An unoptimised build needs up to two seconds. A quadratic reader needs minutes.
             self.assertLess(self.cpu_s() - before, 10)
+
+    def test_a_request_takes_as_many_items_and_pieces_as_it_has_room_for(self):
+        self.start()
+        ben = self.phone("--person", "Ben")
+        pieces = [{"name": "Sea", "offset": at, "items": [{"title": "Loud"}]} for at in range(1001)]
+        marks = [{"title": "Loud"}] * sweep(10_001, 24_000) + [{"title": "Loud", "rating": 3}]
+        self.assertEqual(self.post(ben, "personal", HEAD | {"playlists": pieces, "marks": marks})[0],
+                         200)
+        self.assertEqual(self.seen(ben, "rated"), ["Loud"])
+        [sea] = ben.call("GET", f"{ben.home}/views/playlists")["items"]
+        self.assertEqual(sea["childCount"], 1001)
 
     def test_a_list_of_playlists_of_missing_items_takes_little_processor_time(self):
         self.start()

@@ -1,23 +1,21 @@
 """History and playlists from scripts, iTunes, Subsonic servers and NFO files."""
 
 import datetime
-import http.server
 import json
-import threading
 import unicodedata
 import unittest
-import urllib.parse
 
 from access.family_site import FamilySite, ffmpeg, titles
 from home.lan_test import ORIGIN
 from library.personal.itunes_library import library_xml, location
+from library.personal.other_servers import SubsonicServer, serving
 from outputs.dlna_site import write_track
 from people import NOT_FOUND, USAGE
 
 PLAYED = "2020-09-13T12:26:40Z"
 
 
-class OtherServer(http.server.BaseHTTPRequestHandler):
+class OtherServer(SubsonicServer):
     """Answers as OpenSubsonic's description allows: it takes no tokens, gives one song a page,
     invents paths, and writes a list of one as that element. Below /stuck it ignores offsets."""
 
@@ -37,18 +35,6 @@ class OtherServer(http.server.BaseHTTPRequestHandler):
             "getPlaylists": {"playlists": {"playlist": lists}},
             "getPlaylist": {"playlist": {"entry": self.SONGS[1]}} if query.get("id") == "a"
             else {"status": "failed", "error": {"code": 70}}}.get(method, {})
-
-    def do_GET(self):
-        url = urllib.parse.urlsplit(self.path)
-        answer = self.answer_to(url.path.rpartition("/")[2].removesuffix(".view"),
-                                dict(urllib.parse.parse_qsl(url.query)))
-        self.send_response(301 if url.path.startswith("/moved") else 200)
-        self.end_headers()
-        if not url.path.startswith("/moved"):
-            self.wfile.write(json.dumps({"subsonic-response": answer}).encode())
-
-    def log_message(self, *_):
-        pass
 
 
 class FolderServer(OtherServer):
@@ -88,11 +74,8 @@ class ImportTest(FamilySite):
                 for each in (exported or self.exported())["marks"] if field in each}
 
     def serve(self, handler):
-        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), handler))
-        threading.Thread(target=server.serve_forever).start()
-        self.addCleanup(server.shutdown)
         (self.pc.folder / "password").write_text("secret")
-        return f"http://127.0.0.1:{server.server_port}"
+        return self.enterContext(serving(handler, self.media)).url
 
     def test_a_script_names_a_song_by_a_path_or_a_few_tags(self):
         self.start()
@@ -190,6 +173,17 @@ class ImportTest(FamilySite):
         self.assertIn("together: 4 (2 matched, 0 ambiguous, 2 missing)", said)
         self.assertIn("not in the folders that Ben sees", said)
 
+    def test_the_summary_counts_only_what_has_come(self):
+        self.start()
+        hills = {"collection": "album", "title": "Hills", "artist": "Dee", "rating": 3}
+        (self.pc.folder / "file").write_text(json.dumps(
+            [{"title": "Anchor", "play_count": 7}, {"title": "Tide", "rating": 1}, hills]))
+        self.assertIn('marked items: 1.\nThe member "play_count" is unknown',
+                      self.pc.run("personal", "import", "file"))
+        write_track(self.media / "Dee/Hills/Dusk.mp3", TIT2="Dusk", TPE1="Dee", TALB="Hills")
+        self.rescan()
+        self.assertEqual(titles(self.view("rated")), ["Hills"])
+
     def test_a_rating_out_of_ten_is_refused_with_a_remedy(self):
         self.start()
         (self.pc.folder / "file").write_text('[{"title": "Anchor", "rating": 8}]')
@@ -236,6 +230,8 @@ class ImportTest(FamilySite):
         self.assertEqual(self.exported(), first)
         (self.pc.folder / "file").write_text(text[:-200])
         self.assertIn("cut off", self.pc.run("personal", "import", "file", code=USAGE))
+        (self.pc.folder / "file").write_text(library_xml([], [{"Playlist Items": []}] * 1001)[:-9])
+        self.assertIn("1000 playlists", self.pc.run("personal", "import", "file", code=USAGE))
 
     def test_only_the_owner_imports_for_a_person_who_gets_only_what_they_see(self):
         self.start()
@@ -302,17 +298,19 @@ class ImportTest(FamilySite):
     def test_nfo_files_give_watched_marks_and_positions(self):
         for name, stated in (("Seen", "<playcount>2</playcount>"),
                              ("Begun", "<resume><position>1.5</position><total>9</total></resume>"),
-                             ("New", "<playcount>0</playcount>")):
+                             ("New", "<playcount>0</playcount>"),
+                             ("Beloved", "<isuserfavorite>true</isuserfavorite>")):
             film = ffmpeg(self.media / f"Films/{name} (2001).mkv", "-f", "lavfi", "-i",
                           f"testsrc=s=32x32:r=1:d={len(name)}")
             film.with_suffix(".nfo").write_text(f"<movie><title>{name}</title>{stated}</movie>")
         self.start()
-        self.assertEqual(self.ask("personal", "import", "--nfo", "--preview")["matched"], 2)
+        self.assertEqual(self.ask("personal", "import", "--nfo", "--preview")["matched"], 3)
         self.assertEqual(self.exported()["marks"], [])
         self.ask("personal", "import", "--nfo")
         first = self.exported()
         self.assertEqual((self.marks("playCount"), self.marks("positionMs")),
                          ({"None/Seen": 2}, {"None/Begun": 1500}))
+        self.assertEqual(titles(self.view("favourites")), ["Beloved"])
         self.ask("personal", "import", "--nfo")
         self.assertEqual(self.exported(), first)
 
