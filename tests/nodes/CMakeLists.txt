@@ -27,7 +27,8 @@ hearth_test(nodes_home
     nodes/home/scan/probe_test.cpp nodes/home/scan/scanner_test.cpp
     nodes/home/local/stream_server_test.cpp nodes/home/local/rendition_cache_test.cpp
     nodes/home/scan/library_moves_test.cpp nodes/home/scan/scan_rules_test.cpp
-  LINKS hearth::node_home)
+    nodes/home/outside/listen_order_test.cpp
+  LINKS hearth::node_home hearth::node_outside)
 target_compile_definitions(nodes_home_tests PRIVATE
   "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\"")
 set_tests_properties(nodes_home_tests PROPERTIES FIXTURES_REQUIRED demo_library)

@@ -34,8 +34,9 @@ std::vector<std::string> musicbrainz_ids(const std::string& tag) {
 
 Json additional_info(const home::Item& song) {
   Json info{{"submission_client", "Hearth"}, {"submission_client_version", HEARTH_VERSION}};
-  if (song.duration_ms != 0) {
-    info["duration_ms"] = song.duration_ms;
+  // Maloja does not read "duration_ms", and ListenBrainz refuses a listen that has both.
+  if (const auto seconds = (song.duration_ms + 500) / 1000; seconds != 0) {
+    info["duration"] = seconds;
   }
   if (song.track != 0) {
     info["tracknumber"] = song.track;

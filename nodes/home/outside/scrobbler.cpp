@@ -18,7 +18,9 @@ namespace hearth::outside {
 namespace {
 
 constexpr const char* listenbrainz_server = "https://api.listenbrainz.org";
-constexpr const char* scrobble_settings_file = "listenbrainz.json";
+constexpr const char* scrobble_settings_file = "outside/listenbrainz.json";
+/// It repeats the server without the tokens, because backups leave out the folder "outside".
+constexpr const char* scrobble_server_file = "scrobble_server.json";
 constexpr std::size_t listens_at_once = 100;
 constexpr std::size_t scrobble_answer_bytes_max = std::size_t{2} << 20U;
 constexpr Millis token_check_patience{5000};
@@ -57,26 +59,42 @@ std::string submission_problem(const Result<OutsideAnswer>& answer) {
   if (status == 401 || status == 403) {
     return "The server refuses the token, or the account is paused. Give a current token.";
   }
-  // A web page at a wrong address answers with 200 too.
+  // A web page at a wrong address answers with 200 too, and so does Maloja with an error.
+  const auto said = input::json_or_null<Json>(body);
   const bool is_taken =
-      status / 100 == 2 && (body.empty() || input::json_or_null<Json>(body).is_object());
+      status / 100 == 2 && (body.empty() || (said.is_object() && text_in(said, "error").empty()));
   return is_taken ? "" : fmt::format("The server does not take plays now (status {}).", status);
+}
+
+/// Whether the listens themselves may be the reason for a status.
+ListenOrder::Blame blame_of(unsigned status) {
+  if (status == 400 || status == 409 || status == 413 || status == 422) {
+    return ListenOrder::Blame::refused;
+  }
+  return status == 500 ? ListenOrder::Blame::suspected : ListenOrder::Blame::none;
+}
+
+std::string server_in(const std::filesystem::path& file, const std::string& fallback) {
+  const auto server = text_in(load_versioned(file), "server");
+  return server.empty() ? fallback : server;
 }
 
 }  // namespace
 
-Scrobbler::Scrobbler(std::filesystem::path folder, AskOutside ask)
-    : folder_(std::move(folder)), ask_(std::move(ask)) {
+Scrobbler::Scrobbler(std::filesystem::path data, AskOutside ask)
+    : data_(std::move(data)), ask_(std::move(ask)) {
   const std::lock_guard lock(mutex_);
   settings_ = saved_settings();
+  if (read_choice(data_ / scrobble_server_file)) {  // An earlier release did not write it.
+    static_cast<void>(save_server(settings_.server));
+  }
   follow_settings();
 }
 
 Scrobbler::Settings Scrobbler::saved_settings() const {
-  const auto saved = load_versioned(folder_ / scrobble_settings_file);
-  const auto server = text_in(saved, "server");
-  Settings settings;
-  settings.server = server.empty() ? listenbrainz_server : server;
+  const auto saved = load_versioned(data_ / scrobble_settings_file);
+  Settings settings{server_in(data_ / scrobble_settings_file,
+                              server_in(data_ / scrobble_server_file, listenbrainz_server))};
   for (const auto& each : list_in(saved, "tokens")) {
     if (const auto account = AccountId::parse(text_in(each, "account"))) {
       settings.credentials[*account] = {text_in(each, "server"), text_in(each, "token"),
@@ -87,7 +105,7 @@ Scrobbler::Settings Scrobbler::saved_settings() const {
 }
 
 std::filesystem::path Scrobbler::folder_of(const AccountId& account) const {
-  return folder_ / "listens" / to_text(account);
+  return data_ / "outside" / "listens" / to_text(account);
 }
 
 void Scrobbler::note_play(const AccountId& account, const home::Item& item, std::int64_t at_ms) {
@@ -102,7 +120,7 @@ void Scrobbler::note_play(const AccountId& account, const home::Item& item, std:
                   {{"why", added.error().detail}});
     return;
   }
-  found->second.waiting.insert(listen->name);
+  found->second.waiting.add(listen->name);
   found->second.unsynced.push_back(listen->name);
   has_news_ = true;
   changed_.notify_all();
@@ -133,11 +151,14 @@ Result<void> Scrobbler::give_token(const AccountId& account, std::string_view ty
     return token.error();
   }
   // The file may name a private server, whose tokens must not go to ListenBrainz.
-  if (const auto saved = read_choice(folder_ / scrobble_settings_file); !saved) {
-    return Error{saved.error().code,
-                 is_choice_damaged(folder_ / scrobble_settings_file)
-                     ? "the home's file of tokens is damaged: its owner must name the server again"
-                     : saved.error().detail};
+  for (const auto* file : {scrobble_settings_file, scrobble_server_file}) {
+    if (const auto saved = read_choice(data_ / file); !saved) {
+      return Error{
+          saved.error().code,
+          is_choice_damaged(data_ / file)
+              ? "the home's file of tokens is damaged: its owner must name the server again"
+              : saved.error().detail};
+    }
   }
   const auto server = status(account).server;
   const auto answer = ask_({.url = server + "/1/validate-token",
@@ -183,7 +204,17 @@ Result<void> Scrobbler::name_server(std::string_view typed) {
   if (!server) {
     return server.error();
   }
-  return change([&server](Settings& settings) { settings.server = server.value(); });
+  const auto named = change([&server](Settings& settings) { settings.server = server.value(); });
+  const std::lock_guard changing(changing_);
+  return named ? save_server(settings_.server) : named;
+}
+
+Result<void> Scrobbler::save_server(const std::string& server) const {
+  const auto file = data_ / scrobble_server_file;
+  if (read_choice(file) && server_in(file, listenbrainz_server) == server) {
+    return {};
+  }
+  return save_versioned(file, {{"server", server}});
 }
 
 Result<void> Scrobbler::change(const std::function<void(Settings&)>& edit) {
@@ -198,7 +229,7 @@ Result<void> Scrobbler::change(const std::function<void(Settings&)>& edit) {
                       {"token", given.token},
                       {"user", given.user}});
   }
-  auto saved = save_versioned(folder_ / scrobble_settings_file,
+  auto saved = save_versioned(data_ / scrobble_settings_file,
                               {{"server", settings.server}, {"tokens", std::move(tokens)}});
   if (saved) {
     const std::lock_guard lock(mutex_);
@@ -214,7 +245,7 @@ void Scrobbler::follow_settings() {
   for (const auto& each : settings_.credentials) {
     if (const auto [queue, is_new] = queues_.try_emplace(each.first); is_new) {
       static_cast<void>(make_folder(folder_of(each.first)));
-      queue->second.waiting = listen_names(folder_of(each.first));
+      queue->second.waiting = ListenOrder(listen_names(folder_of(each.first)));
     }
   }
   if (!queues_.empty() && !thread_.joinable()) {
@@ -234,7 +265,7 @@ void Scrobbler::run(const std::stop_token& stop) {
       const auto account = at->first;
       const auto& queue = at->second;
       const bool can_send =
-          !queue.waiting.empty() && settings_.credentials.at(account).server == settings_.server;
+          queue.waiting.size() != 0 && settings_.credentials.at(account).server == settings_.server;
       if (!queue.unsynced.empty()) {
         sync(account, lock);
         has_news_ = true;
@@ -257,29 +288,46 @@ void Scrobbler::sync(const AccountId& account, std::unique_lock<std::mutex>& loc
   lock.lock();
 }
 
+/// Maloja keeps one listen for each second, and answers 409 if another song has it. A repetition
+/// tries the same seconds, and so ends at the one that has arrived.
+Result<OutsideAnswer> Scrobbler::submit(const Credential& credential, Json listens,
+                                        const std::stop_token& stop) const {
+  constexpr int later_seconds_max = 60;
+  for (int later = 0;; ++later) {
+    const Json body{{"listen_type", listens.size() == 1 ? "single" : "import"},
+                    {"payload", listens}};
+    auto answer = ask_({.url = credential.server + "/1/submit-listens",
+                        .authorization = "Token " + credential.token,
+                        .json_body = body.dump(),
+                        .bytes_max = scrobble_answer_bytes_max,
+                        .stop = stop});
+    if (!answer || answer.value().status != 409 || listens.size() != 1 ||
+        later == later_seconds_max) {
+      return answer;
+    }
+    listens[0]["listened_at"] = std::uint64_t{number_in(listens[0], "listened_at")} + 1;
+  }
+}
+
 void Scrobbler::send(const AccountId& account, std::unique_lock<std::mutex>& lock,
                      const std::stop_token& stop) {
   const auto credential = settings_.credentials.at(account);
-  const auto& before = queues_.at(account);
-  const auto count = std::min(before.waiting.size(), before.singly != 0 ? 1 : listens_at_once);
-  std::vector<std::string> names;
-  std::copy_n(before.waiting.begin(), count, std::back_inserter(names));
+  // Maloja stops at the first listen of a batch that it has already, and answers that all is well.
+  const auto names = queues_.at(account).waiting.next(
+      credential.server == listenbrainz_server ? listens_at_once : 1);
   lock.unlock();
-  const auto listens = read_listens(folder_of(account), names);
-  const Json body{{"listen_type", listens.size() == 1 ? "single" : "import"}, {"payload", listens}};
+  auto listens = read_listens(folder_of(account), names);
   const auto answer = listens.empty() ? Result<OutsideAnswer>(OutsideAnswer{200})
-                                      : ask_({.url = credential.server + "/1/submit-listens",
-                                              .authorization = "Token " + credential.token,
-                                              .json_body = body.dump(),
-                                              .bytes_max = scrobble_answer_bytes_max,
-                                              .stop = stop});
+                                      : submit(credential, std::move(listens), stop);
   const auto status = answer ? answer.value().status : 0;
   const auto problem = submission_problem(answer);
-  // One bad listen fails all that come with it, and would fail for ever.
-  const bool is_refused = status == 400 || status == 413;
-  const bool is_done = problem.empty() || (is_refused && count == 1);
-  for (std::error_code ignored; const auto& name : is_done ? names : std::vector<std::string>()) {
-    std::filesystem::remove(folder_of(account) / name, ignored);
+  const auto remove_files = [&] {
+    for (std::error_code ignored; const auto& name : names) {
+      std::filesystem::remove(folder_of(account) / name, ignored);
+    }
+  };
+  if (problem.empty()) {
+    remove_files();
   }
   lock.lock();
   const auto found = queues_.find(account);
@@ -287,17 +335,19 @@ void Scrobbler::send(const AccountId& account, std::unique_lock<std::mutex>& loc
     return;
   }
   auto& queue = found->second;
-  if (is_done) {
-    std::ranges::for_each(names, [&queue](const auto& name) { queue.waiting.erase(name); });
-    queue.singly -= std::min<std::size_t>(queue.singly, 1);
+  if (problem.empty()) {
+    queue.waiting.note_arrival(names);
     queue.pause = {};
-    queue.problem = is_refused ? "The server has refused the last play, which was dropped." : "";
-    if (is_refused) {
-      logs::warning("scrobble.refused", "the server has refused a play, which is dropped");
-    }
-  } else if (is_refused) {
-    queue.singly = count;
-  } else if (settings_.credentials.at(account).token == credential.token) {
+    queue.problem.clear();
+    return;
+  }
+  const auto step = queue.waiting.note_failure(names, blame_of(status));
+  if (step == ListenOrder::Step::drop) {
+    remove_files();
+    queue.problem = "The server has refused the last play, which was dropped.";
+    logs::warning("scrobble.refused", "the server has refused a play, which is dropped");
+  } else if (step == ListenOrder::Step::pause &&
+             settings_.credentials.at(account).token == credential.token) {
     const auto asked_for = status == 429 || status == 503 ? answer.value().retry_after : Millis{0};
     queue.pause.fail(steady_now(),
                      status == 401 || status == 403 ? RetryPause::after_refusal : asked_for);

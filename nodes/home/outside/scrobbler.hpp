@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/common/support/network/outside_port.hpp"
+#include "nodes/home/outside/listen_order.hpp"
 #include "nodes/home/outside/listen_queue.hpp"
 #include "nodes/home/outside/retry_pause.hpp"
 
@@ -27,8 +28,8 @@ struct ScrobbleStatus {
 /// data.
 class Scrobbler final {
  public:
-  /// Its files are in `folder`.
-  Scrobbler(std::filesystem::path folder, AskOutside ask);
+  /// `data` is the home's data folder.
+  Scrobbler(std::filesystem::path data, AskOutside ask);
 
   /// Puts a play into the queue of its account, if that has a token. It does not block.
   void note_play(const AccountId& account, const home::Item& item, std::int64_t at_ms);
@@ -56,9 +57,8 @@ class Scrobbler final {
     std::map<AccountId, Credential> credentials = {};
   };
   struct Queue {
-    std::set<std::string> waiting = {};
+    ListenOrder waiting = {};
     std::vector<std::string> unsynced = {};
-    std::size_t singly = 0;  ///< So many are sent one by one, to find the one that is refused.
     RetryPause pause = {};
     std::string problem = {};
   };
@@ -66,14 +66,17 @@ class Scrobbler final {
   [[nodiscard]] Settings saved_settings() const;
   [[nodiscard]] std::filesystem::path folder_of(const AccountId& account) const;
   [[nodiscard]] Result<void> change(const std::function<void(Settings&)>& edit);
+  [[nodiscard]] Result<void> save_server(const std::string& server) const;
   void follow_settings();
   void run(const std::stop_token& stop);
   /// These release `lock` while they wait.
   void sync(const AccountId& account, std::unique_lock<std::mutex>& lock);
   void send(const AccountId& account, std::unique_lock<std::mutex>& lock,
             const std::stop_token& stop);
+  [[nodiscard]] Result<OutsideAnswer> submit(const Credential& credential, Json listens,
+                                             const std::stop_token& stop) const;
 
-  const std::filesystem::path folder_;
+  const std::filesystem::path data_;
   const AskOutside ask_;
   std::mutex changing_;       ///< Held while the settings are written.
   mutable std::mutex mutex_;  ///< Guards the rest. Nobody waits for the network or a sync with it.

@@ -8,8 +8,10 @@
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/outside/tmdb_nfo.hpp"
 
+#include <array>
 #include <chrono>
 #include <fmt/format.h>
+#include <unicode/uloc.h>
 #include <utility>
 
 namespace hearth::outside {
@@ -120,11 +122,27 @@ Result<Json> details_or_none(TmdbClient& tmdb, const std::string& path,
   return details;
 }
 
+/// The country of "pt-BR", or the one where most people speak a language such as "de".
+std::string country_of(const std::string& language) {
+  std::array<char, ULOC_FULLNAME_CAPACITY> locale{};
+  std::array<char, ULOC_COUNTRY_CAPACITY> country{};
+  auto status = U_ZERO_ERROR;
+  uloc_addLikelySubtags(language.c_str(), locale.data(), ULOC_FULLNAME_CAPACITY, &status);
+  uloc_getCountry(locale.data(), country.data(), ULOC_COUNTRY_CAPACITY, &status);
+  return status == U_ZERO_ERROR && country[0] != '\0' ? country.data() : "US";
+}
+
 /// TMDB leaves a plot empty that nobody has translated.
 Result<Json> title_details(TmdbClient& tmdb, bool is_series, std::uint32_t id) {
   const auto path = tmdb_path(is_series, id);
-  auto details = details_or_none(tmdb, path + "?append_to_response=credits," +
-                                           (is_series ? "content_ratings" : "release_dates"));
+  // The "credits" of a series are those of its newest season. All guests of a series that has run
+  // for decades may be too many for an answer.
+  const auto with = path + "?append_to_response=";
+  auto details = details_or_none(
+      tmdb, with + (is_series ? "aggregate_credits,content_ratings" : "credits,release_dates"));
+  if (is_series && !details && details.error().code == ErrorCode::limit_reached) {
+    details = details_or_none(tmdb, with + "credits,content_ratings");
+  }
   if (details && !details.value().empty() && text_in(details.value(), "overview").empty() &&
       !tmdb.speaks_english()) {
     auto english = details_or_none(tmdb, path, tmdb_fallback_language);
@@ -260,8 +278,7 @@ Result<TmdbAnswer> fetch_answer(TmdbClient& tmdb, const fs::path& root,
   writer.answer().match.plot.clear();
   if (writer.answer().match.id != 0) {
     const std::string stem = query.is_series ? "tvshow" : "movie";
-    const auto country = language.size() > 3 ? language.substr(3) : "US";
-    writer.add(stem + ".nfo", title_nfo(details.value(), query.is_series, country));
+    writer.add(stem + ".nfo", title_nfo(details.value(), query.is_series, country_of(language)));
     writer.add_picture(stem + ".jpg", details.value(), "poster");
     writer.add_picture("fanart.jpg", details.value(), "backdrop");
   }

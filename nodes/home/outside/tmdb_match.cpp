@@ -38,14 +38,17 @@ Result<TmdbTitles> titles_in(const Result<Json>& answer, const char* list) {
   return titles;
 }
 
-Result<TmdbTitles> search_tmdb(TmdbClient& tmdb, const home::FilmQuery& query,
-                               const std::string& language = {}) {
+std::string search_path(const home::FilmQuery& query) {
   auto path = fmt::format("search/{}?query={}", query.is_series ? "tv" : "movie",
                           percent_encoded(query.title));
   if (query.year != 0) {
     path += fmt::format("&{}={}", query.is_series ? "first_air_date_year" : "year", query.year);
   }
-  return titles_in(tmdb.get(path, language), "results");
+  return path;
+}
+
+Result<TmdbTitles> search_tmdb(TmdbClient& tmdb, const home::FilmQuery& query) {
+  return titles_in(tmdb.get(search_path(query)), "results");
 }
 
 Result<TmdbTitles> titles_with_id(TmdbClient& tmdb, bool is_series, const std::string& id) {
@@ -81,15 +84,42 @@ TmdbTitles fitting_titles(const home::FilmQuery& query, TmdbTitles titles) {
   return titles;
 }
 
-/// Without the year, the right one may be beyond the first page. With it, the years beside it are
-/// missing.
+/// Reads the pages of `search` until two titles fit `query` exactly. A word such as "It" has
+/// hundreds of pages. If some stay unread, only a year makes a match sure.
+Result<TmdbTitles> search_pages(TmdbClient& tmdb, const home::FilmQuery& query,
+                                const home::FilmQuery& search, const std::string& language) {
+  constexpr std::uint32_t search_pages_max = 25;
+  TmdbTitles fitting;
+  for (std::uint32_t page = 1; page <= search_pages_max; ++page) {
+    const auto answer =
+        tmdb.get(search_path(search) + (page == 1 ? "" : fmt::format("&page={}", page)), language);
+    const auto titles = titles_in(answer, "results");
+    if (!titles) {
+      return titles.error();
+    }
+    for (const auto& title : titles.value()) {
+      if (std::ranges::count(fitting, title.id, &TmdbTitle::id) == 0) {  // Pages may overlap.
+        fitting.push_back(title);
+      }
+    }
+    fitting = fitting_titles(query, std::move(fitting));
+    const bool is_doubtful =
+        fitting.size() > 1 && (query.year == 0 || fitting[0].year == query.year);
+    if (is_doubtful || !answer || number_in(answer.value(), "total_pages") <= page) {
+      return fitting;
+    }
+  }
+  return query.year == 0 ? TmdbTitles() : fitting;
+}
+
+/// A search with the year lacks the years beside it.
 Result<TmdbTitles> search_fitting(TmdbClient& tmdb, const home::FilmQuery& query,
                                   const std::string& language) {
-  auto found = search_tmdb(tmdb, query, language);
-  if (found && query.year != 0 && fitting_titles(query, found.value()).empty()) {
-    found = search_tmdb(tmdb, {query.is_series, query.title}, language);
+  auto found = search_pages(tmdb, query, query, language);
+  if (found && query.year != 0 && found.value().empty()) {
+    found = search_pages(tmdb, query, {query.is_series, query.title}, language);
   }
-  return found ? Result<TmdbTitles>(fitting_titles(query, found.value())) : found.error();
+  return found;
 }
 
 }  // namespace

@@ -37,8 +37,10 @@ std::string nfo_people(const Json& crew, const Json& cast) {
                                                 : "";
   };
   const auto actor = [](const Json& person) {
-    return fmt::format("<actor>\n{}{}</actor>\n", nfo_element("name", text_in(person, "name")),
-                       nfo_element("role", text_in(person, "character")));
+    const auto& roles = list_in(person, "roles");  // In all seasons of a series.
+    return fmt::format(
+        "<actor>\n{}{}</actor>\n", nfo_element("name", text_in(person, "name")),
+        nfo_element("role", text_in(roles.empty() ? person : roles[0], "character")));
   };
   return nfo_list(crew, director) + nfo_list(cast, actor);
 }
@@ -77,7 +79,8 @@ std::string age_rating_in(const Json& details, const std::string& country) {
 
 std::string title_nfo(const Json& details, bool is_series, const std::string& country) {
   const auto title = tmdb_title_of(details);
-  const auto& credits = member_of(details, "credits");
+  const auto& credits =
+      member_of(details, details.contains("aggregate_credits") ? "aggregate_credits" : "credits");
   auto nfo = nfo_element("title", title.title) +
              nfo_element("originaltitle", title.original_title) +
              nfo_element("year", title.year == 0 ? "" : std::to_string(title.year)) +

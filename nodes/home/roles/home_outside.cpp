@@ -3,6 +3,7 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/local/local_source.hpp"
+#include "nodes/home/media/progress_rule.hpp"
 #include "nodes/home/outside/scrobble_routes.hpp"
 #include "nodes/home/outside/scrobbler.hpp"
 #include "nodes/home/outside/tmdb_routes.hpp"
@@ -16,7 +17,7 @@ struct HomeOutside::Parts {
   Context context;
   std::shared_ptr<outside::TmdbService> tmdb = std::make_shared<outside::TmdbService>(
       context.data, context.ask, [this](const home::ScanScope& scope) { rescan(scope); });
-  outside::Scrobbler scrobbler{context.data / "outside", context.ask};
+  outside::Scrobbler scrobbler{context.data, context.ask};
   std::stop_source ending = {};
   gateway::AccountThread thread{context.loop};
 
@@ -65,7 +66,10 @@ void HomeOutside::add_routes(http::Router& router, const home::Grant& login) {
 
 void HomeOutside::take(const home::PersonalNotice& notice) {
   if (notice.kind == home::PersonalNotice::Kind::played) {
-    parts_->scrobbler.note_play(notice.account, notice.item, notice.at_ms);
+    // A listen bears the time when playing began, and players count a play at a known position.
+    const auto heard = media::progress_rule(notice.item).played_from.value_or(Millis{0});
+    parts_->scrobbler.note_play(notice.account, notice.item,
+                                notice.at_ms - (notice.is_beginning ? 0 : heard.count()));
   } else if (const auto removed = parts_->scrobbler.remove_token(notice.account); !removed) {
     // This does wait for the disk. It is rare, and the token must be gone before the answer.
     logs::warning("scrobble.not_erased", "the token of an erased person cannot be removed",

@@ -64,6 +64,8 @@ inline constexpr auto home_choices = std::to_array<HomeChoice>({
          "outages":0,"refusals":0,"retryAtMs":0,"rateLimited":true,"summary":"","detail":""}})"},
     {"tmdb_picks.json", HomeChoice::json, HomeChoice::mends, "",
      "the matches that you picked at TMDB are not used", "", R"({"picks":{"*":0}})"},
+    {"scrobble_server.json", HomeChoice::json, HomeChoice::mends, "",
+     "a backup lacks the address of your scrobble server", "", R"({"server":""})"},
     {"outside/tmdb.json", HomeChoice::json, HomeChoice::left_out, "",
      "nothing is looked up at TMDB", "", R"({"key":"","language":""})"},
     {"outside/listenbrainz.json", HomeChoice::json, HomeChoice::left_out, "",

@@ -30,6 +30,7 @@ std::string released(const std::string& file) {
        R"({"version":1,"choice":null,"url":"","issuer":"","obtainedAtMs":0,"failure":{"order":"",)"
        R"("outages":0,"refusals":0,"retryAtMs":0,"rateLimited":false,"summary":"","detail":""}})"},
       {"tmdb_picks.json", R"({"picks":{"film/up/2009/":14160},"version":1})"},
+      {"scrobble_server.json", R"({"server":"https://a.test","version":1})"},
       {"outside/tmdb.json", R"({"key":"k","language":"de","version":1})"},
       {"outside/listenbrainz.json", R"({"server":"https://a.test","tokens":[],"version":1})"}};
   return texts.at(file);

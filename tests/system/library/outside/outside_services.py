@@ -1,7 +1,8 @@
 """Stand-ins for TMDB and ListenBrainz, which a home reaches by their real names through a proxy.
 
 The proxy ends TLS itself and forwards nothing, so no request leaves the loopback. TMDB follows its
-API's reference, and ListenBrainz the validation in its server's `api_tools.py`.
+API's reference, ListenBrainz the validation in its server's `api_tools.py`, and Maloja, below
+/apis/maloja, its `apis/listenbrainz.py`.
 """
 
 import functools
@@ -40,6 +41,9 @@ def episode(number, name, plot, still=None):
 FILMS = [
     film(11, "Red Desert", "2021-05-01", "Sand & <wind>.", "red", backdrop_path="/yellow.jpg",
          genres=[{"id": 18, "name": "Drama"}], vote_average=7.84, vote_count=120,
+         release_dates={"results": [
+             {"iso_3166_1": country, "release_dates": [{"certification": rating}]}
+             for country, rating in (("US", "R"), ("DE", "16"))]},
          de={"title": "Rote Wüste", "overview": "Sand und Wind."},
          credits={"cast": [{"name": "Mara Lind", "character": "Ida"}],
                   "crew": [{"name": "Olaf Berg", "job": "Director"}]}),
@@ -47,12 +51,14 @@ FILMS = [
     film(21, "Twins", "1999-01-01", "Two brothers.", "green", popularity=90),
     film(22, "Twins", "1999-06-01", "Two sisters.", "blue", popularity=1),
     film(31, "Salt & Stone", "2011-01-10", "A quarry.", "missing"),
-    film(41, "Unreleased", "", "")]
+    film(41, "Unreleased", "", ""),
+    *(film(60 + at, "Home" if at % 20 == 0 else f"Home {at}", "", "Walls.") for at in range(21))]
 SERIES = [
     {"id": 11, "name": "Harbour Lights", "original_name": "Harbour Lights",
      "first_air_date": "2020-03-01", "overview": "Boats.", "poster_path": "/green.jpg",
      "backdrop_path": "/yellow.jpg", "genres": [{"id": 80, "name": "Crime"}],
      "credits": {"cast": [{"name": "Jon Quay", "character": "Pilot"}], "crew": []},
+     "aggregate_credits": {"cast": [{"name": "Eva Pier", "roles": [{"character": "Mate"}]}]},
      "seasons": {1: {"poster_path": "/red.jpg", "episodes": [
          episode(1, "The Storm", "It blows.", "blue"), episode(2, "The Calm", "It stops.")]}}},
     {"id": 52, "name": "Harbour Nights", "original_name": "Harbour Nights",
@@ -80,7 +86,7 @@ def tmdb(path, query, headers):
 
     def shown(title, *appended):
         translated = {} if language == "en" else title.get(language, {"overview": ""})
-        hidden = {"credits", "seasons", "de"} - set(appended)
+        hidden = {"credits", "aggregate_credits", "release_dates", "seasons", "de"} - set(appended)
         return {name: value for name, value in (title | translated).items() if name not in hidden}
 
     if path == "/3/configuration":
@@ -95,7 +101,9 @@ def tmdb(path, query, headers):
         results = [shown(each) for each in (FILMS if found[1] == "movie" else SERIES)
                    if words and words <= set(each[name].lower().split())
                    and each[date].startswith(query.get(year, ""))]
-        return 200, {"page": 1, "results": results, "total_pages": 1, "total_results": len(results)}
+        page = int(query.get("page", 1))
+        return 200, {"page": page, "results": results[20 * (page - 1):20 * page],
+                     "total_pages": (len(results) + 19) // 20, "total_results": len(results)}
     if found := re.fullmatch(r"/3/find/(tt\d+)", path):
         films = [shown(each) for each in FILMS if each["imdb_id"] == found[1]]
         return 200, {"movie_results": films, "tv_results": []}
@@ -202,7 +210,20 @@ class OutsideServices(http.server.ThreadingHTTPServer):
             assert "Authorization" not in headers and not parts.query
             name = re.sub(r"^/t/p/(w500|w1280|w300)/", "", parts.path)
             return (200, self.pictures[name]) if name in self.pictures else (404, b"Not found")
-        return self.listenbrainz(parts.path.removeprefix("/apis/lb"), headers, body)
+        if parts.path == "/apis/maloja/1/submit-listens":
+            return self.maloja(json.loads(body)["payload"])
+        return self.listenbrainz(re.sub(r"^/apis/\w+", "", parts.path), headers, body)
+
+    def maloja(self, listens):
+        """Stores Ann's listens one at a time, and stops at the first whose second is taken."""
+        for listen in listens:
+            title, second = listen["track_metadata"]["track_name"], listen["listened_at"]
+            if (title, second) in self.heard("ann"):
+                break
+            if any(second == taken for _, taken in self.heard("ann")):
+                return 409, {"error": "Scrobble with the same timestamp already exists."}
+            self.listens.append(("ann", listen))
+        return 200, {"status": "ok"}
 
     def listenbrainz(self, path, headers, body):
         user = TOKENS.get(headers.get("Authorization", "").removeprefix("Token "))

@@ -1,6 +1,7 @@
 """Plays on their way to the stand-in for ListenBrainz."""
 
 import json
+import shutil
 import time
 import unittest
 
@@ -100,6 +101,43 @@ class ScrobbleTest(OutsideSite):
         self.arrived("ben", ("One", NOON))
         self.assertEqual(self.services.requests[-1],
                          "scrobble.hearth.test/apis/lb/1/submit-listens")
+
+    def test_maloja_gets_each_play_once(self):
+        self.pc.run("scrobble", "server", "scrobble.hearth.test/apis/maloja")
+        self.turn_on()
+        self.services.faults["scrobble.hearth.test"] = lambda _: (200, {"error": "Invalid Method"})
+        plays = [("One", NOON), ("One", NOON + 200), ("Two", NOON + 400)]
+        for title, second in plays:
+            self.play(title, second)
+        # It has the first from an attempt whose answer was lost, and another song in a second.
+        self.services.maloja([{"listened_at": second, "track_metadata": {"track_name": title}}
+                              for title, second in (plays[0], ("Other", NOON + 200))])
+        self.services.faults.clear()
+        self.arrived("ann", plays[0], ("Other", NOON + 200), ("One", NOON + 201), plays[2])
+
+    def test_a_listen_has_the_length_and_the_beginning_of_its_song(self):
+        make_song(self.media / "Music/3.mp3", 300, 60, artist="Band", title="Long")
+        self.rescan()
+        self.turn_on()
+        phone, before = self.phone(), time.time()
+        phone.call("POST", f"{phone.home}/items/{self.ids()['Long']}/plays?ageMs=100000")
+        after = time.time()
+        self.until("the play", lambda: self.services.listens)
+        [(_, listen)] = self.services.listens
+        self.assertTrue(before - 132 < listen["listened_at"] < after - 129, (listen, before))
+        self.assertEqual(listen["track_metadata"]["additional_info"]["duration"], 60)
+
+    def test_a_restore_into_a_new_folder_keeps_the_server(self):
+        self.pc.run("scrobble", "server", "scrobble.hearth.test/apis/lb")
+        (self.pc.data / "scrobble_server.json").unlink()  # As an earlier release left it.
+        self.start()
+        self.pc.run("backup", "create", "kept.hearth-backup")
+        self.pc.stop()
+        shutil.rmtree(self.pc.data)
+        self.pc.run("backup", "restore", "kept.hearth-backup", "--data", self.pc.data)
+        self.start()
+        self.assertEqual(self.ask("scrobble", "status")["server"],
+                         "https://scrobble.hearth.test/apis/lb")
 
     def test_no_proxy_is_honoured(self):
         # The stand-in's own port speaks no TLS, so a direct request fails and opens no tunnel.

@@ -54,7 +54,8 @@ class TmdbTest(OutsideSite):
     def test_bare_films_are_described_and_doubtful_ones_left_alone(self):
         self.put(DESERT, "Films/Twins (1999).mkv", "Films/Salt and Stone (2010).mkv",
                  "Films/Deserto [imdbid-tt0058003].mkv", "Films/Nobody Knows This (2001).mkv",
-                 "Films/Mine (2005).mkv", "Pictures/Birthday.mkv", "Films/Extras/Interview.mkv")
+                 "Films/Mine (2005).mkv", "Pictures/Birthday.mkv", "Films/Extras/Interview.mkv",
+                 "Films/Home.mkv")
         (self.media / "Films/Mine (2005).nfo").write_text("<movie><plot>My own.</plot></movie>")
         (self.media / DESERT).with_suffix(".nfo").write_text("Release notes")
         self.start()
@@ -72,9 +73,10 @@ class TmdbTest(OutsideSite):
         self.assertEqual(colour_of(Phone().send("GET", cover)[2]), "red")
         self.assertNotIn("posterUrl", self.plot("A quarry."))
         self.assertEqual(self.plot("Fog over a factory.")["year"], 1964)
-        self.until("all answers", lambda: self.ask("tmdb", "status")["unmatched"] == 2)
+        self.until("all answers", lambda: self.ask("tmdb", "status")["unmatched"] == 3)
         answers.append(self.ask("tmdb", "status"))
-        self.assertEqual(titles(answers[-1]["unmatchedNames"]), ["Nobody Knows This", "Twins"])
+        self.assertEqual(titles(answers[-1]["unmatchedNames"]),
+                         ["Home", "Nobody Knows This", "Twins"])
         self.assertNotIn("plot", self.films()["Twins (1999).mkv"])
         self.assertNotRegex(" ".join(self.services.requests), "Mine|Birthday|Interview|GRP|Films")
         self.assertEqual({path: path.stat().st_mtime_ns for path in self.media.rglob("*")}, before)
@@ -127,6 +129,7 @@ class TmdbTest(OutsideSite):
         series, storm = self.plot("Boats.", "series"), self.plot("It blows.", "episodes")
         self.assertEqual((series["year"], series["genre"], series["episodeCount"], storm["title"]),
                          (2020, "Crime", 2, "The Storm"))
+        self.assertEqual(series["cast"], [{"name": "Eva Pier", "role": "Mate"}])
         ben = self.person("Ben", "TV")
         self.assertEqual(self.colours(ben, series, "posterUrl", "backdropUrl"), ["green", "yellow"])
         self.assertEqual(self.colours(ben, storm, "posterUrl", "thumbnailUrl"), ["red", "blue"])
@@ -209,12 +212,13 @@ class TmdbTest(OutsideSite):
     def test_another_language_falls_back_on_english(self):
         self.put(DESERT, "Films/Salt & Stone (2011).mkv")
         self.start()
-        self.turn_on("--language", "de_DE.UTF-8")
-        self.assertEqual(self.plot("Sand und Wind.")["title"], "Rote Wüste")
+        self.turn_on("--language", "de")
+        desert = self.plot("Sand und Wind.")
+        self.assertEqual((desert["title"], desert["ageRating"]), ("Rote Wüste", "16"))
         self.plot("A quarry.")
         self.pc.run("tmdb", "language", "German", code=USAGE)
-        self.pc.run("tmdb", "language", "en")
-        self.plot("Sand & <wind>.")
+        self.pc.run("tmdb", "language", "en_US.UTF-8")
+        self.assertEqual(self.plot("Sand & <wind>.")["ageRating"], "R")
 
     def test_a_silent_or_failing_service_delays_nothing(self):
         self.put(DESERT)
