@@ -17,6 +17,7 @@ from cluster import wait_for
 from library.personal.itunes_library import library_xml, location
 from machine import step
 from move_outside import use_outside_services
+from move_servers import leave_navidrome_and_jellyfin
 from servers.serve_test import Machine
 
 SUPYSONIC = "http://127.0.0.1:5722"
@@ -172,6 +173,8 @@ def main(work):
         use_outside_services(household)
     finally:
         household.pc.stop()
+    with step("Navidrome's playlists arrive once, and so do Jellyfin's favourites"):
+        leave_navidrome_and_jellyfin(work)
 
 
 if __name__ == "__main__":

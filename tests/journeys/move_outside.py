@@ -44,6 +44,18 @@ def scrobbles(household, services):
     assert services.heard("ben") == plays and len(services.listens) == 3, services.listens
 
 
+def own_server(household, services):
+    household.pc.run("scrobble", "server", "scrobble.hearth.test/apis/maloja")
+    household.pc.run("scrobble", "on", "--person", "Ben", "--user-token-file",
+                     household.work / "token")
+    services.reset()
+    songs = household.as_ben("search3", query="", songCount=9)["searchResult3"]["song"]
+    for song in [each for each in songs if each["title"] != "Tide"][:2]:
+        household.as_ben("scrobble", id=song["id"], time=1_700_000_000_000)
+    wait_for("the plays", lambda: len(services.listens) >= 2, pause=0.3)
+    assert [second % 10 for _, second in services.heard("ann")] == [0, 1], services.listens
+
+
 def use_outside_services(household):
     for at, name in enumerate(VIDEOS):
         ffmpeg(household.media / name, "-f", "lavfi", "-i", f"color=gray:s=64x36:r=2:d={2 + at}")
@@ -55,3 +67,5 @@ def use_outside_services(household):
             posters(household)
         with step("plays that were made while the scrobble server was down arrive later"):
             scrobbles(household, services)
+        with step("Maloja gets two plays of one second"):
+            own_server(household, services)

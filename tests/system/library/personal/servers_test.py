@@ -61,7 +61,7 @@ class ServersTest(FamilySite):
     def test_gonic_is_imported_before_and_after_the_files(self):
         self.start()
         server = self.enterContext(serving(Gonic, self.media))
-        self.assertEqual(self.take(server), "Imported playlists: 3, marked items: 3.\n")
+        self.assertEqual(self.take(server), "Imported playlists: 3, marked items: 3.")
         self.assert_marks_arrived()
         write_playlist_files(self.media)
         self.rescan()
