@@ -2,6 +2,7 @@ import { defineConfig } from "vite";
 import { embed } from "./tools/embed";
 import { licences } from "./tools/licences";
 import { tvPage } from "./tools/tv";
+import { catalogues } from "./tools/words";
 import { serviceWorker } from "./tools/worker";
 
 // `npm run dev` passes everything that is not the app on to a running home or gateway.
@@ -9,7 +10,13 @@ const target = process.env.HEARTH_TO ?? "http://127.0.0.1:24370";
 const headers = { Authorization: `Bearer ${process.env.HEARTH_TOKEN ?? ""}`, Origin: target };
 
 export default defineConfig({
-  plugins: [licences(), tvPage(), serviceWorker(), embed(process.env.HEARTH_WEB_SOURCE)],
+  plugins: [
+    licences(),
+    catalogues(),
+    tvPage(),
+    serviceWorker(),
+    embed(process.env.HEARTH_WEB_SOURCE),
+  ],
   build: {
     target: ["es2020", "safari15"],
     assetsInlineLimit: 0,

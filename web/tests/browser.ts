@@ -85,11 +85,12 @@ afterEach(() => assert.deepEqual(faults.splice(0), [], "script errors or policy 
 
 /** Takes the app from a folder that Vite has built, so that the C++ need not be built again. */
 async function serveFrom(context: BrowserContext, folder: string): Promise<void> {
-  const isOfApp = ({ pathname }: URL) => /^\/($|s\/[^/]+$|assets\/|tv$|tv[-.])/.test(pathname);
+  const isOfApp = ({ pathname }: URL) =>
+    /^\/($|s\/[^/]+$|assets\/|language\.js|tv$|tv[-.])/.test(pathname);
   await context.route(isOfApp, async (route) => {
     const { pathname } = new URL(route.request().url());
     const page = pathname === "/tv" ? "tv.html" : "index.html";
-    const path = join(folder, /^\/(assets|tv[-.])/.test(pathname) ? pathname : page);
+    const path = join(folder, /^\/(assets|language|tv[-.])/.test(pathname) ? pathname : page);
     const isThere = route.request().method() === "GET" && existsSync(path);
     await (isThere ? route.fulfill({ path }) : route.fallback());
   });

@@ -73,7 +73,8 @@ longTest("the check finds what Chromium 56 lacks in the app", () => {
 
 test("the screen's page uses nothing that Chromium 56 lacks", () => {
   const page = readdirSync("src/tv").map((name) => `src/tv/${name}`);
-  const used = builtInsOf([...page, "node_modules/uqr/dist/index.mjs"]);
+  const words = ["src/words/choose.ts", "src/words/catalogue.ts"];
+  const used = builtInsOf([...page, ...words, "node_modules/uqr/dist/index.mjs"]);
   assert.ok(used.has("Date.toLocaleDateString"), "what it uses of the app is checked too");
   assert.ok(used.has("SourceBuffer.appendBuffer") && used.has("EventSource"));
   assert.deepEqual(tooNew(used), []);

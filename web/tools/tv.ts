@@ -7,30 +7,49 @@ import type { Plugin } from "vite";
 
 export const oldestChromium = 56;
 
-/** Every screen loads the first part, and the household's TV both, which is at most 60 kB. */
+/** Every screen loads the first part, and the household's TV both. */
 const parts = [
   { entry: "main", script: "tv.js", others: ["tv.html", "tv.css", "icon.svg"], bytesMax: 30_000 },
   { entry: "browse", script: "tv-library.js", others: ["tv-library.css"], bytesMax: 30_000 },
 ];
+/** Both parts, with the largest catalogue and the script that loads it. */
+const allBytesMax = 60_000;
+
+export function classicScript(entry: string, define?: Record<string, string>): string {
+  const { outputFiles } = buildSync({
+    entryPoints: [entry],
+    define,
+    target: `chrome${oldestChromium}`,
+    charset: "utf8",
+    bundle: true,
+    minify: true,
+    write: false,
+  });
+  return outputFiles[0]?.text ?? "";
+}
+
+export const tvSources = () => parts.map(({ entry }) => classicScript(`src/tv/${entry}.ts`));
 
 export function tvPage(): Plugin {
   return {
     name: "hearth-tv",
-    generateBundle() {
-      for (const { entry, script, others, bytesMax } of parts) {
-        const { outputFiles } = buildSync({
-          entryPoints: [`src/tv/${entry}.ts`],
-          target: `chrome${oldestChromium}`,
-          bundle: true,
-          minify: true,
-          write: false,
-        });
-        const source = outputFiles[0]?.contents ?? new Uint8Array();
-        const files = [source, ...others.map((name) => readFileSync(`public/${name}`))];
-        const bytes = Buffer.concat(files).length;
+    generateBundle(_, bundle) {
+      const sizes = (name: RegExp) =>
+        Object.values(bundle).map((file) =>
+          file.type === "asset" && name.test(file.fileName) ? Buffer.byteLength(file.source) : 0,
+        );
+      let all = Math.max(...sizes(/^language\.js$/)) + Math.max(...sizes(/\/tv-\w+\.js$/));
+      const sources = tvSources();
+      for (const [at, { script, others, bytesMax }] of parts.entries()) {
+        const source = sources[at] ?? "";
+        const files = others.map((name) => readFileSync(`public/${name}`, "utf8"));
+        const bytes = Buffer.byteLength(source + files.join(""));
         if (bytes > bytesMax) this.error(`${script} loads ${bytes} bytes of at most ${bytesMax}`);
         this.emitFile({ type: "asset", fileName: script, source });
+        all += bytes;
       }
+      if (all > allBytesMax) this.error(`the TV loads ${all} bytes of at most ${allBytesMax}`);
+      this.info(`the TV loads ${all} bytes`);
     },
   };
 }

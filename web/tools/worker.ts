@@ -12,14 +12,19 @@ export function serviceWorker(): Plugin {
     name: "hearth-worker",
     enforce: "post",
     generateBundle(_, bundle) {
-      const assets = Object.keys(bundle).filter((name) => name.startsWith("assets/"));
+      const files = Object.keys(bundle).filter((name) => name.startsWith("assets/"));
+      const assets = files.filter((name) => !/^assets\/words-\w+\/(app|tv)-/.test(name));
+      const catalogues = files
+        .filter((name) => /\/app-\w+\.js$/.test(name) && !assets.includes(name))
+        .map((name) => `/${name}`);
       const paths = ["", ...publicFiles, ...assets.sort()].map((name) => `/${name}`);
       // The names of assets change with their content.
       const hash = createHash("sha256").update(paths.join()).update(readFileSync("index.html"));
       for (const name of publicFiles) hash.update(readFileSync(`public/${name}`));
+      const version = hash.digest("hex").slice(0, 20);
       const { outputFiles } = buildSync({
         entryPoints: ["src/worker/main.ts"],
-        define: { BUILD: JSON.stringify({ version: hash.digest("hex").slice(0, 20), paths }) },
+        define: { BUILD: JSON.stringify({ version, paths, catalogues }) },
         target: ["es2020", "safari15"],
         bundle: true,
         minify: true,

@@ -1,11 +1,15 @@
 // At an HTTPS address the app opens from the copy that worker/main.ts keeps of it.
 
 import { isOffline } from "../requests/client";
+import { catalogue, locale } from "../words/words";
 
 export const opensOffline = location.protocol === "https:" && "serviceWorker" in navigator;
 
 /** The copy includes the film player, whose download must not slow the first screen. */
 const firstCopyAfterMs = 3000;
+
+/** The copy has one catalogue. Another address makes the browser install the worker anew. */
+const workerUrl = catalogue ? `/worker.js?language=${locale.split("-")[0]}` : "/worker.js";
 
 /** Keeps the copy current. After an upgrade the page loads anew, but never while `isBusy`. */
 export function keepAppCopy(isBusy: () => boolean): void {
@@ -17,7 +21,7 @@ export function keepAppCopy(isBusy: () => boolean): void {
   const update = () => {
     if (document.hidden || isOffline.peek()) return;
     workers
-      .register("/worker.js")
+      .register(workerUrl)
       .then((registration) => registration.update())
       .catch(() => {});
   };

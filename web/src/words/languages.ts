@@ -1,3 +1,5 @@
+/* eslint-disable hearth/texts -- A language is named in itself. */
+
 import { stored } from "../browser/storage";
 
 /** Each language under its own name. All but English have a catalogue in this folder. */

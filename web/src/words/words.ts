@@ -3,7 +3,7 @@
 
 /** What the script of a language leaves behind. It has run before any other: see choose.ts. */
 export interface Catalogue {
-  translate(text: string, context?: string, many?: string, n?: number): string;
+  translate(text: string, context?: string, many?: string, n?: number): string | undefined;
   /** Translates a sentence that the home has put together in English, if it is a known one. */
   recognise(sentence: string): string | undefined;
   isRightToLeft: boolean;
@@ -11,6 +11,8 @@ export interface Catalogue {
 
 declare const hearthCatalogue: Catalogue | undefined;
 export const catalogue = typeof hearthCatalogue === "undefined" ? undefined : hearthCatalogue;
+
+export const isRightToLeft = !!catalogue?.isRightToLeft;
 
 /** For dates and numbers. Digits are always 0 to 9, as they are in tags, codes and addresses. */
 export const locale = `${typeof document === "undefined" ? "en" : document.documentElement.lang}-u-nu-latn`;
@@ -23,8 +25,7 @@ type Values<Name extends string> = [Name] extends [never] ? [] : [values: Record
 
 /** Keeps the direction of a name or a title apart from that of the words around it. */
 export function isolated(text: string): string {
-  const isMixed =
-    catalogue?.isRightToLeft || /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(text);
+  const isMixed = isRightToLeft || /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(text);
   return isMixed && text ? `\u2068${text}\u2069` : text;
 }
 
@@ -45,6 +46,9 @@ export function t(text: string, values?: Record<string, Value>): string {
 
 /** For an English word with several meanings, which `context` tells apart. */
 export const tAs = (context: string, text: string): string => translated(text, context);
+
+/** What the home has said, translated if home.txt lists it. */
+export const homeWords = (text: string): string => catalogue?.recognise(text) ?? text;
 
 /** A text that depends on the number `n`, for which `{n}` stands. */
 export function plural<One extends string, Many extends string>(

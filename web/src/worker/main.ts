@@ -2,7 +2,7 @@
 // Requests for the API and for media are none of its business.
 
 /** Set by tools/worker.ts. Each build has a version of its own, so the browser notices it. */
-declare const BUILD: { version: string; paths: string[] };
+declare const BUILD: { version: string; paths: string[]; catalogues: string[] };
 
 // TypeScript cannot have the types of a worker beside those of a page.
 interface WorkerEvent {
@@ -21,7 +21,9 @@ const worker = self as unknown as {
 
 async function copyApp(): Promise<void> {
   const cache = await caches.open(BUILD.version);
-  await cache.addAll(BUILD.paths).catch(async (error: unknown) => {
+  const language = new URLSearchParams(location.search).get("language");
+  const catalogue = BUILD.catalogues.filter((path) => path.endsWith(`-${language}.js`));
+  await cache.addAll([...BUILD.paths, ...catalogue]).catch(async (error: unknown) => {
     if ((await cache.keys()).length === 0) await caches.delete(BUILD.version);
     throw error;
   });
