@@ -2,6 +2,7 @@ import js from "@eslint/js";
 import imports from "eslint-plugin-import";
 import { fileURLToPath } from "node:url";
 import typescript from "typescript-eslint";
+import { textsRule } from "./tools/texts_rule.js";
 
 // The layers of src/, from the top. A file imports only from its own folder and from the rows
 // below, and never from the TV's page, which is built by itself. README.md describes the folders.
@@ -71,7 +72,7 @@ const mediaUrls = {
 };
 
 export default typescript.config(
-  { ignores: ["dist", "generated", "public", "eslint.config.js", "tests/run.js"] },
+  { ignores: ["dist", "generated", "public", "eslint.config.js", "tests/run.js", "tools/*.js"] },
   js.configs.recommended,
   typescript.configs.recommendedTypeChecked,
   {
@@ -93,12 +94,13 @@ export default typescript.config(
   },
   {
     files: ["src/**/*.{ts,tsx}"],
-    plugins: { import: imports },
+    plugins: { import: imports, hearth: { rules: { texts: textsRule } } },
     settings: {
       "import/extensions": [".ts", ".tsx"],
       "import/resolver": { node: { extensions: [".ts", ".tsx"] } },
     },
     rules: {
+      "hearth/texts": "error",
       // Both count dynamic imports. A circle through `import type` passes, as the build drops it.
       "import/no-cycle": ["error", { ignoreExternal: true }],
       // A type written as `import("…").Name` would escape the next rule.

@@ -25,6 +25,7 @@ import { keeps, wasEvicted } from "./store/keeps";
 import { Icon } from "./ui/controls";
 import { Empty, Heading, lazy, Loading } from "./ui/states";
 import { WifiOffer } from "./ui/wifi_offer";
+import { plural, rich, t, tAs } from "./words/words";
 
 const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
 
@@ -34,11 +35,16 @@ function NoHome() {
   if (!homes.value) return <Loading />;
   return (
     <>
-      <Heading title="No home yet" isTop />
+      <Heading title={t("No home yet")} isTop />
       <Empty icon={mdiHome}>
-        No home is connected. Run <code>hearth home</code> on the computer that has your media, and
-        let it in under <a href="#/settings/account">Account</a>, in the{" "}
-        <a href="#/settings">settings</a>.
+        {rich(
+          "No home is connected. Run {command} on the computer that has your media, and let it in under {account}, in the {settings}.",
+          {
+            command: <code>hearth home</code>,
+            account: <a href="#/settings/account">{t("Account")}</a>,
+            settings: <a href="#/settings">{t("settings")}</a>,
+          },
+        )}
       </Empty>
     </>
   );
@@ -63,9 +69,11 @@ function Screen() {
     return <ItemScreen home={homeId.value} id={id} />;
   return (
     <>
-      <Heading title="There is no such page" />
+      <Heading title={t("There is no such page")} />
       <p>
-        The address may be incomplete. <a href="#/">Go to the start</a>.
+        {rich("The address may be incomplete. {link}.", {
+          link: <a href="#/">{t("Go to the start")}</a>,
+        })}
       </p>
     </>
   );
@@ -100,7 +108,7 @@ function Tab({
 /** A bar at the bottom of a phone, and a sidebar on a wide screen. */
 function Navigation() {
   return (
-    <nav class="navigation" aria-label="Main">
+    <nav class="navigation" aria-label={tAs("navigation", "Main")}>
       <div class="wide-only">
         <span class="brand">
           <img src="/icon.svg" alt="" width="28" height="28" />
@@ -108,11 +116,11 @@ function Navigation() {
         </span>
         <HomeChooser />
       </div>
-      <Tab name="" title="Home" icon={mdiHome} />
-      <Tab name="search" title="Search" icon={mdiMagnify} />
-      <Tab name="music" title="Music" icon={mdiMusic} class="narrow-only" />
-      <Tab name="films" title="Films" icon={mdiMovieOpen} class="narrow-only" />
-      <Tab name="photos" title="Photos" icon={mdiImage} class="narrow-only" />
+      <Tab name="" title={tAs("the start screen", "Home")} icon={mdiHome} />
+      <Tab name="search" title={t("Search")} icon={mdiMagnify} />
+      <Tab name="music" title={t("Music")} icon={mdiMusic} class="narrow-only" />
+      <Tab name="films" title={t("Films")} icon={mdiMovieOpen} class="narrow-only" />
+      <Tab name="photos" title={t("Photos")} icon={mdiImage} class="narrow-only" />
       <div class="wide-only places">
         {places.map(
           ({ name, title, icon, isMinor }) =>
@@ -121,9 +129,9 @@ function Navigation() {
       </div>
       <div class="wide-only">
         {keeps.value.length > 0 && (
-          <Tab name="kept" title="On this device" icon={mdiCellphoneCheck} />
+          <Tab name="kept" title={t("On this device")} icon={mdiCellphoneCheck} />
         )}
-        <Tab name="settings" title="Settings" icon={mdiCog} />
+        <Tab name="settings" title={t("Settings")} icon={mdiCog} />
       </div>
     </nav>
   );
@@ -135,13 +143,17 @@ function Banner() {
   const offline =
     shown &&
     !shown.online &&
-    `${homeName(shown)} is offline. Check that its computer is on and connected.`;
+    t("{name} is offline. Check that its computer is on and connected.", { name: homeName(shown) });
   const problem = connectionError.value ? messageOf(connectionError.value) : offline;
   if (problem && isOffline.value && keeps.value.length > 0) {
     return (
       <p class="banner" role="status">
         <span>
-          {problem} What is <a href="#/kept">on this device</a> still plays. <WifiOffer />
+          {problem}{" "}
+          {rich("What is {link} still plays.", {
+            link: <a href="#/kept">{t("on this device")}</a>,
+          })}{" "}
+          <WifiOffer />
         </span>
       </p>
     );
@@ -150,7 +162,7 @@ function Banner() {
     return (
       <p class="banner failed" role="alert">
         <span>
-          {problem} This page keeps trying. <WifiOffer />
+          {problem} {t("This page keeps trying.")} <WifiOffer />
         </span>
       </p>
     );
@@ -158,7 +170,7 @@ function Banner() {
   if (wasEvicted.value && route.value.parts[0] !== "kept") {
     return (
       <a class="banner" href="#/kept">
-        The browser has erased what was kept on this device.
+        {t("The browser has erased what was kept on this device.")}
       </a>
     );
   }
@@ -166,7 +178,7 @@ function Banner() {
   return (
     <a class="banner" href={can("scan") ? "#/settings/library" : undefined}>
       <span class="spinner" />
-      Scanning: {done.toLocaleString()} of {total.toLocaleString()} files
+      {plural(total, "Scanning: {done} of {n} files", "Scanning: {done} of {n} files", { done })}
     </a>
   );
 }
@@ -186,7 +198,7 @@ export function Shell() {
     <div class="shell">
       <header>
         <button type="button" class="button skip" onClick={focusMain}>
-          Skip to the content
+          {t("Skip to the content")}
         </button>
         <Navigation />
       </header>

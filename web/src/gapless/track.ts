@@ -2,6 +2,7 @@
 
 import { text, uint, type Bytes } from "./bytes";
 import type { Reader } from "./reader";
+import { t } from "../words/words";
 
 export interface Frame {
   data: Bytes;
@@ -23,7 +24,7 @@ export interface Track {
 export type Demuxer = (reader: Reader, seconds: number, duration: number) => Promise<Track>;
 
 export function check(isValid: unknown): asserts isValid {
-  if (!isValid) throw new Error("The file cannot be split into frames.");
+  if (!isValid) throw new Error(t("The file cannot be split into frames."));
 }
 
 export async function skipId3(reader: Reader): Promise<void> {

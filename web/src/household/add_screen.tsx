@@ -9,13 +9,15 @@ import { Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { Loaded } from "../ui/states";
 import { FolderChoice } from "./folder_choice";
 import { fetchPersons, nameKey } from "./person_choice";
+import { plural, t } from "../words/words";
 
 const lengths = [4, 1, 12, 24].map((hours): [string, string] => [
   `${hours * 3600}`,
-  hours === 1 ? "1 hour" : `${hours} hours`,
+  plural(hours, "{n} hour", "{n} hours"),
 ]);
 
-const always: [string, string] = ["always", "Always: it is our own TV"];
+const always: [string, string] = ["always", t("Always: it is our own TV")];
+// eslint-disable-next-line hearth/texts -- The home stores the person under this name.
 const family = "Family";
 
 interface AddProps {
@@ -40,23 +42,27 @@ function useViewer(isWanted: boolean) {
   const fields = () => (
     <>
       <Select
-        label="Its remote control browses as"
+        label={t("Its remote control browses as")}
         options={[family, ...others].map((name) => [name, name])}
         value={person}
         onChange={setPerson}
       />
       {known ? (
-        <p class="about">It sees the folders of {known}, which you can change under Family.</p>
+        <p class="about">
+          {t("It sees the folders of {person}, which you can change under Family.", {
+            person: known,
+          })}
+        </p>
       ) : (
         <>
           <Check
-            label="Anybody at the TV sees everything"
+            label={t("Anybody at the TV sees everything")}
             checked={everything}
             onChange={(isOn) => choose([], isOn)}
           />
           <FolderChoice
             home={homeId.value}
-            legend="Or they see only these folders"
+            legend={t("Or they see only these folders")}
             chosen={folders}
             onChange={choose}
           />
@@ -78,25 +84,31 @@ export function AddScreen({ code, onAdded }: AddProps) {
   const viewer = useViewer(isHousehold);
   const add = async (read: (name: string) => string) => {
     if (isHousehold && viewer.lacksFolders)
-      throw new Error("Choose the folders that the TV sees, or let it see everything.");
+      throw new Error(t("Choose the folders that the TV sees, or let it see everything."));
     const terms = isHousehold
       ? { household: true, ...viewer.wish }
       : { expiresInS: Number(length) };
     const body = { code: read("code"), name: read("name"), ...terms };
     await onAdded(await send<Screen>("POST", "/screens", body));
   };
-  const address = signedIn()?.login ? `${location.host}/tv` : "its address with /tv at the end";
+  const where = signedIn()?.login
+    ? t("In the TV's browser, open {address} or, if you have one, the short address.", {
+        address: `${location.host}/tv`,
+      })
+    : t(
+        "In the TV's browser, open its address with /tv at the end or, if you have one, the short address.",
+      );
   const gets = isHousehold
-    ? "Anybody at it can browse and play the folders below, until you remove it."
-    : "It gets what you play on it.";
-  const hint = `Approve only a code on a screen that you see. ${gets}`;
+    ? t("Anybody at it can browse and play the folders below, until you remove it.")
+    : t("It gets what you play on it.");
+  const hint = `${t("Approve only a code on a screen that you see.")} ${gets}`;
   return (
-    <Form submit="Add the screen" onSubmit={add}>
-      {!code && <p>In the TV's browser, open {address} or, if you have one, the short address.</p>}
-      <Field label="Code" name="code" defaultValue={code} hint={hint} required {...verbatim} />
-      <Field label="Name" name="name" defaultValue="TV" />
+    <Form submit={t("Add the screen")} onSubmit={add}>
+      {!code && <p>{where}</p>}
+      <Field label={t("Code")} name="code" defaultValue={code} hint={hint} required {...verbatim} />
+      <Field label={t("Name")} name="name" defaultValue={t("TV")} />
       <Select
-        label="For"
+        label={t("For")}
         options={can("persons") ? [...lengths, always] : lengths}
         value={length}
         onChange={setLength}

@@ -8,6 +8,7 @@ import type { Item } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { Button, Check } from "../ui/controls";
 import { Loaded } from "../ui/states";
+import { t } from "../words/words";
 
 const pathOf = (folders: Item[]) => folders.map(({ title }) => title).join("/");
 
@@ -18,7 +19,7 @@ export async function folderPath(home: string, id: string): Promise<string> {
     return pathOf([...(await ancestorsOf(folder)), folder]);
   } catch (error) {
     if (!(error instanceof ApiError && [404, 410].includes(error.status))) throw error;
-    return "A folder that is gone";
+    return t("A folder that is gone");
   }
 }
 
@@ -60,13 +61,13 @@ export function FolderChoice({ home, legend, chosen, onChange }: FolderChoicePro
       {here && (
         <Button
           icon={mdiArrowLeft}
-          label={`Leave ${pathOf(trail)}`}
+          label={t("Leave {name}", { name: pathOf(trail) })}
           onClick={() => setTrail(trail.slice(0, -1))}
         >
           {pathOf(trail)}
         </Button>
       )}
-      {folders.length === 0 && <p class="about">There are no folders in here.</p>}
+      {folders.length === 0 && <p class="about">{t("There are no folders in here.")}</p>}
       {folders.map((folder) => (
         <div key={folder.id} class="folder">
           <Check
@@ -76,7 +77,7 @@ export function FolderChoice({ home, legend, chosen, onChange }: FolderChoicePro
           />
           <Button
             icon={mdiChevronRight}
-            label={`Open ${folder.title}`}
+            label={t("Open {title}", { title: folder.title })}
             onClick={() => setTrail([...trail, folder])}
           />
         </div>

@@ -10,6 +10,7 @@ import { can, home, homeId } from "../state/session";
 import { Check, Field, Form, Select } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { FolderChoice } from "./folder_choice";
+import { t } from "../words/words";
 
 export const personsPath = () => `${homePath(homeId.value)}/persons`;
 export const fetchPersons = async () => (await get<Persons>(personsPath())).persons;
@@ -30,9 +31,14 @@ async function isMeantAsNew(name: string): Promise<boolean> {
   const { persons, similar } = await get<Persons>(withQuery(personsPath(), { like: name }));
   // Adding a name again would replace that person's folders.
   if (persons.some((other) => nameKey(other.name) === nameKey(name)))
-    throw new Error("There is a person of this name already. Choose another name.");
-  const text = `${similar} is in your family already. ${name} would be another person.`;
-  return !similar || confirm(`Did you mean ${similar}?`, text, `Add ${name}`);
+    throw new Error(t("There is a person of this name already. Choose another name."));
+  const text = t("{similar} is in your family already. {name} would be another person.", {
+    similar,
+    name,
+  });
+  return (
+    !similar || confirm(t("Did you mean {similar}?", { similar }), text, t("Add {name}", { name }))
+  );
 }
 
 function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: Person) => void }) {
@@ -44,25 +50,25 @@ function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: P
   };
   const save = async (name: string) => {
     if (!everything && folders.length === 0)
-      throw new Error("Choose at least one folder, or the whole library.");
+      throw new Error(t("Choose at least one folder, or the whole library."));
     if (!person && !(await isMeantAsNew(name))) return;
     onSaved(await send<Person>("POST", personsPath(), { name, everything, folders }));
   };
   return (
-    <Dialog title={person ? `Folders of ${person.name}` : "New person"}>
+    <Dialog title={person ? t("Folders of {name}", { name: person.name }) : t("New person")}>
       <Form
-        submit={person ? "Save" : "Add"}
+        submit={person ? t("Save") : t("Add")}
         onSubmit={(read) => save(person?.name ?? read("name"))}
       >
-        {!person && <Field label="Name" name="name" required maxLength={64} />}
+        {!person && <Field label={t("Name")} name="name" required maxLength={64} />}
         <Check
-          label="They see everything"
+          label={t("They see everything")}
           checked={everything}
           onChange={(isOn) => choose([], isOn)}
         />
         <FolderChoice
           home={homeId.value}
-          legend="Or they see only these folders"
+          legend={t("Or they see only these folders")}
           chosen={folders}
           onChange={choose}
         />
@@ -105,8 +111,8 @@ export function useForWhom(): { person?: string; field?: VNode } {
   const options = all.map(({ id, name }): [string, string] => [id, name]);
   const field = (
     <Select
-      label="For whom"
-      options={[["", "Me"], ...options, ["new", "A new person …"]]}
+      label={t("For whom")}
+      options={[["", t("Me")], ...options, ["new", t("A new person …")]]}
       value={isAdding ? "new" : (chosen?.id ?? "")}
       onChange={(id) => void choose(id)}
     />

@@ -17,6 +17,7 @@ import { offlineUrl } from "../requests/offline";
 import type { Item } from "../api/types";
 import { Icon } from "../ui/controls";
 import { isWatched } from "../library/changes";
+import { plural, t } from "../words/words";
 
 const icons: Record<string, string> = {
   album: mdiAlbum,
@@ -49,7 +50,9 @@ function Marks({ item }: { item: Item }) {
     <span
       class="mark"
       role="img"
-      aria-label={unwatchedCount ? `${unwatchedCount} unwatched` : "Watched"}
+      aria-label={
+        unwatchedCount ? plural(unwatchedCount, "{n} unwatched", "{n} unwatched") : t("Watched")
+      }
     >
       {unwatchedCount || <Icon path={mdiCheck} />}
     </span>

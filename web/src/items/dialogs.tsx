@@ -6,7 +6,7 @@ import { useState } from "preact/hooks";
 import { get, send, urlOf } from "../requests/client";
 import { childrenOf, fetchAll, fetchFiles, fetchItem, homePath } from "../requests/library";
 import type { Item, Link, PlaylistExport } from "../api/types";
-import { bytes, count, length, listed, takenAt, when } from "../text/format";
+import { bytes, length, listed, takenAt, when } from "../text/format";
 import { creditsOf } from "../text/music";
 import { reachOf } from "../text/reach";
 import { saveText, saveUrl } from "../browser/save";
@@ -20,18 +20,19 @@ import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { changePlaylist } from "../library/changes";
 import { ownPlaylist } from "../library/playlist_edits";
+import { plural, t } from "../words/words";
 
 function Playlists({ home, items, close }: { home: string; items: string[]; close: () => void }) {
   const playlists = useLoad(() => fetchAll({ home, view: "playlists" }));
   const add = async (name: string, id?: string) => {
     await changePlaylist(home, "POST", id ? `${id}/items` : "", id ? { items } : { name, items });
     close();
-    tell(`Added to “${name}”.`);
+    tell(t("Added to “{name}”.", { name }));
   };
   return (
-    <Dialog title="Add to playlist">
-      <Form submit="Create playlist" onSubmit={(read) => add(read("name"))}>
-        <Field label="Name of a new playlist" name="name" required maxLength={256} />
+    <Dialog title={t("Add to playlist")}>
+      <Form submit={t("Create playlist")} onSubmit={(read) => add(read("name"))}>
+        <Field label={t("Name of a new playlist")} name="name" required maxLength={256} />
       </Form>
       <Loaded of={playlists}>
         {(all) => (
@@ -58,15 +59,17 @@ export function LinkDetails({ link }: { link: Link }) {
   const share = () => void navigator.share({ title, url }).catch(() => {});
   return (
     <>
-      <QrCode label="QR code of the link" text={url} />
-      <Copyable label="Link" text={url} />
+      <QrCode label={t("QR code of the link")} text={url} />
+      <Copyable what="link" text={url} />
       <p class="about">
-        It works {expiresAt ? `until ${when(expiresAt)}` : "until you revoke it in Settings"}.{" "}
+        {expiresAt
+          ? t("It works until {time}.", { time: when(expiresAt) })
+          : t("It works until you revoke it in Settings.")}{" "}
         {reachOf(link)}
       </p>
       {"share" in navigator && (
         <Button icon={mdiShareVariant} class="primary" onClick={share}>
-          Send
+          {t("Send")}
         </Button>
       )}
     </>
@@ -74,10 +77,10 @@ export function LinkDetails({ link }: { link: Link }) {
 }
 
 const lifetimes: [string, string][] = [
-  ["7", "After a week"],
-  ["1", "After a day"],
-  ["30", "After 30 days"],
-  ["", "Never"],
+  ["7", t("After a week")],
+  ["1", t("After a day")],
+  ["30", t("After 30 days")],
+  ["", t("Never")],
 ];
 
 function NewLink({ item }: { item: Item }) {
@@ -87,13 +90,17 @@ function NewLink({ item }: { item: Item }) {
     setLink(await send<Link>("POST", `${homePath(item.home)}/links`, body));
   };
   return (
-    <Dialog title="Share a link">
-      <p>Anybody who has the link can play and download “{item.title}”, without an account.</p>
+    <Dialog title={t("Share a link")}>
+      <p>
+        {t("Anybody who has the link can play and download “{title}”, without an account.", {
+          title: item.title,
+        })}
+      </p>
       {link ? (
         <LinkDetails link={link} />
       ) : (
-        <Form submit="Create link" onSubmit={(read) => create(read("days"))}>
-          <Select label="Expires" name="days" options={lifetimes} />
+        <Form submit={t("Create link")} onSubmit={(read) => create(read("days"))}>
+          <Select label={t("Expires")} name="days" options={lifetimes} />
         </Form>
       )}
     </Dialog>
@@ -104,8 +111,25 @@ export function shareLink(item: Item): void {
   void openDialog(() => <NewLink item={item} />);
 }
 
-/** Picard's names run their words together, as in "albumartistsort". */
+const tagNames: Record<string, string> = {
+  albumartist: t("Album artist"),
+  comment: t("Comment"),
+  composer: t("Composer"),
+  date: t("Date"),
+  grouping: t("Grouping"),
+  label: t("Label"),
+  language: t("Language"),
+  mood: t("Mood"),
+  movement: t("Movement"),
+  originaldate: t("Original date"),
+  releasedate: t("Release date"),
+  releasetype: t("Release type"),
+  work: t("Work"),
+};
+
+/** Rarer tags keep Picard's names, which run their words together, as in "albumartistsort". */
 function tagLabel(name: string): string {
+  if (tagNames[name]) return tagNames[name];
   const words = name
     .replace(
       /^(album|catalog|disc|dj|movement|original|release|show|title|total)(?=[a-z]{2})/,
@@ -124,24 +148,24 @@ function tagLabel(name: string): string {
 export function showDetails(item: Item): void {
   const tags = Object.entries(item.tags ?? {});
   const rows = [
-    ["Taken", takenAt(item)],
-    ["Artist", item.artist],
-    ["Album", item.album],
-    ["Genre", item.genre],
-    ["Year", !item.takenAt && item.year],
+    [t("Taken"), takenAt(item)],
+    [t("Artist"), item.artist],
+    [t("Album"), item.album],
+    [t("Genre"), item.genre],
+    [t("Year"), !item.takenAt && item.year],
     ...tags.map(([name, text]) => [tagLabel(name), name === "comment" ? text : listed(text)]),
-    ["Picture", item.width && `${item.width} × ${item.height}`],
-    ["Length", length(item.durationMs)],
-    ["File", item.fileName],
-    ["Size", bytes(item.size ?? 0)],
+    [t("Picture"), item.width && `${item.width} × ${item.height}`],
+    [t("Length"), length(item.durationMs)],
+    [t("File"), item.fileName],
+    [t("Size"), bytes(item.size ?? 0)],
   ].filter(([, value]) => value);
   void openDialog(() => (
-    <Dialog title={`Details of “${item.title}”`}>
+    <Dialog title={t("Details of “{title}”", { title: item.title })}>
       <dl>
         {rows.map(([label, value], at) => (
           <Fragment key={at}>
             <dt>{label}</dt>
-            <dd>{value}</dd>
+            <dd dir="auto">{value}</dd>
           </Fragment>
         ))}
       </dl>
@@ -151,12 +175,12 @@ export function showDetails(item: Item): void {
 
 export function showCredits(item: Item): void {
   void openDialog(() => (
-    <Dialog title={`Credits of “${item.title}”`}>
+    <Dialog title={t("Credits of “{title}”", { title: item.title })}>
       <dl class="credits">
         {creditsOf(item).map(({ id, name, roles }) => (
           <Fragment key={name}>
             <dt>{roles}</dt>
-            <dd>{id ? <a href={hrefOf({ home: item.home, id })}>{name}</a> : name}</dd>
+            <dd dir="auto">{id ? <a href={hrefOf({ home: item.home, id })}>{name}</a> : name}</dd>
           </Fragment>
         ))}
       </dl>
@@ -189,7 +213,7 @@ function Files({ files }: { files: Item[] }) {
             class="icon-button"
             href={urlOf(file, "media")}
             download={nameOf(file)}
-            aria-label={`Download ${nameOf(file)}`}
+            aria-label={t("Download {name}", { name: nameOf(file) })}
           >
             <Icon path={mdiDownload} />
           </a>
@@ -203,7 +227,7 @@ function ShotFiles({ item }: { item: Item }) {
   const { home, otherFileIds = [] } = item;
   const others = useLoad(() => Promise.all(otherFileIds.map((id) => fetchItem(home, id))));
   return (
-    <Dialog title="Files of this shot">
+    <Dialog title={t("Files of this shot")}>
       <Loaded of={others}>{(all) => <Files files={[item, ...all]} />}</Loaded>
     </Dialog>
   );
@@ -220,23 +244,33 @@ function Downloads({ item }: { item: Item }) {
       : fetchFiles(childrenOf(item), downloadsMax, () => true),
   );
   const zipUrl = urlOf(item, "zip");
-  const asZip = zipUrl ? " as ZIP" : "";
+
   const sizeOf = (all: Item[]) => bytes(all.reduce((sum, { size }) => sum + (size ?? 0), 0));
+  const action = (all: Item[]) => {
+    const [n, size] = [all.length, sizeOf(all)];
+    if (!zipUrl)
+      return plural(n, "Download {n} file ({size})", "Download {n} files ({size})", { size });
+    return n === downloadsMax
+      ? t("Download all files as ZIP")
+      : plural(n, "Download {n} file as ZIP ({size})", "Download {n} files as ZIP ({size})", {
+          size,
+        });
+  };
   return (
-    <Dialog title={`Download “${item.title}”`}>
+    <Dialog title={t("Download “{title}”", { title: item.title })}>
       <Loaded of={files}>
         {(all) => (
           <>
-            {all.length === downloadsMax && <p>The first {downloadsMax} files are listed.</p>}
+            {all.length === downloadsMax && (
+              <p>{t("The first {number} files are listed.", { number: downloadsMax })}</p>
+            )}
             <Button
               icon={mdiDownload}
               class="primary"
               disabled={!all.length}
               onClick={() => (zipUrl ? saveUrl(`${item.title}.zip`, zipUrl) : saveFiles(all))}
             >
-              {zipUrl && all.length === downloadsMax
-                ? "Download all files as ZIP"
-                : `Download ${count(all.length, "file")}${asZip} (${sizeOf(all)})`}
+              {action(all)}
             </Button>
             <Files files={all} />
           </>

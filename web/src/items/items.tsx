@@ -30,6 +30,7 @@ import { ownPlaylist } from "../library/playlist_edits";
 import { RatingMark } from "./rating";
 import { TrackEditor } from "./track_editor";
 import { lastSeenIn, openViewer } from "./viewer";
+import { t } from "../words/words";
 
 interface ItemProps {
   item: Item;
@@ -72,8 +73,14 @@ function Opener({
 export function Words({ title, about }: { title: string; about?: string }) {
   return (
     <span class="words">
-      <span class="title">{title}</span>
-      {about && <span class="about">{about}</span>}
+      <span class="title" dir="auto">
+        {title}
+      </span>
+      {about && (
+        <span class="about" dir="auto">
+          {about}
+        </span>
+      )}
     </span>
   );
 }
@@ -137,7 +144,7 @@ export function Tile({ item, list, index }: { item: Item; list: Sequence; index:
     );
   }
   const time = item.kind === "video" && clock((item.durationMs ?? 0) / 1000);
-  const name = time ? `${item.title}, Clip, ${time}` : label;
+  const name = time ? `${item.title}, ${t("Clip")}, ${time}` : label;
   // The viewer would play a clip on this device.
   const open = attempt(async () =>
     time && isRemote.value ? playOne(item) : openViewer(list, index),
@@ -161,7 +168,7 @@ export const layouts = {
 
 export type Layout = keyof typeof layouts;
 
-export const nothingKept = "Nothing of this kind is kept on this device.";
+export const nothingKept = t("Nothing of this kind is kept on this device.");
 
 interface ItemsProps {
   list: PagedList;
@@ -208,10 +215,10 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
 function SectionHead({ title, more }: { title: string; more?: string }) {
   return (
     <div class="shelf-head">
-      <h2>{title}</h2>
+      <h2 dir="auto">{title}</h2>
       {more && (
-        <a href={more} aria-label={`Show all: ${title}`}>
-          Show all
+        <a href={more} aria-label={t("Show all: {title}", { title })}>
+          {t("Show all")}
         </a>
       )}
     </div>

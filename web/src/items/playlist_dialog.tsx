@@ -7,6 +7,7 @@ import { Check, Field, Form } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { changePlaylist } from "../library/changes";
 import { newRules, RuleEditor } from "./rule_editor";
+import { t } from "../words/words";
 
 function PlaylistDialog({ playlist, close }: { playlist?: Item; close: () => void }) {
   const [rules, setRules] = useState<SmartRules | undefined>(playlist?.rules);
@@ -24,19 +25,30 @@ function PlaylistDialog({ playlist, close }: { playlist?: Item; close: () => voi
     close();
   };
   return (
-    <Dialog title={playlist ? "Edit the playlist" : "New playlist"}>
+    <Dialog title={playlist ? t("Edit the playlist") : t("New playlist")}>
       <Form
-        submit={playlist ? "Save" : "Create"}
+        submit={playlist ? t("Save") : t("Create")}
         onSubmit={(read) => save(read("name"), read("comment"))}
       >
-        <Field label="Name" name="name" defaultValue={playlist?.title} required maxLength={256} />
-        <Field label="Comment" name="comment" defaultValue={playlist?.comment} maxLength={1000} />
+        <Field
+          label={t("Name")}
+          name="name"
+          defaultValue={playlist?.title}
+          required
+          maxLength={256}
+        />
+        <Field
+          label={t("Comment")}
+          name="comment"
+          defaultValue={playlist?.comment}
+          maxLength={1000}
+        />
         {!isGuest && (
-          <Check label="Show it to the family" checked={isShared} onChange={setShared} />
+          <Check label={t("Show it to the family")} checked={isShared} onChange={setShared} />
         )}
         {!playlist && (
           <Check
-            label="Smart playlist: rules choose its songs"
+            label={t("Smart playlist: rules choose its songs")}
             checked={!!rules}
             onChange={(isOn) => setRules(isOn ? newRules : undefined)}
           />

@@ -4,58 +4,59 @@
 import { mdiClose, mdiPlus } from "@mdi/js";
 import type { SmartRules } from "../api/types";
 import { Button, Field, Select } from "../ui/controls";
+import { t } from "../words/words";
 
 type Kind = "text" | "number" | "date" | "flag" | "playlist";
 type Rule = Record<string, unknown>;
 type Options = [string, string][];
 
 const fields: [string, string, Kind][] = [
-  ["genre", "Genre", "text"],
-  ["artist", "Artist", "text"],
-  ["albumartist", "Album artist", "text"],
-  ["album", "Album", "text"],
-  ["title", "Title", "text"],
-  ["year", "Year", "number"],
-  ["rating", "Rating", "number"],
-  ["loved", "Favourite", "flag"],
-  ["playcount", "Plays", "number"],
-  ["lastplayed", "Last played", "date"],
-  ["dateadded", "Date added", "date"],
-  ["dateloved", "Favourite since", "date"],
-  ["composer", "Composer", "text"],
-  ["label", "Label", "text"],
-  ["mood", "Mood", "text"],
-  ["grouping", "Grouping", "text"],
-  ["comment", "Comment", "text"],
-  ["releasetype", "Release type", "text"],
-  ["compilation", "Compilation", "flag"],
+  ["genre", t("Genre"), "text"],
+  ["artist", t("Artist"), "text"],
+  ["albumartist", t("Album artist"), "text"],
+  ["album", t("Album"), "text"],
+  ["title", t("Title"), "text"],
+  ["year", t("Year"), "number"],
+  ["rating", t("Rating"), "number"],
+  ["loved", t("Favourite"), "flag"],
+  ["playcount", t("Plays"), "number"],
+  ["lastplayed", t("Last played"), "date"],
+  ["dateadded", t("Date added"), "date"],
+  ["dateloved", t("Favourite since"), "date"],
+  ["composer", t("Composer"), "text"],
+  ["label", t("Label"), "text"],
+  ["mood", t("Mood"), "text"],
+  ["grouping", t("Grouping"), "text"],
+  ["comment", t("Comment"), "text"],
+  ["releasetype", t("Release type"), "text"],
+  ["compilation", t("Compilation"), "flag"],
   ["bpm", "BPM", "number"],
-  ["duration", "Length in seconds", "number"],
-  ["bitrate", "Bit rate in kbit/s", "number"],
-  ["filetype", "File type", "text"],
-  ["filepath", "File path", "text"],
-  ["name", "Playlist", "playlist"],
+  ["duration", t("Length in seconds"), "number"],
+  ["bitrate", t("Bit rate in kbit/s"), "number"],
+  ["filetype", t("File type"), "text"],
+  ["filepath", t("File path"), "text"],
+  ["name", t("Playlist"), "playlist"],
 ];
 
-const equals = { is: "is", isNot: "is not" };
+const equals = { is: t("is"), isNot: t("is not") };
 const operators: Record<Kind, Record<string, string>> = {
   text: {
     ...equals,
-    contains: "contains",
-    notContains: "does not contain",
-    startsWith: "starts with",
-    endsWith: "ends with",
+    contains: t("contains"),
+    notContains: t("does not contain"),
+    startsWith: t("starts with"),
+    endsWith: t("ends with"),
   },
-  number: { ...equals, gt: "is more than", lt: "is less than", inTheRange: "is between" },
+  number: { ...equals, gt: t("is more than"), lt: t("is less than"), inTheRange: t("is between") },
   date: {
-    inTheLast: "in the last",
-    notInTheLast: "not in the last",
-    after: "after",
-    before: "before",
-    inTheRange: "between",
+    inTheLast: t("in the last"),
+    notInTheLast: t("not in the last"),
+    after: t("after"),
+    before: t("before"),
+    inTheRange: t("between"),
   },
-  flag: { is: "is" },
-  playlist: { inPlaylist: "is", notInPlaylist: "is not" },
+  flag: { is: t("is") },
+  playlist: { inPlaylist: t("is"), notInPlaylist: t("is not") },
 };
 
 const titles: Options = fields.map(([name, title]) => [name, title]);
@@ -103,22 +104,22 @@ function Condition({ rule, onChange }: EditorProps<Rule>) {
   };
   const tests = including(Object.entries(operators[kindOf(field)]), operator);
   const answers: Options = [
-    ["true", "Yes"],
-    ["false", "No"],
+    ["true", t("Yes")],
+    ["false", t("No")],
   ];
   return (
     <>
       <Select
-        label="Field"
+        label={t("Field")}
         options={including(titles, field)}
         value={field}
         onChange={(chosen) => onChange(newCondition(chosen))}
         isCompact
       />
-      <Select label="Test" options={tests} value={operator} onChange={setOperator} isCompact />
+      <Select label={t("Test")} options={tests} value={operator} onChange={setOperator} isCompact />
       {typeof value === "boolean" ? (
         <Select
-          label="Value"
+          label={t("Value")}
           options={answers}
           value={`${value}`}
           onChange={(chosen) => setValue(chosen === "true")}
@@ -128,7 +129,7 @@ function Condition({ rule, onChange }: EditorProps<Rule>) {
         values.map((one, at) => (
           <span key={at} class="field compact">
             <input
-              aria-label={at === 0 ? "Value" : "Upper value"}
+              aria-label={at === 0 ? t("Value") : t("Upper value")}
               type={type}
               step="any"
               value={String((one as string | number | null) ?? "")}
@@ -138,7 +139,7 @@ function Condition({ rule, onChange }: EditorProps<Rule>) {
           </span>
         ))
       )}
-      {/inTheLast/i.test(operator) && <span>days</span>}
+      {/inTheLast/i.test(operator) && <span>{t("days")}</span>}
     </>
   );
 }
@@ -149,13 +150,13 @@ function Group({ rule, onChange, depth = 0 }: EditorProps<Rule> & { depth?: numb
   const parts = (stated ?? []) as Rule[];
   const setParts = (changed: Rule[]) => onChange({ ...rest, [key]: changed });
   const modes: Options = [
-    ["all", "All of these"],
-    ["any", "Any of these"],
+    ["all", t("All of these")],
+    ["any", t("Any of these")],
   ];
   return (
     <div class={depth > 0 ? "form rules inner" : "form rules"}>
       <Select
-        label="Songs match"
+        label={t("Songs match")}
         options={modes}
         value={key.toLowerCase()}
         onChange={(mode) => onChange({ ...rest, [mode]: parts })}
@@ -165,23 +166,28 @@ function Group({ rule, onChange, depth = 0 }: EditorProps<Rule> & { depth?: numb
           setParts(parts.map((one, index) => (index === at ? changed : one)));
         const remove = () => setParts(parts.filter((_, index) => index !== at));
         return (
-          <div key={at} class="buttons" role="group" aria-label={`Rule ${at + 1}`}>
+          <div
+            key={at}
+            class="buttons"
+            role="group"
+            aria-label={t("Rule {number}", { number: at + 1 })}
+          >
             {groupKey(part) ? (
               <Group rule={part} onChange={change} depth={depth + 1} />
             ) : (
               <Condition rule={part} onChange={change} />
             )}
-            <Button icon={mdiClose} label="Remove the rule" onClick={remove} />
+            <Button icon={mdiClose} label={t("Remove the rule")} onClick={remove} />
           </div>
         );
       })}
       <div class="buttons">
         <Button icon={mdiPlus} onClick={() => setParts([...parts, newCondition()])}>
-          Add a rule
+          {t("Add a rule")}
         </Button>
         {depth === 0 && (
           <Button onClick={() => setParts([...parts, { any: [newCondition()] }])}>
-            Add a group
+            {t("Add a group")}
           </Button>
         )}
       </div>
@@ -191,30 +197,30 @@ function Group({ rule, onChange, depth = 0 }: EditorProps<Rule> & { depth?: numb
 
 export function RuleEditor({ rule, onChange }: EditorProps<SmartRules>) {
   const sort = rule.sort?.toLowerCase() ?? "";
-  const sorts: Options = [["", "Folder"], ["random", "Random"], ...titles.slice(0, -1)];
+  const sorts: Options = [["", t("Folder")], ["random", t("Random")], ...titles.slice(0, -1)];
   const orders: Options = [
-    ["asc", "Ascending"],
-    ["desc", "Descending"],
+    ["asc", t("Ascending")],
+    ["desc", t("Descending")],
   ];
   return (
     <>
       <Group rule={rule} onChange={onChange} />
       <Select
-        label="Sort by"
+        label={t("Sort by")}
         options={including(sorts, sort)}
         value={sort}
         onChange={(chosen) => onChange({ ...rule, sort: chosen || undefined })}
       />
       {sort !== "" && sort !== "random" && (
         <Select
-          label="Order"
+          label={t("Order")}
           options={orders}
           value={rule.order?.toLowerCase() ?? "asc"}
           onChange={(order) => onChange({ ...rule, order })}
         />
       )}
       <Field
-        label="At most so many songs"
+        label={t("At most so many songs")}
         type="number"
         min={1}
         max={10_000}

@@ -18,6 +18,7 @@ import { isPlayable, knownContents, searchContents } from "../library/contents";
 import { dialogs } from "./menu";
 import type { PagedList } from "../library/paged_list";
 import { moveEntry, ownPlaylist, removeEntries } from "../library/playlist_edits";
+import { t } from "../words/words";
 
 const tracksMax = 2000;
 
@@ -36,13 +37,13 @@ async function tracksAmong(items: Item[]): Promise<Item[]> {
       tracks.push(...below.items.filter(isTrack));
     }
   }
-  if (tracks.length === 0) throw new Error("None of these is music that can be played now.");
+  if (tracks.length === 0) throw new Error(t("None of these is music that can be played now."));
   return tracks;
 }
 
 async function addToPlaylist(items: Item[]): Promise<void> {
   const [first, ...others] = items.filter(({ missing }) => !missing);
-  if (!first) throw new Error("These files are missing from the library.");
+  if (!first) throw new Error(t("These files are missing from the library."));
   (await dialogs()).addToPlaylist(first, others);
 }
 
@@ -60,13 +61,13 @@ function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
     enqueue(await tracksAmong(items), place);
   const hasMusic = list.firstPage().some(({ kind }) => kind === "audio");
   return [
-    hasMusic && action("Play", mdiPlay, async (items) => playItems(await tracksAmong(items))),
-    hasMusic && action("Play next", mdiPlaylistPlay, queueAt("next")),
-    hasMusic && action("Add to queue", mdiTrayPlus, queueAt("last")),
-    hasMusic && !linkSecret && action("Add to playlist", mdiPlaylistPlus, addToPlaylist),
+    hasMusic && action(t("Play"), mdiPlay, async (items) => playItems(await tracksAmong(items))),
+    hasMusic && action(t("Play next"), mdiPlaylistPlay, queueAt("next")),
+    hasMusic && action(t("Add to queue"), mdiTrayPlus, queueAt("last")),
+    hasMusic && !linkSecret && action(t("Add to playlist"), mdiPlaylistPlus, addToPlaylist),
     playlist &&
-      action("Remove", mdiPlaylistRemove, (items, at) => removeEntries(playlist, items, at)),
-    list.listing.view === "favourites" && action("Remove", mdiHeartOffOutline, unmark),
+      action(t("Remove"), mdiPlaylistRemove, (items, at) => removeEntries(playlist, items, at)),
+    list.listing.view === "favourites" && action(t("Remove"), mdiHeartOffOutline, unmark),
   ].filter((one) => !!one);
 }
 

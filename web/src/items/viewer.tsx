@@ -22,7 +22,7 @@ import { diagnose } from "../requests/diagnosis";
 import { unlockVideo } from "../player/film_element";
 import { isRemote, remote } from "../player/output";
 import { complain } from "../state/notices";
-import { Button } from "../ui/controls";
+import { Button, rightward } from "../ui/controls";
 import { Dialog, openDialog, useIsTopmost } from "../ui/dialog";
 import { Failure, lazy, Loading } from "../ui/states";
 import { Cover } from "./cover";
@@ -30,6 +30,7 @@ import { FavouriteButton, MoreButton } from "./menu";
 import { type Sequence } from "../library/paged_list";
 import { useSlideShow } from "./slide_show";
 import { useZoom, type Zoom } from "./zoom";
+import { t } from "../words/words";
 
 const Clip = lazy(async () => (await import("../player/film_stage")).Clip);
 const Motion = lazy(async () => (await import("../player/film_stage")).Motion);
@@ -49,7 +50,7 @@ export function Picture({ item, onSettled }: { item: Item; onSettled?: () => voi
   const explain = async () => {
     const found = await diagnose(item, url ?? "");
     if (found.verdict === "renewed" && largeUrl(found.item) !== url) setUrl(largeUrl(found.item));
-    else setError("error" in found ? found.error : "This browser cannot show the picture.");
+    else setError("error" in found ? found.error : t("This browser cannot show the picture."));
   };
   useEffect(() => void ((isLoaded || error) && onSettled?.()), [isLoaded, error]);
   if (error) return <Failure error={error} retry={() => setError(undefined)} />;
@@ -122,7 +123,7 @@ function Photo({ item, zoom: { scale, x, y }, show }: SlideProps) {
       </div>
       {item.motionId && (
         <Button icon={mdiMotionPlayOutline} class="live" onClick={playAloud}>
-          Live
+          {t("Live")}
         </Button>
       )}
     </>
@@ -135,14 +136,14 @@ function ClipForOutput({ item, name }: { item: Item; name: string }) {
     <>
       <Cover item={item} size={800} />
       <Button icon={mdiPlay} class="live" onClick={() => playOne(item)}>
-        Play on {name}
+        {t("Play on {name}", { name })}
       </Button>
     </>
   );
 }
 
 function Slide({ item, zoom, show }: SlideProps) {
-  if (item.missing) return <Failure error="This file is missing from the library." />;
+  if (item.missing) return <Failure error={t("This file is missing from the library.")} />;
   if (item.kind === "image") return <Photo item={item} zoom={zoom} show={show} />;
   if (item.kind !== "video") return <Cover item={item} size={800} />;
   if (remote.value) return <ClipForOutput item={item} name={remote.value.target.name} />;
@@ -166,11 +167,15 @@ interface CaptionProps {
 }
 
 function Caption({ item, index, total, isQuiet }: CaptionProps) {
-  const place = `${(index + 1).toLocaleString()} of ${total.toLocaleString()}`;
+  const place = t("{number} of {total}", { number: index + 1, total });
   return (
     <span class="words" aria-live={isQuiet ? "off" : "polite"}>
-      <span class="title">{item?.title}</span>
-      <span class="about">{facts(place, item && takenAt(item))}</span>
+      <span class="title" dir="auto">
+        {item?.title}
+      </span>
+      <span class="about" dir="auto">
+        {facts(place, item && takenAt(item))}
+      </span>
     </span>
   );
 }
@@ -188,14 +193,14 @@ function Turns({
     <>
       <Button
         icon={mdiChevronLeft}
-        label="Previous photo"
+        label={t("Previous photo")}
         class="turn left"
         disabled={index === 0}
         onClick={() => step(-1)}
       />
       <Button
         icon={mdiChevronRight}
-        label="Next photo"
+        label={t("Next photo")}
         class="turn right"
         disabled={index === total - 1}
         onClick={() => step(1)}
@@ -225,7 +230,7 @@ function Viewer(props: ViewerProps) {
   const { list, close } = props;
   const { index, total, item, step } = usePlace(props);
   const size = item?.kind === "image" ? { x: item.width ?? 1, y: item.height ?? 1 } : undefined;
-  const { zoom, handlers, change, toggle } = useZoom(index, size, step);
+  const { zoom, handlers, change, toggle } = useZoom(index, size, (by) => step(by * rightward));
   const isTopmost = useIsTopmost();
   const show = useSlideShow({
     index,
@@ -249,23 +254,23 @@ function Viewer(props: ViewerProps) {
       // The next press then goes on with the show.
       document.querySelector<HTMLElement>(".turn.middle")?.focus();
     }
-    step({ ArrowLeft: -1, ArrowRight: 1, Home: -total, End: total }[key] ?? 0);
+    step({ ArrowLeft: -rightward, ArrowRight: rightward, Home: -total, End: total }[key] ?? 0);
     const factor = { "+": 1.5, "=": 1.5, "-": 1 / 1.5 }[key];
     if (factor) change(factor);
   };
   return (
     <Dialog
-      title="Photo viewer"
+      title={t("Photo viewer")}
       class={show.isBare ? "viewer bare" : "viewer"}
       onKeyDown={onKeyDown}
     >
       <div class="viewer-bar">
-        <Button icon={mdiClose} label="Close" onClick={close} />
+        <Button icon={mdiClose} label={t("Close")} onClick={close} />
         <Caption item={item} index={index} total={total} isQuiet={show.isOn} />
         {size && (
           <Button
             icon={zoom.scale > 1 ? mdiMagnifyMinusOutline : mdiMagnifyPlusOutline}
-            label={zoom.scale > 1 ? "Zoom out" : "Zoom in"}
+            label={zoom.scale > 1 ? t("Zoom out") : t("Zoom in")}
             onClick={toggle}
           />
         )}
@@ -281,7 +286,7 @@ function Viewer(props: ViewerProps) {
       {total > 1 && (
         <Button
           icon={show.isOn ? mdiPause : mdiPlay}
-          label={show.isOn ? "Pause the slide show" : "Start the slide show"}
+          label={show.isOn ? t("Pause the slide show") : t("Start the slide show")}
           class="turn middle"
           disabled={!show.isOn && index === total - 1}
           onClick={turnShow}

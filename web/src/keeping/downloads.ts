@@ -12,13 +12,15 @@ import { isKeptFile, itemsOf, keeps, keepsLoaded } from "../store/keeps";
 import { aheadJobs, savesData } from "./ahead";
 import { formOf, isDone, type Job } from "./forms";
 import { Transfer } from "./transfer";
+import { t } from "../words/words";
 
 /** Why an item was given up, by its id. */
 export const problems = signal<Record<string, string>>({});
 /** Set when the browser has refused to store more. */
 export const isFull = signal(false);
-export const noRoom =
-  "This device has no room left. Remove something, or keep it at a lower quality.";
+export const noRoom = t(
+  "This device has no room left. Remove something, or keep it at a lower quality.",
+);
 
 /** A player with less than this in hand needs the whole line. */
 const bufferedMinS = 8;
@@ -114,7 +116,7 @@ async function attempt(job: Job): Promise<void> {
       Object.assign(item, await fetchItem(item.home, item.id, true));
       await transfer.run(job);
     });
-    if (!isDone(job)) throw new Error("The browser has not stored it.");
+    if (!isDone(job)) throw new Error(t("The browser has not stored it."));
   } catch (error) {
     const { name } = error as Error;
     const mayPass =

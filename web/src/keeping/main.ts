@@ -12,6 +12,7 @@ import { homes, revision } from "../state/session";
 import type { Keep } from "../store/database";
 import { itemsOf, keeps, keepsLoaded, putKeep } from "../store/keeps";
 import { dropUnused, tryAgain } from "./downloads";
+import { t } from "../words/words";
 
 /** Everything is compared with the library after this time, and at every new contact. */
 const freshMs = 15 * 60_000;
@@ -77,7 +78,11 @@ async function check(keep: Keep): Promise<void> {
   } catch (error) {
     if (!["item_unknown", "item_gone", "home_unknown"].includes((error as ApiError).code)) return;
     await putKeep(keep.item.id);
-    tell(`“${keep.item.title}” has left the library, and so it has left this device too.`);
+    tell(
+      t("“{title}” has left the library, and so it has left this device too.", {
+        title: keep.item.title,
+      }),
+    );
   }
 }
 

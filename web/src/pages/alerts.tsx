@@ -6,6 +6,7 @@ import type { HomeHealth } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { can } from "../state/session";
 import { Icon } from "../ui/controls";
+import { homeWords, t } from "../words/words";
 
 const pageOfCheck: Record<string, string> = {
   backup: "backups",
@@ -28,9 +29,9 @@ export function HomeAlerts() {
       {[...summaries].map(([check, summary]) => (
         <div key={check} class="failure" role="alert">
           <Icon path={mdiAlertCircleOutline} />
-          <p>{summary}</p>
+          <p>{homeWords(summary)}</p>
           <a class="button" href={`#/settings/${pageOfCheck[check] ?? "health"}`}>
-            Details
+            {t("Details")}
           </a>
         </div>
       ))}

@@ -27,6 +27,7 @@ import { Button, Icon } from "../ui/controls";
 import { Loaded, useTitle } from "../ui/states";
 import { Credits } from "./film_credits";
 import { FilmMatch } from "./film_match";
+import { plural, t } from "../words/words";
 
 /** As `useLoad`, and again whenever marks may have changed. */
 function useFresh<T>(load: () => Promise<T>, key: string): Load<T> {
@@ -38,7 +39,7 @@ function useFresh<T>(load: () => Promise<T>, key: string): Load<T> {
   return loaded;
 }
 
-function WatchedButton({ item, label = "Watched" }: { item: Item; label?: string }) {
+function WatchedButton({ item, label = t("Watched") }: { item: Item; label?: string }) {
   if (linkSecret) return null;
   const isOn = isWatched(item);
   const icon = isOn ? mdiCheckCircle : mdiCheckCircleOutline;
@@ -91,11 +92,11 @@ function Feature({ item, details, badges = [], children }: FeatureProps) {
       <Cover item={item} size={800} isPoster />
       <div class="feature-words">
         {seriesId && (
-          <p class="by">
+          <p class="by" dir="auto">
             {linkSecret ? item.series : <a href={hrefOf({ home, id: seriesId })}>{item.series}</a>}
           </p>
         )}
-        <h1>{item.title}</h1>
+        <h1 dir="auto">{item.title}</h1>
         <p>{obstacleOf(item) ?? details}</p>
         <p class="badges">
           {[item.ageRating, ...badges].map((text) => text && <span key={text}>{text}</span>)}
@@ -109,7 +110,11 @@ function Feature({ item, details, badges = [], children }: FeatureProps) {
           <MoreButton item={item} />
         </span>
       </div>
-      {item.plot && <p class="plot">{item.plot}</p>}
+      {item.plot && (
+        <p class="plot" dir="auto">
+          {item.plot}
+        </p>
+      )}
       <Credits item={item} />
       <FilmMatch item={item} />
     </div>
@@ -121,7 +126,7 @@ function Extras({ item }: { item: Item }) {
   if (!list.total) return null;
   return (
     <section class="shelf">
-      <h2 class="list-title">Extras</h2>
+      <h2 class="list-title">{t("Extras")}</h2>
       <CardRow list={list} length={list.total} />
     </section>
   );
@@ -135,7 +140,7 @@ function ChapterSection({ item }: { item: Item }) {
   };
   return (
     <details class="chapter-section">
-      <summary>{count(item.chapters.length, "chapter")}</summary>
+      <summary>{plural(item.chapters.length, "{n} chapter", "{n} chapters")}</summary>
       <Chapters item={item} onChoose={play} />
     </details>
   );
@@ -144,10 +149,16 @@ function ChapterSection({ item }: { item: Item }) {
 function Streams({ item }: { item: Item }) {
   const listed = (names: string[]) => [...new Set(names)].join(", ");
   const rows = Object.entries({
-    Picture: facts(item.width && `${item.width} × ${item.height}`, codecName(item.videoCodec)),
-    Sound: listed((item.sounds ?? []).map((sound, at) => soundName(sound, at)[0])),
-    Subtitles: listed(subtitlesOf(item).map((track, at) => subtitleName(track, at)[0])),
-    File: facts(item.fileName, item.parts ? `${item.parts.length} parts` : bytes(item.size ?? 0)),
+    [t("Picture")]: facts(
+      item.width && `${item.width} × ${item.height}`,
+      codecName(item.videoCodec),
+    ),
+    [t("Sound")]: listed((item.sounds ?? []).map((sound, at) => soundName(sound, at)[0])),
+    [t("Subtitles")]: listed(subtitlesOf(item).map((track, at) => subtitleName(track, at)[0])),
+    [t("File")]: facts(
+      item.fileName,
+      item.parts ? plural(item.parts.length, "{n} part", "{n} parts") : bytes(item.size ?? 0),
+    ),
   }).filter(([, text]) => text);
   return (
     <dl class="streams">
@@ -171,7 +182,7 @@ export function FilmScreen({ item }: { item: Item }) {
   const details = facts(episodeNumber(item), item.year, length(durationMs), item.genre);
   const surround = channels > 5 ? `${channels - 1}.1` : "";
   const rangeOf = (each: Version) =>
-    each.needsDolbyVision ? "Needs Dolby Vision" : each.hdr && "HDR";
+    each.needsDolbyVision ? t("Needs Dolby Vision") : each.hdr && "HDR";
   return (
     <>
       <Feature
@@ -186,14 +197,14 @@ export function FilmScreen({ item }: { item: Item }) {
         ]}
       >
         <PlayLink item={item} onClick={handOver}>
-          {positionMs ? `Resume at ${clock(positionMs / 1000)}` : "Play"}
+          {positionMs ? t("Resume at {time}", { time: clock(positionMs / 1000) }) : t("Play")}
         </PlayLink>
         {!!positionMs && (
           <a
             class="icon-button"
             href={withQuery(hrefOf(item, "watch"), { from: 0 })}
-            aria-label="Start over"
-            title="Start over"
+            aria-label={t("Start over")}
+            title={t("Start over")}
           >
             <Icon path={mdiReplay} />
           </a>
@@ -209,18 +220,28 @@ export function FilmScreen({ item }: { item: Item }) {
 
 function Episode({ item, isNext }: { item: Item; isNext: boolean }) {
   const { positionMs, durationMs = 0 } = item;
-  const time = positionMs ? `${length(durationMs - positionMs)} left` : length(durationMs);
+  const time = positionMs
+    ? t("{time} left", { time: length(durationMs - positionMs) })
+    : length(durationMs);
   return (
     <li class="episode" aria-current={isNext || undefined}>
       <a href={hrefOf(item, "watch")}>
         <Cover item={item} size={320} hasMarks />
         <span class="words">
-          <span class="title">{item.title}</span>
-          <span class="about">{facts(episodeNumber(item), obstacleOf(item) ?? time)}</span>
+          <span class="title" dir="auto">
+            {item.title}
+          </span>
+          <span class="about" dir="auto">
+            {facts(episodeNumber(item), obstacleOf(item) ?? time)}
+          </span>
         </span>
-        {item.plot && <span class="about summary">{item.plot}</span>}
+        {item.plot && (
+          <span class="about summary" dir="auto">
+            {item.plot}
+          </span>
+        )}
       </a>
-      <WatchedButton item={item} label={`Watched: ${item.title}`} />
+      <WatchedButton item={item} label={t("Watched: {title}", { title: item.title })} />
       <MoreButton item={item} />
     </li>
   );
@@ -231,7 +252,7 @@ function Season({ season, nextId }: { season: Item; nextId?: string }) {
   return (
     <Loaded of={episodes}>
       {(all) => (
-        <ul class="episodes" aria-label={`Episodes of ${season.title}`}>
+        <ul class="episodes" aria-label={t("Episodes of {title}", { title: season.title })}>
           {all.map((item) => (
             <Episode key={item.id} item={item} isNext={item.id === nextId} />
           ))}
@@ -246,7 +267,7 @@ function SeasonChips({ children }: { children: ComponentChildren }) {
     <div
       class="chips"
       role="group"
-      aria-label="Seasons"
+      aria-label={t("Seasons")}
       ref={useKeptScroll<HTMLDivElement>("seasons")}
     >
       {children}
@@ -271,7 +292,7 @@ export function SeriesScreen({ item }: { item: Item }) {
   const shown = seasons.find(({ id }) => id === wanted) ?? seasons[0];
   const details = facts(
     item.year,
-    seasons.length > 1 && count(seasons.length, "season"),
+    seasons.length > 1 && plural(seasons.length, "{n} season", "{n} seasons"),
     count(episodeCount, "episode"),
     item.genre,
   );
@@ -281,11 +302,13 @@ export function SeriesScreen({ item }: { item: Item }) {
       <Feature
         item={item}
         details={details}
-        badges={[isBegun ? `${unwatchedCount} unwatched` : ""]}
+        badges={[isBegun ? plural(unwatchedCount, "{n} unwatched", "{n} unwatched") : ""]}
       >
         {next && (
           <PlayLink item={next}>
-            {next.positionMs ? "Resume" : "Play"} {episodeNumber(next)}
+            {next.positionMs
+              ? t("Resume {episode}", { episode: episodeNumber(next) })
+              : t("Play {episode}", { episode: episodeNumber(next) })}
           </PlayLink>
         )}
       </Feature>

@@ -7,20 +7,23 @@ import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { homeId } from "../state/session";
 import { Button } from "../ui/controls";
+import { t } from "../words/words";
 import "../styles/evening.css";
 
 const firstCast = 6;
+/* eslint-disable hearth/texts -- The names of sites. */
 const sources: Record<string, string> = {
   imdb: "IMDb",
   tmdb: "TMDB",
   tvdb: "TheTVDB",
   trakt: "Trakt",
   metacritic: "Metacritic",
-  critics: "Critics",
+  critics: t("Critics"),
   rottentomatoes: "Rotten Tomatoes",
   tomatometerallcritics: "Rotten Tomatoes",
-  tomatometerallaudience: "Rotten Tomatoes audience",
+  tomatometerallaudience: t("Rotten Tomatoes audience"),
 };
+/* eslint-enable hearth/texts */
 
 function ratingsOf({ ratings = [] }: Item): string {
   return ratings
@@ -34,12 +37,14 @@ function Cast({ cast = [] }: Pick<Item, "cast">) {
     <ul>
       {cast.slice(0, showsAll ? undefined : firstCast).map(({ name, role }, at) => (
         <li key={at}>
-          {name} {role && <span class="about">as {role}</span>}
+          <bdi>{name}</bdi> {role && <span class="about">{t("as {role}", { role })}</span>}
         </li>
       ))}
       {!showsAll && (
         <li>
-          <Button onClick={() => setShowsAll(true)}>Show all {cast.length}</Button>
+          <Button onClick={() => setShowsAll(true)}>
+            {t("Show all {total}", { total: cast.length })}
+          </Button>
         </li>
       )}
     </ul>
@@ -55,10 +60,10 @@ function Collection({ item: { home, role, filmCollection } }: { item: Item }) {
 export function Credits({ item }: { item: Item }) {
   const { directors = [], ratings = [], cast, filmCollection } = item;
   const rows = Object.entries({
-    [ratings.length > 1 ? "Ratings" : "Rating"]: ratingsOf(item),
-    [directors.length > 1 ? "Directors" : "Director"]: directors.join(", "),
-    Cast: cast && <Cast key={item.id} cast={cast} />,
-    Collection: filmCollection && <Collection item={item} />,
+    [ratings.length > 1 ? t("Ratings") : t("Rating")]: ratingsOf(item),
+    [directors.length > 1 ? t("Directors") : t("Director")]: directors.join(", "),
+    [t("Cast")]: cast && <Cast key={item.id} cast={cast} />,
+    [t("Collection")]: filmCollection && <Collection item={item} />,
   }).filter(([, value]) => value);
   if (rows.length === 0) return null;
   return (
@@ -66,7 +71,7 @@ export function Credits({ item }: { item: Item }) {
       {rows.map(([name, value]) => (
         <Fragment key={name}>
           <dt>{name}</dt>
-          <dd>{value}</dd>
+          <dd dir="auto">{value}</dd>
         </Fragment>
       ))}
     </dl>

@@ -7,6 +7,7 @@ import { useLoad } from "../ui/use_load";
 import { replace, route } from "../state/router";
 import { homeId } from "../state/session";
 import { Button, Select } from "../ui/controls";
+import { t } from "../words/words";
 import "../styles/evening.css";
 
 const choose = (name: string, value: string) =>
@@ -28,7 +29,10 @@ function Facet({ name, label, facets }: FacetProps) {
   return (
     <Select
       label={label}
-      options={[["", `All ${name}s`], ...[...names].map((one): [string, string] => [one, one])]}
+      options={[
+        ["", name === "genre" ? t("All genres") : t("All collections")],
+        ...[...names].map((one): [string, string] => [one, one]),
+      ]}
       value={chosen}
       onChange={(value) => choose(name, value)}
       isCompact
@@ -48,10 +52,10 @@ export function FilmFilters({ view }: { view: string }) {
   return (
     <>
       <Button pressed={isUnwatched} onClick={() => choose("unwatched", isUnwatched ? "" : "true")}>
-        Unwatched
+        {t("Unwatched")}
       </Button>
-      <Facet name="genre" label="Genre" facets={filters.genres} />
-      <Facet name="collection" label="Collection" facets={filters.collections} />
+      <Facet name="genre" label={t("Genre")} facets={filters.genres} />
+      <Facet name="collection" label={t("Collection")} facets={filters.collections} />
     </>
   );
 }

@@ -13,10 +13,11 @@ import { Button, Field, Form } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
 import { Loaded } from "../ui/states";
+import { isolated, t } from "../words/words";
 
 const matchPath = (home: string, id: string) => `${homePath(home)}/items/${id}/match`;
 const named = ({ title, year }: { title: string; year?: number }) =>
-  year ? `${title} (${year})` : title;
+  year ? `${isolated(title)} (${year})` : title;
 const looks = (item: Item) => {
   const { title, year, plot, series, seriesId } = item;
   const poster = urlOf(item, "poster")?.split("/").slice(-2);
@@ -32,7 +33,7 @@ async function follow(item: Item, before: Item): Promise<void> {
     isWaiting = (await get<Match>(matchPath(item.home, before.id))).state === "waiting";
     video = await fetchItem(item.home, before.id);
   }
-  if (isWaiting) tell("TMDB does not answer now. The home will try again by itself.");
+  if (isWaiting) tell(t("TMDB does not answer now. The home will try again by itself."));
   const id = item.kind === "container" ? video.seriesId : item.id;
   if (id && id !== item.id && route.value.parts[1] === item.id) replace(hrefOf({ ...item, id }));
   revision.value += 1;
@@ -49,8 +50,8 @@ function Picker({ home, match, change }: PickerProps) {
   const url = withQuery(`${matchPath(home, match.videoId)}/candidates`, { q: words });
   const found = useLoad(async () => (await get<{ candidates: TmdbTitle[] }>(url)).candidates, url);
   const list = (candidates: TmdbTitle[]) => (
-    <ul class="entries" aria-label="Found at TMDB">
-      {candidates.length === 0 && <li>TMDB has found nothing. Try other words.</li>}
+    <ul class="entries" aria-label={t("Found at TMDB")}>
+      {candidates.length === 0 && <li>{t("TMDB has found nothing. Try other words.")}</li>}
       {candidates.map(({ tmdbId, originalTitle, plot = "", ...name }) => (
         <Entry
           key={tmdbId}
@@ -58,22 +59,22 @@ function Picker({ home, match, change }: PickerProps) {
           about={facts(originalTitle, plot.length > 160 ? `${plot.slice(0, 160)} …` : plot)}
         >
           <Button
-            label={`Pick ${named(name)}`}
+            label={t("Pick {name}", { name: named(name) })}
             disabled={tmdbId === match.match?.tmdbId}
             onClick={() => change("PUT", { tmdbId })}
           >
-            Pick
+            {t("Pick")}
           </Button>
         </Entry>
       ))}
     </ul>
   );
   return (
-    <Dialog title="Pick a match">
-      <Form submit="Search" onSubmit={(read) => setWords(read("words"))}>
+    <Dialog title={t("Pick a match")}>
+      <Form submit={t("Search")} onSubmit={(read) => setWords(read("words"))}>
         <Field
-          label="Title"
-          hint="An IMDb id or the address of a page at TMDB works too."
+          label={t("Title")}
+          hint={t("An IMDb id or the address of a page at TMDB works too.")}
           name="words"
           defaultValue={words}
         />
@@ -81,26 +82,28 @@ function Picker({ home, match, change }: PickerProps) {
       <Loaded of={found}>{list}</Loaded>
       <div class="buttons end">
         {(match.picked || match.state === "undone") && (
-          <Button onClick={() => change("PUT", {})}>Let Hearth choose</Button>
+          <Button onClick={() => change("PUT", {})}>{t("Let Hearth choose")}</Button>
         )}
-        {match.match && <Button onClick={() => change("DELETE")}>Undo the match</Button>}
+        {match.match && <Button onClick={() => change("DELETE")}>{t("Undo the match")}</Button>}
       </div>
     </Dialog>
   );
 }
 
 const states: Partial<Record<Match["state"], string>> = {
-  waiting: "Waiting for TMDB.",
-  unmatched: "TMDB has no sure match.",
-  undone: "You have undone the match at TMDB.",
+  waiting: t("Waiting for TMDB."),
+  unmatched: t("TMDB has no sure match."),
+  undone: t("You have undone the match at TMDB."),
 };
 
 function OwnersMatch({ item }: { item: Item }) {
   const [isFollowing, setFollowing] = useState(false);
   const key = `${item.id} ${item.title} ${isFollowing}`;
   const match = useLoad(() => get<Match>(matchPath(item.home, item.id)), key).value;
-  const text = match?.match ? `From TMDB: ${named(match.match)}.` : match && states[match.state];
-  if (isFollowing) return <p class="match about">Changing the match …</p>;
+  const text = match?.match
+    ? t("From TMDB: {name}.", { name: named(match.match) })
+    : match && states[match.state];
+  if (isFollowing) return <p class="match about">{t("Changing the match …")}</p>;
   if (!match || !text) return null;
   const open = () =>
     void openDialog((close) => {
@@ -116,7 +119,7 @@ function OwnersMatch({ item }: { item: Item }) {
   return (
     <p class="match about">
       {text}
-      <Button onClick={open}>{match.match ? "Change the match" : "Pick a match"}</Button>
+      <Button onClick={open}>{match.match ? t("Change the match") : t("Pick a match")}</Button>
     </p>
   );
 }

@@ -28,29 +28,30 @@ import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
 import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
+import { t } from "../words/words";
 
 const FilmScreen = lazy(async () => (await import("./film")).FilmScreen);
 const SeriesScreen = lazy(async () => (await import("./film")).SeriesScreen);
 const WatchScreen = lazy(async () => (await import("./watch")).WatchScreen);
 
 const kinds: Record<string, string> = {
-  album: "Album",
-  artist: "Artist",
-  audio: "Track",
-  container: "Folder",
-  genre: "Genre",
-  month: "Month",
-  playlist: "Playlist",
-  playlistFile: "Playlist",
+  album: t("Album"),
+  artist: t("Artist"),
+  audio: t("Track"),
+  container: t("Folder"),
+  genre: t("Genre"),
+  month: t("Month"),
+  playlist: t("Playlist"),
+  playlistFile: t("Playlist"),
 };
 
 function Trail({ folder }: { folder: Item }) {
   const ancestors = useLoad(() => ancestorsOf(folder), folder.id).value ?? [];
   return (
-    <nav class="trail" aria-label="Folders above">
-      <a href="#/folders">Folders</a>
+    <nav class="trail" aria-label={t("Folders above")}>
+      <a href="#/folders">{t("Folders")}</a>
       {ancestors.map((item) => (
-        <a key={item.id} href={hrefOf(item)}>
+        <a key={item.id} dir="auto" href={hrefOf(item)}>
           {item.title}
         </a>
       ))}
@@ -61,7 +62,7 @@ function Trail({ folder }: { folder: Item }) {
 function kindOf(item: Item): string | undefined {
   const roles = item.roles?.filter((role) => role !== "albumartist" && role !== "artist") ?? [];
   const isPerformer = roles.length < (item.roles?.length ?? 1);
-  const kind = item.audiobook ? "Audiobook" : kinds[item.collection ?? item.kind];
+  const kind = item.audiobook ? t("Audiobook") : kinds[item.collection ?? item.kind];
   return facts(isPerformer && kind, ...roles.map(roleName));
 }
 
@@ -70,7 +71,7 @@ function Artists({ item }: { item: Item }) {
   const { artist: name, artistId: id, artists = [], home } = item;
   const credits = item.collection === "album" && artists.length > 1 ? artists : [{ name, id }];
   return (
-    <p class="by">
+    <p class="by" dir="auto">
       {credits.map(({ name, id }, at) => [
         at > 0 && ", ",
         id && !linkSecret ? <a href={hrefOf({ home, id })}>{name}</a> : name,
@@ -100,10 +101,14 @@ function Hero({ item, contents, children }: HeroProps) {
       <Cover item={item} size={320} />
       <div class="hero-words">
         {isFolder && !linkSecret ? <Trail folder={item} /> : <p class="about">{kindOf(item)}</p>}
-        <h1>{item.title}</h1>
+        <h1 dir="auto">{item.title}</h1>
         {artist && <Artists item={item} />}
         <p class="about">{item.available === false ? about(item) : details}</p>
-        {(release || item.comment) && <p class="about">{release || item.comment}</p>}
+        {(release || item.comment) && (
+          <p class="about" dir="auto">
+            {release || item.comment}
+          </p>
+        )}
         {(collection === "album" || collection === "artist") && <Stars item={item} />}
       </div>
       <div class="buttons">
@@ -147,7 +152,7 @@ function Container({ item }: { item: Item }) {
             class={canPlay ? "" : "primary"}
             onClick={() => playSlidesIn(item)}
           >
-            Slide show
+            {t("Slide show")}
           </Button>
         )}
       </Hero>
@@ -162,7 +167,7 @@ function Container({ item }: { item: Item }) {
           layout={layoutOf(item, children)}
           within={item}
           emptyIcon={mdiFolderOpenOutline}
-          emptyText="There is nothing in here."
+          emptyText={t("There is nothing in here.")}
         />
       )}
     </>
@@ -191,7 +196,7 @@ function Body({ item }: { item: Item }) {
   return (
     <Hero item={item}>
       <Button icon={mdiPlay} class="primary" onClick={() => playOne(item)}>
-        Play
+        {t("Play")}
       </Button>
     </Hero>
   );
@@ -215,7 +220,7 @@ export function ItemScreen({ home, id, known }: { home: string; id: string; know
   if (!item) {
     return error ? (
       <>
-        <Heading title="This cannot be opened" />
+        <Heading title={t("This cannot be opened")} />
         <Failure error={error} retry={reload} />
       </>
     ) : (

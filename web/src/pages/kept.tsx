@@ -12,10 +12,11 @@ import { hrefOf } from "../state/session";
 import { copies, copyOf } from "../store/copies";
 import type { Keep } from "../store/database";
 import { forgetEviction, keeps, keptFiles, wasEvicted } from "../store/keeps";
-import { bytes, count, facts } from "../text/format";
+import { bytes, facts } from "../text/format";
 import { Button } from "../ui/controls";
 import { Empty, Failure, Heading } from "../ui/states";
 import { useLoad } from "../ui/use_load";
+import { plural, t } from "../words/words";
 
 const sum = (numbers: number[]) => numbers.reduce((all, one) => all + one, 0);
 
@@ -26,12 +27,18 @@ function KeptEntry({ keep: { item, quality } }: { keep: Keep }) {
   const problem = files
     .filter((file) => !copyOf(file))
     .map(({ id, title, available }) => {
-      const why = available === false ? "Its drive is not connected." : problems.value[id];
-      return why && `“${title}” could not be fetched. ${why}`;
+      const why = available === false ? t("Its drive is not connected.") : problems.value[id];
+      return why && t("“{title}” could not be fetched. {why}", { title, why });
     })
     .find(Boolean);
   const isWaiting = isOffline.value || isFull.value || problem;
-  const progress = `${isWaiting ? "Waiting" : "Fetching"}: ${whole} of ${count(files.length, "file")}`;
+  const progress = isWaiting
+    ? plural(files.length, "Waiting: {done} of {n} file", "Waiting: {done} of {n} files", {
+        done: whole,
+      })
+    : plural(files.length, "Fetching: {done} of {n} file", "Fetching: {done} of {n} files", {
+        done: whole,
+      });
   const size = bytes(sum(begun.map((copy) => copy.size)));
   const name = qualityNames[quality as keyof typeof qualityNames];
   return (
@@ -39,8 +46,12 @@ function KeptEntry({ keep: { item, quality } }: { keep: Keep }) {
       <a class="row-main" href={hrefOf(item)}>
         <Cover item={item} size={128} />
         <span class="words">
-          <span class="title">{item.title}</span>
-          <span class="about">{facts(whole === files.length ? "Kept" : progress, size, name)}</span>
+          <span class="title" dir="auto">
+            {item.title}
+          </span>
+          <span class="about" dir="auto">
+            {facts(whole === files.length ? t("Kept") : progress, size, name)}
+          </span>
           {whole < files.length && (
             <progress
               aria-hidden="true"
@@ -51,7 +62,11 @@ function KeptEntry({ keep: { item, quality } }: { keep: Keep }) {
           {problem && <span class="problem">{problem}</span>}
         </span>
       </a>
-      <Button icon={mdiDeleteOutline} label={`Remove ${item.title}`} onClick={() => remove(item)} />
+      <Button
+        icon={mdiDeleteOutline}
+        label={t("Remove {title}", { title: item.title })}
+        onClick={() => remove(item)}
+      />
     </li>
   );
 }
@@ -71,11 +86,11 @@ function Room() {
   const free = value?.quota && bytes(Math.max(0, value.quota - (value.usage ?? 0)));
   return (
     <p class="about">
-      Hearth uses {bytes(used)} here, with the next songs of the queue.{" "}
+      {t("Hearth uses {size} here, with the next songs of the queue.", { size: bytes(used) })}{" "}
       {free
-        ? `The browser allows ${free} more.`
-        : "The browser does not say how much room is left."}{" "}
-      {!value?.isSafe && "It may erase all of it when the device is full."}
+        ? t("The browser allows {size} more.", { size: free })
+        : t("The browser does not say how much room is left.")}{" "}
+      {!value?.isSafe && t("It may erase all of it when the device is full.")}
     </p>
   );
 }
@@ -84,30 +99,38 @@ export function KeptScreen() {
   const waiting = outbox.value.length;
   return (
     <>
-      <Heading title="On this device" />
+      <Heading title={t("On this device")} />
       {wasEvicted.value && (
         <div class="failure" role="alert">
           <p>
-            The browser has erased what was kept here. Make room on the device, load the page again,
-            and keep it anew.
+            {t(
+              "The browser has erased what was kept here. Make room on the device, load the page again, and keep it anew.",
+            )}
           </p>
-          <Button onClick={forgetEviction}>Dismiss</Button>
+          <Button onClick={forgetEviction}>{t("Dismiss")}</Button>
         </div>
       )}
       {isFull.value && <Failure error={noRoom} retry={tryAgain} />}
       <Room />
       {!opensOffline && (
         <p class="about">
-          At this address, what is kept plays without a network only while the page stays open. To
-          open the app offline, use the home's HTTPS address.
+          {t(
+            "At this address, what is kept plays without a network only while the page stays open. To open the app offline, use the home's HTTPS address.",
+          )}
         </p>
       )}
       {waiting > 0 && isOffline.value && (
-        <p class="about">Waiting for the home: {count(waiting, "change")}.</p>
+        <p class="about">
+          {plural(
+            waiting,
+            "Waiting for the home: {n} change.",
+            "Waiting for the home: {n} changes.",
+          )}
+        </p>
       )}
       {keeps.value.length === 0 && (
         <Empty icon={mdiCellphoneArrowDown}>
-          Choose “Keep on this device” in the menu of an album, playlist, book or film.
+          {t("Choose “Keep on this device” in the menu of an album, playlist, book or film.")}
         </Empty>
       )}
       <ul class="entries kept">
@@ -116,7 +139,7 @@ export function KeptScreen() {
         ))}
       </ul>
       {Object.keys(problems.value).length > 0 && !isFull.value && (
-        <Button onClick={tryAgain}>Try again</Button>
+        <Button onClick={tryAgain}>{t("Try again")}</Button>
       )}
     </>
   );

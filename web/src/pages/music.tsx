@@ -15,6 +15,7 @@ import { hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
 import { Failure, Heading } from "../ui/states";
 import { PlayButtons } from "./lists";
+import { isolated, t } from "../words/words";
 
 /** A longer album is shown as a plain list, of which only a part is rendered. */
 const sectionedTracksMax = 1000;
@@ -44,13 +45,13 @@ export function AlbumTracks({ album, list }: { album: Item; list: PagedList }): 
       <Fragment key={track.id}>
         {disc && (
           <h2 class="disc">
-            Disc {disc.number}
-            {disc.title && `: ${disc.title}`}
+            {t("Disc {number}", { number: disc.number })}
+            {disc.title && `: ${isolated(disc.title)}`}
           </h2>
         )}
         {isNewWork && (
           <h2 class="work">
-            {work} {track.composer && <span class="about">{track.composer}</span>}
+            <bdi>{work}</bdi> {track.composer && <span class="about">{track.composer}</span>}
           </h2>
         )}
         <div class={work ? "movement" : undefined}>
@@ -76,7 +77,7 @@ export function BookButton({ list }: { list: PagedList }): JSX.Element {
   const isBegun = tracks.some((one) => one?.positionMs);
   return (
     <Button icon={mdiPlay} class="primary" onClick={() => playAll(list.listing)}>
-      {isBegun ? "Continue" : "Play"}
+      {isBegun ? t("Continue") : t("Play")}
     </Button>
   );
 }
@@ -86,8 +87,8 @@ export function TopSongs({ item }: { item: Item }): JSX.Element | null {
   const list = useList(topOf(item));
   return list.total ? (
     <>
-      <FirstRows title="Top songs" list={list} more={hrefOf(item, "top")} />
-      <h2 class="list-title">Albums</h2>
+      <FirstRows title={t("Top songs")} list={list} more={hrefOf(item, "top")} />
+      <h2 class="list-title">{t("Albums")}</h2>
     </>
   ) : null;
 }
@@ -106,19 +107,30 @@ export function SongsScreen({ home, id, isTop }: SongsProps): JSX.Element {
   const list = useList(isTop ? topOf({ home, id }) : mixOf({ home, id }, seedOfPage));
   return (
     <>
-      <Heading title={isTop ? "Top songs" : "Similar songs"} />
-      {item && <p class="about songs-of">{`${isTop ? "Of" : "Like"} “${item.title}”`}</p>}
+      <Heading title={isTop ? t("Top songs") : t("Similar songs")} />
+      {item && (
+        <p class="about songs-of">
+          {isTop
+            ? t("Of “{title}”", { title: item.title })
+            : t("Like “{title}”", { title: item.title })}
+        </p>
+      )}
       {!!list.total && (
         <div class="buttons spaced">
           <PlayButtons list={list} />
           {item && (
             <Button icon={mdiInfinity} onClick={() => playMix(item)}>
-              Mix
+              {t("Mix")}
             </Button>
           )}
         </div>
       )}
-      <Items list={list} layout="rows" emptyIcon={mdiMusicNote} emptyText="No song was found." />
+      <Items
+        list={list}
+        layout="rows"
+        emptyIcon={mdiMusicNote}
+        emptyText={t("No song was found.")}
+      />
     </>
   );
 }

@@ -16,6 +16,7 @@ import { Button, Select } from "../ui/controls";
 import { Empty, Failure, Heading, Loaded } from "../ui/states";
 import { Virtual, type VirtualHandle } from "../ui/virtual";
 import { HowToAdd } from "./lists";
+import { t } from "../words/words";
 
 /** The lists of all months as one. The months' counts give its layout before any photo is known. */
 class Timeline implements Sequence {
@@ -96,13 +97,13 @@ function Months({ months }: { months: Item[] }) {
       <div class="month-chooser">
         <Button
           icon={mdiPlayBoxMultiple}
-          label="Slide show"
+          label={t("Slide show")}
           onClick={() => playSlides(timeline, here())}
         />
-        {canPlayOn() && <Button icon={mdiCast} label="Play on …" onClick={playOn} />}
+        {canPlayOn() && <Button icon={mdiCast} label={t("Play on …")} onClick={playOn} />}
         <Select
-          label="Go to a month"
-          options={[["", "Go to …"], ...options]}
+          label={t("Go to a month")}
+          options={[["", t("Go to …")], ...options]}
           onChange={jump}
           isCompact
         />
@@ -130,14 +131,14 @@ export function PhotosScreen() {
   useEffect(() => void ((months.value ?? months.error) && months.reload()), [revision.value]);
   return (
     <>
-      <Heading title="Photos" isTop />
+      <Heading title={t("Photos")} isTop />
       <Loaded of={months}>
         {(all) =>
           all.length > 0 ? (
             <Months months={all} />
           ) : (
             <Empty icon={mdiImage}>
-              No photo has been found in the home's media folders. <HowToAdd what="photos" />
+              {t("No photo has been found in the home's media folders.")} <HowToAdd />
             </Empty>
           )
         }

@@ -11,13 +11,14 @@ import { replace, route } from "../state/router";
 import { homeId, hrefOf } from "../state/session";
 import { Icon, verbatim } from "../ui/controls";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
+import { locale, t } from "../words/words";
 
 const pauseInTypingMs = 200;
 
 const nothingFor = (words: string) =>
   isOffline.value
-    ? `Nothing that is kept on this device matches “${words}”.`
-    : `Nothing was found for “${words}”. Check the spelling, or use fewer words.`;
+    ? t("Nothing that is kept on this device matches “{words}”.", { words })
+    : t("Nothing was found for “{words}”. Check the spelling, or use fewer words.", { words });
 
 interface Group {
   /** The view that is searched, or "files" for all files and folders. */
@@ -29,21 +30,21 @@ interface Group {
 
 const files: Group = {
   name: "files",
-  title: "Folders and extras",
+  title: t("Folders and extras"),
   layout: "rows",
   only: ({ kind, collection, role }) => (kind === "container" && !collection) || role === "extra",
 };
 
 const groups: Group[] = [
-  { name: "artists", title: "Artists", layout: "cards" },
-  { name: "albums", title: "Albums", layout: "cards" },
-  { name: "series", title: "Series", layout: "posters" },
-  { name: "films", title: "Films", layout: "posters" },
-  { name: "tracks", title: "Tracks", layout: "rows" },
-  { name: "episodes", title: "Episodes", layout: "rows" },
-  { name: "playlists", title: "Playlists", layout: "rows" },
-  { name: "photos", title: "Photos", layout: "tiles" },
-  { name: "clips", title: "Clips", layout: "cards" },
+  { name: "artists", title: t("Artists"), layout: "cards" },
+  { name: "albums", title: t("Albums"), layout: "cards" },
+  { name: "series", title: t("Series"), layout: "posters" },
+  { name: "films", title: t("Films"), layout: "posters" },
+  { name: "tracks", title: t("Tracks"), layout: "rows" },
+  { name: "episodes", title: t("Episodes"), layout: "rows" },
+  { name: "playlists", title: t("Playlists"), layout: "rows" },
+  { name: "photos", title: t("Photos"), layout: "tiles" },
+  { name: "clips", title: t("Clips"), layout: "cards" },
   files,
 ];
 
@@ -65,7 +66,7 @@ function MonthShelf({ month }: { month: Item }) {
   return <Shelf title={month.title} list={useList(childrenOf(month))} more={hrefOf(month)} />;
 }
 
-const collator = new Intl.Collator(undefined, { sensitivity: "base", ignorePunctuation: true });
+const collator = new Intl.Collator(locale, { sensitivity: "base", ignorePunctuation: true });
 
 /** The home ranks each group. Groups with an exact title come first. */
 function Results({ words }: { words: string }) {
@@ -107,10 +108,10 @@ export function FoundScreen({ view }: { view: string }) {
   const words = route.value.query.q ?? "";
   const group = groups.find(({ name }) => name === view) ?? files;
   const list = useFound(group, words);
-  const title = group === files ? "Files and folders" : group.title;
+  const title = group === files ? t("Files and folders") : group.title;
   return (
     <>
-      <Heading title={`${title} for “${words}”`} />
+      <Heading title={t("{kind} for “{words}”", { kind: title, words })} />
       <Items
         list={list}
         layout={group.layout}
@@ -143,14 +144,14 @@ export function SearchScreen() {
   };
   return (
     <>
-      <Heading title="Search" isTop />
+      <Heading title={t("Search")} isTop />
       <form class="search" role="search" onSubmit={onSubmit}>
         <Icon path={mdiMagnify} />
         <input
           ref={input}
           type="search"
-          aria-label="Search"
-          placeholder="Music, films and photos"
+          aria-label={t("Search")}
+          placeholder={t("Music, films and photos")}
           maxLength={200}
           value={typed}
           onInput={(event) => setTyped(event.currentTarget.value)}
@@ -160,7 +161,7 @@ export function SearchScreen() {
       {words.trim() ? (
         <Results words={words} />
       ) : (
-        <Empty icon={mdiMagnify}>Type any words, in any order. Accents do not matter.</Empty>
+        <Empty icon={mdiMagnify}>{t("Type any words, in any order. Accents do not matter.")}</Empty>
       )}
     </>
   );

@@ -10,8 +10,10 @@ import { PlayerBar } from "../player_controls/controls";
 import * as player from "../player/player";
 import { queueOf } from "../play_rules/queue";
 import { route } from "../state/router";
+import { LanguageChoice } from "../ui/language_choice";
 import { Failure, Loading, Solo } from "../ui/states";
 import { ItemScreen } from "./item";
+import { t } from "../words/words";
 
 const checkMs = 30_000;
 
@@ -21,10 +23,11 @@ export function SharedPage() {
   useEffect(() => void (isOver && player.load(queueOf([]))), [isOver]);
   if (isOver) {
     return (
-      <Solo title="This link does not work">
+      <Solo title={t("This link does not work")}>
         <p>
-          It has expired, was revoked or is incomplete, or what it showed is gone. Ask the person
-          who sent it for a new one.
+          {t(
+            "It has expired, was revoked or is incomplete, or what it showed is gone. Ask the person who sent it for a new one.",
+          )}
         </p>
       </Solo>
     );
@@ -42,7 +45,9 @@ export function SharedPage() {
           Hearth
         </span>
         <span class="about">
-          Shared with you{value.expiresAt && ` until ${when(value.expiresAt)}`}
+          {value.expiresAt
+            ? t("Shared with you until {time}", { time: when(value.expiresAt) })
+            : t("Shared with you")}
         </span>
       </header>
       <main tabIndex={-1}>
@@ -52,6 +57,7 @@ export function SharedPage() {
           id={id}
           known={id === value.item.id ? itemOf("", value.item) : undefined}
         />
+        <LanguageChoice isCompact />
       </main>
       <div class="dock">
         <PlayerBar />

@@ -3,15 +3,17 @@
 import { lastLogin } from "../state/preferences";
 import { route } from "../state/router";
 import { Form } from "../ui/controls";
+import { LanguageChoice } from "../ui/language_choice";
 import { lazy, Loaded, Solo } from "../ui/states";
 import { useLoad } from "../ui/use_load";
 import { deviceName, NameField, signIn } from "./sign_in_steps";
+import { rich, t } from "../words/words";
 
 const Request = lazy(async () => (await import("./sign_in_code")).Request);
 
 /** After "Continue on this wifi", the browser has invited itself, so nobody is asked anything. */
 function Continuation({ secret }: { secret: string }) {
-  const done = useLoad(() => signIn(secret, `${deviceName()}, on the wifi`), secret);
+  const done = useLoad(() => signIn(secret, deviceName(true)), secret);
   return <Loaded of={done}>{() => null}</Loaded>;
 }
 
@@ -19,11 +21,11 @@ function Invitation({ secret }: { secret: string }) {
   if (route.value.query.continues) return <Continuation secret={secret} />;
   return (
     <>
-      <p>This signs the browser in to the library, until the login is revoked.</p>
-      <Form submit="Sign in" onSubmit={(read) => signIn(secret, read("name"))}>
+      <p>{t("This signs the browser in to the library, until the login is revoked.")}</p>
+      <Form submit={t("Sign in")} onSubmit={(read) => signIn(secret, read("name"))}>
         <NameField />
       </Form>
-      <a href="#/">Use a short code instead</a>
+      <a href="#/">{t("Use a short code instead")}</a>
     </>
   );
 }
@@ -32,30 +34,40 @@ function Ended() {
   const isGuest = lastLogin.value === "guest";
   return (
     <p role="alert">
-      This browser is no longer signed in, so nothing plays.{" "}
-      {isGuest ? "The share may have ended or been revoked; ask the home's owner. Or" : "Either"}{" "}
-      its login was revoked, it was unused for 180 days, or its cookies were cleared.
+      {t("This browser is no longer signed in, so nothing plays.")}{" "}
+      {isGuest
+        ? t(
+            "The share may have ended or been revoked; ask the home's owner. Or its login was revoked, it was unused for 180 days, or its cookies were cleared.",
+          )
+        : t(
+            "Either its login was revoked, it was unused for 180 days, or its cookies were cleared.",
+          )}
     </p>
   );
 }
 
 export function SignInScreen({ secret }: { secret?: string }) {
   return (
-    <Solo title="Sign in to Hearth">
+    <Solo title={t("Sign in to Hearth")}>
       {lastLogin.value && !secret && <Ended />}
       {secret ? <Invitation secret={secret} /> : <Request />}
+      <LanguageChoice isCompact />
     </Solo>
   );
 }
 
 export function LockedScreen() {
   return (
-    <Solo title="This library is locked">
+    <Solo title={t("This library is locked")}>
       <p>
-        Run <code>hearth open</code> on the computer that serves this page. It prints and opens the
-        link that logs this browser in.
+        {rich(
+          "Run {command} on the computer that serves this page. It prints and opens the link that logs this browser in.",
+          { command: <code>hearth open</code> },
+        )}
       </p>
-      {!isSecureContext && <p>If you were setting it up, open the newest link in its log.</p>}
+      {!isSecureContext && (
+        <p>{t("If you were setting it up, open the newest link in its log.")}</p>
+      )}
     </Solo>
   );
 }

@@ -6,6 +6,7 @@ import type { LoginRequest } from "../api/types";
 import { Form } from "../ui/controls";
 import { Failure, Loading } from "../ui/states";
 import { enter, NameField } from "./sign_in_steps";
+import { rich, t } from "../words/words";
 
 const pollMs = 2000;
 
@@ -37,10 +38,12 @@ function Code({ waiting, onOver }: { waiting: LoginRequest; onOver: (error: unkn
         {waiting.code}
       </p>
       <p>
-        On a device that is signed in, open Settings, then “Phones and browsers”, and enter this
-        code. Or run <code>hearth login approve {waiting.code}</code>.
+        {rich(
+          "On a device that is signed in, open Settings, then “Phones and browsers”, and enter this code. Or run {command}.",
+          { command: <code>hearth login approve {waiting.code}</code> },
+        )}
       </p>
-      <Loading text="Waiting for approval …" />
+      <Loading text={t("Waiting for approval …")} />
     </>
   );
 }
@@ -55,10 +58,11 @@ export function Request() {
     <>
       {state.error !== undefined && <Failure error={state.error} />}
       <p>
-        Scan the QR code that Hearth shows under Settings, or have a device that is signed in
-        approve this one.
+        {t(
+          "Scan the QR code that Hearth shows under Settings, or have a device that is signed in approve this one.",
+        )}
       </p>
-      <Form submit="Show a code" onSubmit={(read) => ask(read("name"))}>
+      <Form submit={t("Show a code")} onSubmit={(read) => ask(read("name"))}>
         <NameField />
       </Form>
     </>

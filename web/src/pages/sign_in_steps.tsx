@@ -2,6 +2,7 @@
 
 import { announceSignIn, send } from "../requests/client";
 import { Field } from "../ui/controls";
+import { t } from "../words/words";
 
 /** The reload drops the secret from the address, and whatever an earlier login left in memory. */
 export function enter(): void {
@@ -15,9 +16,10 @@ export async function signIn(invitation: string, name: string): Promise<void> {
   enter();
 }
 
-export function deviceName(): string {
+export function deviceName(isOnWifi = false): string {
   const first = (names: Record<string, string>) =>
     Object.entries(names).find(([sign]) => navigator.userAgent.includes(sign))?.[1];
+  /* eslint-disable hearth/texts -- The names of products. */
   const browser = first({
     Edg: "Edge",
     Firefox: "Firefox",
@@ -34,14 +36,18 @@ export function deviceName(): string {
     Mac: "Mac",
     Linux: "Linux",
   });
-  return [browser ?? "Browser", system].filter(Boolean).join(" on ");
+  /* eslint-enable hearth/texts */
+  const program = browser ?? t("Browser");
+  const name = system ? t("{browser} on {system}", { browser: program, system }) : program;
+  // The home stores the name, so it goes without the invisible marks of direction.
+  return (isOnWifi ? t("{name}, on the wifi", { name }) : name).replace(/\p{Cf}/gu, "");
 }
 
 export function NameField() {
-  const hint = "The home's owner tells the signed-in devices apart by their names.";
+  const hint = t("The home's owner tells the signed-in devices apart by their names.");
   return (
     <Field
-      label="Name of this device"
+      label={t("Name of this device")}
       name="name"
       defaultValue={deviceName()}
       required

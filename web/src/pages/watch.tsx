@@ -95,6 +95,7 @@ function usePlayback(film: Film) {
   useEffect(() => {
     const listeners = new AbortController();
     const { signal } = listeners;
+    // eslint-disable-next-line hearth/texts
     const changes = "timeupdate play pause waiting canplay seeking ended emptied volumechange";
     for (const name of changes.split(" ")) {
       video.addEventListener(name, () => setChanges((count) => count + 1), { signal });

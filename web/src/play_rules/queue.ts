@@ -1,5 +1,7 @@
 // The play queue as a value. Every function returns a new queue and keeps the current entry.
 
+import { t } from "../words/words";
+
 export interface Entry<T> {
   /** Tells apart two entries of the same track. */
   key: number;
@@ -82,7 +84,7 @@ export function move<T>(queue: Queue<T>, from: number, to: number): Queue<T> {
 /** The index of an entry, which another person may have removed from a TV's queue. */
 export function placeOf<T>({ entries }: Queue<T>, entry: Entry<T>): number {
   const at = entries.indexOf(entry);
-  if (at < 0) throw new Error("The queue was changed elsewhere. Look at it again.");
+  if (at < 0) throw new Error(t("The queue was changed elsewhere. Look at it again."));
   return at;
 }
 

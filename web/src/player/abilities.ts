@@ -43,6 +43,7 @@ function limitsOf(codec: string, tenBits: string | undefined, channels: number):
   const bitDepthMax = tenBits && plays(tenBits) ? 10 : 8;
   switch (codec) {
     case "h264":
+      // eslint-disable-next-line hearth/texts
       return { codec, bitDepthMax, profiles: ["constrained baseline", "baseline", "main", "high"] };
     case "hevc": {
       // Safari may claim hev1, and then plays its sound without a picture.

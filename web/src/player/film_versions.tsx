@@ -20,6 +20,7 @@ export function asVersion(film: Item, id: string | undefined): Item {
   if (!version) return film;
   // What a version lacks is absent from it, and must not show through from the card.
   const own =
+    // eslint-disable-next-line hearth/texts
     "edition hdr needsDolbyVision available sounds subtitles pictureSubtitles chapters parts";
   const shared = Object.entries(film).filter(([name]) => !own.split(" ").includes(name));
   return { ...(Object.fromEntries(shared) as Item), ...version, title: film.title };

@@ -17,7 +17,7 @@ import { video } from "../player/film_element";
 import { chooseVersion, versionName } from "../player/film_versions";
 import { current, remote } from "../player/output";
 import { subtitleDelayMs } from "../player/subtitle_style";
-import { locale, t } from "../words/words";
+import { homeWords, locale, t } from "../words/words";
 import "../styles/evening.css";
 
 interface OptionsProps {
@@ -256,7 +256,8 @@ export function QualityMenu({ film }: { film: Film }) {
               <Fragment key={name}>
                 <dt>{name}</dt>
                 <dd>
-                  <strong>{actions[stream.action]}.</strong> {stream.reason}
+                  <strong>{actions[stream.action]}.</strong>{" "}
+                  {stream.reason?.replace(/\S.*?\.(?= |$)/g, homeWords)}
                 </dd>
               </Fragment>
             ),

@@ -15,6 +15,7 @@ import {
   takeTurn,
 } from "./silence";
 import { closeWifi, routed, untilWifiCloses } from "./wifi";
+import { homeWords, t } from "../words/words";
 
 export class ApiError extends Error {
   /** `status` is 0 if no answer came. */
@@ -67,30 +68,35 @@ export function announceSignIn(): void {
 }
 
 const remedies: Record<string, string> = {
-  account_suspended:
+  account_suspended: t(
     "The account of this device or of the home is suspended. Contact the server's operator.",
-  capability_invalid: "The address of this file is no longer valid. Load the page again.",
-  converter_missing: "The home cannot convert this file. Install FFmpeg on the home's computer.",
-  home_offline: "The home is offline. Check that its computer is on and connected.",
-  home_outdated: "The home runs an older Hearth, which cannot do this. Upgrade it.",
-  item_gone: "This has been removed from the library.",
-  item_unavailable: "The drive that holds this file is not connected. Reconnect it at the home.",
-  item_unknown: "This is not in the library. It may have been removed, or it is not shared.",
-  not_convertible: "The home could not convert this file. Download it for another player.",
+  ),
+  capability_invalid: t("The address of this file is no longer valid. Load the page again."),
+  converter_missing: t("The home cannot convert this file. Install FFmpeg on the home's computer."),
+  home_offline: t("The home is offline. Check that its computer is on and connected."),
+  home_outdated: t("The home runs an older Hearth, which cannot do this. Upgrade it."),
+  item_gone: t("This has been removed from the library."),
+  item_unavailable: t("The drive that holds this file is not connected. Reconnect it at the home."),
+  item_unknown: t("This is not in the library. It may have been removed, or it is not shared."),
+  not_convertible: t("The home could not convert this file. Download it for another player."),
 };
 
 export function unreachable(): ApiError {
   // Only the LAN address is not a secure context.
-  const link = isSecureContext ? "your connection" : "that you are in the home's network";
-  const message = navigator.onLine
-    ? `Hearth does not answer. Check ${link}, and that the home's computer is on.`
-    : "This device is offline. Connect it to a network.";
-  return new ApiError(message, 0);
+  const silence = isSecureContext
+    ? t("Hearth does not answer. Check your connection, and that the home's computer is on.")
+    : t(
+        "Hearth does not answer. Check that you are in the home's network, and that the home's computer is on.",
+      );
+  return new ApiError(
+    navigator.onLine ? silence : t("This device is offline. Connect it to a network."),
+    0,
+  );
 }
 
 /** The home words its advice for a terminal. */
 function forApp(text: string): string {
-  return text
+  return homeWords(text)
     .replace("use `hearth play`", "choose something to play")
     .replace("name one of `hearth renderer ls` with --on", "choose one under “Play on …”")
     .replace(/`(hearth [^`]*)`/g, "“$1”");
@@ -101,15 +107,19 @@ export function sentence(text: string): string {
     /^[a-z]+(?=[ ,:])/,
     (word) => word[0]?.toUpperCase() + word.slice(1),
   );
-  return /[.!?]$/.test(capital) ? capital : `${capital}.`;
+  return /[.!?⟧]$/.test(capital) ? capital : `${capital}.`;
 }
 
 export async function problemOf(response: Response): Promise<ApiError> {
   const problem = (await response.json().catch(() => ({}))) as Partial<Problem>;
-  const detail = problem.detail ?? `The server answered with error ${response.status}. Try again.`;
+  const detail =
+    problem.detail ??
+    t("The server answered with error {status}. Try again.", { status: response.status });
   const code = problem.code ?? "";
   const text = remedies[code] ?? sentence(detail);
-  const where = text.includes("“hearth ") ? " Type commands on the computer that runs Hearth." : "";
+  const where = text.includes("“hearth ")
+    ? ` ${t("Type commands on the computer that runs Hearth.")}`
+    : "";
   return new ApiError(text + where, response.status, code);
 }
 
@@ -173,7 +183,7 @@ export async function request(path: string, options: Options = {}): Promise<Resp
   // What this tab holds, such as its queue, must not be saved for whoever has signed in since.
   if (stored.get("sign-in") !== signInAtLoad && !path.startsWith("/shared/")) {
     location.reload();
-    throw new ApiError("This browser has signed in again.", 401);
+    throw new ApiError(t("This browser has signed in again."), 401);
   }
   const body = options.body === undefined ? undefined : JSON.stringify(options.body);
   const pageKey = stored.get("page-key");

@@ -1,6 +1,6 @@
 // Reads a home's library, or the part of it that a share link opens.
 
-import { listed, monthName } from "../text/format";
+import { listed, madeUp, monthName } from "../text/format";
 import { get, urlOf, withQuery, type Query } from "./client";
 import { offlineUrl, orKept } from "./offline";
 import { pictureKey } from "../store/copies";
@@ -50,7 +50,8 @@ export function topOf({ home, id }: Pick<Item, "home" | "id">): Listing {
 /** An item of the API as the app shows it. */
 export function itemOf(home: string, item: Omit<Item, "home">): Item {
   const month = item.collection === "month" && { month: item.title, title: monthName(item.title) };
-  return { ...item, home, artist: listed(item.artist), genre: listed(item.genre), ...month };
+  const artist = listed(item.artist && madeUp(item.artist));
+  return { ...item, home, title: madeUp(item.title), artist, genre: listed(item.genre), ...month };
 }
 
 async function askPage(listing: Listing, paging: Query): Promise<Page> {

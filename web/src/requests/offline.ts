@@ -5,6 +5,7 @@ import type { Item } from "../api/types";
 import { copyOf, copyUrl } from "../store/copies";
 import { keeps, keepsLoaded, keptFiles } from "../store/keeps";
 import { ApiError, isOffline } from "./client";
+import { t } from "../words/words";
 
 /** Whether the home has said that this browser's login is the one whose store this is. */
 export const isConfirmed = signal(false);
@@ -56,5 +57,5 @@ export async function orKept<T>(
   } else if (!(await hasKeeps())) {
     return ask();
   }
-  return kept() ?? Promise.reject(new ApiError("This is not kept on this device.", 0));
+  return kept() ?? Promise.reject(new ApiError(t("This is not kept on this device."), 0));
 }

@@ -12,6 +12,7 @@ import { DevicesPanel, PairingPanel } from "./devices";
 import { deviceName, fetchHousehold, friendName, type Household } from "./household";
 import { Join, NeedsServer, RecoveryKey, useSetup } from "./join";
 import { SharesPanel } from "./shares";
+import { homeWords, rich, t } from "../words/words";
 
 /** One page of events, and below it the next one once that is asked for. */
 function Events({ household, cursor }: { household: Household; cursor?: string }) {
@@ -20,14 +21,21 @@ function Events({ household, cursor }: { household: Household; cursor?: string }
   const page = useLoad(() => get<Events>(path));
   const entry = ({ number, at, what, device, name, kind, account, share, by }: AccountEvent) => {
     const named = name ?? deviceName(household, device);
-    const told = account ? `${named} with ${friendName(household, account)}` : facts(named, kind);
-    const subject = share ? `share ${share}` : told;
-    const signer = by ? deviceName(household, by) : "the recovery key";
+    const friend = account && friendName(household, account);
+    const told = friend
+      ? t("{device} with {friend}", { device: named, friend })
+      : facts(named, kind && homeWords(kind));
+    const subject = share ? t("share {number}", { number: `${share}` }) : told;
+    const [time, event] = [when(at), homeWords(what)];
     return (
       <Entry
         key={number}
-        title={subject ? `${what}: ${subject}` : what}
-        about={`${when(at)}, by ${signer}`}
+        title={subject ? `${event}: ${subject}` : event}
+        about={
+          by
+            ? t("{time}, by {device}", { time, device: deviceName(household, by) })
+            : t("{time}, by the recovery key", { time })
+        }
       />
     );
   };
@@ -37,7 +45,7 @@ function Events({ household, cursor }: { household: Household; cursor?: string }
         <>
           <ul class="entries">{events.map(entry)}</ul>
           {next && !showsMore && (
-            <Button onClick={() => setShowsMore(true)}>Show earlier events</Button>
+            <Button onClick={() => setShowsMore(true)}>{t("Show earlier events")}</Button>
           )}
           {next && showsMore && <Events household={household} cursor={next} />}
         </>
@@ -53,14 +61,16 @@ function Usage() {
   if (value.suspended)
     return (
       <p class="problem">
-        This account is suspended, so it plays only at home. Contact the server's operator.
+        {t("This account is suspended, so it plays only at home. Contact the server's operator.")}
       </p>
     );
+  const size = bytes(value.toPlayers + value.toHomes);
   return (
     <p class={value.usedUp ? "problem" : undefined}>
-      Relayed this month: {bytes(value.toPlayers + value.toHomes)}
-      {value.quota ? ` of ${bytes(value.quota)}.` : "."}
-      {value.usedUp && " The quota is used up. Ask the server's operator for more."}
+      {value.quota
+        ? t("Relayed this month: {size} of {quota}.", { size, quota: bytes(value.quota) })
+        : t("Relayed this month: {size}.", { size })}
+      {value.usedUp && ` ${t("The quota is used up. Ask the server's operator for more.")}`}
     </p>
   );
 }
@@ -75,21 +85,24 @@ function Account() {
         <Panel title={name}>
           <OwnAvatar {...household.account} />
           <p>
-            All devices of this account show these words: <strong>{words}</strong>
+            {rich("All devices of this account show these words: {words}", {
+              words: <strong>{words}</strong>,
+            })}
           </p>
           <Usage />
           {!manages && (
             <p>
-              You can only look here, because no manager of the account is on this computer. Make
-              one with <code>hearth pair --new --kind manager</code>, or open this page where one
-              is.
+              {rich(
+                "You can only look here, because no manager of the account is on this computer. Make one with {command}, or open this page where one is.",
+                { command: <code>hearth pair --new --kind manager</code> },
+              )}
             </p>
           )}
         </Panel>
         {manages && <PairingPanel {...props} />}
         <DevicesPanel {...props} />
         <SharesPanel {...props} />
-        <Panel title="History">
+        <Panel title={t("History")}>
           <Events key={events} household={household} />
         </Panel>
       </>
@@ -104,13 +117,13 @@ function Unfinished() {
   const key = setup?.join.recoveryKey;
   if (key)
     return (
-      <Panel title="Save your recovery key">
+      <Panel title={t("Save your recovery key")}>
         <RecoveryKey text={key} onSaved={reload} />
       </Panel>
     );
   if (!setup || setup.joined) return null;
   return (
-    <Panel title="Join a server">
+    <Panel title={t("Join a server")}>
       <NeedsServer />
       <Join setup={setup} reload={reload} />
     </Panel>

@@ -6,6 +6,7 @@ import { useLoad } from "../ui/use_load";
 import { Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
+import { rich, t } from "../words/words";
 
 export function Autostart({ setup, set }: { setup: Setup; set: (setup: Setup) => void }) {
   const { autostart = "unavailable" } = setup;
@@ -14,20 +15,23 @@ export function Autostart({ setup, set }: { setup: Setup; set: (setup: Setup) =>
   if (autostart === "unavailable") {
     return (
       <p class="about">
-        Hearth cannot make itself start with this computer, because it finds no systemd. A
-        container's restart policy does that instead. Anywhere else,{" "}
-        <code>hearth autostart on</code> prints the command for cron or a NAS's task scheduler.
+        {rich(
+          "Hearth cannot make itself start with this computer, because it finds no systemd. A container's restart policy does that instead. Anywhere else, {command} prints the command for cron or a NAS's task scheduler.",
+          { command: <code>hearth autostart on</code> },
+        )}
       </p>
     );
   }
   return (
     <>
-      <p>Phones can play only while Hearth runs on the home's computer.</p>
-      <Switch label="Start Hearth with the computer" isOn={autostart !== "off"} turn={turn} />
+      <p>{t("Phones can play only while Hearth runs on the home's computer.")}</p>
+      <Switch label={t("Start Hearth with the computer")} isOn={autostart !== "off"} turn={turn} />
       {autostart === "at-login" && (
         <p role="status">
-          For now it starts only when you log in. To start it without a login, run{" "}
-          <code>sudo loginctl enable-linger $USER</code> on that computer.
+          {rich(
+            "For now it starts only when you log in. To start it without a login, run {command} on that computer.",
+            { command: <code>sudo loginctl enable-linger $USER</code> },
+          )}
         </p>
       )}
     </>
@@ -37,7 +41,7 @@ export function Autostart({ setup, set }: { setup: Setup; set: (setup: Setup) =>
 export function AutostartPage() {
   const setup = useLoad(() => get<Setup>("/setup"));
   return (
-    <Panel title="Autostart">
+    <Panel title={t("Autostart")}>
       <Loaded of={setup}>{(value) => <Autostart setup={value} set={setup.set} />}</Loaded>
     </Panel>
   );

@@ -8,6 +8,7 @@ import { Avatar } from "../ui/avatar";
 import { Button } from "../ui/controls";
 import { FileButton } from "../ui/file_button";
 import type { Household } from "./household";
+import { t } from "../words/words";
 
 const fileBytesMax = 50_000_000;
 /** The API's limit for a request. */
@@ -16,7 +17,8 @@ const sidePixels = 256;
 
 /** Cuts the middle square out of a picture and scales it down, so that a photo fits a request. */
 async function shrink(file: File): Promise<Blob> {
-  if (file.size > fileBytesMax) throw new Error("This file is over 50 MB. Choose a smaller one.");
+  if (file.size > fileBytesMax)
+    throw new Error(t("This file is over 50 MB. Choose a smaller one."));
   const picture = await createImageBitmap(file).catch(() => undefined);
   const canvas = document.createElement("canvas");
   const context = canvas.getContext("2d");
@@ -36,7 +38,7 @@ async function shrink(file: File): Promise<Blob> {
       if (jpeg && jpeg.size <= uploadBytesMax) return jpeg;
     }
   }
-  throw new Error("This is not a picture that can be read. Choose a JPEG, PNG, WebP or GIF.");
+  throw new Error(t("This is not a picture that can be read. Choose a JPEG, PNG, WebP or GIF."));
 }
 
 export function OwnAvatar({ name, manages }: Household["account"]) {
@@ -44,12 +46,12 @@ export function OwnAvatar({ name, manages }: Household["account"]) {
   const id = profile.value?.avatar;
   const upload = async (file: File) => {
     await request("/account/avatar", { method: "PUT", file: await shrink(file) });
-    tell("The picture is saved.");
+    tell(t("The picture is saved."));
     profile.reload();
   };
   const remove = async () => {
     await send("DELETE", "/account/avatar");
-    tell("The picture is removed.");
+    tell(t("The picture is removed."));
     profile.reload();
   };
   return (
@@ -58,9 +60,9 @@ export function OwnAvatar({ name, manages }: Household["account"]) {
       {manages && (
         <>
           <FileButton accept="image/*" onChosen={upload}>
-            {id ? "Change picture" : "Add a picture"}
+            {id ? t("Change picture") : t("Add a picture")}
           </FileButton>
-          {id && <Button onClick={remove}>Remove picture</Button>}
+          {id && <Button onClick={remove}>{t("Remove picture")}</Button>}
         </>
       )}
     </div>

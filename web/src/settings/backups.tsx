@@ -16,12 +16,13 @@ import { Entry, Panel } from "../ui/entry";
 import { Failure, Loaded, Loading } from "../ui/states";
 import { pickFolder } from "./folders";
 import { Finding } from "./health";
+import { t } from "../words/words";
 
 const verifyPatienceMs = 300_000;
 
 async function download(path: string): Promise<void> {
-  const warning = "The file holds the home's keys, unencrypted. Keep it private.";
-  if (!(await confirm("Download this backup?", warning, "Download"))) return;
+  const warning = t("The file holds the home's keys, unencrypted. Keep it private.");
+  if (!(await confirm(t("Download this backup?"), warning, t("Download")))) return;
   const answer = await request(withQuery("/manage/backup-file", { path }));
   saveText(path.slice(path.lastIndexOf("/") + 1), "application/octet-stream", await answer.blob());
 }
@@ -31,7 +32,7 @@ function Status({ backups }: { backups: Load<Backups> }) {
   const shown = backups.value;
   useEffect(() => {
     if (!isAwaited || !shown || shown.running) return;
-    if (!shown.problem) tell("The home is backed up.");
+    if (!shown.problem) tell(t("The home is backed up."));
     setAwaited(false);
   }, [shown]);
   const backUp = async () => {
@@ -40,25 +41,28 @@ function Status({ backups }: { backups: Load<Backups> }) {
     setAwaited(true);
   };
   return (
-    <Panel title="Daily backup">
+    <Panel title={t("Daily backup")}>
       <p>
-        The home saves your family's playlists, favourites and settings once a day. Your music,
-        films and photos are not in a backup.
+        {t(
+          "The home saves your family's playlists, favourites and settings once a day. Your music, films and photos are not in a backup.",
+        )}
       </p>
       {shown?.problem && (
         <Finding
-          summary="The last backup has failed. Check that the backup disk is connected and has room."
+          summary={t(
+            "The last backup has failed. Check that the backup disk is connected and has room.",
+          )}
           detail={shown.problem}
         />
       )}
-      {shown?.running && <Loading text="Backing up …" />}
+      {shown?.running && <Loading text={t("Backing up …")} />}
       <Button
         icon={mdiContentSaveOutline}
         class="primary"
         disabled={shown?.running}
         onClick={backUp}
       >
-        Back up now
+        {t("Back up now")}
       </Button>
     </Panel>
   );
@@ -67,7 +71,7 @@ function Status({ backups }: { backups: Load<Backups> }) {
 function Folder({ shown, reload }: { shown: Backups; reload: () => void }) {
   const choose = async (path: string) => {
     await send("PUT", "/manage/backup-folder", { path });
-    tell("Backups go to that folder from now on.");
+    tell(t("Backups go to that folder from now on."));
     reload();
   };
   const browse = async () => {
@@ -75,26 +79,31 @@ function Folder({ shown, reload }: { shown: Backups; reload: () => void }) {
     if (path) await choose(path);
   };
   return (
-    <Panel title="Backup folder">
-      <p class="path">{shown.folder}</p>
+    <Panel title={t("Backup folder")}>
+      <p class="path" dir="auto">
+        {shown.folder}
+      </p>
       {shown.isInDataFolder && (
-        <p>This is beside the home's own data, so one broken disk would lose both.</p>
+        <p>{t("This is beside the home's own data, so one broken disk would lose both.")}</p>
       )}
-      {shown.isFolderMissing && <Failure error="This folder is missing. Connect its disk." />}
+      {shown.isFolderMissing && <Failure error={t("This folder is missing. Connect its disk.")} />}
       {shown.folderFixedBy ? (
-        <p class="about">It is set by {shown.folderFixedBy}. Change it there.</p>
+        <p class="about">
+          {t("It is set by {setting}. Change it there.", { setting: shown.folderFixedBy })}
+        </p>
       ) : !can("setup") ? (
         <p class="about">
-          To choose another folder, or to download or restore a backup, open Hearth on the home's
-          computer.
+          {t(
+            "To choose another folder, or to download or restore a backup, open Hearth on the home's computer.",
+          )}
         </p>
       ) : (
-        <Form submit="Back up there" onSubmit={(read) => choose(read("path"))}>
+        <Form submit={t("Back up there")} onSubmit={(read) => choose(read("path"))}>
           <Button icon={mdiFolderOutline} onClick={browse}>
-            Choose a folder …
+            {t("Choose a folder …")}
           </Button>
           <Field
-            label="Or type the backup folder's path"
+            label={t("Or type the backup folder's path")}
             name="path"
             placeholder="/mnt/usb/hearth"
             required
@@ -111,10 +120,15 @@ const withLocalTimes = (line: string) =>
   line.replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g, (time) => when(time));
 
 function Outcome({ state, report = [] }: Restore) {
-  if (state === "working") return <Loading text="Restoring. The home starts again by itself …" />;
+  if (state === "working")
+    return <Loading text={t("Restoring. The home starts again by itself …")} />;
   if (state === "failed")
     return (
-      <Failure error={`Nothing was restored. ${sentence(withLocalTimes(report.join(" ")))}`} />
+      <Failure
+        error={t("Nothing was restored. {why}", {
+          why: sentence(withLocalTimes(report.join(" "))),
+        })}
+      />
     );
   return (
     <div role="status" class="report">
@@ -127,19 +141,23 @@ function Outcome({ state, report = [] }: Restore) {
 
 function Saved(props: Backups["backups"][number] & { restore: (path: string) => unknown }) {
   const { path, madeAt, restore } = props;
-  const title = madeAt ? when(madeAt) : "A damaged backup";
+  const title = madeAt ? when(madeAt) : t("A damaged backup");
   const about = facts(
     bytes(props.bytes),
-    /\/manual-[^/]*$/.test(path) && "made on request",
-    `in ${path.slice(0, path.lastIndexOf("/")) || "/"}`,
+    /\/manual-[^/]*$/.test(path) && t("made on request"),
+    t("in {folder}", { folder: path.slice(0, path.lastIndexOf("/")) || "/" }),
   );
   return (
     <Entry title={title} about={about}>
       {can("setup") && madeAt && (
         <>
-          <Button icon={mdiDownload} label={`Download ${title}`} onClick={() => download(path)} />
-          <Button label={`Restore ${title}`} onClick={() => restore(path)}>
-            Restore
+          <Button
+            icon={mdiDownload}
+            label={t("Download {title}", { title })}
+            onClick={() => download(path)}
+          />
+          <Button label={t("Restore {title}", { title })} onClick={() => restore(path)}>
+            {t("Restore")}
           </Button>
         </>
       )}
@@ -159,11 +177,16 @@ export function BackupsPage() {
   useEffect(() => void (state === "done" && rereadMarks()), [state]);
   const restore = async (path: string) => {
     const madeAt = backups.value?.backups.find((one) => one.path === path)?.madeAt;
-    const effect =
-      `Everybody's playlists, favourites and history go back to ${path}` +
-      (madeAt ? `, made on ${when(madeAt)}. ` : ". ") +
-      "Playback stops while the home restarts.";
-    if (!(await confirm("Restore this backup?", effect, "Restore"))) return;
+    const effect = madeAt
+      ? t(
+          "Everybody's playlists, favourites and history go back to {path}, made on {time}. Playback stops while the home restarts.",
+          { path, time: when(madeAt) },
+        )
+      : t(
+          "Everybody's playlists, favourites and history go back to {path}. Playback stops while the home restarts.",
+          { path },
+        );
+    if (!(await confirm(t("Restore this backup?"), effect, t("Restore")))) return;
     const options = { method: "POST", body: { path }, patienceMs: verifyPatienceMs };
     await request("/manage/restore", options);
     outcome.set({ state: "working" });
@@ -177,24 +200,24 @@ export function BackupsPage() {
         ))}
       </ul>
     ) : (
-      <p>There is no backup.</p>
+      <p>{t("There is no backup.")}</p>
     );
   return (
     <>
       {outcome.value && state !== "idle" && (
-        <Panel title="Last restore">
+        <Panel title={t("Last restore")}>
           <Outcome {...outcome.value} />
         </Panel>
       )}
       {state !== "working" && (
         <>
           <Status backups={backups} />
-          <Panel title="Saved backups">
+          <Panel title={t("Saved backups")}>
             <Loaded of={backups}>{list}</Loaded>
             {can("setup") && (
-              <Form submit="Restore that file" onSubmit={(read) => restore(read("path"))}>
+              <Form submit={t("Restore that file")} onSubmit={(read) => restore(read("path"))}>
                 <Field
-                  label="Path of another backup on the home's computer"
+                  label={t("Path of another backup on the home's computer")}
                   name="path"
                   required
                   {...verbatim}

@@ -12,6 +12,7 @@ import { mayUseWifi } from "../state/wifi";
 import { Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { WifiPanel, wifiReason } from "./wifi";
+import { homeWords, t, tAs } from "../words/words";
 
 const refreshMs = 5000;
 
@@ -23,10 +24,13 @@ async function timed<T>(request: () => Promise<T>): Promise<[T, number]> {
 
 function browsersPath(): [path: string, reason: string] {
   if (signedIn()?.kind === "local")
-    return [pathName("local"), "This page comes from the home, so no relay is needed."];
+    return [pathName("local"), t("This page comes from the home, so no relay is needed.")];
   if (!mayUseWifi.value)
-    return [pathName("lan"), "You have opened the home's address in its own network."];
-  return [wifiOrigin.value ? "Over the home's wifi" : "Over the home's web address", wifiReason()];
+    return [pathName("lan"), t("You have opened the home's address in its own network.")];
+  return [
+    wifiOrigin.value ? t("Over the home's wifi") : t("Over the home's web address"),
+    wifiReason(),
+  ];
 }
 
 /** A home cannot see the way to a browser, so the browser times its own request. */
@@ -34,11 +38,11 @@ function FromHome({ ms }: { ms: number }) {
   const [path, reason] = browsersPath();
   return (
     <dl>
-      <dt>Path</dt>
+      <dt>{tAs("through the network", "Path")}</dt>
       <dd>{path}</dd>
-      <dt>Reason</dt>
+      <dt>{t("Reason")}</dt>
       <dd>{reason}</dd>
-      <dt>Round trip</dt>
+      <dt>{t("Round trip")}</dt>
       <dd>{roundTrip(ms)}</dd>
     </dl>
   );
@@ -47,13 +51,13 @@ function FromHome({ ms }: { ms: number }) {
 function FromGateway({ path }: { path: StreamPath }) {
   return (
     <dl>
-      <dt>Path</dt>
+      <dt>{tAs("through the network", "Path")}</dt>
       <dd>{pathName(path.path)}</dd>
-      <dt>Reason</dt>
-      <dd>{path.reason}</dd>
-      <dt>Round trip</dt>
+      <dt>{t("Reason")}</dt>
+      <dd>{homeWords(path.reason)}</dd>
+      <dt>{t("Round trip")}</dt>
       <dd>{roundTrip(path.roundTripMs)}</dd>
-      <dt>Rate</dt>
+      <dt>{tAs("of data", "Rate")}</dt>
       <dd>{rate(path.bytesPerSecond)}</dd>
     </dl>
   );
@@ -74,7 +78,7 @@ export function ConnectionPage() {
     <>
       {homes.value?.map((home) => (
         <Panel key={home.id} title={homeName(home)}>
-          {home.online ? <PathOf home={home} /> : <p>This home is offline.</p>}
+          {home.online ? <PathOf home={home} /> : <p>{t("This home is offline.")}</p>}
         </Panel>
       ))}
       {mayUseWifi.value && <WifiPanel />}

@@ -9,6 +9,7 @@ import { home, homeId } from "../state/session";
 import { Button } from "../ui/controls";
 import { Panel } from "../ui/entry";
 import { ImportPanel } from "./import";
+import { t } from "../words/words";
 
 /** A gateway asks the home for every page of every list before it answers. */
 const exportPatienceMs = 600_000;
@@ -22,13 +23,15 @@ export function DataPage() {
   const path = `${homePath(homeId.value)}/personal`;
   return (
     <>
-      <Panel title="Export">
+      <Panel title={t("Export")}>
         <p>
-          Saves your playlists, favourites, history, positions and queue at {homeName(home.value)}{" "}
-          as one JSON file.
+          {t(
+            "Saves your playlists, favourites, history, positions and queue at {name} as one JSON file.",
+            { name: homeName(home.value) },
+          )}
         </p>
         <Button icon={mdiExport} onClick={() => exportData(path)}>
-          Export my data
+          {t("Export my data")}
         </Button>
       </Panel>
       <ImportPanel />

@@ -11,6 +11,7 @@ import { Button, Field, Form, verbatim } from "../ui/controls";
 import { askName, confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { tellWithHomes, type PanelProps } from "./household";
+import { homeWords, t } from "../words/words";
 
 interface FoundPairing extends Pairing {
   etag: string;
@@ -31,41 +32,41 @@ function Waiting({ pairing, onDone }: { pairing: FoundPairing; onDone: () => voi
   const isForged = linkKeys !== undefined && linkKeys !== keys;
   const approve = async () => {
     await request(`/pairings/${code}/approve`, { method: "POST", headers: { "If-Match": etag } });
-    tell(`${device.name} is in.`);
+    tell(t("{name} is in.", { name: device.name }));
     onDone();
   };
   const refuse = async () => {
     await send("DELETE", `/pairings/${code}`);
-    tell(`${device.name} has been refused.`);
+    tell(t("{name} has been refused.", { name: device.name }));
     onDone();
   };
   const advice = linkKeys
-    ? "Its keys are those of the link. Let it in only if the device itself showed the link."
-    : "Does the device show the same words? If they differ, somebody has put in other keys.";
+    ? t("Its keys are those of the link. Let it in only if the device itself showed the link.")
+    : t("Does the device show the same words? If they differ, somebody has put in other keys.");
   return (
     <div class="form" role="status">
       <dl>
-        <dt>Device</dt>
+        <dt>{t("Device")}</dt>
         <dd>
-          {device.name} ({device.kind})
+          <bdi>{device.name}</bdi> ({homeWords(device.kind)})
         </dd>
-        <dt>Place</dt>
-        <dd>{place ?? "unknown"}</dd>
-        <dt>Words</dt>
+        <dt>{t("Place")}</dt>
+        <dd>{place ?? t("unknown")}</dd>
+        <dt>{t("Words")}</dt>
         <dd>{device.words}</dd>
       </dl>
       {isForged ? (
-        <p class="problem">Its keys are not those of the link. Refuse it.</p>
+        <p class="problem">{t("Its keys are not those of the link. Refuse it.")}</p>
       ) : (
         <p>{advice}</p>
       )}
       <div class="buttons">
         {!isForged && (
           <Button class="primary" onClick={approve}>
-            Let it in
+            {t("Let it in")}
           </Button>
         )}
-        <Button onClick={refuse}>Refuse</Button>
+        <Button onClick={refuse}>{t("Refuse")}</Button>
       </div>
     </div>
   );
@@ -84,13 +85,13 @@ export function PairingPanel({ reload }: PanelProps) {
     reload();
   };
   return (
-    <Panel title="Let a device in">
+    <Panel title={t("Let a device in")}>
       {pairing ? (
         <Waiting pairing={pairing} onDone={done} />
       ) : (
-        <Form submit="Look it up" onSubmit={(read) => look(read("offer"))}>
+        <Form submit={t("Look it up")} onSubmit={(read) => look(read("offer"))}>
           <Field
-            label="Code or link that the new device shows"
+            label={t("Code or link that the new device shows")}
             name="offer"
             required
             maxLength={400}
@@ -104,42 +105,45 @@ export function PairingPanel({ reload }: PanelProps) {
 
 export function DevicesPanel({ household, reload }: PanelProps) {
   const rename = (device: Device) =>
-    askName(`Rename ${device.name}`, "Rename", device.name, async (name) => {
+    askName(t("Rename {name}", { name: device.name }), t("Rename"), device.name, async (name) => {
       await send("PATCH", `/devices/${device.id}`, { name });
-      tell(`${device.name} is now called ${name}.`);
+      tell(t("{name} is now called {newName}.", { name: device.name, newName: name }));
       reload();
     });
   const revoke = async ({ id, name }: Device) => {
     if (
       !(await confirm(
-        `Revoke ${name}?`,
-        "It loses its access for good. To come back, it must pair with new keys.",
-        "Revoke",
+        t("Revoke {name}?", { name }),
+        t("It loses its access for good. To come back, it must pair with new keys."),
+        t("Revoke"),
       ))
     )
       return;
     const { event } = await send<Change>("DELETE", `/devices/${id}`);
-    tellWithHomes(`${name} is revoked.`, event);
+    tellWithHomes(t("{name} is revoked.", { name }), event);
     reload();
   };
   return (
-    <Panel title="Devices">
+    <Panel title={t("Devices")}>
       <ul class="entries">
         {household.devices.map((device) => (
           <Entry
             key={device.id}
             title={device.name}
-            about={facts(device.kind, device.self && "this one")}
+            about={facts(homeWords(device.kind), device.self && t("this one"))}
           >
             {household.account.manages && (
               <>
                 <Button
                   icon={mdiPencilOutline}
-                  label={`Rename ${device.name}`}
+                  label={t("Rename {name}", { name: device.name })}
                   onClick={() => rename(device)}
                 />
-                <Button label={`Revoke ${device.name}`} onClick={() => revoke(device)}>
-                  Revoke
+                <Button
+                  label={t("Revoke {name}", { name: device.name })}
+                  onClick={() => revoke(device)}
+                >
+                  {t("Revoke")}
                 </Button>
               </>
             )}

@@ -6,6 +6,7 @@ import type { Setup } from "../api/types";
 import type { Load } from "../ui/use_load";
 import { home } from "../state/session";
 import { Button } from "../ui/controls";
+import { LanguageChoice } from "../ui/language_choice";
 import { Failure, Loading, Solo } from "../ui/states";
 import { Autostart } from "./autostart";
 import { finishRemotely } from "./first_run_end";
@@ -13,6 +14,7 @@ import { Folders } from "./folders";
 import { isJoining, Join, NeedsServer, RecoveryKey, useSetup } from "./join";
 import { LanSwitch, useLan } from "./lan";
 import { HttpsStatus, Invitation, useHttps, useLogins } from "./phone";
+import { plural, t } from "../words/words";
 
 interface StepProps {
   setup: Setup;
@@ -25,9 +27,9 @@ interface StepProps {
 function Buttons({ next, onBack, onNext }: StepProps & { next?: string }) {
   return (
     <div class="buttons">
-      <Button onClick={onBack}>Back</Button>
+      <Button onClick={onBack}>{t("Back")}</Button>
       <Button class={next && "primary"} onClick={onNext}>
-        {next ?? "Skip for now"}
+        {next ?? t("Skip for now")}
       </Button>
     </div>
   );
@@ -40,8 +42,10 @@ function FoldersStep({ setup, reload, onNext }: StepProps) {
   };
   return (
     <>
-      <p>Hearth reads the music, films and photos in these folders, and never changes them.</p>
-      <Folders setup={setup} submit="Continue" onSaved={saved} />
+      <p>
+        {t("Hearth reads the music, films and photos in these folders, and never changes them.")}
+      </p>
+      <Folders setup={setup} submit={t("Continue")} onSaved={saved} />
     </>
   );
 }
@@ -56,10 +60,10 @@ function WifiStep(props: StepProps) {
   const isServed = lan.value?.enabled && lan.value.url;
   return (
     <>
-      <p>Phones and computers in your home network need no server and no account.</p>
+      <p>{t("Phones and computers in your home network need no server and no account.")}</p>
       <LanSwitch lan={lan} />
       {isServed && <Code isForLan />}
-      <Buttons {...props} next={isServed ? "Continue" : undefined} />
+      <Buttons {...props} next={isServed ? t("Continue") : undefined} />
     </>
   );
 }
@@ -70,7 +74,7 @@ function PublicAddress(props: StepProps) {
   return (
     <>
       {isReady ? <Code /> : <HttpsStatus https={https} />}
-      <Buttons {...props} next={isReady ? "Continue" : undefined} />
+      <Buttons {...props} next={isReady ? t("Continue") : undefined} />
     </>
   );
 }
@@ -87,7 +91,7 @@ function AnywhereStep(props: StepProps) {
       ) : (
         <>
           <NeedsServer />
-          <Button onClick={() => setHasInvitation(true)}>I have an invitation</Button>
+          <Button onClick={() => setHasInvitation(true)}>{t("I have an invitation")}</Button>
         </>
       )}
       {!isJoining(setup) && <Buttons {...props} />}
@@ -101,20 +105,21 @@ function AutostartStep(props: StepProps) {
       <Autostart {...props} />
       {props.setup.remote && (
         <p>
-          Finishing ends this setup link. After that, your phone looks after the home, but the
-          account and these switches can be changed only on the home's computer.
+          {t(
+            "Finishing ends this setup link. After that, your phone looks after the home, but the account and these switches can be changed only on the home's computer.",
+          )}
         </p>
       )}
-      <Buttons {...props} next={props.setup.remote ? "Finish" : "Open the library"} />
+      <Buttons {...props} next={props.setup.remote ? t("Finish") : t("Open the library")} />
     </>
   );
 }
 
 const steps = [
-  { title: "Where is your media?", Step: FoldersStep },
-  { title: "Phones on this wifi", Step: WifiStep },
-  { title: "From anywhere", Step: AnywhereStep },
-  { title: "Keep it running", Step: AutostartStep },
+  { title: t("Where is your media?"), Step: FoldersStep },
+  { title: t("Phones on this wifi"), Step: WifiStep },
+  { title: t("From anywhere"), Step: AnywhereStep },
+  { title: t("Keep it running"), Step: AutostartStep },
 ] as const;
 
 type Place = 0 | 1 | 2 | 3;
@@ -129,7 +134,7 @@ function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDon
   const { error, reload, set } = load;
   const [place, setPlace] = useState(firstPlace(setup));
   const { title, Step } = steps[place];
-  const shown = place === 2 && setup.join.recoveryKey ? "Save your recovery key" : title;
+  const shown = place === 2 && setup.join.recoveryKey ? t("Save your recovery key") : title;
   useLayoutEffect(() => {
     document.querySelector("main")?.focus();
     scrollTo(0, 0);
@@ -141,8 +146,9 @@ function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDon
   return (
     <Solo title={shown}>
       <p class="about">
-        Step {place + 1} of {steps.length}
-        {scan?.state === "scanning" && ` · Scanning: ${scan.done.toLocaleString()} files`}
+        {t("Step {number} of {total}", { number: place + 1, total: steps.length })}
+        {scan?.state === "scanning" &&
+          ` · ${plural(scan.done, "Scanning: {n} files", "Scanning: {n} files")}`}
       </p>
       {error !== undefined && !isJoining(setup) && <Failure error={error} />}
       <Step
@@ -152,6 +158,7 @@ function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDon
         onBack={move(-1)}
         onNext={place === 3 ? finish : move(1)}
       />
+      {place === 0 && <LanguageChoice isCompact />}
     </Solo>
   );
 }

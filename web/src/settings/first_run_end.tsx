@@ -6,20 +6,25 @@ import type { HttpsStatus, LanStatus, LoginInvitation } from "../api/types";
 import { deviceName, signIn } from "../pages/sign_in_steps";
 import { homeId, lastPage, session } from "../state/session";
 import { Solo } from "../ui/states";
+import { rich, t } from "../words/words";
 
 function LastPage({ url }: { url?: string }) {
   return (
-    <Solo title="Hearth is set up">
-      <p>The setup link no longer works, and this browser is not signed in.</p>
+    <Solo title={t("Hearth is set up")}>
+      <p>{t("The setup link no longer works, and this browser is not signed in.")}</p>
       {url ? (
         <p>
-          Your library is at <a href={url}>{url}</a>. To sign in there, run{" "}
-          <code>hearth login invite</code> on the home's computer.
+          {rich(
+            "Your library is at {link}. To sign in there, run {command} on the home's computer.",
+            { link: <a href={url}>{url}</a>, command: <code>hearth login invite</code> },
+          )}
         </p>
       ) : (
         <p>
-          Your library opens only on the home's computer. To play in this network, start it there
-          with <code>hearth home --lan auto</code>, which prints a link that signs you in.
+          {rich(
+            "Your library opens only on the home's computer. To play in this network, start it there with {command}, which prints a link that signs you in.",
+            { command: <code>hearth home --lan auto</code> },
+          )}
         </p>
       )}
     </Solo>

@@ -10,22 +10,23 @@ import { Button, Check, Field, Form, verbatim } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Loaded } from "../ui/states";
 import { MissingMark, OtherMissing, type Missing } from "./missing_folders";
+import { t } from "../words/words";
 
 function Browser({ route, onChosen }: { route: string; onChosen: (path: string) => void }) {
   const [path, setPath] = useState("");
   const directory = useLoad(() => get<FolderListing>(withQuery(route, { path })), path);
   const content = ({ path, parent, folders, truncated }: FolderListing) => (
     <>
-      <p role="status">{path ? <code>{path}</code> : "Where is the folder?"}</p>
+      <p role="status">{path ? <code>{path}</code> : t("Where is the folder?")}</p>
       {path && (
         <Button class="primary" onClick={() => onChosen(path)}>
-          Use this folder
+          {t("Use this folder")}
         </Button>
       )}
       <div class="menu">
         {parent !== undefined && (
           <Button icon={mdiArrowUp} onClick={() => setPath(parent)}>
-            The folder above
+            {t("The folder above")}
           </Button>
         )}
         {folders.map((folder) => (
@@ -34,14 +35,14 @@ function Browser({ route, onChosen }: { route: string; onChosen: (path: string) 
           </Button>
         ))}
       </div>
-      {truncated && <p>There are more folders than are shown. Type the path instead.</p>}
+      {truncated && <p>{t("There are more folders than are shown. Type the path instead.")}</p>}
     </>
   );
   return (
-    <Dialog title="Choose a folder">
+    <Dialog title={t("Choose a folder")}>
       <Loaded of={directory}>{content}</Loaded>
       {directory.error !== undefined && (
-        <Button onClick={() => setPath("")}>Back to the start</Button>
+        <Button onClick={() => setPath("")}>{t("Back to the start")}</Button>
       )}
     </Dialog>
   );
@@ -77,12 +78,14 @@ export function RootChoice({ setup, chosen, onChange }: RootChoiceProps) {
       {[...offered].map((root) => (
         <Check
           key={root}
-          label={`Let my phone add folders in ${root}`}
+          label={t("Let my phone add folders in {root}", { root })}
           checked={chosen.includes(root)}
           onChange={(isOn) => tick(root, isOn)}
         />
       ))}
-      <p class="about">Whoever has one of your signed-in phones could play all that is there.</p>
+      <p class="about">
+        {t("Whoever has one of your signed-in phones could play all that is there.")}
+      </p>
     </>
   );
 }
@@ -116,7 +119,7 @@ export function Folders({
   };
   const save = async (typed: string, form: HTMLFormElement) => {
     const wanted = typed ? [...chosen, typed] : chosen;
-    if (wanted.length === 0) throw new Error("Choose at least one folder.");
+    if (wanted.length === 0) throw new Error(t("Choose at least one folder."));
     if (asksForRoots) await send("PUT", "/setup/roots", { folders: chosenRoots });
     const { folders } = await send<Setup>("PUT", "/setup/folders", { folders: wanted });
     folders.forEach((path) => tick(path, true));
@@ -127,7 +130,8 @@ export function Folders({
     <Form submit={submit} onSubmit={(read, form) => save(read("path"), form)}>
       {fixed.map((path) => (
         <p key={path} class="path">
-          {path} <span class="about">(set by {setup.foldersFixedBy})</span>
+          <bdi>{path}</bdi>{" "}
+          <span class="about">{t("(set by {setting})", { setting: setup.foldersFixedBy })}</span>
           <MissingMark missing={missing} path={path} />
         </p>
       ))}
@@ -145,9 +149,14 @@ export function Folders({
         ))}
       <OtherMissing missing={missing} rows={[...fixed, ...offered]} />
       <Button icon={mdiFolderPlusOutline} onClick={browse}>
-        Add a folder …
+        {t("Add a folder …")}
       </Button>
-      <Field label="Or type a folder's path" name="path" placeholder="/mnt/music" {...verbatim} />
+      <Field
+        label={t("Or type a folder's path")}
+        name="path"
+        placeholder="/mnt/music"
+        {...verbatim}
+      />
       {asksForRoots && <RootChoice setup={setup} chosen={chosenRoots} onChange={setRoots} />}
     </Form>
   );

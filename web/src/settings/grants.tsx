@@ -16,18 +16,19 @@ import { Entry, Panel } from "../ui/entry";
 import { Copyable } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { useForWhom } from "../household/person_choice";
+import { t } from "../words/words";
 
 function RevokeButton(props: { name: string; path: string; effect: string; onDone: () => void }) {
   const { name, path, effect, onDone } = props;
   const revoke = async () => {
-    if (!(await confirm(`Revoke “${name}”?`, effect, "Revoke"))) return;
+    if (!(await confirm(t("Revoke “{name}”?", { name }), effect, t("Revoke")))) return;
     await send("DELETE", path);
-    tell(`“${name}” is revoked.`);
+    tell(t("“{name}” is revoked.", { name }));
     onDone();
   };
   return (
-    <Button label={`Revoke ${name}`} onClick={revoke}>
-      Revoke
+    <Button label={t("Revoke {name}", { name })} onClick={revoke}>
+      {t("Revoke")}
     </Button>
   );
 }
@@ -46,28 +47,32 @@ export function LinksPage() {
       key={link.id}
       title={link.title}
       about={facts(
-        link.lost && "Shows nothing, because its item is gone",
+        link.lost && t("Shows nothing, because its item is gone"),
         lanOnlyNote(link),
-        link.expiresAt ? `Until ${when(link.expiresAt)}` : "Does not expire",
+        link.expiresAt ? t("Until {time}", { time: when(link.expiresAt) }) : t("Does not expire"),
       )}
     >
       <Button
         icon={mdiQrcode}
-        label={`Show the link to ${link.title}`}
+        label={t("Show the link to {title}", { title: link.title })}
         onClick={() => show(link)}
       />
       <RevokeButton
         name={link.title}
         path={`${path}/${link.id}`}
-        effect="The link stops working for everybody who has it."
+        effect={t("The link stops working for everybody who has it.")}
         onDone={links.reload}
       />
     </Entry>
   );
-  const none = isAtLanAddress() ? "No links were made at this address." : "There are no links.";
+  const none = isAtLanAddress()
+    ? t("No links were made at this address.")
+    : t("There are no links.");
   return (
-    <Panel title="Links">
-      <p>To make one, choose “Share a link” in the menu of an album, playlist, folder or file.</p>
+    <Panel title={t("Links")}>
+      <p>
+        {t("To make one, choose “Share a link” in the menu of an album, playlist, folder or file.")}
+      </p>
       <Loaded of={links}>
         {({ links }) =>
           links.length ? <ul class="entries">{links.map(entry)}</ul> : <p>{none}</p>
@@ -75,8 +80,9 @@ export function LinksPage() {
       </Loaded>
       {isAtLanAddress() && (
         <p class="about">
-          Links that were made elsewhere are not listed here. To see them all, open this page on the
-          home's computer.
+          {t(
+            "Links that were made elsewhere are not listed here. To see them all, open this page on the home's computer.",
+          )}
         </p>
       )}
     </Panel>
@@ -88,20 +94,24 @@ function showPassword(created: AppPassword): void {
   // If the home has no address, `url` is that of this page, and a gateway lets no person in.
   const lacksServer = person && signedIn()?.role === "gateway" && !publicUrl && !lanUrl;
   const reach = lacksServer
-    ? `${person}'s password works only at the home's own addresses, not at a gateway. ` +
-      "Turn one on in the home's own page."
+    ? t(
+        "{person}'s password works only at the home's own addresses, not at a gateway. Turn one on in the home's own page.",
+        { person },
+      )
     : reachOf(created);
   void openDialog(() => (
-    <Dialog title={`Password for ${name}`}>
-      <p>Enter these in the app. The password is shown only this once.</p>
-      {url && !lacksServer && <Copyable label="Server" text={url} />}
-      <Copyable label="User" text={user} />
-      <Copyable label="Password" text={password} />
+    <Dialog title={t("Password for {name}", { name })}>
+      <p>{t("Enter these in the app. The password is shown only this once.")}</p>
+      {url && !lacksServer && <Copyable what="server" text={url} />}
+      <Copyable what="user" text={user} />
+      <Copyable what="password" text={password} />
       {reach && <p>{reach}</p>}
       {!reach && lanUrl && (
         <p class="about">
-          In the home's network it also works at {lanUrl}. That is plain HTTP, so others there could
-          copy the password and use it from anywhere.
+          {t(
+            "In the home's network it also works at {address}. That is plain HTTP, so others there could copy the password and use it from anywhere.",
+            { address: lanUrl },
+          )}
         </p>
       )}
     </Dialog>
@@ -121,35 +131,41 @@ export function AppsPage() {
     <Entry
       key={id}
       title={name}
-      about={facts(personNote(rest), lanOnlyNote(rest), `User ${user}`, `since ${when(createdAt)}`)}
+      about={facts(
+        personNote(rest),
+        lanOnlyNote(rest),
+        t("User {user}", { user }),
+        t("since {time}", { time: when(createdAt) }),
+      )}
     >
       <RevokeButton
         name={name}
         path={`${path}/${id}`}
-        effect="The app loses its access. What it has downloaded stays on the phone."
+        effect={t("The app loses its access. What it has downloaded stays on the phone.")}
         onDone={passwords.reload}
       />
     </Entry>
   );
   return (
     <>
-      <Panel title="Connect an app">
+      <Panel title={t("Connect an app")}>
         <p>
-          Apps for Subsonic or OpenSubsonic servers can play this library. Give each its own
-          password.
+          {t(
+            "Apps for Subsonic or OpenSubsonic servers can play this library. Give each its own password.",
+          )}
         </p>
         {field}
-        <Form submit="Create password" onSubmit={(read, form) => create(read("name"), form)}>
-          <Field label="Name of the app or phone" name="name" required maxLength={64} />
+        <Form submit={t("Create password")} onSubmit={(read, form) => create(read("name"), form)}>
+          <Field label={t("Name of the app or phone")} name="name" required maxLength={64} />
         </Form>
       </Panel>
-      <Panel title="App passwords">
+      <Panel title={t("App passwords")}>
         <Loaded of={passwords}>
           {({ appPasswords }) =>
             appPasswords.length ? (
               <ul class="entries">{appPasswords.map(entry)}</ul>
             ) : (
-              <p>There are none.</p>
+              <p>{t("There are none.")}</p>
             )
           }
         </Loaded>

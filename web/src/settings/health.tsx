@@ -9,6 +9,7 @@ import { isAtLanAddress } from "../state/session";
 import { Button } from "../ui/controls";
 import { Panel } from "../ui/entry";
 import { Failure, Loaded, Loading } from "../ui/states";
+import { homeWords, t } from "../words/words";
 
 const doctorPatienceMs = 120_000;
 
@@ -20,8 +21,8 @@ async function runDoctor(): Promise<HomeHealth> {
 /** The home's summary of a finding, with what it cannot know of this browser. */
 export function summaryOf({ check, summary }: HomeHealth["findings"][number]): string {
   return check === "access" && isAtLanAddress()
-    ? `${summary} Links that were not made at this address are listed on the home's computer.`
-    : summary;
+    ? `${homeWords(summary)} ${t("Links that were not made at this address are listed on the home's computer.")}`
+    : homeWords(summary);
 }
 
 export function Finding({ summary, detail }: { summary: string; detail: string }) {
@@ -29,8 +30,10 @@ export function Finding({ summary, detail }: { summary: string; detail: string }
     <>
       <Failure error={summary} />
       <details>
-        <summary>Technical details</summary>
-        <p class="about">{sentence(detail)}</p>
+        <summary>{t("Technical details")}</summary>
+        <p class="about" dir="auto">
+          {sentence(detail)}
+        </p>
       </details>
     </>
   );
@@ -47,19 +50,21 @@ export function HealthPage() {
   const findings = [...(value?.findings ?? []), ...(unreached ?? [])];
   return (
     <>
-      <Panel title="Health">
+      <Panel title={t("Health")}>
         {error !== undefined && <Failure error={error} />}
-        {!value && error === undefined && <Loading text="Checking the home …" />}
-        {value && findings.length === 0 && <p role="status">All is well.</p>}
+        {!value && error === undefined && <Loading text={t("Checking the home …")} />}
+        {value && findings.length === 0 && <p role="status">{t("All is well.")}</p>}
         {findings.map((finding) => (
           <Finding key={finding.detail} summary={summaryOf(finding)} detail={finding.detail} />
         ))}
         <Button icon={mdiRefresh} onClick={() => setRound(round + 1)}>
-          Check again
+          {t("Check again")}
         </Button>
       </Panel>
-      <Panel title="Version">
-        <Loaded of={known}>{({ version }) => <p>This home runs Hearth {version}.</p>}</Loaded>
+      <Panel title={t("Version")}>
+        <Loaded of={known}>
+          {({ version }) => <p>{t("This home runs Hearth {version}.", { version })}</p>}
+        </Loaded>
       </Panel>
     </>
   );

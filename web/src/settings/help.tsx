@@ -1,43 +1,56 @@
 // Short answers for a household. The app works without the internet, so they are part of it.
 
 import { Panel } from "../ui/entry";
+import { rich, t } from "../words/words";
 
 const answers: [title: string, text: string, page: string, link: string][] = [
   [
-    "Add music, films or photos",
-    "Copy them into one of the home's folders, and they appear by themselves. The owner adds a new disk or folder in the settings.",
+    t("Add music, films or photos"),
+    t(
+      "Copy them into one of the home's folders, and they appear by themselves. The owner adds a new disk or folder in the settings.",
+    ),
     "library",
-    "Folders and scan",
+    t("Folders and scan"),
   ],
   [
-    "Let somebody in",
-    "Add each family member as a person, and let them scan their QR code. For anybody else, choose “Share a link” in the menu of an album, film or folder.",
+    t("Let somebody in"),
+    t(
+      "Add each family member as a person, and let them scan their QR code. For anybody else, choose “Share a link” in the menu of an album, film or folder.",
+    ),
     "persons",
-    "Persons",
+    t("Persons"),
   ],
   [
-    "Play on a TV",
-    "Open the home's address in the TV's browser, with /tv at its end, and enter the code that it shows. Then choose “Play on …”.",
+    t("Play on a TV"),
+    t(
+      "Open the home's address in the TV's browser, with /tv at its end, and enter the code that it shows. Then choose “Play on …”.",
+    ),
     "screens",
-    "Screens",
+    t("Screens"),
   ],
   [
-    "Play away from home",
-    "This needs a VPN to the home, such as Tailscale or WireGuard, or a Hearth server. The owner turns either on at the home's computer.",
+    t("Play away from home"),
+    t(
+      "This needs a VPN to the home, such as Tailscale or WireGuard, or a Hearth server. The owner turns either on at the home's computer.",
+    ),
     "phone",
-    "Phones and browsers",
+    t("Phones and browsers"),
   ],
   [
-    "Keep your playlists safe",
-    "The home makes a backup every day. Choose a backup folder on another disk, at the home's computer.",
+    t("Keep your playlists safe"),
+    t(
+      "The home makes a backup every day. Choose a backup folder on another disk, at the home's computer.",
+    ),
     "backups",
-    "Backups",
+    t("Backups"),
   ],
   [
-    "When something does not play",
-    "Check that the home's computer is on, and that its disks are connected. The owner can have the home check itself.",
+    t("When something does not play"),
+    t(
+      "Check that the home's computer is on, and that its disks are connected. The owner can have the home check itself.",
+    ),
     "health",
-    "Health and version",
+    t("Health and version"),
   ],
 ];
 
@@ -51,8 +64,9 @@ export function HelpPage() {
         </Panel>
       ))}
       <p class="about">
-        The whole manual is installed with Hearth on the home's computer, in{" "}
-        <code>share/doc/hearth/docs</code>.
+        {rich("The whole manual is installed with Hearth on the home's computer, in {folder}.", {
+          folder: <code>share/doc/hearth/docs</code>,
+        })}
       </p>
     </>
   );

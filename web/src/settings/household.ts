@@ -3,6 +3,7 @@
 import { get, getAll } from "../requests/client";
 import type { Account, Device, Home, Homes, Share } from "../api/types";
 import { tell } from "../state/notices";
+import { t } from "../words/words";
 
 export interface Household {
   account: Account;
@@ -32,7 +33,7 @@ export function deviceName({ devices }: Household, id = ""): string {
 /** Only an account that has a share now is known by name. */
 export function friendName({ shares }: Household, id: string): string {
   const friend = shares.find(({ account }) => account.id === id)?.account;
-  return friend?.name ?? `account ${id.slice(0, 8)}`;
+  return friend?.name ?? t("account {id}", { id: id.slice(0, 8) });
 }
 
 /** A home that is online hears of a change within five seconds. */
@@ -43,20 +44,20 @@ async function followHomes(done: string, event: number): Promise<void> {
   for (let tries = 0; tries < confirmationTries; tries += 1) {
     const homes = (await get<Homes>("/homes")).homes.filter(({ owner }) => !owner);
     const say = (test: (home: Home) => boolean, words: (names: string) => string) => {
-      const names = homes.filter(test).map(({ name }) => name || "a home");
+      const names = homes.filter(test).map(({ name }) => name || t("a home"));
       return names.length > 0 ? ` ${words(names.join(", "))}` : "";
     };
     const behind = say(
       (home) => home.online && !knows(home),
-      (names) => `Not confirmed yet by ${names}.`,
+      (names) => t("Not confirmed yet by {names}.", { names }),
     );
     const heard = say(
       (home) => home.online && knows(home),
-      (names) => `Confirmed by ${names}.`,
+      (names) => t("Confirmed by {names}.", { names }),
     );
     const away = say(
       (home) => !home.online,
-      (names) => `Offline: ${names}, which will hear of it within 5 s of being back.`,
+      (names) => t("Offline: {names}, which will hear of it within 5 s of being back.", { names }),
     );
     tell(done + heard + behind + away);
     if (!behind) return;
@@ -66,5 +67,7 @@ async function followHomes(done: string, event: number): Promise<void> {
 
 /** Tells that something is `done`, and which homes know of the account's event that did it. */
 export function tellWithHomes(done: string, event: number): void {
-  followHomes(done, event).catch(() => tell(`${done} The homes could not be asked to confirm it.`));
+  followHomes(done, event).catch(() =>
+    tell(`${done} ${t("The homes could not be asked to confirm it.")}`),
+  );
 }

@@ -5,7 +5,7 @@ import { useState } from "preact/hooks";
 import { answer, messageOf, request, send, withQuery } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { PersonalFile, PersonalImport, PersonalItem, SubsonicExport } from "../api/types";
-import { count, facts } from "../text/format";
+import { facts } from "../text/format";
 import { readItunesLibrary } from "./itunes";
 import { piecesOf } from "./pieces";
 import { useLoad } from "../ui/use_load";
@@ -17,6 +17,7 @@ import { Entry, Panel } from "../ui/entry";
 import { FileButton } from "../ui/file_button";
 import { Failure, Loading } from "../ui/states";
 import { fetchPersons, hasPersons } from "../household/person_choice";
+import { homeWords, plural, t } from "../words/words";
 
 const fileBytesMax = 256 * 2 ** 20;
 const unmatchedShown = 200;
@@ -40,7 +41,7 @@ interface Report extends Source {
 
 /** Reading a file as text drops its byte order mark. The home checks what is in the pieces. */
 async function readFile(file: File): Promise<PersonalFile> {
-  if (file.size > fileBytesMax) throw new Error("This file has more than 256 MiB.");
+  if (file.size > fileBytesMax) throw new Error(t("This file has more than 256 MiB."));
   const text = await file.text();
   if (/^\s*</.test(text)) return readItunesLibrary(text);
   try {
@@ -49,7 +50,9 @@ async function readFile(file: File): Promise<PersonalFile> {
     piecesOf(whole);
     return whole;
   } catch {
-    throw new Error("This file is not an export or a library, or it is cut off. Choose another.");
+    throw new Error(
+      t("This file is not an export or a library, or it is cut off. Choose another."),
+    );
   }
 }
 
@@ -76,7 +79,7 @@ async function runImport(source: Source, person: string, isPreview: boolean): Pr
   const answers: PersonalImport[] = [];
   for (const piece of source.data ? piecesOf(source.data) : [undefined]) {
     const failed = (error: unknown) => {
-      const comfort = isPreview ? "" : " Importing again adds nothing twice.";
+      const comfort = isPreview ? "" : ` ${t("Importing again adds nothing twice.")}`;
       throw new Error(messageOf(error) + comfort);
     };
     answers.push(await send<PersonalImport>("POST", path, piece).catch(failed));
@@ -104,7 +107,9 @@ function Unmatched({ items, children }: { items: PersonalItem[]; children: strin
           <Entry key={at} title={title} about={facts(artist, album) || path} />
         ))}
       </ul>
-      {more > 0 && <p>{count(more, "more item")} did not fit here.</p>}
+      {more > 0 && (
+        <p>{plural(more, "{n} more item did not fit here.", "{n} more items did not fit here.")}</p>
+      )}
     </>
   );
 }
@@ -112,35 +117,57 @@ function Unmatched({ items, children }: { items: PersonalItem[]; children: strin
 /** On a phone, a report or an error begins below the screen. */
 const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: "center" });
 
-function Outcome({ report, go }: { report: Report; go: () => unknown }) {
-  const { data, notes = [], person, isPreview, counts, missing, ambiguous } = report;
-  const marks = count(data?.marks?.length ?? 0, "favourite or played item");
+function summaryOf({ data, person, isPreview, counts }: Report): string {
+  const [lists, marks] = [data?.playlists?.length ?? 0, data?.marks?.length ?? 0];
   const what = data
-    ? `${count(data.playlists?.length ?? 0, "playlist")} and ${marks}`
-    : `the marks of ${count(counts.matched, "video")}`;
-  const total = count(counts.matched + counts.ambiguous + counts.missing, "item");
-  const shares = Object.entries(counts).map(([name, one]) => `${one.toLocaleString()} ${name}`);
+    ? t("{playlists} and {marks}", {
+        playlists: plural(lists, "{n} playlist", "{n} playlists"),
+        marks: plural(marks, "{n} favourite or played item", "{n} favourite or played items"),
+      })
+    : plural(counts.matched, "the marks of {n} video", "the marks of {n} videos");
+  if (!isPreview)
+    return person
+      ? t("Imported {what} for {person}.", { what, person })
+      : t("Imported {what}.", { what });
+  const plan = person
+    ? t("This would import {what} for {person}.", { what, person })
+    : t("This would import {what}.", { what });
+  const shares = plural(
+    counts.matched + counts.ambiguous + counts.missing,
+    "With the entries of playlists, that is {n} item: {matched} matched, {ambiguous} ambiguous, {missing} missing.",
+    "With the entries of playlists, that is {n} items: {matched} matched, {ambiguous} ambiguous, {missing} missing.",
+    counts,
+  );
+  return data ? `${plan} ${shares}` : plan;
+}
+
+function Outcome({ report, go }: { report: Report; go: () => unknown }) {
+  const { notes = [], person, isPreview, missing, ambiguous } = report;
   return (
     <>
       <p role="status" ref={reveal}>
-        {isPreview ? "This would import" : "Imported"} {what}
-        {person && ` for ${person}`}.
-        {isPreview &&
-          data &&
-          ` With the entries of playlists, that is ${total}: ${shares.join(", ")}.`}
+        {summaryOf(report)}
       </p>
       {isPreview && (
         <Button class="primary" onClick={go}>
-          Import now
+          {t("Import now")}
         </Button>
       )}
       {notes.map((note) => (
-        <p key={note}>{note}</p>
+        <p key={note}>{homeWords(note)}</p>
       ))}
-      <Unmatched items={ambiguous}>Several files fit each of these, so none is chosen.</Unmatched>
+      <Unmatched items={ambiguous}>
+        {t("Several files fit each of these, so none is chosen.")}
+      </Unmatched>
       <Unmatched items={missing}>
-        {`These are not in the folders that ${person ? `${person} sees` : "you see"}. ` +
-          "They are kept, and appear when their files are there."}
+        {person
+          ? t(
+              "These are not in the folders that {person} sees. They are kept, and appear when their files are there.",
+              { person },
+            )
+          : t(
+              "These are not in the folders that you see. They are kept, and appear when their files are there.",
+            )}
       </Unmatched>
     </>
   );
@@ -156,15 +183,22 @@ function askServer(take: (source: Source) => unknown): void {
     if (source) take(source);
   };
   void openDialog((close) => (
-    <Dialog title="Import from a server">
+    <Dialog title={t("Import from a server")}>
       <p>
-        Navidrome and other Subsonic servers will do. A large library takes some minutes. Your home
-        does not keep the password.
+        {t(
+          "Navidrome and other Subsonic servers will do. A large library takes some minutes. Your home does not keep the password.",
+        )}
       </p>
-      <Form submit="Read the server" onSubmit={(read, form) => ask(read, form, close)}>
-        <Field label="Address" name="url" placeholder="http://nas:4533" required {...verbatim} />
-        <Field label="User name" name="user" required {...verbatim} />
-        <Field label="Password" name="password" type="password" required />
+      <Form submit={t("Read the server")} onSubmit={(read, form) => ask(read, form, close)}>
+        <Field
+          label={t("Address")}
+          name="url"
+          placeholder="http://nas:4533"
+          required
+          {...verbatim}
+        />
+        <Field label={t("User name")} name="user" required {...verbatim} />
+        <Field label={t("Password")} name="password" type="password" required />
       </Form>
     </Dialog>
   )).then(() => (isOpen = false));
@@ -195,30 +229,36 @@ export function ImportPanel() {
   const { report } = state;
   const whom = persons.map(({ name }): [string, string] => [name, name]);
   return (
-    <Panel title="Import">
+    <Panel title={t("Import")}>
       <p>
-        Adds plays, ratings, favourites and playlists, and removes nothing. The file may be an
-        export of Hearth, or the Library.xml of iTunes or Apple Music. NFO files hold watched marks.
+        {t(
+          "Adds plays, ratings, favourites and playlists, and removes nothing. The file may be an export of Hearth, or the Library.xml of iTunes or Apple Music. NFO files hold watched marks.",
+        )}
       </p>
       {whom.length > 0 && (
-        <Select label="For whom" options={[["", "Me"], ...whom]} value={person} onChange={choose} />
+        <Select
+          label={t("For whom")}
+          options={[["", t("Me")], ...whom]}
+          value={person}
+          onChange={choose}
+        />
       )}
       <div class="buttons">
         <FileButton accept=".json,.xml" icon={mdiImport} onChosen={takeFile}>
-          Import a file
+          {t("Import a file")}
         </FileButton>
         {can("manage") && (
           <Button icon={mdiServerNetwork} onClick={() => askServer(preview)}>
-            From a server
+            {t("From a server")}
           </Button>
         )}
         {hasPersons() && (
           <Button icon={mdiEyeCheckOutline} onClick={() => preview({})}>
-            From NFO files
+            {t("From NFO files")}
           </Button>
         )}
       </div>
-      {state.isBusy && <Loading text="Comparing with the library …" />}
+      {state.isBusy && <Loading text={t("Comparing with the library …")} />}
       {state.error !== undefined && (
         <div ref={reveal}>
           <Failure error={state.error} />

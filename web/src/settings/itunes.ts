@@ -1,7 +1,10 @@
 // The Library.xml of iTunes and Apple Music as a file of personal data. It may have 100 MB, so it
 // is read tag by tag, and not as a document. nodes/common/import does the same for the command.
 
+/* eslint-disable hearth/texts -- The keys of Library.xml look like texts. */
+
 import type { PersonalFile, PersonalItem, PersonalPlaylist } from "../api/types";
+import { t } from "../words/words";
 
 type Values = Record<string, string | undefined>;
 
@@ -88,8 +91,10 @@ function walk(text: string, take: (section: string, values: Values, ids: string[
         : unescaped(content) || undefined;
   }
   if (!hasTracks)
-    throw new Error("This is no library of iTunes or Music. Choose File, Library, Export Library.");
-  if (!isWhole) throw new Error("This library is cut off. Export it again.");
+    throw new Error(
+      t("This is no library of iTunes or Music. Choose File, Library, Export Library."),
+    );
+  if (!isWhole) throw new Error(t("This library is cut off. Export it again."));
 }
 
 /** At most 240 bytes without control characters, which leaves room for a number. */

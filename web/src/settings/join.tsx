@@ -9,6 +9,7 @@ import { loadHomes, loadSession } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { copy } from "../ui/secret";
 import { Failure, Loading } from "../ui/states";
+import { homeWords, rich, t } from "../words/words";
 
 /** The home restarts while it joins, so a failure of this poll is expected then. */
 export function useSetup(): Load<Setup> {
@@ -24,13 +25,15 @@ export function NeedsServer() {
   return (
     <>
       <p>
-        This is optional. To play away from home, you need a Hearth server, which passes on the
-        encrypted traffic between your phone and the home.
+        {t(
+          "This is optional. To play away from home, you need a Hearth server, which passes on the encrypted traffic between your phone and the home.",
+        )}
       </p>
       <p>
-        Ask somebody who runs one for an invitation. Or get your own from{" "}
-        <code>hearth serve --public HOST</code> on a machine with a public address. A VPN such as
-        Tailscale or WireGuard works without any server.
+        {rich(
+          "Ask somebody who runs one for an invitation. Or get your own from {command} on a machine with a public address. A VPN such as Tailscale or WireGuard works without any server.",
+          { command: <code>hearth serve --public HOST</code> },
+        )}
       </p>
     </>
   );
@@ -40,23 +43,24 @@ export function RecoveryKey({ text, onSaved }: { text: string; onSaved: () => vo
   return (
     <>
       <p>
-        This key gets your account back if all its devices are lost. Nobody else has it. Put it into
-        a password manager, or on paper.
+        {t(
+          "This key gets your account back if all its devices are lost. Nobody else has it. Put it into a password manager, or on paper.",
+        )}
       </p>
       <p class="code small">{text}</p>
-      <Button icon={mdiContentCopy} onClick={() => copy("Recovery key", text)}>
-        Copy the key
+      <Button icon={mdiContentCopy} onClick={() => copy(text, t("Recovery key copied."))}>
+        {t("Copy the key")}
       </Button>
       <Button class="primary" onClick={() => send("DELETE", "/setup/recovery-key").then(onSaved)}>
-        I have saved the key
+        {t("I have saved the key")}
       </Button>
     </>
   );
 }
 
 const ways: [string, string][] = [
-  ["create", "Create an account"],
-  ["pair", "Add this home to my account"],
+  ["create", t("Create an account")],
+  ["pair", t("Add this home to my account")],
 ];
 
 export function Join({ setup, reload }: { setup: Setup; reload: () => void }) {
@@ -71,48 +75,50 @@ export function Join({ setup, reload }: { setup: Setup; reload: () => void }) {
   // The form is hidden, not removed, so that what was typed is still there after a failure.
   return (
     <>
-      {state === "working" && <Loading text="Joining the server …" />}
+      {state === "working" && <Loading text={t("Joining the server …")} />}
       {state === "pairing" && (
         <>
           <p class="code" role="status">
             {code}
           </p>
           <p>
-            On a device that manages your account, enter this code under Settings, Account. Or run{" "}
-            <code>hearth pair {code}</code> there. It must show these words:{" "}
-            <strong>{words}</strong>
+            {rich(
+              "On a device that manages your account, enter this code under Settings, Account. Or run {command} there. It must show these words: {words}",
+              { command: <code>hearth pair {code}</code>, words: <strong>{words}</strong> },
+            )}
           </p>
         </>
       )}
       {isUnderWay && (
-        <Button onClick={() => send("DELETE", "/setup/join").then(reload)}>Cancel</Button>
+        <Button onClick={() => send("DELETE", "/setup/join").then(reload)}>{t("Cancel")}</Button>
       )}
-      {state === "failed" && <Failure error={problem} />}
+      {state === "failed" && <Failure error={homeWords(problem ?? "")} />}
       <div hidden={isUnderWay}>
-        <Form submit="Join" onSubmit={join}>
+        <Form submit={t("Join")} onSubmit={join}>
           <Field
-            label="Invitation"
+            label={t("Invitation")}
             name="invitation"
-            hint="It starts with hearth://."
+            hint={t("It starts with hearth://.")}
             required
             {...verbatim}
           />
           {setup.canCreateAccount && (
-            <Select label="Account" options={ways} value={way} onChange={setWay} />
+            <Select label={t("Account")} options={ways} value={way} onChange={setWay} />
           )}
           {way === "create" && (
             <Field
-              label="Name of the new account"
+              label={t("Name of the new account")}
               name="account"
-              hint="Friends use it to share with you."
+              hint={t("Friends use it to share with you.")}
               required
               {...verbatim}
             />
           )}
           {way === "create" && setup.remote && (
             <p class="problem">
-              The account's recovery key will cross your local network unencrypted. If you do not
-              trust everybody in it, skip this and create the account on the home's computer.
+              {t(
+                "The account's recovery key will cross your local network unencrypted. If you do not trust everybody in it, skip this and create the account on the home's computer.",
+              )}
             </p>
           )}
         </Form>

@@ -6,6 +6,7 @@ import { useLoad, type Load } from "../ui/use_load";
 import { Copyable } from "../ui/secret";
 import { Failure, Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
+import { t } from "../words/words";
 
 export const useLan = () => useLoad(() => get<LanStatus>("/lan"), "", 3000);
 
@@ -16,17 +17,22 @@ export function LanSwitch({ lan }: { lan: Load<LanStatus> }) {
     <>
       {fixedBy ? (
         <p>
-          This is {enabled ? "on" : "off"}, as set by {fixedBy}. Change it there.
+          {enabled
+            ? t("This is on, as set by {setting}. Change it there.", { setting: fixedBy })
+            : t("This is off, as set by {setting}. Change it there.", { setting: fixedBy })}
         </p>
       ) : (
-        <Switch label="Let phones on this wifi play" isOn={enabled} turn={turn} />
+        <Switch label={t("Let phones on this wifi play")} isOn={enabled} turn={turn} />
       )}
       <p class="about">
-        This uses plain HTTP, so others in this network could see what you play and copy a phone's
-        login, which works only here.
+        {t(
+          "This uses plain HTTP, so others in this network could see what you play and copy a phone's login, which works only here.",
+        )}
       </p>
       {enabled && (problem || !url) && (
-        <Failure error={sentence(problem ?? "The home's computer is not connected to a network")} />
+        <Failure
+          error={sentence(problem ?? t("The home's computer is not connected to a network"))}
+        />
       )}
     </>
   );
@@ -48,12 +54,16 @@ export function VpnSwitches({ lan }: { lan: Load<LanStatus> }) {
         [...new Set([...vpns, ...missing])].map((name) => (
           <Switch
             key={name}
-            label={`Let phones in the VPN ${name} play${missing.includes(name) ? " (not connected)" : ""}`}
+            label={
+              missing.includes(name)
+                ? t("Let phones in the VPN {name} play (not connected)", { name })
+                : t("Let phones in the VPN {name} play", { name })
+            }
             isOn={interfaces.includes(name)}
             turn={(isOn) => turn(name, isOn)}
           />
         ))}
-      {vpnUrl && <Copyable label="Address in the VPN" text={vpnUrl} />}
+      {vpnUrl && <Copyable what="vpn" text={vpnUrl} />}
     </>
   );
 }

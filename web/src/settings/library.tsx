@@ -4,7 +4,6 @@ import { mdiRefresh } from "@mdi/js";
 import { get, send } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { Scan } from "../api/types";
-import { count } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { homeId, loadHomes } from "../state/session";
@@ -12,25 +11,27 @@ import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { MediaFoldersPanels } from "./media_folders";
+import { plural, t } from "../words/words";
 
 const reasons: Record<string, string> = {
-  album_list: "Playlist files that only list their own album",
-  broken: "Cannot be parsed, so it may be damaged",
-  empty: "Empty",
-  ignored: "Matches a .hearthignore file",
-  missing_entry: "Named in a playlist file, but not in the library",
-  not_media: "Not music, a film or a photo",
-  not_responding: "The drive does not respond",
-  special: "Not a regular file",
-  subtitle: "Subtitles that belong to no film",
-  symlink: "A symbolic link, which is followed only with --follow-symlinks",
-  system: "A bin, snapshot or thumbnail folder",
-  unmounted: "The drive is not mounted",
-  unreadable: "Cannot be opened, so check its permissions",
+  album_list: t("Playlist files that only list their own album"),
+  broken: t("Cannot be parsed, so it may be damaged"),
+  empty: t("Empty"),
+  ignored: t("Matches a .hearthignore file"),
+  missing_entry: t("Named in a playlist file, but not in the library"),
+  not_media: t("Not music, a film or a photo"),
+  not_responding: t("The drive does not respond"),
+  special: t("Not a regular file"),
+  subtitle: t("Subtitles that belong to no film"),
+  symlink: t("A symbolic link, which is followed only with --follow-symlinks"),
+  system: t("A bin, snapshot or thumbnail folder"),
+  unmounted: t("The drive is not mounted"),
+  unreadable: t("Cannot be opened, so check its permissions"),
 };
 
-const brokenRules =
-  "Its rules cannot be read. The command “hearth playlist create NAME --rules FILE” says why";
+const brokenRules = t(
+  "Its rules cannot be read. The command “hearth playlist create NAME --rules FILE” says why",
+);
 
 function explained(reason: string, path = ""): string {
   return reason === "broken" && path.endsWith(".nsp") ? brokenRules : (reasons[reason] ?? reason);
@@ -45,15 +46,15 @@ function Skipped({ scan }: { scan: Scan }) {
     .map((one) => (one.reason === "unreadable" ? { ...one, count: one.count - unopened } : one))
     .filter((one) => one.count > 0);
   return (
-    <Panel title="Skipped files">
+    <Panel title={t("Skipped files")}>
       {skipped.length + problems.length === 0 ? (
-        <p>Nothing was skipped.</p>
+        <p>{t("Nothing was skipped.")}</p>
       ) : (
         <ul class="entries">
           {skipped.map((one) => (
             <Entry
               key={one.reason}
-              title={count(one.count, "file")}
+              title={plural(one.count, "{n} file", "{n} files")}
               about={explained(one.reason)}
             />
           ))}
@@ -62,7 +63,15 @@ function Skipped({ scan }: { scan: Scan }) {
           ))}
         </ul>
       )}
-      {problemsLeftOut > 0 && <p>{count(problemsLeftOut, "more problem")} did not fit here.</p>}
+      {problemsLeftOut > 0 && (
+        <p>
+          {plural(
+            problemsLeftOut,
+            "{n} more problem did not fit here.",
+            "{n} more problems did not fit here.",
+          )}
+        </p>
+      )}
     </Panel>
   );
 }
@@ -72,27 +81,27 @@ export function LibraryPage() {
   const scan = useLoad(() => get<Scan>(`${path}/scan`), path, 1500);
   const rescan = async () => {
     await send("POST", `${path}/rescan`);
-    tell("The scan has started.");
+    tell(t("The scan has started."));
     scan.reload();
     await loadHomes();
   };
   const status = ({ state, done, total, added, changed, removed }: Scan) => (
     <>
-      {state === "scanning" && <progress aria-label="Scan" value={done} max={total || 1} />}
+      {state === "scanning" && <progress aria-label={t("Scan")} value={done} max={total || 1} />}
       <p>
-        {done.toLocaleString()} of {count(total, "file")} checked.
+        {plural(total, "{done} of {n} file checked.", "{done} of {n} files checked.", { done })}
         {state === "idle" &&
-          ` The last scan added ${added.toLocaleString()}, changed ${changed.toLocaleString()} and removed ${removed.toLocaleString()}.`}
+          ` ${t("The last scan added {added}, changed {changed} and removed {removed}.", { added, changed, removed })}`}
       </p>
       <Button icon={mdiRefresh} onClick={rescan}>
-        Scan again
+        {t("Scan again")}
       </Button>
     </>
   );
   return (
     <>
       <MediaFoldersPanels missing={scan.value?.missing ?? []} />
-      <Panel title="Scan">
+      <Panel title={t("Scan")}>
         <Loaded of={scan}>{status}</Loaded>
       </Panel>
       {scan.value && <Skipped scan={scan.value} />}

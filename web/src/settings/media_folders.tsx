@@ -15,6 +15,7 @@ import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Folders, pickFolder, RootChoice } from "./folders";
 import { MissingMark, OtherMissing, type Missing } from "./missing_folders";
+import { isolated, t } from "../words/words";
 
 function changed(text: string): void {
   tell(text);
@@ -29,8 +30,13 @@ async function whoSeesNewFolders(): Promise<string> {
   ]);
   const names = persons.filter(({ everything }) => everything).map(({ name }) => name);
   return (
-    `A new folder is seen by ${["you", ...names].join(", ")} and any friend with whom you share the whole home.` +
-    (dlna.enabled ? " DLNA is on, so every device in the home's network sees it too." : "")
+    (names.length > 0
+      ? t(
+          "A new folder is seen by you, {names} and any friend with whom you share the whole home.",
+          { names: names.join(", ") },
+        )
+      : t("A new folder is seen by you and any friend with whom you share the whole home.")) +
+    (dlna.enabled ? ` ${t("DLNA is on, so every device in the home's network sees it too.")}` : "")
   );
 }
 
@@ -42,19 +48,22 @@ function Roots({ setup, set }: { setup: Setup; set: (setup: Setup) => void }) {
     (form.elements.namedItem("root") as HTMLInputElement).value = "";
     setChosen(saved.roots ?? []);
     set(saved);
-    tell("The places are saved.");
+    tell(t("The places are saved."));
   };
   if (setup.rootsFixedBy) {
     return (
       <p>
-        {setup.roots?.join(", ") || "None"}, as set by {setup.rootsFixedBy}. Change them there.
+        {t("{names}, as set by {setting}. Change them there.", {
+          names: setup.roots?.join(", ") || t("None"),
+          setting: setup.rootsFixedBy,
+        })}
       </p>
     );
   }
   return (
-    <Form submit="Allow these places" onSubmit={(read, form) => save(read("root"), form)}>
+    <Form submit={t("Allow these places")} onSubmit={(read, form) => save(read("root"), form)}>
       <RootChoice setup={setup} chosen={chosen} onChange={setChosen} />
-      <Field label="Another place" name="root" placeholder="/srv/media" {...verbatim} />
+      <Field label={t("Another place")} name="root" placeholder="/srv/media" {...verbatim} />
     </Form>
   );
 }
@@ -62,17 +71,19 @@ function Roots({ setup, set }: { setup: Setup; set: (setup: Setup) => void }) {
 function AtTheComputer({ missing }: { missing: Missing }) {
   const setup = useLoad(() => get<Setup>("/setup"));
   const audience = useLoad(whoSeesNewFolders);
-  const saved = () => changed("The folders are saved, and are being scanned.");
+  const saved = () => changed(t("The folders are saved, and are being scanned."));
   return (
     <>
-      <Panel title="Media folders">
+      <Panel title={t("Media folders")}>
         <p class="about">{audience.value}</p>
         <Loaded of={setup}>
-          {(value) => <Folders setup={value} missing={missing} submit="Save" onSaved={saved} />}
+          {(value) => (
+            <Folders setup={value} missing={missing} submit={t("Save")} onSaved={saved} />
+          )}
         </Loaded>
       </Panel>
       {setup.value && (
-        <Panel title="Places that phones may use">
+        <Panel title={t("Places that phones may use")}>
           <Roots setup={setup.value} set={setup.set} />
         </Panel>
       )}
@@ -83,17 +94,19 @@ function AtTheComputer({ missing }: { missing: Missing }) {
 function AtAPhone({ missing }: { missing: Missing }) {
   const listed = useLoad(() => get<MediaFolders>("/manage/folders"));
   const add = async (path?: string) => {
-    if (!path || !(await confirm(`Add ${path}?`, await whoSeesNewFolders(), "Add"))) return;
+    if (!path || !(await confirm(t("Add {path}?", { path }), await whoSeesNewFolders(), t("Add"))))
+      return;
     await send("POST", "/manage/folders", { path });
-    changed("The folder is added, and is being scanned.");
+    changed(t("The folder is added, and is being scanned."));
     listed.reload();
   };
   const remove = async (path: string) => {
-    const effect =
-      "Its files stay on the disk, but leave the library. Links to them stop working, and persons who are limited to it lose it.";
-    if (!(await confirm(`Remove ${path}?`, effect, "Remove"))) return;
+    const effect = t(
+      "Its files stay on the disk, but leave the library. Links to them stop working, and persons who are limited to it lose it.",
+    );
+    if (!(await confirm(t("Remove {path}?", { path }), effect, t("Remove")))) return;
     await send("DELETE", withQuery("/manage/folders", { path }));
-    changed("The folder is removed from the library.");
+    changed(t("The folder is removed from the library."));
     listed.reload();
   };
   const content = ({ folders, roots }: MediaFolders) => (
@@ -102,8 +115,8 @@ function AtAPhone({ missing }: { missing: Missing }) {
         {folders.map(({ path, removable }) => (
           <Entry key={path} title={path} about={<MissingMark missing={missing} path={path} />}>
             {removable && (
-              <Button label={`Remove ${path}`} onClick={() => remove(path)}>
-                Remove
+              <Button label={t("Remove {path}", { path })} onClick={() => remove(path)}>
+                {t("Remove")}
               </Button>
             )}
           </Entry>
@@ -111,26 +124,30 @@ function AtAPhone({ missing }: { missing: Missing }) {
       </ul>
       <OtherMissing missing={missing} rows={folders.map(({ path }) => path)} />
       {roots.length > 0 && (
-        <Form submit="Add that path" onSubmit={(read) => add(read("path"))}>
+        <Form submit={t("Add that path")} onSubmit={(read) => add(read("path"))}>
           <Button
             icon={mdiFolderPlusOutline}
             onClick={() => pickFolder("/manage/browse").then(add)}
           >
-            Add a folder …
+            {t("Add a folder …")}
           </Button>
-          <Field label="Or type a folder's path" name="path" required {...verbatim} />
+          <Field label={t("Or type a folder's path")} name="path" required {...verbatim} />
         </Form>
       )}
       <p class="about">
         {roots.length > 0
-          ? `Here you can add and remove folders in ${roots.join(" and ")}. To allow other places,`
-          : "To add folders from here, allow a place first:"}{" "}
-        open this page on the home's computer.
+          ? t(
+              "Here you can add and remove folders in {places}. To allow other places, open this page on the home's computer.",
+              { places: roots.map(isolated).join(` ${t("and")} `) },
+            )
+          : t(
+              "To add folders from here, allow a place first: open this page on the home's computer.",
+            )}
       </p>
     </>
   );
   return (
-    <Panel title="Media folders">
+    <Panel title={t("Media folders")}>
       <Loaded of={listed}>{content}</Loaded>
     </Panel>
   );
@@ -140,9 +157,9 @@ export function MediaFoldersPanels({ missing }: { missing: Missing }) {
   if (can("setup")) return <AtTheComputer missing={missing} />;
   if (can("manage")) return <AtAPhone missing={missing} />;
   return (
-    <Panel title="Media folders">
+    <Panel title={t("Media folders")}>
       <OtherMissing missing={missing} />
-      <p>To change the folders, open the home's own address, or Hearth on its computer.</p>
+      <p>{t("To change the folders, open the home's own address, or Hearth on its computer.")}</p>
     </Panel>
   );
 }

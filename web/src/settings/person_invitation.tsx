@@ -5,6 +5,7 @@ import type { Logins } from "../api/types";
 import { Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Invitation, useLogins } from "./phone";
+import { rich, t } from "../words/words";
 
 /** A login that holds only at the LAN address can let others in only there. */
 const isForLan = ({ publicUrl, logins }: Logins) =>
@@ -18,12 +19,14 @@ export function PersonInvitation({ person }: { person: string }) {
       <Invitation logins={value.logins} person={person} isForLan={isForLan(value)} isShownAtOnce />
     ) : (
       <p>
-        This home has no address for phones yet. Turn one on under{" "}
-        <a href="#/settings/phone">Phones and browsers</a>, and show the QR code there.
+        {rich(
+          "This home has no address for phones yet. Turn one on under {link}, and show the QR code there.",
+          { link: <a href="#/settings/phone">{t("Phones and browsers")}</a> },
+        )}
       </p>
     );
   return (
-    <Panel title={`Sign in ${person}'s phone`}>
+    <Panel title={t("Sign in {person}'s phone", { person })}>
       <Loaded of={logins}>{content}</Loaded>
     </Panel>
   );

@@ -14,6 +14,7 @@ import { Loaded } from "../ui/states";
 import { folderPath } from "../household/folder_choice";
 import { editPerson, fetchPersons, hasPersons, personsPath } from "../household/person_choice";
 import { PersonInvitation } from "./person_invitation";
+import { isolated, t } from "../words/words";
 
 function PersonEntry({ person, reload }: { person: Person; reload: () => void }) {
   const { id, name, folders, everything, lostFolders } = person;
@@ -22,37 +23,39 @@ function PersonEntry({ person, reload }: { person: Person; reload: () => void })
     folders.join(),
   );
   const remove = async () => {
-    const effect =
-      "Their phones are signed out, and their app passwords stop working. " +
-      "Their playlists and favourites return if you add this name again, unless you erase them first.";
-    if (!(await confirm(`Remove ${name}?`, effect, "Remove"))) return;
+    const effect = t(
+      "Their phones are signed out, and their app passwords stop working. Their playlists and favourites return if you add this name again, unless you erase them first.",
+    );
+    if (!(await confirm(t("Remove {name}?", { name }), effect, t("Remove")))) return;
     await send("DELETE", `${personsPath()}/${id}`);
-    tell(`${name} is removed.`);
+    tell(t("{name} is removed.", { name }));
     reload();
   };
   const erase = async () => {
-    const effect =
-      "Their playlists, favourites, history and queue are deleted for good. " +
-      "They stay signed in, and earlier backups still hold their data.";
-    if (!(await confirm(`Erase the data of ${name}?`, effect, "Erase"))) return;
+    const effect = t(
+      "Their playlists, favourites, history and queue are deleted for good. They stay signed in, and earlier backups still hold their data.",
+    );
+    if (!(await confirm(t("Erase the data of {name}?", { name }), effect, t("Erase")))) return;
     await send("POST", `${personsPath()}/erase`, { name });
-    tell(`The data of ${name} is erased.`);
+    tell(t("The data of {name} is erased.", { name }));
   };
-  const some = paths.value?.join(", ") ?? "some folders";
+  const some = paths.value
+    ? t("Sees only {folders}", { folders: paths.value.map(isolated).join(", ") })
+    : t("Sees only some folders");
   const limit =
     lostFolders?.length === folders.length
-      ? "Sees nothing, because each folder that they were given is gone"
-      : `Sees only ${some}`;
+      ? t("Sees nothing, because each folder that they were given is gone")
+      : some;
   return (
-    <Entry title={name} about={everything ? "Sees the whole library" : limit}>
+    <Entry title={name} about={everything ? t("Sees the whole library") : limit}>
       <Button
         icon={mdiFolderOutline}
-        label={`Choose the folders of ${name}`}
+        label={t("Choose the folders of {name}", { name })}
         onClick={() => editPerson(person).then(reload)}
       />
-      <Button icon={mdiEraser} label={`Erase the data of ${name}`} onClick={erase} />
-      <Button label={`Remove ${name}`} onClick={remove}>
-        Remove
+      <Button icon={mdiEraser} label={t("Erase the data of {name}", { name })} onClick={erase} />
+      <Button label={t("Remove {name}", { name })} onClick={remove}>
+        {t("Remove")}
       </Button>
     </Entry>
   );
@@ -76,7 +79,7 @@ function PersonList() {
         </ul>
       )}
       <Button icon={mdiPlus} class="primary" onClick={add}>
-        Add a person
+        {t("Add a person")}
       </Button>
     </>
   );
@@ -85,11 +88,11 @@ function PersonList() {
       {added && persons.value?.some(({ id }) => id === added.id) && (
         <PersonInvitation key={added.id} person={added.name} />
       )}
-      <Panel title="Your family">
+      <Panel title={t("Your family")}>
         <p>
-          Each person has their own playlists, favourites, history and queue, and manages nothing.
-          Sign in further phones under “Phones and browsers”, or give them a password under
-          “Subsonic apps”.
+          {t(
+            "Each person has their own playlists, favourites, history and queue, and manages nothing. Sign in further phones under “Phones and browsers”, or give them a password under “Subsonic apps”.",
+          )}
         </p>
         <Loaded of={persons}>{content}</Loaded>
       </Panel>
@@ -98,5 +101,9 @@ function PersonList() {
 }
 
 export function PersonsPage() {
-  return hasPersons() ? <PersonList /> : <p>Only the owner of this home can add persons to it.</p>;
+  return hasPersons() ? (
+    <PersonList />
+  ) : (
+    <p>{t("Only the owner of this home can add persons to it.")}</p>
+  );
 }

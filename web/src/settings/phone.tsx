@@ -19,6 +19,7 @@ import { NeedsServer } from "./join";
 import { LanSwitch, useLan, VpnSwitches } from "./lan";
 import { useForWhom } from "../household/person_choice";
 import { revokeLogin } from "./revoke_login";
+import { rich, t } from "../words/words";
 
 const loginsPath = () => `${homePath(homeId.value)}/logins`;
 
@@ -30,10 +31,12 @@ function Problem({ problem, retryAt }: { problem: string; retryAt?: string }) {
   const [, summary = problem, detail] = /^(.+?) \((.+)\)$/s.exec(problem) ?? [];
   return (
     <>
-      <Failure error={`${sentence(summary)}${retryAt ? ` Next try: ${when(retryAt)}.` : ""}`} />
+      <Failure
+        error={`${sentence(summary)}${retryAt ? ` ${t("Next try: {time}.", { time: when(retryAt) })}` : ""}`}
+      />
       {detail && (
         <details>
-          <summary>Technical details</summary>
+          <summary>{t("Technical details")}</summary>
           <p class="about">{detail}</p>
         </details>
       )}
@@ -43,9 +46,11 @@ function Problem({ problem, retryAt }: { problem: string; retryAt?: string }) {
 
 export function HttpsStatus({ https }: { https: Load<Https> }) {
   const turn = async (enabled: boolean) => {
-    const warning =
-      "Phones, Subsonic apps and share links that use the HTTPS address stop working.";
-    if (!enabled && !(await confirm("Turn off access from anywhere?", warning, "Turn off"))) return;
+    const warning = t(
+      "Phones, Subsonic apps and share links that use the HTTPS address stop working.",
+    );
+    if (!enabled && !(await confirm(t("Turn off access from anywhere?"), warning, t("Turn off"))))
+      return;
     await send("PUT", "/https", { enabled });
     https.reload();
   };
@@ -53,27 +58,30 @@ export function HttpsStatus({ https }: { https: Load<Https> }) {
     <>
       {state === "off" && (
         <p>
-          Access from anywhere is off. When it is on, this home gets an HTTPS address that works
-          from any network. Nothing is shown there without a login.
+          {t(
+            "Access from anywhere is off. When it is on, this home gets an HTTPS address that works from any network. Nothing is shown there without a login.",
+          )}
         </p>
       )}
-      {state === "waiting" && <Loading text="Waiting for the server's edge …" />}
-      {state === "requesting" && <Loading text="Requesting a certificate …" />}
-      {state === "ready" && url && <Copyable label="Address" text={url} />}
+      {state === "waiting" && <Loading text={t("Waiting for the server's edge …")} />}
+      {state === "requesting" && <Loading text={t("Requesting a certificate …")} />}
+      {state === "ready" && url && <Copyable what="address" text={url} />}
       {problem && <Problem problem={problem} retryAt={retryAt} />}
       {enabled && expiresAt && (
-        <p class="about">The certificate is valid until {when(expiresAt)}.</p>
+        <p class="about">
+          {t("The certificate is valid until {time}.", { time: when(expiresAt) })}
+        </p>
       )}
       {mode === "edge" && !enabled && (
         <p>
-          Turning it on accepts the terms of the home's certificate authority, which is Let's
-          Encrypt unless you have configured another. The home's host name, which says nothing about
-          you, is published in Certificate Transparency logs.
+          {t(
+            "Turning it on accepts the terms of the home's certificate authority, which is Let's Encrypt unless you have configured another. The home's host name, which says nothing about you, is published in Certificate Transparency logs.",
+          )}
         </p>
       )}
       {mode === "edge" && (
         <Button class={enabled ? "" : "primary"} onClick={() => turn(!enabled)}>
-          {enabled ? "Turn off" : "Turn on access from anywhere"}
+          {enabled ? t("Turn off") : t("Turn on access from anywhere")}
         </Button>
       )}
     </>
@@ -102,7 +110,7 @@ export function Invitation({
   useEffect(() => {
     setKnown(logins);
     if (!newcomer || !isShown) return;
-    tell(`${newcomer.name} is signed in.`);
+    tell(t("{name} is signed in.", { name: newcomer.name }));
     setShown(false);
   }, [logins]);
   if (isShown)
@@ -116,7 +124,7 @@ export function Invitation({
     );
   return (
     <Button icon={mdiQrcode} class="primary" onClick={() => setShown(true)}>
-      Show a QR code
+      {t("Show a QR code")}
     </Button>
   );
 }
@@ -143,13 +151,20 @@ function InvitationCode(props: {
     <Loaded of={invitation}>
       {({ url, expiresAt, lanOnly }) => (
         <>
-          <QrCode label="QR code that signs a phone in" text={moved(url)} />
+          <QrCode label={t("QR code that signs a phone in")} text={moved(url)} />
           <p>
-            Scan it with the phone's camera. It works once, until {when(expiresAt)}. Whoever scans
-            it gets into your library{person && ` as ${person}`}.
-            {lanOnly && ` The phone must be in the ${origin ? "VPN" : "home's network"}.`}
+            {t("Scan it with the phone's camera. It works once, until {time}.", {
+              time: when(expiresAt),
+            })}{" "}
+            {person
+              ? t("Whoever scans it gets into your library as {person}.", { person })
+              : t("Whoever scans it gets into your library.")}{" "}
+            {lanOnly &&
+              (origin
+                ? t("The phone must be in the VPN.")
+                : t("The phone must be in the home's network."))}
           </p>
-          <Copyable label="Sign-in link" text={moved(url)} />
+          <Copyable what="signIn" text={moved(url)} />
         </>
       )}
     </Loaded>
@@ -165,19 +180,19 @@ function Logins({ logins, reload }: { logins: Login[]; reload: () => void }) {
   };
   const aboutOf = ({ isCurrent, createdAt, lastUsedAt, lanOnly, person }: Login) =>
     facts(
-      isCurrent && "This browser",
+      isCurrent && t("This browser"),
       personNote({ person }),
       lanOnlyNote({ lanOnly }),
-      `Since ${when(createdAt)}`,
-      lastUsedAt && `last used ${when(lastUsedAt)}`,
+      t("Since {time}", { time: when(createdAt) }),
+      lastUsedAt && t("last used {time}", { time: when(lastUsedAt) }),
     );
-  if (logins.length === 0) return <p>No phone or browser is signed in.</p>;
+  if (logins.length === 0) return <p>{t("No phone or browser is signed in.")}</p>;
   return (
     <ul class="entries">
       {logins.map((login) => (
         <Entry key={login.id} title={login.name} about={aboutOf(login)}>
-          <Button label={`Revoke ${login.name}`} onClick={() => revoke(login)}>
-            Revoke
+          <Button label={t("Revoke {name}", { name: login.name })} onClick={() => revoke(login)}>
+            {t("Revoke")}
           </Button>
         </Entry>
       ))}
@@ -191,9 +206,9 @@ function LanPanel({ onChanged }: { onChanged: (vpnUrl?: string) => void }) {
   const url = lan.value?.enabled && lan.value.url;
   useEffect(() => onChanged(vpnUrl), [url, vpnUrl]);
   return (
-    <Panel title="Phones on this wifi">
+    <Panel title={t("Phones on this wifi")}>
       <LanSwitch lan={lan} />
-      {url && <Copyable label="Address on this wifi" text={url} />}
+      {url && <Copyable what="wifi" text={url} />}
       <VpnSwitches lan={lan} />
     </Panel>
   );
@@ -204,9 +219,9 @@ function HttpsPanel() {
   const setup = useLoad(async () => (can("setup") ? get<Setup>("/setup") : undefined));
   const lacksServer = setup.value?.joined === false && https.value?.mode === "edge";
   return (
-    <Panel title="From anywhere">
+    <Panel title={t("From anywhere")}>
       {lacksServer && <NeedsServer />}
-      {lacksServer && <a href="#/settings/account">Join a server</a>}
+      {lacksServer && <a href="#/settings/account">{t("Join a server")}</a>}
       {(!lacksServer || https.value?.enabled) && <HttpsStatus https={https} />}
     </Panel>
   );
@@ -218,14 +233,19 @@ function Invitations(props: Logins & { person?: string; vpnUrl?: string }) {
   const [wanted, setWanted] = useState("");
   const isLanOnly = logins.some(({ isCurrent, lanOnly }) => isCurrent && lanOnly);
   const addresses: [string, string][] = [];
-  if (publicUrl && !isLanOnly) addresses.push(["public", "From anywhere"]);
-  if (lanUrl && lanUrl !== vpnUrl) addresses.push(["lan", "Only on the home's wifi"]);
-  if (vpnUrl) addresses.push(["vpn", "Through the VPN"]);
+  if (publicUrl && !isLanOnly) addresses.push(["public", t("From anywhere")]);
+  if (lanUrl && lanUrl !== vpnUrl) addresses.push(["lan", t("Only on the home's wifi")]);
+  if (vpnUrl) addresses.push(["vpn", t("Through the VPN")]);
   const [address] = addresses.find(([name]) => name === wanted) ?? addresses[0] ?? ["public"];
   return (
     <>
       {addresses.length > 1 && (
-        <Select label="The phone plays" options={addresses} value={address} onChange={setWanted} />
+        <Select
+          label={t("The phone plays")}
+          options={addresses}
+          value={address}
+          onChange={setWanted}
+        />
       )}
       <Invitation
         key={person}
@@ -249,24 +269,27 @@ export function PhonePage() {
   const approve = async (code: string, form: HTMLFormElement) => {
     const { name } = await send<Login>("POST", `${loginsPath()}/approve`, { code, person });
     form.reset();
-    tell(`${name} is signed in.`);
+    tell(t("{name} is signed in.", { name }));
     logins.reload();
   };
-  const hint =
-    "Approve only a code on a screen that you see. " +
-    `That browser gets into your library${person ? ` as ${person}` : ""}.`;
+  const hint = person
+    ? t(
+        "Approve only a code on a screen that you see. That browser gets into your library as {person}.",
+        { person },
+      )
+    : t("Approve only a code on a screen that you see. That browser gets into your library.");
   const hasAddress = logins.value?.publicUrl ?? logins.value?.lanUrl;
   return (
     <>
       {can("lan") && <LanPanel onChanged={onLanChanged} />}
       {can("https") && <HttpsPanel />}
       {logins.value && hasAddress && (
-        <Panel title="Sign in a phone">
+        <Panel title={t("Sign in a phone")}>
           {field}
           <Invitations {...logins.value} person={person} vpnUrl={vpnUrl} />
-          <Form submit="Approve" onSubmit={(read, form) => approve(read("code"), form)}>
+          <Form submit={t("Approve")} onSubmit={(read, form) => approve(read("code"), form)}>
             <Field
-              label="Or enter the code that a browser shows"
+              label={t("Or enter the code that a browser shows")}
               name="code"
               hint={hint}
               required
@@ -277,11 +300,16 @@ export function PhonePage() {
       )}
       {logins.value && !hasAddress && !can("https") && (
         <p>
-          This home has no address for phones. Its owner turns one on in the home's own page, or
-          with <code>hearth home --lan auto</code> or <code>hearth https on</code>.
+          {rich(
+            "This home has no address for phones. Its owner turns one on in the home's own page, or with {command} or {command2}.",
+            {
+              command: <code>hearth home --lan auto</code>,
+              command2: <code>hearth https on</code>,
+            },
+          )}
         </p>
       )}
-      <Panel title="Signed in">
+      <Panel title={t("Signed in")}>
         <Loaded of={logins}>
           {(value) => <Logins logins={value.logins} reload={logins.reload} />}
         </Loaded>

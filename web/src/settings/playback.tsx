@@ -9,37 +9,46 @@ import {
 } from "../state/preferences";
 import { Check, Select } from "../ui/controls";
 import { Panel } from "../ui/entry";
+import { LanguageChoice } from "../ui/language_choice";
+import { rich, t, tAs } from "../words/words";
 
 function describe([name, text]: [string, string]): [string, string] {
   const limit = limitNamed(name);
   return [
     name,
-    limit ? `${text}: ${limit.audioKbps} kbit/s music, ${limit.height}p films` : "No limit",
+    limit
+      ? t("{quality}: {rate} kbit/s music, {lines}p films", {
+          quality: text,
+          rate: limit.audioKbps,
+          lines: `${limit.height}`,
+        })
+      : t("No limit"),
   ];
 }
 
 const themes: [string, string][] = [
-  ["system", "Same as this device"],
-  ["light", "Light"],
-  ["dark", "Dark"],
+  ["system", t("Same as this device")],
+  ["light", t("Light")],
+  ["dark", t("Dark")],
 ];
 
 const levellings: [string, string][] = [
-  ["auto", "By album in albums, otherwise by track"],
-  ["track", "By track"],
-  ["album", "By album"],
-  ["off", "Off"],
+  ["auto", t("By album in albums, otherwise by track")],
+  ["track", t("By track")],
+  ["album", t("By album")],
+  ["off", t("Off")],
 ];
 
 function Loudness() {
   return (
-    <Panel title="Loudness">
+    <Panel title={t("Loudness")}>
       <p>
-        Music with ReplayGain tags plays at an even level. This has no effect on an iPhone or iPad,
-        where a page cannot set the volume.
+        {t(
+          "Music with ReplayGain tags plays at an even level. This has no effect on an iPhone or iPad, where a page cannot set the volume.",
+        )}
       </p>
       <Select
-        label="Level the loudness"
+        label={t("Level the loudness")}
         options={levellings}
         value={levelling.value}
         onChange={(name) => (levelling.value = name)}
@@ -51,45 +60,54 @@ function Loudness() {
 export function PlaybackPage() {
   return (
     <>
-      <Panel title="Quality">
+      <Panel title={t("Quality")}>
         <p>
-          The home converts music and films that are above the limit. Downloads are always the
-          original files.
+          {t(
+            "The home converts music and films that are above the limit. Downloads are always the original files.",
+          )}
         </p>
         <Select
-          label="Quality limit"
+          label={t("Quality limit")}
           options={Object.entries(qualityNames).map(describe)}
           value={quality.value}
           onChange={(name) => (quality.value = name)}
         />
         {knowsNetworkType && (
           <Check
-            label="Only on mobile data"
+            label={t("Only on mobile data")}
             checked={limitsOnlyMobileData.value === "yes"}
             onChange={(isOn) => (limitsOnlyMobileData.value = isOn ? "yes" : "no")}
           />
         )}
       </Panel>
       <Loudness />
-      <Panel title="Appearance">
+      <Panel title={t("Appearance")}>
+        <LanguageChoice />
         <Select
-          label="Theme"
+          label={t("Theme")}
           options={themes}
           value={theme.value}
           onChange={(name) => (theme.value = name)}
         />
       </Panel>
-      <Panel title="Install">
+      <Panel title={t("Install")}>
         <p>
-          Choose “Add to Home Screen” or “Install” in the browser's menu. Hearth then opens like an
-          app, and the browser is less likely to erase what is{" "}
-          <a href="#/kept">kept on this device</a>.
+          {rich(
+            "Choose “Add to Home Screen” or “Install” in the browser's menu. Hearth then opens like an app, and the browser is less likely to erase what is {link}.",
+            { link: <a href="#/kept">{t("kept on this device")}</a> },
+          )}
         </p>
       </Panel>
-      <Panel title="Keys">
+      <Panel title={t("Keys")}>
         <p>
-          <kbd>Space</kbd> pauses and resumes. <kbd>/</kbd> searches. The arrow keys move through
-          lists, photos and films. <kbd>Esc</kbd> closes a dialog.
+          {rich(
+            "{space} pauses and resumes. {slash} searches. The arrow keys move through lists, photos and films. {escape} closes a dialog.",
+            {
+              space: <kbd>{tAs("key", "Space")}</kbd>,
+              slash: <kbd>/</kbd>,
+              escape: <kbd>Esc</kbd>,
+            },
+          )}
         </p>
       </Panel>
     </>

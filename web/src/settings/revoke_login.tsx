@@ -9,6 +9,7 @@ import { tell } from "../state/notices";
 import { can, homeId } from "../state/session";
 import { confirm } from "../ui/dialog";
 import { Entry } from "../ui/entry";
+import { t } from "../words/words";
 
 /** The logins, links, app passwords and TVs that descend from the login with this id. */
 async function createdBy(path: string, id: string) {
@@ -21,11 +22,11 @@ async function createdBy(path: string, id: string) {
   return [
     ...logins.map((login) => ({
       ...login,
-      about: facts(login.isCurrent ? "This browser" : "Login", personNote(login)),
+      about: facts(login.isCurrent ? t("This browser") : t("Login"), personNote(login)),
     })),
-    ...links.map((link) => ({ ...link, name: link.title, about: "Share link" })),
-    ...appPasswords.map((app) => ({ ...app, about: facts("App password", personNote(app)) })),
-    ...screens.map((tv) => ({ ...tv, about: "The household's TV" })),
+    ...links.map((link) => ({ ...link, name: link.title, about: t("Share link") })),
+    ...appPasswords.map((app) => ({ ...app, about: facts(t("App password"), personNote(app)) })),
+    ...screens.map((tv) => ({ ...tv, about: t("The household's TV") })),
   ].filter((grant) => grant.createdBy?.includes(id));
 }
 
@@ -36,7 +37,7 @@ export async function revokeLogin({ id, name, isCurrent }: Login): Promise<boole
   let withCreated = false;
   const offer = created.length > 0 && (
     <>
-      <p>It has created these, which otherwise keep working:</p>
+      <p>{t("It has created these, which otherwise keep working:")}</p>
       <ul class="entries">
         {created.map((grant) => (
           <Entry key={grant.id} title={grant.name} about={grant.about} />
@@ -44,14 +45,20 @@ export async function revokeLogin({ id, name, isCurrent }: Login): Promise<boole
       </ul>
       <label class="check">
         <input type="checkbox" onChange={(event) => (withCreated = event.currentTarget.checked)} />
-        <span>Revoke these too, as for a lost phone</span>
+        <span>{t("Revoke these too, as for a lost phone")}</span>
       </label>
     </>
   );
-  const text = `${isCurrent ? "This browser" : "It"} is signed out, and what it plays stops.`;
-  if (!(await confirm(`Revoke ${name}?`, text, "Revoke", offer))) return false;
+  const text = isCurrent
+    ? t("This browser is signed out, and what it plays stops.")
+    : t("It is signed out, and what it plays stops.");
+  if (!(await confirm(t("Revoke {name}?", { name }), text, t("Revoke"), offer))) return false;
   const query = { withCreated: withCreated ? "true" : undefined };
   await send("DELETE", withQuery(`${path}/logins/${id}`, query));
-  tell(withCreated ? `${name} and all that it created are revoked.` : `${name} is revoked.`);
+  tell(
+    withCreated
+      ? t("{name} and all that it created are revoked.", { name })
+      : t("{name} is revoked.", { name }),
+  );
   return true;
 }

@@ -13,6 +13,7 @@ import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
 import { AddScreen } from "../household/add_screen";
+import { t } from "../words/words";
 
 function OwnersChoices() {
   const settings = useLoad(() => get<ScreenSettings>("/screen-settings"));
@@ -20,21 +21,22 @@ function OwnersChoices() {
     settings.set(await send<ScreenSettings>("PUT", "/screen-settings", { [name]: isOn }));
   const content = ({ shortAddress, phonesUseRenderers }: ScreenSettings) => (
     <>
-      <Switch label="Short address" isOn={shortAddress} turn={turn("shortAddress")} />
+      <Switch label={t("Short address")} isOn={shortAddress} turn={turn("shortAddress")} />
       <p class="about">
-        The server's domain, a slash and your account's name then lead a TV to this home. It needs
-        access from anywhere. Whoever knows the name can see that the home is online.
+        {t(
+          "The server's domain, a slash and your account's name then lead a TV to this home. It needs access from anywhere. Whoever knows the name can see that the home is online.",
+        )}
       </p>
       <Switch
-        label="Phones may play on the TVs and speakers at home"
+        label={t("Phones may play on the TVs and speakers at home")}
         isOn={phonesUseRenderers}
         turn={turn("phonesUseRenderers")}
       />
-      <p class="about">This is for DLNA devices. Guests and share links never can.</p>
+      <p class="about">{t("This is for DLNA devices. Guests and share links never can.")}</p>
     </>
   );
   return (
-    <Panel title="What this home allows">
+    <Panel title={t("What this home allows")}>
       <Loaded of={settings}>{content}</Loaded>
     </Panel>
   );
@@ -42,20 +44,23 @@ function OwnersChoices() {
 
 function ScreenEntry({ screen, reload }: { screen: Screen; reload: () => void }) {
   const { id, name, online, expiresAt, login, household, person } = screen;
-  const verb = household ? "Remove" : "End";
+  const verb = household ? t("Remove") : t("End");
   const end = async () => {
-    const effect = "It stops playing, and has to be approved again with a new code.";
-    if (household && !(await confirm(`Remove ${name}?`, effect, verb))) return;
+    const effect = t("It stops playing, and has to be approved again with a new code.");
+    if (household && !(await confirm(t("Remove {name}?", { name }), effect, verb))) return;
     await send("DELETE", `/screens/${id}`);
     reload();
   };
   const about = household
-    ? facts(!online && "Off", "The household's TV", `Browses as ${person}`)
-    : facts(!online && "Gone", `Until ${when(expiresAt)}`, login);
+    ? facts(!online && t("Off"), t("The household's TV"), t("Browses as {person}", { person }))
+    : facts(!online && t("Gone"), t("Until {time}", { time: when(expiresAt) }), login);
   return (
     <Entry title={name} about={about}>
       {(!household || can("persons")) && (
-        <Button label={`${verb} ${name}`} onClick={end}>
+        <Button
+          label={household ? t("Remove {name}", { name }) : t("End {name}", { name })}
+          onClick={end}
+        >
           {verb}
         </Button>
       )}
@@ -67,7 +72,9 @@ export function ScreensPage() {
   const screens = useLoad(() => get<Screens>("/screens"), "", 2000);
   const [first, code] = route.value.parts;
   const onAdded = ({ name }: Screen) => {
-    tell(`${name} is added. Choose “Play on …” in the menu of an album, film or photo.`);
+    tell(
+      t("{name} is added. Choose “Play on …” in the menu of an album, film or photo.", { name }),
+    );
     go("#/");
   };
   const list = (all: Screens) => (
@@ -79,11 +86,11 @@ export function ScreensPage() {
   );
   return (
     <>
-      <Panel title="Add a screen">
+      <Panel title={t("Add a screen")}>
         <AddScreen code={first === "screens" ? code : undefined} onAdded={onAdded} />
       </Panel>
       {screens.value?.screens.length !== 0 && (
-        <Panel title="Screens in use">
+        <Panel title={t("Screens in use")}>
           <Loaded of={screens}>{list}</Loaded>
         </Panel>
       )}

@@ -8,6 +8,7 @@ import { Button, Field, Form, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Panel } from "../ui/entry";
 import { Failure, Loaded } from "../ui/states";
+import { homeWords, rich, t } from "../words/words";
 
 export function ScrobblingPage() {
   const scrobbling = useLoad(() => get<Scrobbling>("/scrobbling"), "", 3000);
@@ -18,32 +19,33 @@ export function ScrobblingPage() {
     form.reset();
   };
   const turnOff = async () => {
-    const text = "The home deletes your token, and the plays that it has not sent yet.";
-    if (await confirm("Stop scrobbling?", text, "Turn off")) await change("DELETE", "/scrobbling");
+    const text = t("The home deletes your token, and the plays that it has not sent yet.");
+    if (await confirm(t("Stop scrobbling?"), text, t("Turn off")))
+      await change("DELETE", "/scrobbling");
   };
   const content = ({ enabled, server, user, waiting, problem }: Scrobbling) => (
     <>
-      <Panel title="Your plays">
+      <Panel title={t("Your plays")}>
         <p>
-          With your token, the home sends the title, artist, album, track number, length and
-          MusicBrainz ids of each song that you play, and the time, to{" "}
-          <strong>{server.replace(/^https:\/\//, "")}</strong>, which also sees the home's IP
-          address. Listens are public at ListenBrainz. The home stores the token, so its owner could
-          read it.
+          {rich(
+            "With your token, the home sends the title, artist, album, track number, length and MusicBrainz ids of each song that you play, and the time, to {server}, which also sees the home's IP address. Listens are public at ListenBrainz. The home stores the token, so its owner could read it.",
+            { server: <strong>{server.replace(/^https:\/\//, "")}</strong> },
+          )}
         </p>
         {enabled && (
           <>
             <p role="status">
-              Scrobbling is on{user && `, as ${user}`}.{waiting > 0 && ` Waiting: ${waiting}.`}
+              {user ? t("Scrobbling is on, as {user}.", { user }) : t("Scrobbling is on.")}
+              {waiting > 0 && ` ${t("Waiting: {waiting}.", { waiting })}`}
             </p>
-            {problem && <Failure error={problem} />}
-            <Button onClick={turnOff}>Turn off</Button>
+            {problem && <Failure error={homeWords(problem)} />}
+            <Button onClick={turnOff}>{t("Turn off")}</Button>
           </>
         )}
-        <Form submit={enabled ? "Save" : "Turn on"} onSubmit={giveToken}>
+        <Form submit={enabled ? t("Save") : t("Turn on")} onSubmit={giveToken}>
           <Field
-            label={enabled ? "Another token" : "User token"}
-            hint="It is in your settings at listenbrainz.org, or at the other server."
+            label={enabled ? t("Another token") : t("User token")}
+            hint={t("It is in your settings at listenbrainz.org, or at the other server.")}
             name="token"
             type="password"
             required
@@ -51,18 +53,19 @@ export function ScrobblingPage() {
         </Form>
       </Panel>
       {can("manage") && (
-        <Panel title="The household's server">
+        <Panel title={t("The household's server")}>
           <p>
-            Any server with the API of ListenBrainz will do. After a change, everybody's plays wait
-            until they give a token for the new server.
+            {t(
+              "Any server with the API of ListenBrainz will do. After a change, everybody's plays wait until they give a token for the new server.",
+            )}
           </p>
           <Form
-            submit="Change the server"
+            submit={t("Change the server")}
             onSubmit={(read) => change("PUT", "/manage/scrobbling", { server: read("server") })}
           >
             <Field
-              label="Address"
-              hint="Leave it empty for ListenBrainz."
+              label={t("Address")}
+              hint={t("Leave it empty for ListenBrainz.")}
               name="server"
               defaultValue={server}
               {...verbatim}

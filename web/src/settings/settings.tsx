@@ -50,6 +50,7 @@ import { PostersPage } from "./posters";
 import { ScreensPage } from "./screens";
 import { ScrobblingPage } from "./scrobbling";
 import { VisitPage } from "./visit";
+import { t } from "../words/words";
 
 interface SettingsPage {
   name: string;
@@ -62,34 +63,34 @@ interface SettingsPage {
 }
 
 const groups: Record<string, SettingsPage[]> = {
-  You: [
+  [t("You")]: [
     {
       name: "playback",
-      title: "Playback and appearance",
-      about: "Quality limit, theme, keys",
+      title: t("Playback and appearance"),
+      about: t("Quality limit, language, theme, keys"),
       icon: mdiTune,
       Page: PlaybackPage,
     },
     {
       name: "data",
-      title: "Your data",
-      about: "Export, or import from another program",
+      title: t("Your data"),
+      about: t("Export, or import from another program"),
       icon: mdiSwapVertical,
       needsHome: true,
       Page: DataPage,
     },
     {
       name: "connection",
-      title: "Connection",
-      about: "Direct or through a relay, and how fast",
+      title: t("Connection"),
+      about: t("Direct or through a relay, and how fast"),
       icon: mdiLanConnect,
       needsHome: true,
       Page: ConnectionPage,
     },
     {
       name: "apps",
-      title: "Subsonic apps",
-      about: "Passwords for other players and the car",
+      title: t("Subsonic apps"),
+      about: t("Passwords for other players and the car"),
       icon: mdiApps,
       needs: ["logins"],
       needsHome: true,
@@ -97,25 +98,25 @@ const groups: Record<string, SettingsPage[]> = {
     },
     {
       name: "scrobbling",
-      title: "Scrobbling",
-      about: "Send your plays to ListenBrainz",
+      title: t("Scrobbling"),
+      about: t("Send your plays to ListenBrainz"),
       icon: mdiRadioTower,
       needs: ["scrobbling"],
       Page: ScrobblingPage,
     },
     {
       name: "help",
-      title: "Help",
-      about: "Short answers to common questions",
+      title: t("Help"),
+      about: t("Short answers to common questions"),
       icon: mdiHelpCircleOutline,
       Page: HelpPage,
     },
   ],
-  Family: [
+  [t("Family")]: [
     {
       name: "persons",
-      title: "Persons",
-      about: "A place for each family member",
+      title: t("Persons"),
+      about: t("A place for each family member"),
       icon: mdiAccountGroup,
       needs: ["persons"],
       needsHome: true,
@@ -123,8 +124,8 @@ const groups: Record<string, SettingsPage[]> = {
     },
     {
       name: "phone",
-      title: "Phones and browsers",
-      about: "Sign one in, or revoke it",
+      title: t("Phones and browsers"),
+      about: t("Sign one in, or revoke it"),
       icon: mdiCellphone,
       needs: ["logins"],
       needsHome: true,
@@ -132,19 +133,19 @@ const groups: Record<string, SettingsPage[]> = {
     },
     {
       name: "links",
-      title: "Share links",
-      about: "For people without an account",
+      title: t("Share links"),
+      about: t("For people without an account"),
       icon: mdiLinkVariant,
       needs: ["links"],
       needsHome: true,
       Page: LinksPage,
     },
   ],
-  TVs: [
+  [t("TVs")]: [
     {
       name: "screens",
-      title: "Screens",
-      about: "Play on the browser of any TV",
+      title: t("Screens"),
+      about: t("Play on the browser of any TV"),
       icon: mdiMonitor,
       needs: ["screens"],
       Page: ScreensPage,
@@ -152,25 +153,25 @@ const groups: Record<string, SettingsPage[]> = {
     {
       name: "dlna",
       title: "DLNA",
-      about: "Let TVs and radios browse the library",
+      about: t("Let TVs and radios browse the library"),
       icon: mdiDlna,
       needs: ["manage"],
       Page: DlnaPage,
     },
     {
       name: "visit",
-      title: "Visit",
-      about: "Let a friend's TV browse your library",
+      title: t("Visit"),
+      about: t("Let a friend's TV browse your library"),
       icon: mdiTelevision,
       needs: ["visits"],
       Page: VisitPage,
     },
   ],
-  "This home": [
+  [t("This home")]: [
     {
       name: "library",
-      title: "Folders and scan",
-      about: "Add a disk, or see skipped files",
+      title: t("Folders and scan"),
+      about: t("Add a disk, or see skipped files"),
       icon: mdiFolderSearch,
       needs: ["scan"],
       needsHome: true,
@@ -178,40 +179,40 @@ const groups: Record<string, SettingsPage[]> = {
     },
     {
       name: "posters",
-      title: "Posters and plots",
-      about: "Look up films and series at TMDB",
+      title: t("Posters and plots"),
+      about: t("Look up films and series at TMDB"),
       icon: mdiImageSearch,
       needs: ["manage"],
       Page: PostersPage,
     },
     {
       name: "backups",
-      title: "Backups",
-      about: "Made daily, or now",
+      title: t("Backups"),
+      about: t("Made daily, or now"),
       icon: mdiBackupRestore,
       needs: ["manage"],
       Page: BackupsPage,
     },
     {
       name: "health",
-      title: "Health and version",
-      about: "Have the home check itself",
+      title: t("Health and version"),
+      about: t("Have the home check itself"),
       icon: mdiHeartPulse,
       needs: ["manage"],
       Page: HealthPage,
     },
     {
       name: "autostart",
-      title: "Start with the computer",
-      about: "So that phones can always play",
+      title: t("Start with the computer"),
+      about: t("So that phones can always play"),
       icon: mdiPower,
       needs: ["setup"],
       Page: AutostartPage,
     },
     {
       name: "account",
-      title: "Account",
-      about: "Devices, shares and usage",
+      title: t("Account"),
+      about: t("Devices, shares and usage"),
       icon: mdiAccountCircle,
       needs: ["account", "setup"],
       Page: AccountPage,
@@ -223,11 +224,13 @@ const isOffered = ({ needs }: SettingsPage) => needs?.some(can) ?? true;
 
 /** The reload drops whatever the page still holds of the library. */
 async function askToSignOut(): Promise<void> {
-  const kept = keeps.value.length > 0 ? " What is kept on this device is erased." : "";
-  const unsent = outbox.value.length > 0 ? " Changes that the home lacks are lost." : "";
-  const later = isOffline.value ? " The login ends when this browser next reaches the home." : "";
-  const text = `To come back, this browser needs a new code.${kept}${unsent}${later}`;
-  if (!(await confirm("Sign out?", text, "Sign out"))) return;
+  const kept = keeps.value.length > 0 ? ` ${t("What is kept on this device is erased.")}` : "";
+  const unsent = outbox.value.length > 0 ? ` ${t("Changes that the home lacks are lost.")}` : "";
+  const later = isOffline.value
+    ? ` ${t("The login ends when this browser next reaches the home.")}`
+    : "";
+  const text = t("To come back, this browser needs a new code.") + kept + unsent + later;
+  if (!(await confirm(t("Sign out?"), text, t("Sign out")))) return;
   await signOut();
   lastLogin.value = chosenOutput.value = "";
   location.replace("/");
@@ -237,7 +240,7 @@ function Group({ title, pages }: { title: string; pages: SettingsPage[] }) {
   if (pages.length === 0) return null;
   return (
     <section>
-      <h2>{title}</h2>
+      <h2 dir="auto">{title}</h2>
       <ul class="links">
         {pages.map((page) => (
           <MenuLink key={page.name} href={`#/settings/${page.name}`} icon={page.icon}>
@@ -253,22 +256,24 @@ function Menu() {
   const login = signedIn()?.login;
   return (
     <>
-      <Heading title="Settings" isTop />
+      <Heading title={t("Settings")} isTop />
       {Object.entries(groups).map(([title, pages]) => (
         <Group key={title} title={title} pages={pages.filter(isOffered)} />
       ))}
       {login && (
         <div class="buttons spaced">
           <span class="about">
-            Signed in as {login.person ? `${login.person} on ${login.name}` : login.name}
+            {login.person
+              ? t("Signed in as {person} on {name}", { person: login.person, name: login.name })
+              : t("Signed in as {name}", { name: login.name })}
           </span>
           <Button icon={mdiLogout} onClick={askToSignOut}>
-            Sign out
+            {t("Sign out")}
           </Button>
         </div>
       )}
       <p class="about">
-        <a href="/licences.txt">Licences of the libraries in this app</a>
+        <a href="/licences.txt">{t("Licences of the libraries in this app")}</a>
       </p>
     </>
   );
@@ -278,14 +283,18 @@ function Content({ page }: { page: SettingsPage }) {
   if (!isOffered(page)) {
     const remedy =
       signedIn()?.kind === "person"
-        ? "Ask the home's owner."
+        ? t("Ask the home's owner.")
         : page.needs?.includes("manage")
-          ? "The owner can, at the home's own address or on its computer."
-          : "Open Hearth on the home's computer, or at a gateway.";
-    return <p>This login cannot do that. {remedy}</p>;
+          ? t("The owner can, at the home's own address or on its computer.")
+          : t("Open Hearth on the home's computer, or at a gateway.");
+    return (
+      <p>
+        {t("This login cannot do that.")} {remedy}
+      </p>
+    );
   }
   if (page.needsHome && !homeId.value)
-    return homes.value ? <p>No home is connected yet.</p> : <Loading />;
+    return homes.value ? <p>{t("No home is connected yet.")}</p> : <Loading />;
   return <page.Page key={page.needsHome && homeId.value} />;
 }
 

@@ -11,6 +11,7 @@ import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { deviceName, tellWithHomes, type PanelProps } from "./household";
+import { t } from "../words/words";
 
 const findFolder = (home: string, query: { id?: string; path?: string }) =>
   get<Folder>(withQuery(`/homes/${home}/folder`, query));
@@ -18,14 +19,15 @@ const findFolder = (home: string, query: { id?: string; path?: string }) =>
 function ShareEntry({ share, household, reload }: PanelProps & { share: Share }) {
   const { number, home, folder, account, expiresAt } = share;
   const path = useLoad(async () =>
-    folder ? (await findFolder(home, { id: folder })).path : "everything",
+    folder ? (await findFolder(home, { id: folder })).path : t("everything"),
   );
-  const what = `${deviceName(household, home)}: ${path.value ?? (path.error ? "a folder that is not there now" : "…")}`;
+  const what = `${deviceName(household, home)}: ${path.value ?? (path.error ? t("a folder that is not there now") : "…")}`;
   const grantee = account.name ?? account.words;
   const revoke = async () => {
-    if (!(await confirm(`Stop sharing with ${grantee}?`, what, "Revoke"))) return;
+    if (!(await confirm(t("Stop sharing with {name}?", { name: grantee }), what, t("Revoke"))))
+      return;
     const { event } = await send<Change>("DELETE", `/shares/${number}`);
-    tellWithHomes("The share is revoked.", event);
+    tellWithHomes(t("The share is revoked."), event);
     reload();
   };
   return (
@@ -33,13 +35,15 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
       title={what}
       picture={<Avatar name={grantee} path={`/avatars/${account.id}`} />}
       about={facts(
-        share.lost && "Shows nothing, because its folder is gone",
-        `With ${grantee}, ${expiresAt ? `until ${when(expiresAt)}` : "without an end"}`,
+        share.lost && t("Shows nothing, because its folder is gone"),
+        expiresAt
+          ? t("With {name}, until {time}", { name: grantee, time: when(expiresAt) })
+          : t("With {name}, without an end", { name: grantee }),
       )}
     >
       {household.account.manages && (
-        <Button label={`Revoke ${what} for ${grantee}`} onClick={revoke}>
-          Revoke
+        <Button label={t("Revoke {what} for {name}", { what, name: grantee })} onClick={revoke}>
+          {t("Revoke")}
         </Button>
       )}
     </Entry>
@@ -51,15 +55,20 @@ function NewShare({ household, reload }: PanelProps) {
   const [everything, setEverything] = useState(false);
   const share = async (read: (name: string) => string, form: HTMLFormElement) => {
     const [home, path, end] = [read("home"), read("folder"), read("end")];
-    if (!path && !everything) throw new Error("Name a folder, or choose Everything.");
+    if (!path && !everything) throw new Error(t("Name a folder, or choose Everything."));
     const account = await get<OtherAccount>(`/accounts/${encodeURIComponent(read("account"))}`);
     const folder = path ? (await findFolder(home, { path })).id : undefined;
-    const title = `Share ${path || "all"} of ${deviceName(household, home)} with ${account.name}?`;
+    const names = { path, home: deviceName(household, home), account: account.name };
+    const title = path
+      ? t("Share {path} of {home} with {account}?", names)
+      : t("Share all of {home} with {account}?", names);
     if (
       !(await confirm(
         title,
-        `Their devices must show these words for their account: ${account.words}.`,
-        "Share",
+        t("Their devices must show these words for their account: {words}.", {
+          words: account.words,
+        }),
+        t("Share"),
       ))
     )
       return;
@@ -69,35 +78,35 @@ function NewShare({ household, reload }: PanelProps) {
     await send("POST", "/shares", { home, account: account.id, folder, expiresAt });
     form.reset();
     setEverything(false);
-    tell(`${account.name} sees it now.`);
+    tell(t("{name} sees it now.", { name: account.name }));
     reload();
   };
   if (homes.length === 0) return null;
   return (
-    <Form submit="Share" onSubmit={share}>
-      <Select label="Home" name="home" options={homes.map(({ id, name }) => [id, name])} />
-      <Check label="Everything" checked={everything} onChange={setEverything} />
+    <Form submit={t("Share")} onSubmit={share}>
+      <Select label={t("Home")} name="home" options={homes.map(({ id, name }) => [id, name])} />
+      <Check label={t("Everything")} checked={everything} onChange={setEverything} />
       {!everything && (
         <Field
-          label="Folder"
+          label={t("Folder")}
           name="folder"
-          hint="Such as Music/Jazz."
+          hint={t("Such as Music/Jazz.")}
           maxLength={4096}
           {...verbatim}
         />
       )}
       <Field
-        label="Name of the other account"
+        label={t("Name of the other account")}
         name="account"
         required
         maxLength={256}
         {...verbatim}
       />
       <Field
-        label="Last day"
+        label={t("Last day")}
         name="end"
         type="date"
-        hint="Leave it empty for a share without an end."
+        hint={t("Leave it empty for a share without an end.")}
       />
     </Form>
   );
@@ -106,9 +115,9 @@ function NewShare({ household, reload }: PanelProps) {
 export function SharesPanel(props: PanelProps) {
   const { shares, account } = props.household;
   return (
-    <Panel title="Shared with other accounts">
+    <Panel title={t("Shared with other accounts")}>
       {shares.length === 0 ? (
-        <p>Nothing is shared.</p>
+        <p>{t("Nothing is shared.")}</p>
       ) : (
         <ul class="entries">
           {shares.map((share) => (

@@ -10,18 +10,19 @@ import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { FolderChoice } from "../household/folder_choice";
+import { t } from "../words/words";
 
 const endings: Record<string, string> = {
-  expired: "The last visit ended because its time was up.",
-  revoked: "The last visit ended because access to a home was revoked.",
-  network_changed: "The last visit ended because this computer changed its network.",
+  expired: t("The last visit ended because its time was up."),
+  revoked: t("The last visit ended because access to a home was revoked."),
+  network_changed: t("The last visit ended because this computer changed its network."),
 };
 
 const durations: [string, string][] = [
-  ["12", "12 hours"],
-  ["4", "4 hours"],
-  ["48", "2 days"],
-  ["168", "A week"],
+  ["12", t("12 hours")],
+  ["4", t("4 hours")],
+  ["48", t("2 days")],
+  ["168", t("A week")],
 ];
 
 function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
@@ -36,25 +37,27 @@ function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
     reload();
   };
   return (
-    <Panel title="Start a visit">
+    <Panel title={t("Start a visit")}>
       <p>
-        {endings[visit.ended ?? ""]} TVs and radios in this computer's network can then browse your
-        library, once you allow them.
+        {endings[visit.ended ?? ""]}{" "}
+        {t(
+          "TVs and radios in this computer's network can then browse your library, once you allow them.",
+        )}
       </p>
-      <Form submit="Start the visit" onSubmit={start}>
+      <Form submit={t("Start the visit")} onSubmit={start}>
         {home && (
           <FolderChoice
             home={home}
-            legend="Folders to show. If you choose none, everything is shown."
+            legend={t("Folders to show. If you choose none, everything is shown.")}
             chosen={chosen}
             onChange={setChosen}
           />
         )}
-        <Select label="Duration" name="hours" options={durations} />
+        <Select label={t("Duration")} name="hours" options={durations} />
         <Field
-          label="Network interface"
+          label={t("Network interface")}
           name="interface"
-          hint="Needed only if this computer is in several networks."
+          hint={t("Needed only if this computer is in several networks.")}
           {...verbatim}
         />
       </Form>
@@ -67,29 +70,33 @@ function Running({ visit, reload }: { visit: Visit; reload: () => void }) {
   const shown = visit.folders.map(({ home, path }) => path || nameOf(home)).join(", ");
   return (
     <>
-      <Panel title="A visit is running">
+      <Panel title={t("A visit is running")}>
         <p>
-          Open “{visit.name}” in the TV's list of sources. It shows {shown}
-          {visit.endsAt && ` until ${when(visit.endsAt)}`}.
+          {t("Open “{name}” in the TV's list of sources.", { name: visit.name })}{" "}
+          {visit.endsAt
+            ? t("It shows {folders} until {time}.", { folders: shown, time: when(visit.endsAt) })
+            : t("It shows {folders}.", { folders: shown })}
         </p>
-        <Button onClick={() => send("DELETE", "/visit").then(reload)}>End the visit</Button>
+        <Button onClick={() => send("DELETE", "/visit").then(reload)}>{t("End the visit")}</Button>
       </Panel>
-      <Panel title="Devices">
-        {visit.devices.length === 0 && <p>A TV appears here when it first opens the source.</p>}
+      <Panel title={t("Devices")}>
+        {visit.devices.length === 0 && (
+          <p>{t("A TV appears here when it first opens the source.")}</p>
+        )}
         <ul class="entries">
           {visit.devices.map(({ address, name, allowed }) => (
             <Entry
               key={address}
               title={name || address}
-              about={facts(address, allowed ? "Allowed" : "Waiting")}
+              about={facts(address, allowed ? t("Allowed") : t("Waiting"))}
             >
               {!allowed && (
                 <Button
                   class="primary"
-                  label={`Allow ${name || address}`}
+                  label={t("Allow {name}", { name: name || address })}
                   onClick={() => send("POST", "/visit/allow", { device: address }).then(reload)}
                 >
-                  Allow
+                  {t("Allow")}
                 </Button>
               )}
             </Entry>

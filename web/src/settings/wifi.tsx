@@ -7,6 +7,7 @@ import { fetchTicket, wifiObstacle } from "../state/wifi";
 import { Check, Form } from "../ui/controls";
 import { Panel } from "../ui/entry";
 import { useLoad } from "../ui/use_load";
+import { t } from "../words/words";
 
 /** The others block plain HTTP on a page that came by HTTPS. */
 const mayMixContent = navigator.userAgent.includes("Chrome/");
@@ -14,16 +15,21 @@ const mayMixContent = navigator.userAgent.includes("Chrome/");
 /** Why media takes the way that it takes. */
 export function wifiReason(): string {
   if (wifiOrigin.value)
-    return `The home answers at ${wifiOrigin.value}, so media stays in its network.`;
+    return t("The home answers at {address}, so media stays in its network.", {
+      address: wifiOrigin.value,
+    });
   if (!lanAddress.value)
-    return "The home does not serve its wifi. Its owner can turn on “Let phones on this wifi play”.";
-  if (!mayMixContent) return "This browser does not let a secure page fetch from the home's wifi.";
-  if (usesWifi.value !== "yes") return "“Use the home's wifi” is off in this browser.";
+    return t(
+      "The home does not serve its wifi. Its owner can turn on “Let phones on this wifi play”.",
+    );
+  if (!mayMixContent)
+    return t("This browser does not let a secure page fetch from the home's wifi.");
+  if (usesWifi.value !== "yes") return t("“Use the home's wifi” is off in this browser.");
   if (wifiObstacle.value === "denied")
-    return "This site may not use the local network. Allow that in the browser's site settings.";
+    return t("This site may not use the local network. Allow that in the browser's site settings.");
   return wifiObstacle.value
-    ? "The home does not answer in this network, so this is probably not its wifi."
-    : "Looking for the home in this network …";
+    ? t("The home does not answer in this network, so this is probably not its wifi.")
+    : t("Looking for the home in this network …");
 }
 
 async function continueOnWifi(): Promise<void> {
@@ -35,22 +41,25 @@ export function WifiPanel() {
   useLoad(fetchTicket);
   if (!lanAddress.value) return null;
   return (
-    <Panel title="At home">
+    <Panel title={t("At home")}>
       {mayMixContent && (
         <Check
-          label="Use the home's wifi"
+          label={t("Use the home's wifi")}
           checked={usesWifi.value === "yes"}
           onChange={(isOn) => (usesWifi.value = isOn ? "yes" : "no")}
         />
       )}
       <p class="about">
-        On the home's wifi, music and films need not pass through the internet. They then travel as
-        plain HTTP, so others in that network could see what you play, and fetch your media.
+        {t(
+          "On the home's wifi, music and films need not pass through the internet. They then travel as plain HTTP, so others in that network could see what you play, and fetch your media.",
+        )}
       </p>
-      <Form submit="Continue on this wifi" onSubmit={continueOnWifi}>
+      <Form submit={t("Continue on this wifi")} onSubmit={continueOnWifi}>
         <p>
-          You can also open the app at {lanAddress.value}, without signing in again. Do that only
-          while you are on the home's wifi.
+          {t(
+            "You can also open the app at {address}, without signing in again. Do that only while you are on the home's wifi.",
+            { address: lanAddress.value },
+          )}
         </p>
       </Form>
     </Panel>

@@ -4,6 +4,7 @@ import { effect, signal, type Signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
 import { urlOf } from "../requests/client";
+import { t } from "../words/words";
 
 function preference(key: string, usual: string): Signal<string> {
   const value = signal(stored.get(key) ?? usual);
@@ -45,7 +46,12 @@ const limits: Record<string, Limit> = {
   low: { audioKbps: 96, videoKbps: 900, height: 480 },
 };
 
-export const qualityNames = { original: "Original", high: "High", medium: "Medium", low: "Low" };
+export const qualityNames = {
+  original: t("Original"),
+  high: t("High"),
+  medium: t("Medium"),
+  low: t("Low"),
+};
 
 /** The bit rate to convert the track to, if it is above the quality limit. */
 export function limitedKbps(item: Item, quality = qualityNow()): number | undefined {

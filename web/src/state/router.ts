@@ -7,6 +7,7 @@
 import { signal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { parseRoute } from "./route";
+import { isRightToLeft } from "../words/words";
 
 export const route = signal(parseRoute(location.hash));
 
@@ -82,7 +83,8 @@ export function useKeptScroll<T extends HTMLElement>(name: string) {
     sidewaysPositions.set(depth, positions);
     if (!row) return;
     const chosen = row.querySelector<HTMLElement>('[aria-current="page"], [aria-pressed="true"]');
-    const toChosen = chosen ? chosen.getBoundingClientRect().right + 32 - innerWidth : 0;
+    const { left = 32, right = 0 } = chosen?.getBoundingClientRect() ?? {};
+    const toChosen = isRightToLeft ? left - 32 : right + 32 - innerWidth;
     row.scrollLeft = positions.get(name) ?? toChosen;
     const keep = () => positions.set(name, row.scrollLeft);
     row.addEventListener("scroll", keep, { passive: true });

@@ -4,6 +4,7 @@
 import { signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import { database, isErased, shareChanges, type Copy } from "./database";
+import { t } from "../words/words";
 
 export const copies = signal<ReadonlyMap<string, Copy>>(new Map());
 
@@ -75,7 +76,7 @@ async function writePart(copy: Copy, grown: Copy, part: Blob | ArrayBuffer): Pro
   transaction.done.catch(() => {});
   if (copy.parts === 0) await parts.delete(partsOf(key));
   else if (JSON.stringify(await facts.get(key)) !== JSON.stringify(copy))
-    throw new TypeError("Another tab is fetching this file.");
+    throw new TypeError(t("Another tab is fetching this file."));
   await parts.put(part, [key, copy.parts]);
   await facts.put(grown, key);
   await transaction.done;

@@ -3,6 +3,7 @@
 import { signal } from "@preact/signals";
 import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from "idb";
 import type { Item, PlaybackPlan } from "../api/types";
+import { t } from "../words/words";
 
 /** What a person has chosen to keep. */
 export interface Keep {
@@ -87,8 +88,9 @@ const opening = isOfLink ? undefined : open().catch(() => undefined);
 /** Fails where the browser forbids site data. */
 export async function database(): Promise<IDBPDatabase<Schema>> {
   const opened = await opening;
-  if (isErased.peek()) throw new Error("This app's storage was erased. Load the page again.");
-  if (!opened) throw new Error("This browser lets the app store nothing. Allow site data for it.");
+  if (isErased.peek()) throw new Error(t("This app's storage was erased. Load the page again."));
+  if (!opened)
+    throw new Error(t("This browser lets the app store nothing. Allow site data for it."));
   return opened;
 }
 

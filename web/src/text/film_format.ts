@@ -2,16 +2,18 @@
 
 import type { Item, PictureSubtitle, SoundTrack, Version } from "../api/types";
 import { facts } from "./format";
+import { locale, t } from "../words/words";
 
 function languageOf({ language, languageTag = language }: PictureSubtitle): string | undefined {
   try {
-    return languageTag && new Intl.DisplayNames("en", { type: "language" }).of(languageTag);
+    return languageTag && new Intl.DisplayNames(locale, { type: "language" }).of(languageTag);
   } catch {
     return language; // The file's language tag is malformed.
   }
 }
 
-const layouts: Record<number, string> = { 1: "Mono", 2: "Stereo", 6: "5.1", 8: "7.1" };
+const layouts: Record<number, string> = { 1: t("Mono"), 2: t("Stereo"), 6: "5.1", 8: "7.1" };
+/* eslint-disable hearth/texts -- The names of codecs. */
 const codecs: Record<string, string> = {
   ac3: "AC-3",
   eac3: "E-AC-3",
@@ -29,6 +31,7 @@ const codecs: Record<string, string> = {
   wmav2: "WMA",
   wmapro: "WMA Pro",
 };
+/* eslint-enable hearth/texts */
 
 /** FFmpeg's names carry details after a "_", as in "pcm_s16le". */
 export const codecName = (codec = ""): string =>
@@ -38,8 +41,8 @@ export const codecName = (codec = ""): string =>
 export type TrackName = [name: string, detail: string];
 
 export function soundName(sound: SoundTrack, at: number): TrackName {
-  const name = languageOf(sound) || sound.title || `Track ${at + 1}`;
-  const kind = sound.title === name ? "" : (sound.title ?? (sound.commentary && "Commentary"));
+  const name = languageOf(sound) || sound.title || t("Track {number}", { number: at + 1 });
+  const kind = sound.title === name ? "" : (sound.title ?? (sound.commentary && t("Commentary")));
   return [name, facts(kind, codecName(sound.codec), layouts[sound.channels ?? 0])];
 }
 
@@ -49,8 +52,8 @@ export function subtitlesOf({ subtitles = [], pictureSubtitles = [] }: Item): Pi
 }
 
 export function subtitleName(track: PictureSubtitle, at: number): TrackName {
-  const language = languageOf(track) || track.title || `Track ${at + 1}`;
-  const kind = track.forced ? " (forced)" : track.forDeaf ? " (SDH)" : "";
+  const language = languageOf(track) || track.title || t("Track {number}", { number: at + 1 });
+  const kind = track.forced ? ` (${t("forced")})` : track.forDeaf ? ` (${t("SDH")})` : "";
   // A title such as "forced" or "German (Forced)" says no more than the name does.
   const wordsOf = (text = "") =>
     text
@@ -59,7 +62,7 @@ export function subtitleName(track: PictureSubtitle, at: number): TrackName {
       .filter(Boolean);
   const named = wordsOf(language + kind);
   const title = wordsOf(track.title).some((word) => !named.includes(word)) && track.title;
-  return [language + kind, facts(title, !("url" in track) && "Drawn into the picture")];
+  return [language + kind, facts(title, !("url" in track) && t("Drawn into the picture"))];
 }
 
 /** Such as "4K" or "1080p". A film in a wide format has fewer lines than its name says. */

@@ -1,4 +1,5 @@
 import type { Home, Item } from "../api/types";
+import { homeWords, isolated, locale, plural, t } from "../words/words";
 
 export function clock(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds));
@@ -10,29 +11,41 @@ export function clock(seconds: number): string {
 export function length(ms: number | undefined): string {
   if (!ms) return "";
   const minutes = Math.round(ms / 60_000);
-  if (ms < 60_000) return `${Math.ceil(ms / 1000)} s`;
-  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+  if (ms < 60_000) return t("{seconds} s", { seconds: Math.ceil(ms / 1000) });
+  if (minutes < 60) return t("{minutes} min", { minutes });
+  return t("{hours} h {minutes} min", { hours: Math.floor(minutes / 60), minutes: minutes % 60 });
 }
 
-export function count(number: number, noun: string): string {
-  return `${number.toLocaleString()} ${noun}${number === 1 ? "" : "s"}`;
-}
+const counts = {
+  album: (n: number) => plural(n, "{n} album", "{n} albums"),
+  episode: (n: number) => plural(n, "{n} episode", "{n} episodes"),
+  item: (n: number) => plural(n, "{n} item", "{n} items"),
+  photo: (n: number) => plural(n, "{n} photo", "{n} photos"),
+  track: (n: number) => plural(n, "{n} track", "{n} tracks"),
+  version: (n: number) => plural(n, "{n} version", "{n} versions"),
+};
+
+/** A count that stands alone. A sentence needs a `plural` of its own. */
+export const count = (n: number, noun: keyof typeof counts): string => counts[noun](n);
 
 export function bytes(number: number): string {
   const power = Math.min(4, Math.floor(Math.log10(Math.max(number, 1)) / 3));
-  const value = (number / 1000 ** power).toLocaleString(undefined, { maximumFractionDigits: 1 });
-  return `${value} ${["B", "kB", "MB", "GB", "TB"][power]}`;
+  const unit = ["byte", "kilobyte", "megabyte", "gigabyte", "terabyte"][power];
+  const style = { style: "unit", unit, maximumFractionDigits: 1 } as const;
+  return power
+    ? (number / 1000 ** power).toLocaleString(locale, style)
+    : t("{number} B", { number });
 }
 
 export function when(time: string): string {
-  return new Date(time).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+  return new Date(time).toLocaleString(locale, { dateStyle: "medium", timeStyle: "short" });
 }
 
 /** The time on the camera's clock, wherever the picture is looked at. */
 export function takenAt(item: Item): string {
   if (!item.takenAt) return "";
   const local = new Date(Date.parse(item.takenAt) + (item.takenOffsetMinutes ?? 0) * 60_000);
-  return local.toLocaleString(undefined, {
+  return local.toLocaleString(locale, {
     dateStyle: "long",
     timeStyle: "short",
     timeZone: "UTC",
@@ -40,13 +53,13 @@ export function takenAt(item: Item): string {
 }
 
 /** "2024-07" as "July 2024". */
-export function monthName(title: string, locale?: string): string {
+export function monthName(title: string, language = locale): string {
   const date = new Date(`${title}-01T00:00:00Z`);
   if (Number.isNaN(date.getTime())) return title;
-  return date.toLocaleDateString(locale, { month: "long", year: "numeric", timeZone: "UTC" });
+  return date.toLocaleDateString(language, { month: "long", year: "numeric", timeZone: "UTC" });
 }
 
-/** Whether each word begins the month's name, in English or the browser's language, or is its year. */
+/** Whether each word begins the month's name, in English or the app's language, or is its year. */
 export function namesMonth(words: string, month: string): boolean {
   const split = (text: string) =>
     text
@@ -63,45 +76,56 @@ export function namesMonth(words: string, month: string): boolean {
   return typed.every(fits) && typed.some((word) => word.length > 2);
 }
 
+/** Translates the names that the home makes up where the files give none. */
+export function madeUp(name: string): string {
+  const isMadeUp = /^((Season|Episode) \d+|Specials|Unknown (artist|album)|Various Artists)$/;
+  return isMadeUp.test(name) ? homeWords(name) : name;
+}
+
 /** The API joins the values of a tag with "; ". */
 export const listed = (values?: string) => values?.replace(/; /g, ", ");
 
 export function facts(...parts: (string | number | false | undefined)[]): string {
-  return parts.filter(Boolean).join(" · ");
+  return parts.filter(Boolean).map(String).map(isolated).join(" · ");
 }
 
 export function homeName(home: Home | undefined): string {
   const name = home?.name || "A home";
-  return home?.owner ? `${name} of ${home.owner.name || "another account"}` : name;
+  return home?.owner
+    ? t("{home} of {owner}", { home: name, owner: home.owner.name || t("another account") })
+    : name;
 }
 
 /** Such as "S1 E2", or nothing for what is no episode. */
 export function episodeNumber({ season, episode, lastEpisode }: Item): string {
   if (!episode) return "";
-  const numbers = lastEpisode ? `${episode}–${lastEpisode}` : episode;
-  return season ? `S${season} E${numbers}` : `Special ${numbers}`;
+  const numbers = lastEpisode ? `${episode}–${lastEpisode}` : `${episode}`;
+  return season
+    ? t("S{season} E{episode}", { season: `${season}`, episode: numbers })
+    : t("Special {episode}", { episode: numbers });
 }
 
 function aboutVideo(item: Item): string {
   const time = length(item.durationMs);
   if (item.role === "episode") return facts(episodeNumber(item), item.series);
-  if (item.role === "extra") return facts("Extra", time);
-  if (item.role === "clip" || item.role === "motion") return facts("Clip", time);
+  if (item.role === "extra") return facts(t("Extra"), time);
+  if (item.role === "clip" || item.role === "motion") return facts(t("Clip"), time);
   const versions = !item.cardId && item.versions && count(item.versions.length, "version");
-  return facts(item.year ?? "Film", versions || item.edition, time);
+  return facts(item.year ?? t("Film"), versions || item.edition, time);
 }
 
 /** The line below an item's title. */
 export function about(item: Item): string {
-  if (item.missing) return facts("Missing", item.artist, item.album);
-  if (item.available === false) return "Drive not connected";
+  if (item.missing) return facts(t("Missing"), item.artist, item.album);
+  if (item.available === false) return t("Drive not connected");
   if (item.kind === "audio") return facts(item.artist, item.album ?? item.albumTitle);
-  if (item.kind === "image") return facts("Photo", item.width && `${item.width} × ${item.height}`);
+  if (item.kind === "image")
+    return facts(t("Photo"), item.width && `${item.width} × ${item.height}`);
   if (item.kind === "video") return aboutVideo(item);
   const children = item.childCount ?? 0;
   switch (item.collection) {
     case "album":
-      return facts(item.audiobook && "Audiobook", item.artist, item.year);
+      return facts(item.audiobook && t("Audiobook"), item.artist, item.year);
     case "artist":
     case "genre":
       return count(children, "album");
@@ -114,16 +138,18 @@ export function about(item: Item): string {
     case "playlist":
     case "playlistFile":
       return facts(
-        item.collection === "playlistFile" && "File",
+        item.collection === "playlistFile" && t("File"),
         item.sharedBy === undefined
-          ? item.shared && "Family"
-          : `From ${item.sharedBy || "the owner"}`,
-        item.rules && "Smart",
+          ? item.shared && t("Family")
+          : item.sharedBy
+            ? t("From {person}", { person: item.sharedBy })
+            : t("From the owner"),
+        item.rules && t("Smart"),
         count(children, "track"),
-        item.missingCount && `${item.missingCount} missing`,
+        item.missingCount && plural(item.missingCount, "{n} missing", "{n} missing"),
         length(item.durationMs),
       );
     default:
-      return facts("Folder", children && count(children, "item"));
+      return facts(t("Folder"), children && count(children, "item"));
   }
 }

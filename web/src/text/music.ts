@@ -2,16 +2,17 @@
 
 import type { Item } from "../api/types";
 import { facts } from "./format";
+import { locale, t } from "../words/words";
 
 type Tagged = Pick<Item, "title" | "disc" | "composer" | "tags">;
 
 /** A date of the form 1994, 1994-03 or 1994-03-12, only as exact as it is tagged. */
-export function taggedDate(text: string, locale?: string): string {
+export function taggedDate(text: string, language = locale): string {
   const [whole, year, month, day] = /^(\d{4})-(\d\d)(?:-(\d\d))?/.exec(text) ?? [];
   const date = new Date(`${year}-${month}-${day ?? "01"}T00:00:00Z`);
   if (!whole || Number.isNaN(date.getTime())) return text;
   const days = day ? "numeric" : undefined;
-  return date.toLocaleDateString(locale, {
+  return date.toLocaleDateString(language, {
     day: days,
     month: "long",
     year: "numeric",
@@ -25,13 +26,30 @@ export function releaseOf({ year, tags = {} }: Pick<Item, "year" | "tags">): str
   const released = releasedate ?? date;
   const isReissue = originaldate && !released.startsWith(originaldate.slice(0, 4));
   return facts(
-    released && (released !== `${year}` || isReissue) && `Released ${taggedDate(released)}`,
-    isReissue && `First released ${taggedDate(originaldate)}`,
+    released &&
+      (released !== `${year}` || isReissue) &&
+      t("Released {date}", { date: taggedDate(released) }),
+    isReissue && t("First released {date}", { date: taggedDate(originaldate) }),
     label,
   );
 }
 
-const roleNames: Record<string, string> = { albumartist: "Album artist", djmixer: "DJ mixer" };
+const roleNames: Record<string, string> = {
+  albumartist: t("Album artist"),
+  djmixer: t("DJ mixer"),
+  arranger: t("Arranger"),
+  artist: t("Artist"),
+  composer: t("Composer"),
+  conductor: t("Conductor"),
+  narrator: t("Narrator"),
+  engineer: t("Engineer"),
+  lyricist: t("Lyricist"),
+  mixer: t("Mixer"),
+  performer: t("Performer"),
+  producer: t("Producer"),
+  remixer: t("Remixer"),
+  writer: t("Writer"),
+};
 
 export function roleName(role: string): string {
   return roleNames[role] ?? role.charAt(0).toUpperCase() + role.slice(1);

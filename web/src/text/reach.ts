@@ -1,5 +1,7 @@
 // Where a login, link or app password works: at the LAN address, the public one, or both.
 
+import { t } from "../words/words";
+
 interface Grant {
   url?: string;
   lanOnly?: boolean;
@@ -7,15 +9,16 @@ interface Grant {
 }
 
 /** For a line in a list. */
-export const lanOnlyNote = ({ lanOnly }: Grant) => lanOnly && "Home network only";
+export const lanOnlyNote = ({ lanOnly }: Grant) => lanOnly && t("Home network only");
 
-export const personNote = ({ person }: { person?: string }) => person && `For ${person}`;
+export const personNote = ({ person }: { person?: string }) =>
+  person && t("For {person}", { person });
 
 /** Says where `url` works, unless that is everywhere. */
 export function reachOf({ url, lanOnly, lanUrl }: Grant): string {
-  if (lanOnly) return "It works only in the home's network.";
+  if (lanOnly) return t("It works only in the home's network.");
   if (url?.startsWith("https:")) return "";
   return lanUrl
-    ? "This address can be reached only in the home's network."
-    : "It works only on the home's computer until phones are let in under Settings.";
+    ? t("This address can be reached only in the home's network.")
+    : t("It works only on the home's computer until phones are let in under Settings.");
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { request } from "../requests/client";
+import { t } from "../words/words";
 
 interface AvatarProps {
   name: string;
@@ -28,7 +29,7 @@ export function Avatar({ name, path, version, isLarge }: AvatarProps) {
   }, [path, version]);
   const style = isLarge ? "avatar large" : "avatar";
   return url ? (
-    <img class={style} src={url} alt={`Picture of ${name}`} />
+    <img class={style} src={url} alt={t("Picture of {name}", { name })} />
   ) : (
     <span class={style} aria-hidden="true">
       {Array.from(name)[0]?.toUpperCase()}

@@ -1,11 +1,23 @@
+import { mdiArrowLeft, mdiChevronLeft, mdiChevronRight } from "@mdi/js";
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import { messageOf } from "../requests/client";
 import { complain } from "../state/notices";
+import { isRightToLeft } from "../words/words";
+
+/** The step through a list that leads to the right. */
+export const rightward = isRightToLeft ? -1 : 1;
+
+/** Arrows point the other way in a mirrored layout. The signs of playback never do. */
+const arrows = [mdiArrowLeft, mdiChevronLeft, mdiChevronRight];
 
 export function Icon({ path }: { path: string }) {
   return (
-    <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+    <svg
+      class={arrows.includes(path) ? "icon arrow" : "icon"}
+      viewBox="0 0 24 24"
+      aria-hidden="true"
+    >
       <path d={path} />
     </svg>
   );
@@ -62,7 +74,13 @@ export function Field({ label, hint, ...input }: FieldProps) {
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input id={id} autocomplete="off" aria-describedby={hint && `${id}-hint`} {...input} />
+      <input
+        id={id}
+        dir="auto"
+        autocomplete="off"
+        aria-describedby={hint && `${id}-hint`}
+        {...input}
+      />
       {hint && <small id={`${id}-hint`}>{hint}</small>}
     </div>
   );
@@ -118,7 +136,7 @@ export function Check({ label, checked, onChange }: CheckProps) {
         checked={checked}
         onChange={(event) => onChange(event.currentTarget.checked)}
       />
-      <span>{label}</span>
+      <span dir="auto">{label}</span>
     </label>
   );
 }

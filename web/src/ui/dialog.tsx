@@ -51,7 +51,7 @@ function Notices() {
         <div class={shown.isFailure ? "notice failed" : "notice"}>
           <p>{shown.text}</p>
           {shown.undo && <Button onClick={shown.undo}>{t("Undo")}</Button>}
-          <Button icon={mdiClose} label="Dismiss" onClick={() => (notice.value = undefined)} />
+          <Button icon={mdiClose} label={t("Dismiss")} onClick={() => (notice.value = undefined)} />
         </div>
       )}
     </div>
@@ -111,9 +111,9 @@ export function Dialog({ title, onKeyDown, children, ...rest }: DialogProps) {
         children
       ) : (
         <div class="sheet-body">
-          <h2>{title}</h2>
+          <h2 dir="auto">{title}</h2>
           {children}
-          <Button icon={mdiClose} label="Close" class="sheet-close" onClick={layer?.close} />
+          <Button icon={mdiClose} label={t("Close")} class="sheet-close" onClick={layer?.close} />
         </div>
       )}
       {isTopmost && <Notices />}
@@ -134,7 +134,7 @@ export async function confirm(
       <p>{text}</p>
       {more}
       <div class="buttons end">
-        <Button onClick={close}>Cancel</Button>
+        <Button onClick={close}>{t("Cancel")}</Button>
         <Button
           class="primary"
           onClick={() => {
@@ -160,7 +160,7 @@ export function askName(
   void openDialog((close) => (
     <Dialog title={title}>
       <Form submit={yes} onSubmit={(read) => use(read("name")).then(close)}>
-        <Field label="Name" name="name" defaultValue={name} required maxLength={256} />
+        <Field label={t("Name")} name="name" defaultValue={name} required maxLength={256} />
       </Form>
     </Dialog>
   ));

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 export function Panel({ title, children }: { title: string; children: ComponentChildren }) {
   return (
     <section class="panel">
-      <h2>{title}</h2>
+      <h2 dir="auto">{title}</h2>
       {children}
     </section>
   );
@@ -22,8 +22,14 @@ export function Entry({ title, about, picture, children }: EntryProps) {
     <li>
       {picture}
       <span class="words">
-        <span class="title">{title}</span>
-        {about && <span class="about">{about}</span>}
+        <span class="title" dir="auto">
+          {title}
+        </span>
+        {about && (
+          <span class="about" dir="auto">
+            {about}
+          </span>
+        )}
       </span>
       {children}
     </li>

@@ -12,6 +12,7 @@ import { useContext, useId, useLayoutEffect, useRef, useState } from "preact/hoo
 import { complain } from "../state/notices";
 import { Button, Icon } from "./controls";
 import { dragRow, type Drag } from "./row_drag";
+import { plural, t } from "../words/words";
 
 export interface RowAction {
   text: string;
@@ -48,7 +49,9 @@ function useSelection({ total, itemAt }: RowEditorProps) {
       if (isOn) next.set(index, itemAt(index)?.id);
       else next.delete(index);
       if (next.size > selectedMax)
-        return complain(`At most ${selectedMax.toLocaleString()} rows can be selected at once.`);
+        return complain(
+          t("At most {number} rows can be selected at once.", { number: selectedMax }),
+        );
     }
     setIds(next);
   };
@@ -93,14 +96,14 @@ function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
     end();
   };
   return (
-    <div class="selection-bar" role="group" aria-label="Selection">
-      <Button icon={mdiClose} label="End the selection" onClick={end} />
+    <div class="selection-bar" role="group" aria-label={t("Selection")}>
+      <Button icon={mdiClose} label={t("End the selection")} onClick={end} />
       <span class="words title" role="status">
-        {indices.length.toLocaleString()} selected
+        {plural(indices.length, "{n} selected", "{n} selected")}
       </span>
       {total <= selectedMax && (
         <Button onClick={() => selection.set(0, total - 1, !isAll)}>
-          {isAll ? "Select none" : "Select all"}
+          {isAll ? t("Select none") : t("Select all")}
         </Button>
       )}
       <div class="selection-actions">
@@ -131,7 +134,9 @@ export function RowEditor(props: RowEditorProps) {
     const item = itemAt(from);
     if (!item || to === from || to < 0 || to >= total) return;
     focus.current = { index: to, id: item.id, selector: ".handle" };
-    announce(`${item.title} is now number ${to + 1} of ${total}.`);
+    announce(
+      t("{title} is now number {number} of {total}.", { title: item.title, number: to + 1, total }),
+    );
     Promise.resolve(onMove?.(from, to)).catch(complain);
   };
   // A drag outlasts many renderings, and the list may have been edited elsewhere meanwhile.
@@ -142,7 +147,7 @@ export function RowEditor(props: RowEditorProps) {
     const id = itemAt(from)?.id;
     void dragRow(element.current, event, from, setDrag).then((to) => {
       if (latest.current.itemAt(from)?.id === id) latest.current.move(from, to);
-      else complain("The list has changed meanwhile. Move the row again.");
+      else complain(t("The list has changed meanwhile. Move the row again."));
     });
   };
   const end = () => {
@@ -160,7 +165,7 @@ export function RowEditor(props: RowEditorProps) {
     <div class="row-editor" ref={element} onKeyDown={onKeyDown}>
       {actions.length > 0 && total > 1 && (
         <Button class="select" pressed={isSelecting} onClick={() => selection.turn(!isSelecting)}>
-          Select
+          {t("Select")}
         </Button>
       )}
       {isSelecting && <SelectionBar editor={editor} end={end} />}
@@ -171,7 +176,7 @@ export function RowEditor(props: RowEditorProps) {
         </div>
       )}
       <span id={hintId} hidden>
-        Drag it, or press the up and down arrow keys.
+        {t("Drag it, or press the up and down arrow keys.")}
       </span>
       <span class="unseen" aria-live="polite">
         {announced}
@@ -192,7 +197,7 @@ function Handle({ editor, index }: { editor: Editor; index: number }) {
     <button
       type="button"
       class="icon-button handle"
-      aria-label={`Move ${editor.itemAt(index)?.title}`}
+      aria-label={t("Move {title}", { title: editor.itemAt(index)?.title })}
       aria-describedby={editor.hintId}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => editor.grab(event, index)}

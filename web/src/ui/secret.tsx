@@ -4,6 +4,7 @@ import { mdiContentCopy } from "@mdi/js";
 import { encode } from "uqr";
 import { tell } from "../state/notices";
 import { Button, Field } from "./controls";
+import { t } from "../words/words";
 
 /** The Clipboard API is missing at the LAN address, which is not a secure context. */
 function copyBySelection(text: string): void {
@@ -20,20 +21,37 @@ function copyBySelection(text: string): void {
   const isCopied = document.execCommand("copy");
   area.remove();
   focused?.focus({ preventScroll: true });
-  if (!isCopied) throw new Error("The browser refused to copy.");
+  if (!isCopied) throw new Error();
 }
 
-export async function copy(label: string, text: string): Promise<void> {
+/** The label of each thing that can be copied, that of its button, and what is said afterwards. */
+const labels = {
+  link: [t("Link"), t("Copy link"), t("Link copied.")],
+  signIn: [t("Sign-in link"), t("Copy sign-in link"), t("Sign-in link copied.")],
+  address: [t("Address"), t("Copy address"), t("Address copied.")],
+  wifi: [
+    t("Address on this wifi"),
+    t("Copy address on this wifi"),
+    t("Address on this wifi copied."),
+  ],
+  vpn: [t("Address in the VPN"), t("Copy address in the vpn"), t("Address in the VPN copied.")],
+  server: [t("Server"), t("Copy server"), t("Server copied.")],
+  user: [t("User"), t("Copy user"), t("User copied.")],
+  password: [t("Password"), t("Copy password"), t("Password copied.")],
+} satisfies Record<string, [string, string, string]>;
+
+export async function copy(text: string, done: string): Promise<void> {
   try {
     if (navigator.clipboard) await navigator.clipboard.writeText(text);
     else copyBySelection(text);
   } catch {
-    throw new Error("This browser does not let the page copy. Select the text and copy it.");
+    throw new Error(t("This browser does not let the page copy. Select the text and copy it."));
   }
-  tell(`${label} copied.`);
+  tell(done);
 }
 
-export function Copyable({ label, text }: { label: string; text: string }) {
+export function Copyable({ what, text }: { what: keyof typeof labels; text: string }) {
+  const [label, action, done] = labels[what];
   return (
     <div class="copyable">
       <Field
@@ -42,11 +60,7 @@ export function Copyable({ label, text }: { label: string; text: string }) {
         readOnly
         onFocus={(event) => event.currentTarget.select()}
       />
-      <Button
-        icon={mdiContentCopy}
-        label={`Copy ${label.toLowerCase()}`}
-        onClick={() => copy(label, text)}
-      />
+      <Button icon={mdiContentCopy} label={action} onClick={() => copy(text, done)} />
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { clock } from "../text/format";
+import { t } from "../words/words";
 
 interface SeekBarProps {
   /** In seconds, as is the duration. */
@@ -23,8 +24,8 @@ export function SeekBar({ position, duration, onSeek }: SeekBarProps) {
       <span class="time">{clock(shown)}</span>
       <input
         type="range"
-        aria-label="Position"
-        aria-valuetext={`${clock(shown)} of ${clock(duration)}`}
+        aria-label={t("Position")}
+        aria-valuetext={t("{time} of {length}", { time: clock(shown), length: clock(duration) })}
         max={duration}
         step="any"
         value={shown}

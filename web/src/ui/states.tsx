@@ -8,13 +8,14 @@ import { onReturn } from "../requests/silence";
 import { useLoad, type Load } from "./use_load";
 import { back } from "../state/router";
 import { Button, Icon } from "./controls";
+import { t } from "../words/words";
 
 export function useTitle(title: string): void {
   useEffect(() => void (document.title = `${title} – Hearth`), [title]);
 }
 
 export function BackButton() {
-  return <Button icon={mdiArrowLeft} label="Back" class="back" onClick={back} />;
+  return <Button icon={mdiArrowLeft} label={t("Back")} class="back" onClick={back} />;
 }
 
 interface HeadingProps {
@@ -29,7 +30,7 @@ export function Heading({ title, isTop, children }: HeadingProps) {
   return (
     <div class="heading">
       {!isTop && <BackButton />}
-      <h1>{title}</h1>
+      <h1 dir="auto">{title}</h1>
       {children && <div class="tools">{children}</div>}
     </div>
   );
@@ -41,13 +42,13 @@ export function Solo({ title, children }: { title: string; children?: ComponentC
   return (
     <main class="solo" tabIndex={-1}>
       <img src="/icon.svg" alt="" width="56" height="56" />
-      <h1>{title}</h1>
+      <h1 dir="auto">{title}</h1>
       {children}
     </main>
   );
 }
 
-export function Loading({ text = "Loading …" }: { text?: string }) {
+export function Loading({ text = t("Loading …") }: { text?: string }) {
   return (
     <p class="loading" role="status">
       <span class="spinner" />
@@ -73,7 +74,7 @@ export function Failure({ error, retry }: { error: unknown; retry?: () => unknow
     <div class="failure" role="alert">
       <Icon path={mdiAlertCircleOutline} />
       <p>{messageOf(error)}</p>
-      {retry && <Button onClick={retry}>Try again</Button>}
+      {retry && <Button onClick={retry}>{t("Try again")}</Button>}
     </div>
   );
 }
@@ -96,7 +97,7 @@ export function Loaded<T>({
 /** A component whose code is fetched when it is first shown. */
 export function lazy<P extends object>(load: () => Promise<FunctionComponent<P>>) {
   // Browsers remember that an import has failed, so only a reload helps.
-  const missing = "This part of the app could not be fetched. Check your connection.";
+  const missing = t("This part of the app could not be fetched. Check your connection.");
   return function Lazy(props: P) {
     const { value, error } = useLoad(async () => ({ Component: await load() }));
     if (error) return <Failure error={missing} retry={() => location.reload()} />;

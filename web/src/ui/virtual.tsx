@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, RefObject } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { rightward } from "./controls";
 import {
   cellTop,
   elementOffset,
@@ -80,7 +81,9 @@ function useViewport(element: RefObject<HTMLElement>, height: number) {
 
 function moveFocus(event: KeyboardEvent, columns: number): void {
   const steps: Record<string, number> = { ArrowUp: -columns, ArrowDown: columns };
-  const by = { ...steps, ...(columns > 1 && { ArrowLeft: -1, ArrowRight: 1 }) }[event.key];
+  const by = { ...steps, ...(columns > 1 && { ArrowLeft: -rightward, ArrowRight: rightward }) }[
+    event.key
+  ];
   const from = (event.target as HTMLElement).closest("li")?.dataset.index;
   if (by === undefined || from === undefined || event.altKey) return;
   const selector = `[data-index="${Number(from) + by}"] :is(a, button)`;
@@ -199,7 +202,11 @@ export function Virtual({ counts, shape, titles, cell, onRange, handle, ...rest 
                 data-index={index}
                 aria-posinset={index + 1}
                 aria-setsize={total}
-                style={{ ...size, top: `${top - view.shift}px`, left: `${column * share}%` }}
+                style={{
+                  ...size,
+                  top: `${top - view.shift}px`,
+                  insetInlineStart: `${column * share}%`,
+                }}
               >
                 {cell(index)}
               </li>
