@@ -37,6 +37,7 @@ import { keeps } from "./store/keeps";
 import { closeDialogs, Overlays } from "./ui/dialog";
 import { Failure, lazy, Loading, Solo } from "./ui/states";
 import { WifiOffer } from "./ui/wifi_offer";
+import { t } from "./words/words";
 import "./styles/base.css";
 import "./styles/layout.css";
 import "./styles/library.css";
@@ -44,6 +45,7 @@ import "./styles/row_editor.css";
 import "./styles/music.css";
 import "./styles/player.css";
 import "./styles/films.css";
+import "./styles/large_text.css";
 
 const FirstRun = lazy(async () => (await import("./settings/first_run")).FirstRun);
 
@@ -56,7 +58,7 @@ function SignedIn() {
     replace("#/");
     if (continues) return;
     // The code may be meant for another person than the one who is signed in.
-    tell("This browser is signed in already. To use the code, first sign out under Settings.");
+    tell(t("This browser is signed in already. To use the code, first sign out under Settings."));
   }, [isAtSignIn]);
   useEffect(
     () => () => {
