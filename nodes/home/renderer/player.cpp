@@ -209,33 +209,51 @@ void Player::hand_over(const Listener& listener) {
   }
 }
 
-void Player::edit(std::uint32_t revision, const ListEdit& change, const Listener& editor,
-                  const Done& done) {
-  submit_for_queue(done, [this, revision, change, login = editor.login](const Done& finish) {
+void Player::on_behalf_of(const Listener& sender, const std::function<void()>& give) {
+  sender_ = std::make_shared<const Listener>(sender);
+  give();
+  sender_.reset();
+}
+
+void Player::edit(std::uint32_t revision, const ListEdit& change, const Done& done) {
+  submit_for_queue(done, [this, revision, change](const Done& finish) {
     const auto& old = queue_.list();
-    const auto list = revision == queue_.revision() ? old.edited(change, shuffle_seed())
-                                                    : Result<TrackList>(stale_revision());
-    const bool is_jump = change.index && !change.ids;
-    if (!list) {
-      finish(list.error());
+    const auto edited = revision == queue_.revision() ? old.edited(change, shuffle_seed())
+                                                      : Result<TrackList>(stale_revision());
+    if (!edited) {
+      finish(edited.error());
       return;
     }
-    const auto& starter = listener().login;
-    recorder_.note_edit(list.value(),
-                        login.account == starter.account && login.person == starter.person);
-    if (list.value().ids.empty()) {
-      stop_as(PlayState::stopped, [this, finish](const Result<void>& stopped) {
-        empty_queue();
-        finish(stopped);
-      });
-    } else if (is_jump || list.value().ids[list.value().index] != queue_.current().id) {
-      change_track(list.value(), is_jump, finish);
-    } else {
-      queue_.set_list(list.value());
-      recorder_.save_queue();
-      review_next(finish);
-    }
+    const auto& list = edited.value();
+    const bool is_jump = change.index && !change.ids;
+    const bool starts =
+        !list.ids.empty() && (is_jump || list.ids[list.index] != queue_.current().id);
+    guard_.admit(list, starts, finish, [this, revision, list, starts, is_jump, finish] {
+      if (revision == queue_.revision()) {  // The collector may have added tracks meanwhile.
+        take_list(list, starts, is_jump, finish);
+      } else {
+        finish(stale_revision());
+      }
+    });
   });
+}
+
+void Player::take_list(const TrackList& list, bool starts, bool must_play, const Done& done) {
+  const auto& editor = guard_.sender().login;
+  const auto& starter = listener().login;
+  recorder_.note_edit(list, editor.account == starter.account && editor.person == starter.person);
+  if (list.ids.empty()) {
+    stop_as(PlayState::stopped, [this, done](const Result<void>& stopped) {
+      empty_queue();
+      done(stopped);
+    });
+  } else if (starts) {
+    change_track(list, must_play, done);
+  } else {
+    queue_.set_list(list);
+    recorder_.save_queue();
+    review_next(done);
+  }
 }
 
 void Player::change_track(const TrackList& list, bool must_play, const Done& done) {
@@ -268,6 +286,7 @@ void Player::pause(const Done& done) {
       finish({});
       return;
     }
+    guard_.note_pause();
     remote_.pause([this, finish](const Result<void>& paused) {
       if (paused) {
         recorder_.save_position();
@@ -283,7 +302,7 @@ void Player::pause(const Done& done) {
 }
 
 void Player::resume(const Done& done) {
-  submit_for_queue(starts_.hold(done), [this](const Done& finish) {
+  submit_for_track(starts_.hold(done), [this](const Done& finish) {
     if (queue_.state() == PlayState::finished) {
       jump(0, std::nullopt, finish);
     } else if (!queue_.is_loaded() ||
@@ -375,6 +394,11 @@ void Player::seek(Millis position, const Done& done) {
 }
 
 void Player::move_to(Millis position, const Done& done) {
+  guard_.admit_start(queue_.list().index, done,
+                     [this, position, done] { move_now(position, done); });
+}
+
+void Player::move_now(Millis position, const Done& done) {
   const auto arrive = [this, position, done] {
     queue_.sought(position, http::EventLoop::now());
     recorder_.save_position();
@@ -399,7 +423,7 @@ void Player::move_to(Millis position, const Done& done) {
 }
 
 void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {
-  submit_for_queue(starts_.hold(done), [this, wishes](const Done& finish) {
+  submit_for_track(starts_.hold(done), [this, wishes](const Done& finish) {
     if (const auto checked = check_wishes(queue_.current(), wishes); !checked) {
       finish(checked);
       return;
@@ -439,12 +463,20 @@ void Player::volume(std::optional<unsigned> level, const media::Reply<unsigned>&
 }
 
 void Player::submit_for_queue(const Done& done, Work work) {
-  commands_.submit(done, [this, run = std::move(work)](const Done& finish) {
+  commands_.submit(done, [this, run = std::move(work),
+                          sender = std::exchange(sender_, nullptr)](const Done& finish) {
+    guard_.begin(sender);
     if (queue_.list().ids.empty()) {
       finish(no_queue_on(renderer().name));
     } else {
       run(finish);
     }
+  });
+}
+
+void Player::submit_for_track(const Done& done, Work work) {
+  submit_for_queue(done, [this, run = std::move(work)](const Done& finish) {
+    guard_.admit_start(queue_.list().index, finish, [run, finish] { run(finish); });
   });
 }
 

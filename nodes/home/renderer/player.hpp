@@ -3,6 +3,7 @@
 #include "nodes/home/media/track_collector.hpp"
 #include "nodes/home/renderer/change_watch.hpp"
 #include "nodes/home/renderer/device.hpp"
+#include "nodes/home/renderer/order_guard.hpp"
 #include "nodes/home/renderer/play_request.hpp"
 #include "nodes/home/renderer/player_errors.hpp"
 #include "nodes/home/renderer/progress_recorder.hpp"
@@ -43,10 +44,12 @@ class Player final {
   /// Makes `listener` the starter of a queue that has stopped, finished or failed, so that nobody
   /// plays it again in another's scope. One that plays or is paused stays with its starter.
   void hand_over(const Listener& listener);
+  /// Calls `give`, whose command is then an order of `sender`. It fails with `not_allowed` if it
+  /// would make an entry play that they may not see.
+  void on_behalf_of(const Listener& sender, const std::function<void()>& give);
   /// Playing is interrupted only if another track becomes the current one.
   /// Errors: `item_changed` unless the queue has this revision, and those of `TrackList::edited`.
-  void edit(std::uint32_t revision, const ListEdit& change, const Listener& editor,
-            const Done& done);
+  void edit(std::uint32_t revision, const ListEdit& change, const Done& done);
   void refresh(const Done& done);
   void pause(const Done& done);
   /// Also continues after a halt, a failure or a takeover.
@@ -108,12 +111,16 @@ class Player final {
   using Described = Result<home::Item>;
 
   void submit_for_queue(const Done& done, Work work);
+  /// For a command that plays the current entry.
+  void submit_for_track(const Done& done, Work work);
   void play_items(const PlayRequest& request, const Done& done);
   void replace_queue(const PlayRequest& request, const media::TrackBatch& batch, const Done& done);
   void collect_more();
+  void take_list(const TrackList& list, bool starts, bool must_play, const Done& done);
   void change_track(const TrackList& list, bool must_play, const Done& done);
   void empty_queue();
   void move_to(Millis position, const Done& done);
+  void move_now(Millis position, const Done& done);
 
   void poll(const Done& done);
   [[nodiscard]] std::optional<Millis> on_idle();
@@ -150,6 +157,8 @@ class Player final {
   NodeId home_;
   PlayQueue queue_;
   ProgressRecorder recorder_{source_, home_, queue_};
+  OrderGuard guard_{source_, home_, queue_};
+  std::shared_ptr<const Listener> sender_;  ///< Set only during `on_behalf_of`.
   /// These two are of a queue that has yet to replace `queue_`.
   std::shared_ptr<media::MediaSource> incoming_source_;
   std::shared_ptr<media::TrackCollector> incoming_;

@@ -54,6 +54,7 @@ void Player::poll(const Done& done) {
 std::optional<Millis> Player::on_idle() {
   const bool was_watched = changes_.is_watched();
   static_cast<void>(version());
+  guard_.forget_ended_pause();
   const bool continues = queue_.is_loaded() && !gapless_next().is_zero() &&
                          untouched_after_track() < untouched_episodes_max;
   remote_.set_overlay({style_, continues, asks_if_watching()});
@@ -262,7 +263,7 @@ void Player::ask_home(const ItemId& id, const media::Reply<home::Item>& reply) {
 
 /// Loads a track for a person, who should hear of an offline home now.
 void Player::jump(std::size_t index, std::optional<Millis> start, const Done& done) {
-  ask_home(queue_.list().ids.at(index), [this, index, start, done](const Described& item) {
+  const auto on_item = [this, index, start, done](const Described& item) {
     if (is_outage(item)) {
       done(item.error());
       return;
@@ -274,7 +275,9 @@ void Player::jump(std::size_t index, std::optional<Millis> start, const Done& do
     skipped_in_a_row_ = 0;
     loads_paused_ = false;
     enter(index, item, start, done);
-  });
+  };
+  guard_.admit_start(index, done,
+                     [this, index, on_item] { ask_home(queue_.list().ids.at(index), on_item); });
 }
 
 /// With a `start`, the current track goes on from there. Without one, a track begins: at its saved

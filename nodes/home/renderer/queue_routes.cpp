@@ -5,12 +5,11 @@
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/renderer/inspection.hpp"
 
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
-#include <set>
 #include <utility>
 
 namespace hearth::renderer {
@@ -20,48 +19,9 @@ namespace {
 constexpr std::uint32_t described_usual = 500;
 constexpr std::uint32_t described_max = 2000;
 
-using IdSet = std::set<ItemId>;
-
-/// Inspection asks a caller's source about many entries, several at a time.
-struct Inspection : std::enable_shared_from_this<Inspection> {
-  static constexpr std::size_t questions_max = 32;
-
-  std::shared_ptr<media::MediaSource> source;
-  NodeId home;
-  IdSet unasked;
-  IdSet to_describe;
-  std::map<ItemId, home::Item> described;
-  IdSet hidden;  ///< They are deleted, outside the caller's scope, or no files.
-  std::size_t open = 0;
-  std::function<void(const Inspection&, const Result<void>&)> done;
-
-  Inspection(const Listener& listener, const Player& player)
-      : source(player.source().view_of({player.home_id(), listener.login})),
-        home(player.home_id()) {}
-
-  void run() {
-    for (; done && open < questions_max && !unasked.empty(); ++open) {
-      const auto id = unasked.extract(unasked.begin()).value();
-      source->show(home, id,
-                   [self = shared_from_this(), id](const auto& item) { self->take(id, item); });
-    }
-    if (done && open == 0) {
-      std::exchange(done, nullptr)(*this, {});
-    }
-  }
-
-  void take(const ItemId& id, const Result<home::Item>& item) {
-    --open;
-    if (is_outage(item) && done) {
-      std::exchange(done, nullptr)(*this, item.error());
-    } else if (!item || item.value().kind == home::ItemKind::container) {
-      hidden.insert(id);
-    } else if (to_describe.contains(id)) {
-      described.emplace(id, item.value());
-    }
-    run();
-  }
-};
+std::shared_ptr<Inspection> inspection_by(const Listener& listener, const Player& player) {
+  return std::make_shared<Inspection>(player.source(), player.home_id(), listener.login);
+}
 
 nlohmann::ordered_json ids_json(const std::vector<ItemId>& ids, const IdSet& hidden) {
   auto json = nlohmann::ordered_json::array();
@@ -106,12 +66,13 @@ Result<ListEdit> checked_edit(ListEdit edit, const TrackList& old, const IdSet& 
 /// is looked up each time, because a screen may end while the home answers.
 void carry_out_edit(const Caller& caller, RendererService& renderers, const std::string& output,
                     std::uint32_t revision, const ListEdit& edit) {
-  const auto* player = renderers.known_player(caller.listener, output);
+  auto* player = renderers.known_player(caller.listener, output);
   if (player == nullptr) {
     caller.refuse(screen_has_ended());
     return;
   }
-  const auto inspection = std::make_shared<Inspection>(player->listener(), *player);
+  player->hand_over(caller.listener);
+  const auto inspection = inspection_by(player->listener(), *player);
   if (edit.ids && player->listener().login.id != caller.listener.login.id) {
     inspection->unasked = {edit.ids->begin(), edit.ids->end()};
     for (const auto& id : player->queue().list().ids) {
@@ -127,10 +88,11 @@ void carry_out_edit(const Caller& caller, RendererService& renderers, const std:
       caller.refuse({ErrorCode::not_allowed,
                      "whoever started this queue does not see that folder: use Play instead"});
     } else {
-      still_there->edit(revision, edit, caller.listener,
-                        [caller, still_there](const Result<void>& edited) {
-                          caller.answer(*still_there, edited);
-                        });
+      const Done answer = [caller, still_there](const Result<void>& edited) {
+        caller.answer(*still_there, edited);
+      };
+      still_there->on_behalf_of(caller.listener,
+                                [&] { still_there->edit(revision, edit, answer); });
     }
   };
   inspection->run();
@@ -152,7 +114,7 @@ void show_queue(Player& player, const Caller& caller) {
   for (std::size_t at = offset.value(); at < list.ids.size() && page.size() < limit.value(); ++at) {
     page.push_back(list.ids[at]);
   }
-  const auto inspection = std::make_shared<Inspection>(caller.listener, player);
+  const auto inspection = inspection_by(caller.listener, player);
   inspection->to_describe = {page.begin(), page.end()};
   // No id is secret from the owner, which spares a gateway a question for each entry.
   const bool is_owner = home::rights_of(caller.listener.login).is_owner();
@@ -212,7 +174,7 @@ void change_queue(Player& player, const Caller& caller, RendererService& rendere
                               : stale_revision());
     return;
   }
-  const auto inspection = std::make_shared<Inspection>(caller.listener, player);
+  const auto inspection = inspection_by(caller.listener, player);
   const auto ids = edit.value().ids.value_or(std::vector<ItemId>{});
   inspection->unasked = {ids.begin(), ids.end()};
   const bool keeps_hidden = inspection->unasked.erase(ItemId{}) != 0;

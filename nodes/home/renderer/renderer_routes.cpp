@@ -40,11 +40,19 @@ using ReadOrder = std::function<Result<Order>(const Caller&)>;
 template <class Command, class... Arguments>
 Order order_to(Command command, const Arguments&... arguments) {
   return {[command, arguments...](Player& player, const Caller& caller) {
-    if (caller.exchange->request().method != "GET") {
+    const auto starter = player.listener();
+    const bool is_order = caller.exchange->request().method != "GET";
+    if (is_order) {
       player.hand_over(caller.listener);
     }
-    (player.*command)(arguments...,
-                      [&player, caller](const Result<void>& done) { caller.answer(player, done); });
+    const Done answer = [&player, caller, starter, is_order,
+                         revision = player.queue().revision()](const Result<void>& done) {
+      if (is_order && !done && player.queue().revision() == revision) {
+        player.hand_over(starter);  // A refused order leaves the queue with whom it was.
+      }
+      caller.answer(player, done);
+    };
+    player.on_behalf_of(caller.listener, [&] { (player.*command)(arguments..., answer); });
   }};
 }
 
@@ -259,7 +267,6 @@ void add_renderer_routes(http::Router& router, RendererService& renderers, const
     return [order](const Caller& /*caller*/) { return order; };
   };
   const auto change = [&renderers](Player& player, const Caller& caller) {
-    player.hand_over(caller.listener);
     change_queue(player, caller, renderers);
   };
   add("GET", "", [&renderers](const Caller& caller) { return read_status(renderers, caller); });

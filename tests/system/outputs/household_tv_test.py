@@ -14,6 +14,7 @@ from cluster import PROGRAM, free_port, padded_film, wait_for
 from ffmpeg_tools import make
 from outputs import upnp
 from outputs.dlna_site import Home
+from outputs.limited_orders import LimitedOrderTests
 from outputs.screen_test import Page
 from outputs.tv_site import H264
 from suite import PATIENCE
@@ -74,7 +75,7 @@ class Address:
 
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
-class HouseholdTvTest(StreamTest):
+class HouseholdTvTest(LimitedOrderTests, StreamTest):
     @classmethod
     def setUpClass(cls):
         cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
@@ -197,6 +198,22 @@ class HouseholdTvTest(StreamTest):
         return self.public.json(f"/api/v1/renderers/{page.id}/play", phone, "POST",
                                 {"home": self.home_id, "item": self.item(title), **more})
 
+    HIDDEN, OPEN = "Diary", ("Anchor", "Ferry")
+    tv = None
+
+    def queue_up(self, titles, **more):
+        if self.tv is None:
+            self.tv = self.add_tv()
+            self.addCleanup(self.home.run, "screen", "end", self.tv.id)
+        items = [self.item(title) for title in titles]
+        self.public.json(f"/api/v1/renderers/{self.tv.id}/play", self.sign_in(), "POST",
+                         {"home": self.home_id, "items": items, "resume": False, **more})
+
+    def call_output(self, phone, method, verb, body):
+        url = f"/api/v1/renderers/{self.tv.id}{verb}"
+        with self.public.open(url, phone, method, body) as answer:
+            return answer.status, json.load(answer)
+
     def stop_by_key(self, page):
         page.report(key="stop")
         wait_for("the stop", lambda: not page.orders["track"])
@@ -230,7 +247,7 @@ class HouseholdTvTest(StreamTest):
         player = f"/api/v1/renderers/{page.id}"
         self.play_from(owner, page, "Diary")
         with self.public.open(f"{player}/tracks", eve, "POST", {"subtitles": "9"}) as answer:
-            self.assertEqual(json.load(answer)["detail"], 'what is to play has no subtitles "9"')
+            self.assertEqual((answer.status, "Diary" in answer.read().decode()), (403, False))
         self.public.json(f"{player}/stop", owner, "POST")
         with self.public.open(f"{player}/resume", eve, "POST") as answer:
             self.assertEqual(answer.status, 404)

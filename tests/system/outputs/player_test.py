@@ -13,6 +13,7 @@ import unittest
 from access.access_test import token_in
 from cluster import timed, wait_for
 from outputs import player_rules
+from outputs.limited_orders import RendererOrderTests
 from outputs.player_rules import RULES
 from outputs.screen_test import Page, ScreenSite
 from outputs.tv_site import ScriptedRenderer
@@ -469,7 +470,7 @@ class ScreenPlayerTest(AllTests, PlayerSite):
             self.assertNotIn(self.ids[title], told)
 
 
-class RendererPlayerTest(sweep(OutputTests, AllTests), PlayerSite):
+class RendererPlayerTest(sweep(OutputTests, AllTests), RendererOrderTests, PlayerSite):
     kind = "renderer"
 
     def setUp(self):
@@ -484,10 +485,6 @@ class RendererPlayerTest(sweep(OutputTests, AllTests), PlayerSite):
         self.output.play_mode = "REPEAT_ALL"
         self.start("Tones")
         self.assertEqual(self.output.play_mode, "NORMAL")
-
-    def sign_in_limited(self, name):
-        self.home.run("person", "add", name, "--folder", "Music")
-        return self.sign_in("--person", name)
 
     def test_a_limited_person_keeps_entries_that_they_cannot_see(self):
         ben = self.sign_in_limited("Ben")
