@@ -98,6 +98,7 @@ struct ScanWalked {
   bool is_emptied = false;  ///< The media folder has no media, and no deletion explains that.
   /// Those `replaced` files in replaced folders that are no copies of what was there.
   std::vector<ItemId> rewritten = {};
+  bool leads_outside = false;  ///< The media folder was not read: see `ScannerOptions`.
 };
 
 /// Some findings of a run. The machine answers each with `ContinueScan`, once durable, so that at
@@ -209,7 +210,6 @@ struct StartScan {
   std::vector<std::pair<ItemId, KnownFile>> known;
   ScanScope scope = {};
   bool is_requested = true;  ///< Somebody waits for it, so it does not wait for files to settle.
-  bool lists_root = false;   ///< The media folder is an item itself.
 };
 
 /// The findings of this run so far are durable: send the next batch.

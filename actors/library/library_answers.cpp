@@ -78,6 +78,16 @@ PersonalNotice play_notice(const ChangePersonal& play, const LibraryCaller& call
           play.at_ms > 0 && play.index == static_cast<std::uint32_t>(PlayTime::began)};
 }
 
+/// Tells whoever awaits a scan that it waits for room. The problems of the last one give way.
+void note_wait_for_room(const std::vector<std::string>& folders, ScanShown& scan) {
+  constexpr std::size_t named_max = 16;
+  scan.problems_left_out += std::exchange(scan.problems, {}).size();
+  for (std::size_t i = 0; i < std::min(folders.size(), named_max); ++i) {
+    scan.problems.push_back({Bytes(folders[i].begin(), folders[i].end()), "disk_full"});
+  }
+  std::ranges::sort(scan.problems, {}, &ScanProblem::path);
+}
+
 }  // namespace
 
 /// A change or a list waits for the relinking. A file is shown with the marks that it has so far.
@@ -185,6 +195,9 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   auto scan = shown();
   count_playlist_files(index_.items(view), scan);
   add_rule_problems(index_.items(view), scan);
+  if (is_disk_full_ && scan_.is_awaited()) {
+    note_wait_for_room(catalogue_.media_folders(), scan);
+  }
   return LibraryAnswer(std::move(scan));
 }
 
@@ -243,14 +256,15 @@ Result<FolderFound> LibraryMachine::find_folder(const FindFolder& query,
                            ? walk(query.path)
                            : Error{ErrorCode::not_allowed, "a guest may not look up paths"};
     const auto entry = found ? view.look_up(found.value()) : found.error();
-    return entry ? Result<FolderFound>(
-                       FolderFound{folders_.id_of(found.value()), path_of(entry.value(), view)})
+    return entry ? Result<FolderFound>(FolderFound{folders_.id_of(found.value()),
+                                                   path_of(entry.value(), view), found.value()})
                  : entry.error();
   }
   const auto* place = folders_.find(query.folder);
   const auto entry = place == nullptr ? std::nullopt : view.find(*place);
   return !entry ? Error{ErrorCode::folder_unknown, "no such folder is there now"}
-                : Result<FolderFound>(FolderFound{query.folder, path_of(*entry, view)});
+                : Result<FolderFound>(
+                      FolderFound{query.folder, path_of(*entry, view), entry->item.id});
 }
 
 /// Nothing if `path` is in no media folder.
@@ -265,10 +279,7 @@ std::optional<Result<ItemId>> LibraryMachine::folder_on_disk(const std::string& 
     if (slot != no_slot && store.at(slot).is_folder()) {
       return Result<ItemId>(store.at(slot).id);
     }
-    return Result<ItemId>(
-        path == folder && catalogue_.media_folders().size() == 1
-            ? Error{ErrorCode::value_invalid, "this folder is the whole library"}
-            : Error{ErrorCode::folder_unknown, "no folder with media has this path"});
+    return Result<ItemId>(Error{ErrorCode::folder_unknown, "no folder with media has this path"});
   }
   return std::nullopt;
 }
@@ -287,10 +298,15 @@ Result<ItemId> LibraryMachine::walk(std::string_view path) const {
       continue;
     }
     const auto& store = catalogue_.store();
-    auto folders = store.children(at);
-    std::erase_if(folders, [&](Slot slot) { return !store.at(slot).is_folder(); });
-    const auto named =
-        match_by_name(folders, title, [&](Slot slot) { return store.at(slot).title(); });
+    const auto named_in = [&](const ItemId& parent) {
+      auto folders = store.children(parent);
+      std::erase_if(folders, [&](Slot slot) { return !store.at(slot).is_folder(); });
+      return match_by_name(folders, title, [&](Slot slot) { return store.at(slot).title(); });
+    };
+    auto named = named_in(store.parent_within(at));
+    if (named.empty() && at.is_zero()) {
+      named = named_in(lone_folder_parent);
+    }
     if (named.size() > 1) {
       return Error{ErrorCode::value_invalid, "several folders have this path"};
     }

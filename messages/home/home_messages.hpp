@@ -111,6 +111,7 @@ struct FolderFound {
   static constexpr MessageKind kind = MessageKind::folder_found;
   FolderId folder;
   std::string path;
+  ItemId item = {};  ///< Zero from a home of an earlier release.
   friend bool operator==(const FolderFound&, const FolderFound&) = default;
 };
 

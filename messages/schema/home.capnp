@@ -90,6 +90,7 @@ struct FindFolder $Codec.message {
 struct FolderFound $Codec.message {
   folder @0 :Data $Codec.id("FolderId");
   path @1 :Text $Codec.max("limits::path_bytes_max");
+  item @2 :Data $Codec.id("ItemId") $Codec.omitEmpty;
 }
 
 struct BrowseItems $Codec.message {

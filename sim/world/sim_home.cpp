@@ -101,7 +101,7 @@ void SimHome::next_batch(Scan& scan) {
   while (scan.next < scan.files.size() && batch.probed.size() < batch_files) {
     const auto& file = scan.files[scan.next++];
     auto above = folders_above(file.path);
-    if (scan.order.lists_root) {
+    if (media_.roots().size() > 1) {
       above.insert(above.begin(), "");
     }
     std::erase_if(above, [&scan](const auto& each) { return !scan.folders.insert(each).second; });

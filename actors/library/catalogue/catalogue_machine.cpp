@@ -135,12 +135,12 @@ ScanOutcome CatalogueMachine::decide(const ScanFinished& finished, const ScanSco
     const auto& entry = store_.at(slot);
     const auto& folder = store_.text(entry.folder);
     const auto is_needed = [&] {
-      return entry.is_folder() ? needed.contains(entry.id) || holds_unscanned(entry.id)
+      const auto within = entry.name().empty() && media_folders_.size() == 1 ? ItemId{} : entry.id;
+      return entry.is_folder() ? needed.contains(within) || holds_unscanned(within)
                                : store_.is_unavailable(slot);
     };
-    if (!is_ours(folder) || (entry.name().empty() && media_folders_.size() == 1) ||
-        !(is_seen(store_.place_id(slot)) || is_needed() ||
-          is_unreadable(folder, store_.path(slot)))) {
+    if (!is_ours(folder) || !(is_seen(store_.place_id(slot)) || is_needed() ||
+                              is_unreadable(folder, store_.path(slot)))) {
       outcome.events.push_back(ItemRemoved{entry.id});
       outcome.removed += entry.is_media() ? 1U : 0U;
       continue;
@@ -196,7 +196,7 @@ std::set<ItemId> CatalogueMachine::drop_settled(
 
 void CatalogueMachine::decide_on(const FileProbed& probed, WallTime now,
                                  ScanOutcome& outcome) const {
-  if (!is_ours(probed.file.folder) || is_hidden(probed.file)) {
+  if (!is_ours(probed.file.folder)) {
     return;
   }
   const auto id =
@@ -298,16 +298,13 @@ bool CatalogueMachine::is_ours(const std::string& folder) const {
   return std::ranges::find(media_folders_, folder) != media_folders_.end();
 }
 
-bool CatalogueMachine::is_hidden(const FileSeen& file) const {
-  return file.path.empty() && media_folders_.size() == 1;
-}
-
 ItemId CatalogueMachine::parent_of(const std::string& folder, const std::string& path) const {
   const auto above = split_path(path).first;
-  if (path.empty() || (above.empty() && media_folders_.size() == 1)) {
-    return {};
+  const bool is_alone = media_folders_.size() == 1;
+  if (path.empty()) {
+    return is_alone ? lone_folder_parent : ItemId{};
   }
-  return id_at(folder, above);
+  return above.empty() && is_alone ? ItemId{} : id_at(folder, above);
 }
 
 ItemId CatalogueMachine::id_at(std::string_view folder, std::string_view path) const {

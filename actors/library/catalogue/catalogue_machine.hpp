@@ -29,7 +29,7 @@ struct ScanOutcome {
 
 /// Pure: `decide` changes nothing, `apply` cannot fail.
 ///
-/// With one media folder its content stands at the root and the folder itself is no item; with
+/// With one media folder its content stands at the root and the folder itself is in no list; with
 /// several, each is a container at the root. An id once given stays known when its file goes
 /// (gone, not unknown) and is alive again, with its first date, when the file comes back.
 class CatalogueMachine {
@@ -71,7 +71,6 @@ class CatalogueMachine {
 
  private:
   [[nodiscard]] ItemId id_at(std::string_view folder, std::string_view path) const;
-  [[nodiscard]] bool is_hidden(const FileSeen& file) const;
   [[nodiscard]] ItemId parent_of(const std::string& folder, const std::string& path) const;
   [[nodiscard]] CatalogueEntry entry_of(const FileProbed& probed, const ItemId& id,
                                         WallTime now) const;

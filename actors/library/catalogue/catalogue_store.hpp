@@ -109,6 +109,9 @@ struct StoredFields {
   DiskState disk;
 };
 
+/// The parent of a home's only media folder. It is no item, so no folder lists that one. Stored.
+inline constexpr ItemId lone_folder_parent{{0xFF, 0xFF, 0xFF, 0xFF}};
+
 /// A `CatalogueEntry` as it is kept in memory. `CatalogueStore::text` resolves its text ids.
 struct StoredEntry : StoredFields {
   std::unique_ptr<char[]> own_texts;   ///< Name, title, keywords, tags. Null: the slot is free.
@@ -134,6 +137,8 @@ struct StoredEntry : StoredFields {
   [[nodiscard]] bool is_cue_track() const { return lists && lists->cue && !is_disc_image(); }
   [[nodiscard]] bool is_playlist() const { return collection == Collection::playlist_file; }
   [[nodiscard]] bool is_folder() const { return kind == ItemKind::container && !is_playlist(); }
+  /// Whether it is the only media folder. Its content stands at the root in its place.
+  [[nodiscard]] bool is_lone_folder() const { return parent == lone_folder_parent; }
   [[nodiscard]] bool is_media() const { return kind != ItemKind::container && !is_playlist(); }
 };
 
@@ -200,6 +205,11 @@ class CatalogueStore {
   [[nodiscard]] Slot find(std::string_view folder, std::string_view path) const;
   /// In no particular order. A zero `parent` is the root.
   [[nodiscard]] std::vector<Slot> children(const ItemId& parent) const;
+  /// The `parent` that the entries in `folder` have, which is the root for the only media folder.
+  [[nodiscard]] ItemId parent_within(const ItemId& folder) const {
+    const auto slot = find(folder);
+    return slot != no_slot && at(slot).is_lone_folder() ? ItemId{} : folder;
+  }
   /// The entries of every media folder that are in `directory` or below it, in no particular order.
   [[nodiscard]] std::vector<Slot> below(std::string_view directory) const;
   /// All slots that are in use, ascending.

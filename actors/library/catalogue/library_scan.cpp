@@ -176,7 +176,7 @@ void LibraryScan::begin_run(Folder& folder, ScanStep& step) {
         known.empty() ? not_scanned_yet : first_scan_of(scope.folder, step.catalogue.store());
   }
   step.commands.emplace_back(
-      StartScan{last_run_, std::move(known), std::move(scope), is_requested, folders_.size() > 1});
+      StartScan{last_run_, std::move(known), std::move(scope), is_requested});
 }
 
 void LibraryScan::end_run(Folder& folder) {
@@ -311,7 +311,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
   folder->missing.take(run.scope, walked, step.catalogue);
   moves_.begin(walked, store);
   if (had_absent && !folder->missing.is_empty() && store.find(path, "") == no_slot) {
-    FileProbed root;  // A second media folder may have been added while this one is away.
+    FileProbed root;  // An earlier release made no item of a home's only media folder.
     root.file = {path, {}, true};
     root.item.title = display_name(split_path(path).second);
     put(run, std::move(root), step);

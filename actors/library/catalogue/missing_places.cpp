@@ -68,7 +68,7 @@ void MissingPlaces::take(const ScanScope& scope, ScanWalked& walked, CatalogueMa
     catalogue.set_unavailable(slot, is_missing);
   }
   if (unreadable.contains(std::string())) {
-    reasons_[""] = "unreadable";
+    reasons_[""] = walked.leads_outside ? "not_allowed" : "unreadable";
   }
 }
 
@@ -88,7 +88,8 @@ void MissingPlaces::publish(const std::string& folder, const CatalogueStore& sto
     }
   }
   std::erase_if(shown_, [](const auto& place) {
-    return place.second.items == 0 && place.second.reason != "unreadable";
+    return place.second.items == 0 && place.second.reason != "unreadable" &&
+           place.second.reason != "not_allowed";
   });
   const auto announce = [&](LibraryNotice::Kind kind, const auto& these, const auto& except) {
     for (const auto& [path, place] : these) {

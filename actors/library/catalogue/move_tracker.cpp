@@ -37,7 +37,7 @@ ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueS
 /// Whether most of a folder's children are where they were. `changed` is sorted.
 bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed,
                         const CatalogueStore& store) {
-  auto children = store.children(folder);
+  auto children = store.children(store.parent_within(folder));
   std::erase_if(children, [&](Slot child) { return store.at(child).is_cue_track(); });
   const auto kept = std::ranges::count_if(children, [&](Slot child) {
     return !store.is_unavailable(child) && !std::ranges::binary_search(changed, store.at(child).id);
@@ -57,7 +57,7 @@ bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
   const bool has_inode = listed.disk.key % 2 == 1 || found.disk.key % 2 == 1;
   std::size_t files = 0;
   std::size_t kept = 0;
-  for (auto below = store.children(listed.id); !below.empty();) {
+  for (auto below = store.children(store.parent_within(listed.id)); !below.empty();) {
     const auto& entry = store.at(below.back());
     below.pop_back();
     if (entry.is_folder()) {

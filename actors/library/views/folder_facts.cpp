@@ -108,7 +108,8 @@ bool FolderFacts::advance(const CatalogueStore& store, const LibraryScope& scope
 
 FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibraryScope& scope,
                                     const ItemId& folder) {
-  const auto own = store.find(folder);
+  const auto within = store.parent_within(folder);
+  const auto own = store.find(within);
   const auto [cached, is_new] = facts_.try_emplace(own);
   auto& facts = cached->second;
   if (!is_new) {
@@ -119,7 +120,7 @@ FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibrarySc
     return std::tuple(store.at(slot).kind, store.at(slot).name());
   };
   auto& subfolders = facts.first_subfolders;
-  for (const auto slot : store.children(folder)) {
+  for (const auto slot : store.children(within)) {
     if (!store.is_in(scope, slot)) {
       continue;  // The folder has moved into the scope, so far without this child.
     }
@@ -156,7 +157,7 @@ bool FolderFacts::has_track_order(const CatalogueStore& store, const LibraryScop
                                   const ItemId& folder) {
   auto& known = of(store, scope, folder).has_track_order;
   if (!known) {
-    auto children = store.children(folder);
+    auto children = store.children(store.parent_within(folder));
     std::erase_if(children, [&](Slot slot) { return !splits_.is_listed(store, slot); });
     known = are_numbered_albums(store, children);
   }

@@ -401,7 +401,7 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
     list.by_track = choice.by_track
                         ? *choice.by_track
                         : items.index().folders().has_track_order(items.store(), view.scope(), id);
-    list.source = folder_source(items, id, list.by_track);
+    list.source = folder_source(items, items.store().parent_within(id), list.by_track);
     list.name = list.by_track ? "by track " : "by name ";
   }
   list.name.append(to_text(id)).append(sort_name(choice.sort));

@@ -42,8 +42,13 @@ Item LibraryView::shown(Slot slot) const {
   auto item = store().item(slot);
   item.details.film.viewing = {};  // It is the owner's, and guests may see the video.
   const auto& entry = store().at(slot);
-  if (!scope_.contains(store().text(entry.folder), store().text(entry.directory))) {
+  if (entry.is_lone_folder() ||
+      !scope_.contains(store().text(entry.folder), store().text(entry.directory))) {
     item.parent = {};
+  } else if (item.parent.is_zero() && !entry.name().empty() && !scope_.is_all()) {
+    // Somebody who was given the only media folder sees it as a folder, as if there were several.
+    const auto top = store().find(store().text(entry.folder), "");
+    item.parent = top == no_slot ? item.parent : store().at(top).id;
   }
   if (!has_cover(store(), scope_, entry)) {
     item.art_extension.clear();

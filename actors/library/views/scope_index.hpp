@@ -60,7 +60,7 @@ class ScopeIndex {
   [[nodiscard]] bool has(Ref ref) const { return ref.is_entry() && stamps_.get(ref.slot()) != 0; }
   /// Whether lists may hold this entry of the scope.
   [[nodiscard]] bool lists(const CatalogueStore& store, Slot slot) const {
-    return folders_.splits().is_listed(store, slot);
+    return folders_.splits().is_listed(store, slot) && !store.at(slot).is_lone_folder();
   }
   /// A hash of the entries and their availability. It is the same after a restart.
   [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }

@@ -175,6 +175,11 @@ Result<Json> wait_for_scan(const ApiClient& api, const std::string& home, std::u
       if (number_at(scan.value(), "finished") >= run) {
         return scan;
       }
+      if (const auto problems = list_at(scan.value(), "problems");
+          !problems.empty() && text_at(problems.front(), "reason") == "disk_full") {
+        return Error{ErrorCode::disk_full,
+                     "the home's disk is full: free some space there, and the scan goes on"};
+      }
       bar.show(number_at(scan.value(), "done"), number_at(scan.value(), "total"));
     } else if (now - heard_at > scan_silence_max ||
                kind_of(scan.error().code) != ErrorKind::transient) {

@@ -133,7 +133,11 @@ void show_folder(const ApiContext& context, const ExchangePtr& exchange, const P
     return;
   }
   const auto show = [](const home::FolderFound& found) {
-    return ok({{"id", to_text(found.folder)}, {"path", found.path}});
+    nlohmann::ordered_json json{{"id", to_text(found.folder)}, {"path", found.path}};
+    if (!found.item.is_zero()) {
+      json["item"] = to_text(found.item);
+    }
+    return ok(json);
   };
   context.library.find_folder(home.value(), question.value(),
                               answering<home::FolderFound>(exchange, show));

@@ -30,7 +30,9 @@
 #include "nodes/home/roles/lan_services.hpp"
 #include "nodes/home/roles/sleep_inhibitor.hpp"
 #include "nodes/home/scan/scanner.hpp"
+#include "nodes/home/setup/folder_picker.hpp"
 
+#include <algorithm>
 #include <future>
 #include <optional>
 #include <unistd.h>
@@ -65,6 +67,12 @@ home::ScannerOptions scanner_options(const HomeOptions& options) {
   scan.progress_bar = !options.node.is_embedded && ::isatty(STDERR_FILENO) != 0;
   scan.follow_symlinks = options.follow_symlinks;
   scan.sweep_period = options.sweep_period;
+  scan.leads_outside = [data = options.node.data, given = options.media_roots,
+                        are_fixed = !fixing_origin(options.media_roots_origin).empty()](
+                           const std::filesystem::path& folder) {
+    return std::ranges::count(added_folders(data), folder) != 0 &&
+           setup::leads_out_of_roots(folder, are_fixed ? given : media_roots(data));
+  };
   return scan;
 }
 

@@ -37,8 +37,12 @@ class FolderScanner {
         mailbox_(mailbox),
         watcher_(folder),
         drives_(folder),
-        context_{ledger_, watcher_, hub.options.follow_symlinks,
-                 [this] { return is_interrupted(); }, hub.options.lookup.get()} {}
+        context_{ledger_,
+                 watcher_,
+                 hub.options.follow_symlinks,
+                 [this] { return is_interrupted(); },
+                 hub.options.lookup.get(),
+                 hub.options.leads_outside} {}
 
   void work() {
     while (!mailbox_.is_stopped) {

@@ -66,8 +66,9 @@ class Walk {
         origins_(order, context.watcher) {}
 
   Findings run() {
-    visit(nullptr, {}, nullptr);
     auto& walked = found_.walked;
+    walked.leads_outside = context_.leads_outside && context_.leads_outside(root_);
+    walked.leads_outside ? unreadable({}) : visit(nullptr, {}, nullptr);
     confirm_moves(found_, is_present_);
     for (std::size_t i = 0; i < is_present_.size(); ++i) {
       if (!is_present_[i] && !order_.known[i].second.rejected) {
@@ -197,17 +198,15 @@ class Walk {
       content += first.stx_size;
     }
     folder.disk.key = disk_key(status, folder, content);
-    if (parent != nullptr || order_.lists_root) {
-      const auto* known = look_up(item_id_of(root_, path));
-      note_key(known, folder.disk.key);
-      folder.is_known = known != nullptr;
-      // Substitute keys are even, and change with a folder's content.
-      folder.is_replaced = (parent != nullptr && parent->is_replaced) ||
-                           (known != nullptr && known->disk.key != folder.disk.key &&
-                            (known->disk.key % 2 == 1 || folder.disk.key % 2 == 1));
-      folder.is_unchanged = known != nullptr && known->disk == folder.disk;
-      has_content_ = has_content_ || (parent != nullptr && folder.is_unchanged);
-    }
+    const auto* known = look_up(item_id_of(root_, path));
+    note_key(known, folder.disk.key);
+    folder.is_known = known != nullptr;
+    // Substitute keys are even, and change with a folder's content.
+    folder.is_replaced = (parent != nullptr && parent->is_replaced) ||
+                         (known != nullptr && known->disk.key != folder.disk.key &&
+                          (known->disk.key % 2 == 1 || folder.disk.key % 2 == 1));
+    folder.is_unchanged = known != nullptr && known->disk == folder.disk;
+    has_content_ = has_content_ || (parent != nullptr && folder.is_unchanged);
     return folder;
   }
 

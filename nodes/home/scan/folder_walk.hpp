@@ -78,6 +78,7 @@ struct WalkContext {
   bool follow_symlinks = false;
   std::function<bool()> stopped;  ///< Asked for every name.
   FilmLookup* lookup = nullptr;
+  std::function<bool(const std::string&)> leads_outside = {};  ///< As in `ScannerOptions`.
 };
 
 /// Compares the scope of `order`, which must outlive the result, with what is known of it.

@@ -313,7 +313,7 @@ void ScanRun::show_folders(FoundFolder* folder) {
 }
 
 void ScanRun::report_folder(FoundFolder& folder) {
-  if (std::exchange(folder.is_unchanged, true) || (folder.path.empty() && !order_.lists_root)) {
+  if (std::exchange(folder.is_unchanged, true)) {
     return;
   }
   auto& probed = batch_.probed.emplace_back();

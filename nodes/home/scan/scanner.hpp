@@ -28,6 +28,9 @@ struct ScannerOptions {
   /// A sweep of that default also waits for `Scanner::note_use`, so that idle disks can sleep.
   std::optional<Millis> sweep_period = {};
   std::shared_ptr<FilmLookup> lookup = {};  ///< Null: only the files in media folders count.
+  /// Whether a media folder has become a link to a place that may not be served. It then counts as
+  /// missing. Each run asks first, on the folder's thread.
+  std::function<bool(const std::string& folder)> leads_outside = {};
 };
 
 /// Each media folder gets a thread with its first `StartScan`, and is watched from then on. One

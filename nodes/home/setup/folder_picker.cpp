@@ -304,6 +304,12 @@ bool is_below_roots(const fs::path& folder, const Folders& roots) {
          is_below_real_roots(folder, roots);
 }
 
+bool leads_out_of_roots(const fs::path& folder, const Folders& roots) {
+  // The roots may be on disks that sleep or hang, so they are looked at only for a link.
+  const auto real = real_path(folder);
+  return real != folder && is_below_roots(folder, roots) && !is_below_real_roots(real, roots);
+}
+
 Result<FolderListing> list_below_roots(const std::string& typed, const Folders& roots,
                                        const OwnFolders& own) {
   if (typed.empty()) {

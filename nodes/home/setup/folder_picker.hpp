@@ -87,6 +87,9 @@ struct OwnFolders {
 /// It does not look at `folder`, whose disk may be missing.
 [[nodiscard]] bool is_below_roots(const std::filesystem::path& folder, const Folders& roots);
 
+/// Whether `folder` is below the roots by its name, while a symlink on its way leads out of them.
+[[nodiscard]] bool leads_out_of_roots(const std::filesystem::path& folder, const Folders& roots);
+
 /// The subfolders of `typed`, or the roots if that is empty. Errors: also `value_invalid`.
 [[nodiscard]] Result<FolderListing> list_below_roots(const std::string& typed, const Folders& roots,
                                                      const OwnFolders& own);

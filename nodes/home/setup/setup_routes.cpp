@@ -87,12 +87,20 @@ http::Response refusal(const Error& error) {
 Result<Folders> chosen_media(const std::vector<std::string>& typed, const SetupStatus& status,
                              const std::filesystem::path& home) {
   auto chosen = chosen_folders(typed, status.folders, home);
-  for (const auto& folder : chosen ? chosen.value() : Folders()) {
+  if (!chosen) {
+    return chosen;
+  }
+  for (auto& folder : chosen.value()) {
     if (std::ranges::count(status.folders, folder) != 0) {
       continue;
     }
     if (const auto fit = check_media_folder(folder, own_folders(status.data)); !fit) {
       return fit.error();
+    }
+    // The scan would take this link for one that somebody has put in the place of a folder.
+    if (std::error_code ignored; leads_out_of_roots(folder, status.roots)) {
+      const auto real = std::filesystem::canonical(folder, ignored);
+      folder = real.empty() ? folder : real;
     }
   }
   return chosen;

@@ -97,7 +97,8 @@ TEST_F(HomeGuests, AFolderIsFoundByItsPathAndByItsId) {
   EXPECT_EQ(folder("films/ONE"), one);
   EXPECT_NE(folder("Private/One"), one);
   const auto found = unpack<FolderFound>(ask(owner, FindFolder{{}, one}).value());
-  EXPECT_EQ(found.value(), (FolderFound{one, "Films/One"}));
+  EXPECT_EQ(found.value().folder, one);
+  EXPECT_EQ(found.value().path, "Films/One");
   for (const auto* path : {"", "Nothing", "Films/Nothing", "Films/b.mp3"}) {
     EXPECT_EQ(outcome(owner, FindFolder{path, {}}), ErrorCode::folder_unknown) << path;
   }

@@ -178,10 +178,40 @@ class FoldersTest(AccessSite):
         self.start()
         self.assert_ben_sees()
 
+    def test_a_media_folder_is_the_same_item_alone_and_among_others(self):
+        def browse(parent=""):
+            page = self.pc.at_public(f"/api/v1/{self.pc.base}/items?{parent}", self.ben)[2]
+            return {item["title"]: item["id"] for item in json.loads(page)["items"]}
+
+        titles = sorted(track["title"] for track in self.pc.view("tracks"))
+        top = [item["id"] for item in self.pc.call("GET", "items")["items"]]
+        films = make_song(self.work / "Films/theme.mp3", 500, title="Theme").parent
+        for typed in (self.music, "Music"):
+            self.assertEqual(self.pc.run("person", "limit", "Ben", "--folder", typed),
+                             "Ben sees only Music.")
+        link = self.link(browse()["Music"])
+        for folders in ([self.music, films], [self.music]):
+            self.pc.page.call("PUT", "setup/folders", {"folders": list(map(str, folders))})
+            self.assert_ben_sees(*titles)
+            self.assertEqual(list(browse(f"parent={browse()['Music']}").values()), top)
+            self.assertTrue(self.shows(link))
+        self.start()
+        self.assert_ben_sees(*titles)
+        self.assertEqual([item["id"] for item in self.pc.call("GET", "items")["items"]], top)
+        self.assertNotIn(link["item"], str(self.pc.call("GET", "search?q=Music")))
+
+    def test_another_folder_in_the_place_of_the_only_media_folder_is_not_given(self):
+        self.pc.run("person", "limit", "Ben", "--folder", self.music)
+        self.pc.stop()
+        self.music.rename(self.work / "binned")
+        make_song(self.music / "other.mp3", 400, title="Diary")
+        self.start()
+        self.assert_ben_sees()
+
     def test_a_path_on_disk_must_lie_in_a_media_folder(self):
-        for path in ("/mnt/not-served/Kids", self.music / "../Other/Kids", self.music):
+        for path in ("/mnt/not-served/Kids", self.music / "../Other/Kids"):
             done = self.pc.attempt("person", "limit", "Ben", "--folder", path)
-            self.assertIn(str(path) if path != self.music else "whole library", done.stderr)
+            self.assertIn(str(path), done.stderr)
         self.assertEqual(self.pc.run("person", "limit", "Ben", "--folder", f"{self.kids}/"),
                          "Ben sees only Kids.")
 

@@ -87,6 +87,8 @@ class FullDiskTest(HomeTest):
         self.fill()
         pc.up(*flags).said("home.disk_full")
         self.assert_only_plays()
+        self.assertEqual(pc.call("GET", "scan")["problems"],
+                         [{"path": str(self.music), "reason": "disk_full"}])
 
     @long_only  # A joined home does the same, and more.
     def test_a_standalone_home_starts(self):

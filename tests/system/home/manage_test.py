@@ -125,6 +125,31 @@ class ManageTest(unittest.TestCase):
         phone.call("POST", "manage/folders", {"path": str(self.more)}, 403)
         self.assertEqual(self.folders(), [self.music])
 
+    def scan(self):
+        """The paths of the missing folders with their reasons, and how many tracks can play."""
+        run = self.page.call("POST", f"{self.home}/rescan", status=202)["run"]
+        wait_for("the scan", lambda: self.page.get(f"{self.home}/scan")["finished"] >= run)
+        missing = self.page.get(f"{self.home}/scan").get("missing", [])
+        return ({each["path"]: each["reason"] for each in missing},
+                sum(each.get("available", True) for each in self.page.items("view=tracks")))
+
+    def test_an_added_folder_that_becomes_a_link_out_of_the_roots_is_missing(self):
+        added, private = self.folder("disks/Stick/Music"), self.folder("Private/Music")
+        self.start_with_phone().call("POST", "manage/folders", {"path": str(added)}, 204)
+        self.assertEqual(self.scan(), ({}, 2))
+        for replaced, target in ((added, private), (added.parent, private.parent)):
+            aside = replaced.rename(self.disks / "aside")
+            replaced.symlink_to(target)
+            self.assertEqual(self.scan(), ({str(added): "not_allowed"}, 1))
+            replaced.unlink()
+            replaced.symlink_to(aside)
+            self.assertEqual(self.scan(), ({}, 2))
+            replaced.unlink()
+            aside.rename(replaced)
+        (self.disks / "chosen").symlink_to(private)
+        self.page.call("PUT", "setup/folders", {"folders": [str(self.disks / "chosen")]})
+        self.assertEqual((self.folders(), self.scan()), ([private], ({}, 1)))
+
     def test_only_an_owner_manages_and_only_the_computer_has_the_backups(self):
         phone = self.start_with_phone()
         mia = self.phone(person="Mia")

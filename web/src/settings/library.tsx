@@ -16,6 +16,7 @@ import { plural, t } from "../words/words";
 const reasons: Record<string, string> = {
   album_list: t("Playlist files that only list their own album"),
   broken: t("Cannot be parsed, so it may be damaged"),
+  disk_full: t("Its scan waits for room on the home’s disk"),
   empty: t("Empty"),
   ignored: t("Matches a .hearthignore file"),
   missing_entry: t("Named in a playlist file, but not in the library"),

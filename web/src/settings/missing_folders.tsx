@@ -6,6 +6,7 @@ import { plural, t } from "../words/words";
 export type Missing = NonNullable<Scan["missing"]>;
 
 const remedies: Record<string, string> = {
+  not_allowed: t("It has become a link that leads out of the allowed places."),
   not_responding: t("Its drive does not respond."),
   unreadable: t("Connect its drive, or check its name and permissions."),
 };

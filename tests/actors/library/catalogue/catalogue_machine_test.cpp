@@ -113,7 +113,7 @@ TEST(CatalogueMachine, TheContentOfTheOnlyMediaFolderStandsAtTheRoot) {
   Catalogue home;
   home.scan({folder_seen(""), folder_seen("album"), song_seen("album/a.mp3"), song_seen("b.mp3")});
 
-  EXPECT_EQ(home.machine.find(id_of("")), std::nullopt);
+  EXPECT_EQ(home.machine.find(id_of(""))->item.parent, lone_folder_parent);
   EXPECT_TRUE(home.machine.find(id_of("album"))->item.parent.is_zero());
   EXPECT_TRUE(home.machine.find(id_of("b.mp3"))->item.parent.is_zero());
   EXPECT_EQ(home.machine.find(id_of("album/a.mp3"))->item.parent, id_of("album"));
@@ -161,7 +161,7 @@ TEST(CatalogueMachine, WhatIsInAMediaFolderThatIsNotOursAnyMoreGoes) {
   after.finish({id_of(""), id_of("a.mp3")});
 
   EXPECT_EQ(refusal(after.machine, id_of("f.mp4", films)), ErrorCode::item_gone);
-  EXPECT_EQ(refusal(after.machine, id_of("")), ErrorCode::item_gone);
+  EXPECT_EQ(after.machine.find(id_of(""))->item.parent, lone_folder_parent);
   EXPECT_TRUE(after.machine.find(id_of("a.mp3"))->item.parent.is_zero());
 }
 

@@ -225,7 +225,7 @@ TEST(LibraryMoves, MediaFoldersComeAndGoAtRunTime) {
   library.scan();
   const auto item = library.item_at("/a/x");
   library.scan({"/a"});
-  EXPECT_EQ(library.catalogue.store().size(), 1U);
+  EXPECT_EQ(library.catalogue.store().size(), 2U) << "the media folder and its file";
   EXPECT_TRUE(library.item_at("/a/x").parent.is_zero());
   library.scan({});
   EXPECT_EQ(library.catalogue.store().size(), 0U);

@@ -56,7 +56,7 @@ TEST_F(ScannerTest, FindsMediaAndIgnoresTheRest) {
   const auto result = home.scan();
   EXPECT_EQ(result.added, 1U);
   EXPECT_THAT(result.problems, IsEmpty());
-  EXPECT_EQ(home.machine.store().slots().size(), 2U) << "the folder and the song";
+  EXPECT_EQ(home.machine.store().slots().size(), 3U) << "the media folder, a folder and the song";
   ASSERT_NE(home.item(root(), "a/Dawn.MP3"), std::nullopt);
   EXPECT_EQ(home.item(root(), "a/Dawn.MP3")->extension, "mp3");
   EXPECT_EQ(home.item(root(), "a")->title, "a");
