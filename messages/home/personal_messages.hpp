@@ -19,7 +19,7 @@ enum class PersonalAction : std::uint8_t {
   set_position = 3,      ///< `item`, `position_ms`, and `keeps_position` for a mere bookmark
   create_playlist = 4,   ///< `name`, `items`, `edit`
   rename_playlist = 5,   ///< `item`, `edit`, and `name` unless that stays
-  replace_playlist = 6,  ///< `item`, `items`, `with_missing`
+  replace_playlist = 6,  ///< `item`, `items`, `with_missing`, `revision`
   extend_playlist = 7,   ///< `item`, `items`. With an `index`, an import fills a copy: no edit.
   delete_playlist = 8,   ///< `item`
   set_queue = 9,         ///< `items`, `index`, `position_ms`, and the app's `name`
@@ -67,7 +67,7 @@ struct PlaylistEdit {
 
 /// Changes what the home keeps for the caller's account. The answer is an `ItemsPage` with the
 /// item, playlist or queue as it is afterwards, or an empty one for a deleted playlist. Errors:
-/// `item_unknown`, `item_gone`, `value_invalid`.
+/// `item_unknown`, `item_gone`, `value_invalid`, and `item_changed` for a stale `revision`.
 struct ChangePersonal {
   static constexpr MessageKind kind = MessageKind::change_personal;
   PersonalAction action = PersonalAction::favourite;
@@ -90,7 +90,19 @@ struct ChangePersonal {
   PlaylistEdit edit = {};
   std::string person = {};  ///< For whom the home's owner imports. Empty: the caller.
   bool is_preview = false;  ///< An import is answered, and nothing is changed.
+  /// The `revision_of` the playlist from which `items` were made. Zero: any. It is not stored.
+  std::uint32_t revision = 0;
   friend bool operator==(const ChangePersonal&, const ChangePersonal&) = default;
 };
+
+/// How often an edit of a playlist is made anew while other devices keep changing that.
+inline constexpr int playlist_edit_attempts_max = 20;
+
+/// A number other than zero that changes with every edit of a playlist, and with its entries.
+[[nodiscard]] inline std::uint32_t revision_of(const PlaylistFacts& playlist) {
+  const auto sum =
+      playlist.digest + playlist.missing_count + static_cast<std::uint64_t>(playlist.changed_at_ms);
+  return static_cast<std::uint32_t>(sum % UINT32_MAX) + 1;
+}
 
 }  // namespace hearth::home

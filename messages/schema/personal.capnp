@@ -54,6 +54,7 @@ struct ChangePersonal $Codec.message {
   edit @13 :PlaylistEdit $Codec.omitEmpty;
   person @14 :Text $Codec.max("limits::name_bytes_max") $Codec.omitEmpty;
   isPreview @15 :Bool;
+  revision @16 :UInt32;
 }
 
 struct Relink {

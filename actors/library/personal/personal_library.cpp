@@ -28,6 +28,13 @@ bool is_queue_of_files(const ChangePersonal& change, const LibraryView& view) {
          std::ranges::all_of(change.items, is_or_was_file);
 }
 
+bool is_stale_edit(const ChangePersonal& change, const CatalogueIndex& index,
+                   const LibraryView& view) {
+  const auto shown = change.revision == 0 ? ItemsPage{} : index.show({change.item}, view);
+  return shown && !shown.value().items.empty() &&
+         revision_of(shown.value().items.front().context.playlist) != change.revision;
+}
+
 /// Puts the entries that the caller was not shown back at their places in the new list.
 void keep_unseen_entries(ChangePersonal& change, const LibraryItems& items) {
   const auto& playlists = items.view().personal().playlists();
@@ -196,6 +203,9 @@ Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const Li
     if (is_mark(wanted) && !drops_missing && !items.find(wanted.item)) {
       return items.look_up(wanted.item).error();
     }
+    if (is_stale_edit(wanted, step.index, view)) {
+      return Error{ErrorCode::item_changed, "the playlist has changed"};
+    }
     auto files = expand_containers(items, wanted.items);
     if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
       files = wanted.items;
@@ -206,6 +216,7 @@ Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const Li
     PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
     event.change.items = std::move(files.value());
     event.change.imported.clear();
+    event.change.revision = 0;
     ChangeOrder order(wanted, event, items);
     if (!order.admit()) {
       return step.index.show({subject_of(wanted)}, view);

@@ -4,6 +4,7 @@
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/item_details.hpp"
+#include "messages/home/personal_messages.hpp"
 #include "nodes/cli/library/transfer_commands.hpp"
 #include "storage/input/bounded_file.hpp"
 #include "storage/input/bounded_json.hpp"
@@ -69,9 +70,11 @@ Result<void> check_name_is_free(const ApiClient& api, const std::string& base,
   return {};
 }
 
-Result<Json> remove_entries(const ApiClient& api, const std::string& base, const std::string& id,
-                            const std::vector<std::string>& unwanted) {
-  const auto page = all_pages(api, base + "/items", "parent=" + id);
+/// Error: `item_changed` if the playlist changes meanwhile.
+Result<Json> write_without(const ApiClient& api, const std::string& base, const std::string& id,
+                           const std::vector<std::string>& unwanted) {
+  const auto playlist = api.get(base + "/items/" + id);
+  const auto page = playlist ? all_pages(api, base + "/items", "parent=" + id) : playlist;
   if (!page) {
     return page.error();
   }
@@ -87,7 +90,22 @@ Result<Json> remove_entries(const ApiClient& api, const std::string& base, const
     }
     std::erase(kept, item);
   }
-  return api.send("PUT", base + "/playlists/" + id + "/items", {{"items", kept}});
+  Json body{{"items", kept}};
+  if (playlist.value().contains("revision")) {  // An earlier release has none.
+    body["revision"] = playlist.value()["revision"];
+  }
+  return api.send("PUT", base + "/playlists/" + id + "/items", body);
+}
+
+Result<Json> remove_entries(const ApiClient& api, const std::string& base, const std::string& id,
+                            const std::vector<std::string>& unwanted) {
+  for (int attempt = 1;; ++attempt) {
+    auto written = write_without(api, base, id, unwanted);
+    if (written || written.error().code != ErrorCode::item_changed ||
+        attempt == home::playlist_edit_attempts_max) {
+      return written;
+    }
+  }
 }
 
 Result<Json> create_playlist(const ApiClient& api, const std::string& base,

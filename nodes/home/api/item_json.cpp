@@ -120,6 +120,9 @@ void add_playlist(Json& json, const home::Item& item) {
   add_text(json, "comment", facts.comment);
   add_text(json, "problem", facts.problem);
   add_number(json, "missingCount", facts.missing_count);
+  if (item.collection == home::Collection::playlist && facts.changed_at_ms != 0) {
+    json["revision"] = home::revision_of(facts);
+  }
   if (!facts.rules.empty()) {
     json["rules"] = input::json_or_null<Json>(facts.rules);
   }

@@ -57,7 +57,7 @@ std::vector<PersonalRoute> personal_routes() {
       {"PUT",
        "playlists/{item}/items",
        PersonalAction::replace_playlist,
-       {{"items", Type::texts, true}}},
+       {{"items", Type::texts, true}, {"revision", Type::number}}},
       {"POST",
        "playlists/{item}/items",
        PersonalAction::extend_playlist,
@@ -76,6 +76,7 @@ Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
   change.name = body.value("name", "");
   change.index = body.value("index", body.value("rating", 0U));
   change.position_ms = body.value("positionMs", 0U);
+  change.revision = body.value("revision", 0U);
   change.languages = {body.value("sound", ""), body.value("subtitles", "")};
   change.at_ms = time_ms_of(body.value("playedAt", "")).value_or(0);
   if (body.contains("playedAt") && change.at_ms <= 0) {
@@ -142,6 +143,10 @@ Result<home::ChangePersonal> with_id_and_time(home::ChangePersonal change,
 
 http::Response change_response(const Result<home::ItemsPage>& page, PersonalAction action,
                                const MediaUrls& urls) {
+  if (!page && page.error().code == ErrorCode::item_changed) {
+    return http::problem(409, name_of(ErrorCode::item_changed),
+                         "the playlist has changed: fetch it, and make the change again");
+  }
   if (!page) {
     return http::problem_of(with_personal_limits(page.error()));
   }

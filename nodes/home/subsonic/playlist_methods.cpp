@@ -115,18 +115,23 @@ std::string playlist_name(Parameters& parameters) {
   return name;
 }
 
-/// Makes `change`, and then renames the playlist unless `name` is empty or already its name.
+/// Makes `change`, and then renames the playlist unless `name` is empty or already its name. If
+/// the change's revision is stale, `again` is called instead.
 void change_playlist(const CallPtr& call, const ChangePersonal& change, const std::string& name,
-                     const Call::OnItem& done) {
-  call->ask(change, [call, name, done](const home::ItemsPage& page) {
-    if (page.items.empty()) {
-      call->fail(Error{ErrorCode::item_gone, ""});
-    } else if (const auto& playlist = page.items.front(); name.empty() || name == playlist.title) {
+                     const Call::OnItem& done, const Done& again = {}) {
+  const auto on_changed = [call, name, done, again](const Result<home::ItemsPage>& page) {
+    if (!page && page.error().code == ErrorCode::item_changed && again) {
+      again();
+    } else if (!page || page.value().items.empty()) {
+      call->fail(page ? Error{ErrorCode::item_gone, ""} : page.error());
+    } else if (const auto& playlist = page.value().items.front();
+               name.empty() || name == playlist.title) {
       done(playlist);
     } else {
       change_playlist(call, {PersonalAction::rename_playlist, playlist.id, name}, {}, done);
     }
-  });
+  };
+  call->caller().source->record(call->caller().home, change, on_changed);
 }
 
 void get_playlists(const CallPtr& call) {
@@ -162,6 +167,7 @@ struct PlaylistUpdate {
   std::vector<ItemId> added;
   std::set<std::uint32_t> removed;  ///< Positions among the entries that an app is shown.
   home::PlaylistEdit edit;
+  int attempt = 1;
 };
 
 home::PlaylistEdit playlist_edit(Parameters& parameters) {
@@ -176,7 +182,14 @@ home::PlaylistEdit playlist_edit(Parameters& parameters) {
   return edit;
 }
 
-void remove_entries(const CallPtr& call, const ItemId& playlist, const PlaylistUpdate& update) {
+void remove_entries(const CallPtr& call, const home::Item& playlist, const PlaylistUpdate& update) {
+  const auto again = [call, id = playlist.id, next = update]() mutable {
+    if (next.attempt++ == home::playlist_edit_attempts_max) {
+      call->fail(Failure{FailureCode::generic, "The playlist keeps changing: try again."});
+    } else {
+      call->show(id, [call, next](const home::Item& now) { remove_entries(call, now, next); });
+    }
+  };
   const auto kept = std::make_shared<std::vector<ItemId>>();
   const auto shown = std::make_shared<std::uint32_t>(0);
   const auto keep = [kept, shown, removed = update.removed](const home::Item& item) {
@@ -184,19 +197,21 @@ void remove_entries(const CallPtr& call, const ItemId& playlist, const PlaylistU
       kept->push_back(item.id);
     }
   };
-  read_list(call, {playlist}, {Span{}}, keep, [call, playlist, update, kept, shown] {
+  read_list(call, {playlist.id}, {Span{}}, keep, [call, playlist, update, kept, shown, again] {
     if (*update.removed.rbegin() >= *shown) {
       call->fail(Failure{FailureCode::not_found,
                          "The playlist has no entry at this index: refresh it and try again."});
       return;
     }
     kept->insert(kept->end(), update.added.begin(), update.added.end());
-    change_playlist(call,
-                    {.action = PersonalAction::replace_playlist,
-                     .item = playlist,
-                     .items = *kept,
-                     .edit = update.edit},
-                    update.name, [call](const home::Item& /*playlist*/) { call->succeed(); });
+    change_playlist(
+        call,
+        {.action = PersonalAction::replace_playlist,
+         .item = playlist.id,
+         .items = *kept,
+         .edit = update.edit,
+         .revision = home::revision_of(playlist.context.playlist)},
+        update.name, [call](const home::Item& /*playlist*/) { call->succeed(); }, again);
   });
 }
 
@@ -222,7 +237,7 @@ void update_playlist(const CallPtr& call) {
                        .edit = update.edit},
                       update.name, [call](const home::Item& /*playlist*/) { call->succeed(); });
     } else {
-      remove_entries(call, known.id, update);
+      remove_entries(call, known, update);
     }
   });
 }

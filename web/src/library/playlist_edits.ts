@@ -1,7 +1,9 @@
 // Reorders and removes the entries of a playlist. The API replaces all entries at once, so each
-// edit is applied to what the home has now. Missing entries stay by being sent along.
+// edit is applied to what the home has now, and anew if another device was faster.
+// Missing entries stay by being sent along.
 
-import { childrenOf, fetchAll } from "../requests/library";
+import { ApiError } from "../requests/client";
+import { childrenOf, fetchAll, fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
 import { changePlaylist } from "./changes";
 import { mayAskHome } from "./contents";
@@ -14,17 +16,36 @@ type Edit = (ids: string[]) => string[];
 const waiting = new Map<string, { edits: Edit[]; saved: Promise<void> }>();
 let lastSaved: Promise<unknown> = Promise.resolve();
 
+const attemptsMax = 20;
+
+/** The revision is read first, so the home notices any change from then on. */
+async function readEntries(playlist: Item) {
+  const { revision } = await fetchItem(playlist.home, playlist.id, true);
+  const entries = await fetchAll({ ...childrenOf(playlist), isFresh: true });
+  return { revision, before: entries.map(({ id }) => id) };
+}
+
+async function send(playlist: Item, edits: Edit[]): Promise<void> {
+  let read = await readEntries(playlist).finally(() => waiting.delete(playlist.id));
+  for (let attempt = 1; ; attempt += 1) {
+    const items = edits.reduce((ids, one) => one(ids), read.before);
+    try {
+      const body = { items, revision: read.revision };
+      return await changePlaylist(playlist.home, "PUT", `${playlist.id}/items`, body);
+    } catch (error) {
+      const isStale = error instanceof ApiError && error.code === "item_changed";
+      if (!isStale || attempt === attemptsMax) throw error;
+    }
+    read = await readEntries(playlist);
+  }
+}
+
 function save(playlist: Item, edit: Edit): Promise<void> {
   const edits: Edit[] = [];
-  const send = async () => {
-    const entries = await fetchAll({ ...childrenOf(playlist), isFresh: true }).finally(() =>
-      waiting.delete(playlist.id),
-    );
-    const before = entries.map(({ id }) => id);
-    const items = edits.reduce((ids, one) => one(ids), before);
-    await changePlaylist(playlist.home, "PUT", `${playlist.id}/items`, { items });
+  const batch = waiting.get(playlist.id) ?? {
+    edits,
+    saved: lastSaved.then(() => send(playlist, edits)),
   };
-  const batch = waiting.get(playlist.id) ?? { edits, saved: lastSaved.then(send) };
   waiting.set(playlist.id, batch);
   batch.edits.push(edit);
   lastSaved = batch.saved.catch(() => {});
