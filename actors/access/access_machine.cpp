@@ -97,7 +97,7 @@ class AccessMachine::Impl {
     switch (step.question.action) {
       case AccessAction::list: return list(step);
       case AccessAction::create:
-        return only(step.question.grant_kind == GrantKind::person ? set_person(step)
+        return only(step.question.grant_kind == GrantKind::person ? put(draft_person(step), step)
                                                                   : create(step));
       case AccessAction::revoke: return revoke(step);
       case AccessAction::verify: return only(verify(step));
@@ -164,8 +164,8 @@ class AccessMachine::Impl {
             .creators = std::move(creators)};
   }
 
-  /// Adds the person that the question names, or replaces their folders.
-  Result<Grant> set_person(const AccessStep& step) {
+  /// The person that the question names, with the folders that it gives them. Nothing is stored.
+  [[nodiscard]] Result<Grant> draft_person(const AccessStep& step) const {
     const auto& question = step.question;
     const auto* known = find_person(question.person);
     if (const auto checked = check_folders(question.folders, known, step.context.find_item);
@@ -191,8 +191,14 @@ class AccessMachine::Impl {
       person.folders =
           similar_person(person.name, log_.of({}, GrantKind::person)).value_or(Grant{}).folders;
     }
-    step.appends.push_back(log_.record({{person}, {}}));
     return person;
+  }
+
+  Result<Grant> put(Result<Grant> grant, const AccessStep& step) {
+    if (grant) {
+      step.appends.push_back(log_.record({{grant.value()}, {}}));
+    }
+    return grant;
   }
 
   /// The library erases. This gives the person, or nobody if they have been removed.
@@ -204,18 +210,18 @@ class AccessMachine::Impl {
     return known == nullptr ? Grants() : Grants{*known};
   }
 
-  /// Makes `grant` that of the person whom the question names, if it names one.
-  Result<void> give_to_person(const AccessStep& step, Grant& grant) {
+  /// Makes `grant` that of the person whom the question names, and returns them if they are new.
+  Result<Grants> give_to_person(const AccessStep& step, Grant& grant) const {
     if (step.question.person.empty()) {
-      return {};
+      return Grants();
     }
     if (grant.kind == GrantKind::link) {
       return Error{ErrorCode::value_invalid, "a link belongs to no person"};
     }
     const auto* known = find_person(step.question.person);
-    const auto person = known != nullptr ? *known : set_person(step);
+    const auto person = known != nullptr ? *known : draft_person(step);
     grant.person = person ? person.value().name : "";
-    return person ? Result<void>() : person.error();
+    return known != nullptr ? Grants() : only(person);
   }
 
   static Result<void> give_name(const std::string& name, Grant& grant) {
@@ -244,8 +250,8 @@ class AccessMachine::Impl {
     return pointed;
   }
 
-  /// Stores `grant` in one change with the removal of `replaced`, unless a retry finds it there.
-  Result<Grant> add(const Grant& grant, const AccessStep& step,
+  /// Stores `grant` and `persons` in one change that removes `replaced`, unless it is a retry.
+  Result<Grant> add(const Grant& grant, const AccessStep& step, Grants persons,
                     std::vector<GrantId> replaced = {}) {
     if (step.question.nonce.is_zero()) {
       return Error{ErrorCode::value_invalid, "the nonce is missing"};
@@ -262,16 +268,18 @@ class AccessMachine::Impl {
       }
       replaced.push_back(held.front().id);
     }
-    step.appends.push_back(log_.record({{grant}, std::move(replaced)}));
+    persons.push_back(grant);
+    step.appends.push_back(log_.record({std::move(persons), std::move(replaced)}));
     return grant;
   }
 
   Result<Grant> create(const AccessStep& step) {
     auto grant = draft(step.question.grant_kind, step.caller, step);
-    auto filled = grant.kind == GrantKind::screen ? make_screen(step.question, list(step), grant)
-                                                  : fill_in(step, grant);
-    filled = filled ? give_to_person(step, grant) : filled;
-    const auto added = filled ? add(grant, step) : filled.error();
+    const auto filled = grant.kind == GrantKind::screen
+                            ? make_screen(step.question, list(step), grant)
+                            : fill_in(step, grant);
+    const auto given = filled ? give_to_person(step, grant) : filled.error();
+    const auto added = given ? add(grant, step, given.value()) : given.error();
     return added ? with_secret(added.value()) : added;
   }
 
@@ -282,10 +290,7 @@ class AccessMachine::Impl {
     if (found == links.end() || found->kind != GrantKind::link) {
       return Error{ErrorCode::not_found, ""};
     }
-    auto link = amended(*found, step.question);
-    if (link) {
-      step.appends.push_back(log_.record({{link.value()}, {}}));
-    }
+    const auto link = put(amended(*found, step.question), step);
     return link ? with_secret(link.value()) : link;
   }
 
@@ -355,7 +360,7 @@ class AccessMachine::Impl {
     auto login = draft(GrantKind::login, {from.account, from.device, from.id}, step);
     const auto named = give_name(step.question.name, login);
     const auto replaced = replaced_by(from, log_.of(from.account, GrantKind::login));
-    const auto added = named ? add(login, step, replaced) : named.error();
+    const auto added = named ? add(login, step, {}, replaced) : named.error();
     return added ? with_secret(added.value()) : added;
   }
 
@@ -398,7 +403,7 @@ class AccessMachine::Impl {
     login.name = waiting->grant.name;
     login.is_lan_only = waiting->grant.is_lan_only;
     const auto given = give_to_person(step, login);
-    auto added = given ? add(login, step) : given.error();
+    auto added = given ? add(login, step, given.value()) : given.error();
     waiting->login = added ? login.id : GrantId{};
     return added;
   }

@@ -54,11 +54,15 @@ Result<Grant> ScreenPolicy::waiting_with(const std::string& code, const Grant& l
   return waiting->grant;
 }
 
-Result<Screen> ScreenPolicy::approve(const std::string& code, Screen wanted, Instant now) {
+Result<Screen> ScreenPolicy::approve(const std::string& code, Screen wanted, Instant now,
+                                     const std::vector<ScreenKey>& replaced) {
   const auto& login = wanted.login;
   const auto waiting = waiting_with(code, login, now);
   if (!waiting) {
     return waiting.error();
+  }
+  for (const auto& id : replaced) {
+    end(id);
   }
   const auto own = std::ranges::count_if(
       screens_, [&login](const auto& each) { return each.second.login.id == login.id; });

@@ -50,8 +50,9 @@ class ScreenPolicy {
   [[nodiscard]] Result<void> knock(const ScreenKey& id, const std::string& code,
                                    const std::string& source, Network from, Instant now);
   /// `wanted` has its name, login, `ends_at` and `deadline`. Errors: `pairing_unknown`,
-  /// `too_many_attempts`, `limit_reached`, `not_allowed`.
-  [[nodiscard]] Result<Screen> approve(const std::string& code, Screen wanted, Instant now);
+  /// `too_many_attempts`, `limit_reached`, `not_allowed`. The new screen ends those `replaced`.
+  [[nodiscard]] Result<Screen> approve(const std::string& code, Screen wanted, Instant now,
+                                       const std::vector<ScreenKey>& replaced = {});
   /// Returns the key of the browser that shows `code`, if `login` may make it the household's TV.
   /// It goes on waiting until `sign_in`. Errors: as for `approve`.
   [[nodiscard]] Result<ScreenKey> find_household_tv(const std::string& code, const Grant& login,

@@ -87,22 +87,21 @@ Result<Json> post_for_person(const GrantCall& call, const std::string& home, con
     return call.api.send("POST", grants_path(call, home) + tail, body);
   }
   const auto& name = *call.flags.person;
-  auto lookup = find_person(call, home, name);
+  const auto lookup = find_person(call, home, name);
   if (!lookup) {
     return lookup.error();
   }
-  if (!lookup.value().is_known && check_new_name(trimmed_name(name)) && can_ask_user(call)) {
-    const auto agreed = confirm_new_person(name, lookup.value());
-    if (auto added = agreed ? call.api.send("POST", "/homes/" + home + "/persons", {{"name", name}})
-                            : agreed.error();
-        !added) {
-      return added;
-    }
-    lookup.value().is_known = true;
+  const bool is_new = !lookup.value().is_known;
+  const bool asks = is_new && check_new_name(trimmed_name(name)) && can_ask_user(call);
+  if (const auto agreed = asks ? confirm_new_person(name, lookup.value()) : Result<void>();
+      !agreed) {
+    return agreed.error();
   }
   body["person"] = name;
   auto created = call.api.send("POST", grants_path(call, home) + tail, body);
-  if (created && !lookup.value().is_known) {
+  // The home adds a person only together with the grant, and with a similar person's folders.
+  if (created && is_new &&
+      !(asks && call.api.send("POST", "/homes/" + home + "/persons", {{"name", name}}))) {
     mention_new_person(call, home, text_at(created.value(), "person"), lookup.value());
   }
   return created;
@@ -189,20 +188,18 @@ Json with_folder_paths(const GrantCall& call, const std::string& home, Json pers
   return person;
 }
 
+Result<Json> folder_at(const ApiClient& api, const std::string& home, const std::string& path) {
+  return api.get("/homes/" + home + "/folder?path=" + percent_encoded(path));
+}
+
 /// Only the home knows where its media folders are, so it translates a path on its disk.
-Result<std::string> path_in_library(const ApiClient& api, const std::string& home,
-                                    const std::string& typed) {
-  if (!typed.starts_with('/') || typed.find_first_not_of('/') == std::string::npos) {
-    return typed;
-  }
-  const auto ask = [&](const std::filesystem::path& path) {
-    return api.get("/homes/" + home + "/folder?path=" + percent_encoded(path.string()));
-  };
-  auto found = ask(std::filesystem::path(typed).lexically_normal());
+Result<Json> folder_on_disk(const ApiClient& api, const std::string& home,
+                            const std::string& typed) {
+  auto found = folder_at(api, home, std::filesystem::path(typed).lexically_normal());
   std::error_code failure;
   if (const auto real = std::filesystem::canonical(typed, failure);
       !found && found.error().code == ErrorCode::folder_unknown && !failure) {
-    found = ask(real);
+    found = folder_at(api, home, real);
   }
   if (!found && found.error().code == ErrorCode::folder_unknown) {
     return Error{ErrorCode::item_unknown,
@@ -210,7 +207,26 @@ Result<std::string> path_in_library(const ApiClient& api, const std::string& hom
                              "media folders, and `hearth library ls -r` prints the others",
                              typed)};
   }
-  return found ? Result<std::string>(text_at(found.value(), "path")) : found.error();
+  return found;
+}
+
+/// No list has a home's only media folder, so the home itself is asked for that one.
+Result<std::string> folder_id(const ApiClient& api, const Json& homes, const std::string& home,
+                              std::string typed) {
+  if (typed.starts_with('/') && typed.find_first_not_of('/') != std::string::npos) {
+    const auto found = folder_on_disk(api, home, typed);
+    if (!found) {
+      return found.error();
+    }
+    typed = text_at(found.value(), found.value().contains("item") ? "item" : "path");
+  }
+  const auto listed = locate_folder(api, homes, home + ':' + typed);
+  if (!listed && listed.error().code == ErrorCode::item_unknown) {
+    if (const auto named = folder_at(api, home, typed); named && named.value().contains("item")) {
+      return text_at(named.value(), "item");
+    }
+  }
+  return listed ? Result<std::string>(listed.value().item) : listed.error();
 }
 
 Result<Json> set_person(const GrantCall& call, bool is_new) {
@@ -294,14 +310,12 @@ Result<Json> folder_ids(const ApiClient& api, const std::string& home,
   const auto listed = api.get("/homes");
   auto ids = Json::array();
   for (const auto& each : typed) {
-    const auto path = listed ? path_in_library(api, home, each) : listed.error();
     const auto found =
-        path ? locate_folder(api, list_at(listed.value(), "homes"), home + ':' + path.value())
-             : path.error();
+        listed ? folder_id(api, list_at(listed.value(), "homes"), home, each) : listed.error();
     if (!found) {
       return found.error();
     }
-    ids.push_back(found.value().item);
+    ids.push_back(found.value());
   }
   return ids;
 }

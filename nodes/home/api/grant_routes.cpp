@@ -308,12 +308,6 @@ struct GrantWriter {
     if (route.action == AccessAction::revoke || route.action == AccessAction::erase) {
       return {.status = 204, .fields = {}, .body = {}};
     }
-    if (route.kind == GrantKind::invitation && !is_public && lan_url.empty()) {
-      return http::problem(409, "https_off",
-                           "the home has no public address yet: run `hearth https on` at the home, "
-                           "and wait until `hearth https status` says that it is ready, or start "
-                           "the home with --lan auto for phones in its own network");
-    }
     const bool is_list = route.action == AccessAction::list;
     if (!is_list && shown.grants.size() != 1) {
       return http::problem_of({ErrorCode::message_malformed, "the home answered something else"});
@@ -330,6 +324,39 @@ struct GrantWriter {
     return response;
   }
 };
+
+void ask_for_grants(media::MediaSource& library, const NodeId& home,
+                    const home::ManageAccess& question, const GrantWriter& writer,
+                    const http::ExchangePtr& exchange) {
+  library.manage(
+      home, question, [exchange, own = writer](const Result<home::AccessShown>& shown) mutable {
+        exchange->respond(shown ? own.response_to(shown.value())
+                                : http::problem_of(with_remedy(shown.error(), own.route)));
+      });
+}
+
+/// An invitation needs an address. The home is asked for its own first, because the invitation
+/// would also add its person and displace an older one.
+void invite_if_reachable(media::MediaSource& library, const NodeId& home,
+                         const home::ManageAccess& question, const GrantWriter& writer,
+                         const http::ExchangePtr& exchange) {
+  const auto invite = [&library, home, question, writer,
+                       exchange](const Result<home::AccessShown>& listed) {
+    if (!listed) {
+      exchange->respond(http::problem_of(with_remedy(listed.error(), writer.route)));
+    } else if (const auto& url = listed.value().public_url;
+               url.starts_with("https://") || url.starts_with("http://")) {
+      ask_for_grants(library, home, question, writer, exchange);
+    } else {
+      exchange->respond(
+          http::problem(409, "https_off",
+                        "the home has no public address yet: run `hearth https on` at the home, "
+                        "and wait until `hearth https status` says that it is ready, or start "
+                        "the home with --lan auto for phones in its own network"));
+    }
+  };
+  library.manage(home, {.action = AccessAction::list, .grant_kind = GrantKind::login}, invite);
+}
 
 }  // namespace
 
@@ -356,14 +383,13 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
       // The caller knows best under which name its network reaches the home.
       lan_url = request.is_lan && !lan_url.empty() ? origin_of(request) : lan_url;
       const auto query = http::Query::parse(request.query);
-      GrantWriter writer{route, urls_for(context, request, home.value()), current, lan_url,
-                         query ? query->find("like").value_or("") : ""};
-      context.library.manage(
-          home.value(), question.value(),
-          [exchange, writer](const Result<home::AccessShown>& shown) mutable {
-            exchange->respond(shown ? writer.response_to(shown.value())
-                                    : http::problem_of(with_remedy(shown.error(), writer.route)));
-          });
+      const GrantWriter writer{route, urls_for(context, request, home.value()), current, lan_url,
+                               query ? query->find("like").value_or("") : ""};
+      if (route.kind == GrantKind::invitation && lan_url.empty()) {
+        invite_if_reachable(context.library, home.value(), question.value(), writer, exchange);
+      } else {
+        ask_for_grants(context.library, home.value(), question.value(), writer, exchange);
+      }
     };
     router.add({route.method, std::string("/api/v1/homes/{home}/") + route.path}, handle);
   }

@@ -75,15 +75,16 @@ Result<home::Screen> ScreenService::approve(const std::string& code, const std::
                                             const home::Grant& login, Millis length) {
   const auto now = http::EventLoop::now();
   // A TV whose browser was closed comes back as a new screen.
-  for (const auto& [id, old] : std::map(policy().screens())) {
+  std::vector<home::ScreenKey> replaced;
+  for (const auto& [id, old] : policy().screens()) {
     if (old.login.id == login.id && old.name == name && !running_.at(id)->device.is_online()) {
-      policy_.end(id);
+      replaced.push_back(id);
     }
   }
   auto screen = policy().approve(
       code,
-      {.name = name, .login = login, .ends_at = wall_now() + length, .deadline = now + length},
-      now);
+      {.name = name, .login = login, .ends_at = wall_now() + length, .deadline = now + length}, now,
+      replaced);
   if (screen) {
     auto& running = run(screen.value());
     if (!login.id.is_zero()) {

@@ -20,8 +20,8 @@ using home::ChangePersonal;
 using home::PersonalAction;
 
 constexpr std::size_t player_name_bytes_max = 64;
-/// Each is a change of its own at the home. So many take about a third of a second.
-constexpr std::size_t marks_per_request_max = 4000;
+/// Each is a change of its own at the home, so other requests pass between them.
+constexpr std::size_t marks_per_request_max = 10'000;
 /// A song counts as playing for so long after its end, to allow for pauses.
 constexpr std::int64_t playing_grace_ms = 600'000;
 
@@ -31,41 +31,52 @@ void record_change(const CallPtr& call, const ChangePersonal& change) {
   }
 }
 
-/// Marks the items that exist, and succeeds if they were at least `required`.
-void mark_items(const CallPtr& call, std::vector<home::LibraryQuestion> changes,
-                std::size_t required) {
-  if (changes.empty()) {
+bool check_marks(const CallPtr& call, std::size_t count) {
+  if (count == 0) {
     call->parameters().require("id");
-  } else if (changes.size() > marks_per_request_max) {
+  } else if (count > marks_per_request_max) {
     call->parameters().reject(
         FailureCode::generic,
         fmt::format("A request marks at most {} items: send fewer.", marks_per_request_max));
   }
-  if (!call->check_parameters()) {
-    return;
-  }
-  const auto marked = std::make_shared<std::size_t>(0);
-  const auto count = [marked](std::size_t /*index*/, const home::ItemsPage& page) {
-    *marked += page.items.size();
+  return call->check_parameters();
+}
+
+/// Asks about items, and goes on if at least `required` of them exist. A view cannot be marked.
+void ask_about_items(const CallPtr& call, std::vector<home::LibraryQuestion> questions,
+                     std::size_t required, const Done& go_on) {
+  const auto found = std::make_shared<std::size_t>(0);
+  const auto count = [found](std::size_t /*index*/, const home::ItemsPage& page) {
+    *found += page.items.empty() || home::view_with_id(page.items.front().id) ? 0U : 1U;
   };
-  ask_each(call, std::move(changes), count, [call, marked, required] {
-    if (*marked >= required) {
-      call->succeed();
+  ask_each(call, std::move(questions), count, [call, found, required, go_on] {
+    if (*found >= required) {
+      go_on();
     } else {
       call->fail(Error{ErrorCode::item_unknown, ""});
     }
   });
 }
 
+/// Several items are looked up first, so that a request with one unknown id changes none.
 void set_stars(const CallPtr& call, PersonalAction action) {
+  std::vector<home::LibraryQuestion> lookups;
   std::vector<home::LibraryQuestion> changes;
   for (const auto* name : {"id", "albumId", "artistId"}) {
     for (const auto& id : call->parameters().ids(name)) {
+      lookups.emplace_back(home::ShowItem{id});
       changes.emplace_back(ChangePersonal{.action = action, .item = id, .keeps_position = true});
     }
   }
-  const auto required = changes.size();
-  mark_items(call, std::move(changes), required);
+  if (lookups.size() == 1) {
+    lookups.clear();
+  }
+  if (check_marks(call, changes.size())) {
+    const auto required = lookups.size();
+    ask_about_items(call, std::move(lookups), required, [call, changes = std::move(changes)] {
+      ask_about_items(call, changes, 1, [call] { call->succeed(); });
+    });
+  }
 }
 
 void set_rating(const CallPtr& call) {
@@ -92,14 +103,20 @@ std::int64_t play_time_ms(std::string_view text) {
 void count_plays(const CallPtr& call) {
   const auto times = call->parameters().texts("time");
   std::vector<home::LibraryQuestion> changes;
+  std::size_t given = 0;
   for (const auto& id : call->parameters().ids("id")) {
     // Apps send a scrobble when a listener leaves a book, and delete bookmarks themselves.
     ChangePersonal play{.action = PersonalAction::count_play, .item = id, .keeps_position = true};
-    play.at_ms = changes.size() < times.size() ? play_time_ms(times[changes.size()]) : 0;
-    changes.emplace_back(std::move(play));
+    play.at_ms = given < times.size() ? play_time_ms(times[given]) : 0;
+    ++given;
+    if (!home::view_with_id(id)) {  // The home's refusal would end the batch half way.
+      changes.emplace_back(std::move(play));
+    }
   }
   // An app repeats a batch that failed, so one deleted song would count the others again.
-  mark_items(call, std::move(changes), 1);
+  if (check_marks(call, given)) {
+    ask_about_items(call, std::move(changes), 1, [call] { call->succeed(); });
+  }
 }
 
 void scrobble(const CallPtr& call) {

@@ -22,7 +22,9 @@ Failure unknown_share() {
   return {FailureCode::not_found, "No share has this id: it has expired or was deleted."};
 }
 
-void manage_links(const CallPtr& call, home::ManageAccess question, OnLinks done) {
+/// `made` is a playlist that was made only for this link, and is deleted if that is refused.
+void manage_links(const CallPtr& call, home::ManageAccess question, OnLinks done,
+                  const ItemId& made = {}) {
   question.grant_kind = home::GrantKind::link;
   question.in_lan = call->exchange()->request().is_lan;
   const auto reply = [call, action = question.action,
@@ -43,7 +45,16 @@ void manage_links(const CallPtr& call, home::ManageAccess question, OnLinks done
       shown(links.value());
     }
   };
-  call->caller().source->manage(call->caller().home, std::move(question), reply);
+  const auto undo_and_reply = [call, made, reply](const Result<home::AccessShown>& links) {
+    if (links || made.is_zero() || kind_of(links.error().code) != ErrorKind::refused) {
+      reply(links);
+      return;
+    }
+    call->caller().source->record(call->caller().home,
+                                  {home::PersonalAction::delete_playlist, made},
+                                  [reply, links](const auto& /*deleted*/) { reply(links); });
+  };
+  call->caller().source->manage(call->caller().home, std::move(question), undo_and_reply);
 }
 
 /// The home's public address if the link works there, or else its address in its own network.
@@ -158,7 +169,8 @@ ShareTerms read_share_terms(Parameters& parameters) {
   return terms;
 }
 
-void share_item(const CallPtr& call, const ItemId& item, const ShareTerms& terms) {
+void share_item(const CallPtr& call, const ItemId& item, const ShareTerms& terms,
+                const ItemId& made = {}) {
   const OnLinks send = [call](const home::AccessShown& links) {
     std::make_shared<ShareAnswer>(call, links)->send();
   };
@@ -167,14 +179,15 @@ void share_item(const CallPtr& call, const ItemId& item, const ShareTerms& terms
       .action = AccessAction::create,
       .item = item,
       .lifetime_s = ShareTerms::lifetime_s(unix_now_ms(), terms.expires_at_ms.value_or(0))};
-  manage_links(call, creation, [call, terms, send](const home::AccessShown& created) {
+  const auto amend = [call, terms, send](const home::AccessShown& created) {
     const auto& link = created.grants.front();
     if (terms.description.empty() && link.expires_at_ms == 0) {
       send(created);
     } else {
       manage_links(call, terms.applied_to(link), send);
     }
-  });
+  };
+  manage_links(call, creation, amend, made);
 }
 
 /// A link leads to one item, so several become a playlist.
@@ -192,7 +205,8 @@ void create_share(const CallPtr& call) {
   const auto name = terms.description.empty() ? "Shared songs" : terms.description;
   call->ask(home::ChangePersonal{home::PersonalAction::create_playlist, {}, name, items},
             [call, terms](const home::ItemsPage& page) {
-              share_item(call, page.items.empty() ? ItemId{} : page.items.front().id, terms);
+              const auto made = page.items.empty() ? ItemId{} : page.items.front().id;
+              share_item(call, made, terms, made);
             });
 }
 

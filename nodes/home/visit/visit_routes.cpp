@@ -138,8 +138,15 @@ void add_visit_routes(http::Router& router, VisitService& visits) {
     done({});
   });
   add({"POST", "/api/v1/visit/allow"}, [&visits](const http::Request& request, const Done& done) {
-    const auto body = gateway::json_body(request, {{"device", Type::text, true}});
-    done(body ? visits.allow(body.value().value("device", "")) : body.error());
+    const auto body =
+        gateway::json_body(request, {{"device", Type::text, true}, {"others", Type::texts}});
+    if (!body) {
+      done(body.error());
+      return;
+    }
+    auto devices = body.value().value("others", std::vector<std::string>());
+    devices.insert(devices.begin(), body.value().value("device", ""));
+    done(visits.allow(devices));
   });
   router.add({"POST", "/api/v1/homes/{home}/items/{item}/m3u"},
              [&visits](const ExchangePtr& exchange, const PathValues& values) {

@@ -27,6 +27,18 @@ Result<void> allow_device(Visit& visit, const std::string& device) {
   return address ? visit.policy.allow(address.value()) : address.error();
 }
 
+/// Allows all of them, or none.
+Result<void> allow_devices(Visit& visit, const std::vector<std::string>& devices) {
+  const auto before = visit.policy;
+  for (const auto& device : devices) {
+    if (auto allowed = allow_device(visit, device); !allowed) {
+      visit.policy = before;
+      return allowed;
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 const char* end_word(EndReason reason) {
@@ -80,10 +92,8 @@ Result<void> VisitService::begin(const VisitRequest& request, const FolderChoice
       request.name.empty() ? "Hearth: " + choice.homes.front().name : request.name, lan.value(),
       choice.folders,
       VisitPolicy(current_moment(), request.length, current_network(lan.value()), choice.homes)});
-  for (const auto& device : request.allowed) {
-    if (auto allowed = allow_device(*started, device); !allowed) {
-      return allowed;
-    }
+  if (auto allowed = allow_devices(*started, request.allowed); !allowed) {
+    return allowed;
   }
   dlna::MediaServerOptions serving;
   serving.interface = lan.value().name;
@@ -115,11 +125,11 @@ bool VisitService::admit(const std::string& address, const std::string& user_age
   return visit_->policy.admit({address, mac_of(visit_->lan.name, address), user_agent});
 }
 
-Result<void> VisitService::allow(const std::string& device) {
+Result<void> VisitService::allow(const std::vector<std::string>& devices) {
   if (current() == nullptr) {
     return Error{ErrorCode::not_found, "no visit is running: start one with `hearth visit start`"};
   }
-  auto allowed = allow_device(*visit_, device);
+  auto allowed = allow_devices(*visit_, devices);
   if (allowed) {
     visit_->server->refresh();
   }

@@ -53,7 +53,7 @@ class VisitService final {
   /// Errors: `in_use`, and those of `choose_lan`, `check_folders` and `allow`.
   void start(const VisitRequest& request, const media::Reply<void>& reply);
   /// `device` is an IPv4 address or a name. Errors: `not_found`, `value_invalid`, `limit_reached`.
-  [[nodiscard]] Result<void> allow(const std::string& device);
+  [[nodiscard]] Result<void> allow(const std::vector<std::string>& devices);
   void end(EndReason reason);
 
   /// The M3U URL of a container, from the visit's server or else from the permanent one.

@@ -199,6 +199,9 @@ class ScreenTest(ScreenSite):
             wait_for("its absence",
                      lambda: not self.json("/api/v1/screens", self.phone)["screens"][0]["online"],
                      pause=0.3)
+        # A right code would put another screen of this name in its place.
+        self.assertEqual(self.status("/api/v1/screens", self.phone, "POST", {"code": page.code}),
+                         404)
         self.assertEqual(self.status(f"/api/v1/renderers/{page.id}", self.phone), 503)
 
     def test_a_receiver_plays_one_item_without_a_cookie_until_the_login_ends(self):

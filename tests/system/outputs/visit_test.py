@@ -106,8 +106,9 @@ class VisitTest(LanTest):
         self.assertRaises((http.client.IncompleteRead, ConnectionResetError), stream.read)
         self.expect_end("command", tv.location)
         again = self.start("Long")
+        self.fails(USAGE, "outside the network", "visit", "allow", TV, "203.0.113.9")
         self.expect_refusal(again)
-        self.hearth("visit", "allow", TV)
+        self.hearth("visit", "allow", TV, PHONE)
         self.assertIn(again.request(url.path).status, (403, 404))
 
     def test_allowing_another_device_says_no_byebye_to_one_that_plays(self):

@@ -91,8 +91,8 @@ class SubsonicTest(SubsonicSite):
 
     def test_a_request_that_marks_too_many_items_is_refused(self):
         for method in ("star", "unstar", "scrobble"):
-            self.assertEqual(self.app.error(method, id=[UNKNOWN] * 4000), 70)
-            self.assertEqual(self.app.error(method, id=[UNKNOWN] * 4001), 0)
+            self.assertEqual(self.app.error(method, id=[UNKNOWN] * 10_000), 70)
+            self.assertEqual(self.app.error(method, id=[UNKNOWN] * 10_001), 0)
 
     def test_a_page_of_another_origin_can_be_an_app(self):
         status, head, _ = self.app.raw("ping", {"Origin": "https://app.example"})
