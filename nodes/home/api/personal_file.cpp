@@ -366,6 +366,7 @@ FileJson exported_json(const home::Item& item, bool with_marks) {
   out.put("collection", collection_names.at(static_cast<std::size_t>(item.collection)),
           item.kind != home::ItemKind::container);
   visit_members(item, out);
+  json["title"] = item.title;  // An answer always has one, even if an import gave none.
   out.text("recordingId", item.details.tag(home::recording_id_tag));
   out.time("takenAt", item.taken_at_s.value_or(0) * 1000);
   out.time("createdAt", item.collection == home::Collection::playlist ? item.added_at_ms : 0);

@@ -4,7 +4,7 @@ import { mdiEyeCheckOutline, mdiImport, mdiServerNetwork } from "@mdi/js";
 import { useState } from "preact/hooks";
 import { answer, messageOf, request, send, withQuery } from "../requests/client";
 import { homePath } from "../requests/library";
-import type { PersonalFile, PersonalImport, PersonalItem, SubsonicExport } from "../api/types";
+import type { ImportedFile, ImportedItem, PersonalImport, SubsonicExport } from "../api/types";
 import { facts } from "../text/format";
 import { readItunesLibrary } from "./itunes";
 import { piecesOf } from "./pieces";
@@ -26,7 +26,7 @@ const partPatienceMs = 40_000;
 
 /** Without `data`, it is the NFO files of the library. */
 interface Source {
-  data?: PersonalFile;
+  data?: ImportedFile;
   notes?: string[];
 }
 
@@ -35,17 +35,17 @@ interface Report extends Source {
   isPreview: boolean;
   /** These count an item each time that it is named. The lists have it once. */
   counts: { matched: number; ambiguous: number; missing: number };
-  missing: PersonalItem[];
-  ambiguous: PersonalItem[];
+  missing: ImportedItem[];
+  ambiguous: ImportedItem[];
 }
 
 /** Reading a file as text drops its byte order mark. The home checks what is in the pieces. */
-async function readFile(file: File): Promise<PersonalFile> {
+async function readFile(file: File): Promise<ImportedFile> {
   if (file.size > fileBytesMax) throw new Error(t("This file has more than 256 MiB."));
   const text = await file.text();
   if (/^\s*</.test(text)) return readItunesLibrary(text);
   try {
-    const data = JSON.parse(text) as PersonalFile | PersonalItem[];
+    const data = JSON.parse(text) as ImportedFile | ImportedItem[];
     const whole = Array.isArray(data) ? { marks: data } : data;
     piecesOf(whole);
     return whole;
@@ -87,7 +87,7 @@ async function runImport(source: Source, person: string, isPreview: boolean): Pr
   if (!isPreview) rereadMarks();
   const missing = answers.flatMap((one) => one.missing);
   const ambiguous = answers.flatMap((one) => one.ambiguous ?? []);
-  const distinct = (items: PersonalItem[]) => [
+  const distinct = (items: ImportedItem[]) => [
     ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
   ];
   const matched = answers.reduce((sum, one) => sum + (one.matched ?? 0), 0);
@@ -96,7 +96,7 @@ async function runImport(source: Source, person: string, isPreview: boolean): Pr
   return { ...source, person, isPreview, counts, ...unmatched };
 }
 
-function Unmatched({ items, children }: { items: PersonalItem[]; children: string }) {
+function Unmatched({ items, children }: { items: ImportedItem[]; children: string }) {
   const more = items.length - unmatchedShown;
   if (items.length === 0) return null;
   return (

@@ -3,7 +3,7 @@
 
 /* eslint-disable hearth/texts -- The keys of Library.xml look like texts. */
 
-import type { PersonalFile, PersonalItem, PersonalPlaylist } from "../api/types";
+import type { ImportedFile, ImportedItem, ImportedPlaylist } from "../api/types";
 import { t } from "../words/words";
 
 type Values = Record<string, string | undefined>;
@@ -27,7 +27,7 @@ function starsOf(track: Values, key: string): number | undefined {
   return Math.min(Math.round((numberOf(track[key]) ?? 0) / 20), 5) || undefined;
 }
 
-function itemOf(track: Values): PersonalItem {
+function itemOf(track: Values): ImportedItem {
   return {
     kind: isSet(track, "Has Video") ? "video" : undefined,
     title: track.Name,
@@ -42,10 +42,10 @@ function itemOf(track: Values): PersonalItem {
 }
 
 /** The track's marks and its album's. "Play Date" is local time, and a date may lack a count. */
-function marksOf(track: Values): PersonalItem[] {
+function marksOf(track: Values): ImportedItem[] {
   const playedAt = track["Play Date UTC"];
   const artist = isSet(track, "Compilation") ? "Various Artists" : track.Artist;
-  const marks: PersonalItem[] = [
+  const marks: ImportedItem[] = [
     {
       ...itemOf(track),
       playCount: numberOf(track["Play Count"]) ?? (playedAt ? 1 : undefined),
@@ -104,9 +104,9 @@ function nameOf(text = ""): string {
   return name || "Playlist";
 }
 
-export function readItunesLibrary(text: string): PersonalFile {
-  const tracks = new Map<string | undefined, PersonalItem>();
-  const marks: PersonalItem[] = [];
+export function readItunesLibrary(text: string): ImportedFile {
+  const tracks = new Map<string | undefined, ImportedItem>();
+  const marks: ImportedItem[] = [];
   const albums = new Set<string>();
   const lists: [Values, string[]][] = [];
   walk(text, (section, values, ids) => {
@@ -125,7 +125,7 @@ export function readItunesLibrary(text: string): PersonalFile {
     if (section === "Playlists" && !isBuiltIn && values.Visible !== "false")
       lists.push([values, ids]);
   });
-  const playlists: PersonalPlaylist[] = [];
+  const playlists: ImportedPlaylist[] = [];
   const uses = new Map<string, number>();
   for (const [values, ids] of lists) {
     const items = ids.flatMap((id) => tracks.get(id) ?? []);

@@ -1,6 +1,6 @@
 // Divides a file of personal data into pieces, each of which fits a request and is a file itself.
 
-import type { PersonalFile, PersonalItem } from "../api/types";
+import type { ImportedFile, ImportedItem } from "../api/types";
 
 /** A request may have 512 KiB and 10,000 items. */
 const pieceBytesMax = 400 * 1024;
@@ -9,8 +9,8 @@ const pieceItemsMax = 10_000;
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value)).length;
 
 /** Runs of `items` that fit a request, with the place of each. There is always one. */
-function runsOf(items: PersonalItem[] = []): { items: PersonalItem[]; offset: number }[] {
-  let run = { items: [] as PersonalItem[], offset: 0 };
+function runsOf(items: ImportedItem[] = []): { items: ImportedItem[]; offset: number }[] {
+  let run = { items: [] as ImportedItem[], offset: 0 };
   const runs = [run];
   let bytes = 0;
   items.forEach((item, offset) => {
@@ -26,7 +26,7 @@ function runsOf(items: PersonalItem[] = []): { items: PersonalItem[]; offset: nu
 }
 
 /** Playlists go first, because a mark may be that of a playlist. */
-export function piecesOf(file: PersonalFile): PersonalFile[] {
+export function piecesOf(file: ImportedFile): ImportedFile[] {
   const { format, version, playlists = [], marks, queue, languages } = file;
   const items = [marks, queue?.items, ...playlists.map((list) => list.items)].flat().length;
   if (bytesOf(file) <= pieceBytesMax && items <= pieceItemsMax) return [file];
