@@ -106,6 +106,20 @@ DecodedCues decode_cues(const ByteSource& source, const char* demuxer, std::uint
           std::string(codec.extradata, codec.extradata + std::max(codec.extradata_size, 0))};
 }
 
+/// A cue needs a tag or a line with a time, which has both digits and other characters.
+std::size_t most_cues_in(std::string_view text) {
+  constexpr std::string_view digits = "0123456789";
+  auto cues = static_cast<std::size_t>(std::ranges::count(text, '<'));
+  while (!text.empty()) {
+    const auto line = text.substr(0, text.find('\n'));
+    const bool may_have_time = line.find_first_of(digits) != std::string_view::npos &&
+                               line.find_first_not_of(digits) != std::string_view::npos;
+    cues += may_have_time ? 1U : 0U;
+    text.remove_prefix(std::min(text.size(), line.size() + 1));
+  }
+  return cues;
+}
+
 std::string subtitle_file_text(const ByteSource& file) {
   const bool is_vobsub = number_at(file.read(0, 4), 0, 4) == 0x1BA;
   if (is_vobsub || file.size() > art_bytes_max) {
@@ -117,9 +131,9 @@ std::string subtitle_file_text(const ByteSource& file) {
   }
   std::erase(text, '\r');
   std::erase(text, '\0');
-  // FFmpeg holds all cues at once, in about 500 bytes each. A cue takes a line or a tag at least.
-  constexpr std::ptrdiff_t lines_and_tags_max = 400'000;
-  if (std::ranges::count(text, '\n') + std::ranges::count(text, '<') > lines_and_tags_max) {
+  // FFmpeg holds all cues at once, in about 500 bytes each.
+  constexpr std::size_t cues_max = 400'000;
+  if (most_cues_in(text) > cues_max) {
     return {};
   }
   return text + '\n';
