@@ -1,7 +1,7 @@
 hearth_test(nodes
   SOURCES nodes/cluster/relay/splice_engine_test.cpp
     nodes/cluster/relay/flow_window_test.cpp
-    nodes/cluster/edge/listen_gate_test.cpp
+    nodes/cluster/edge/check_queue_test.cpp
   LINKS hearth::node_edge hearth::node_relay hearth::node_socket)
 
 hearth_test(nodes_web

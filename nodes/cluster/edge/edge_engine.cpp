@@ -1,15 +1,13 @@
 #include "nodes/cluster/edge/edge_engine.hpp"
 
-#include "nodes/cluster/edge/listen_gate.hpp"
+#include "nodes/cluster/edge/check_queue.hpp"
 #include "nodes/cluster/relay/splice_thread.hpp"
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/link/data_pool.hpp"
 #include "nodes/common/link/socket.hpp"
 
-#include <range/v3/range/conversion.hpp>
-#include <range/v3/view/transform.hpp>
-
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <utility>
 
@@ -22,9 +20,7 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
   ~Rules() override { stop_threads(); }
 
   Result<void> start(std::vector<UniqueFd> listeners, const SpliceEngineOptions& options) {
-    if (!ports_.is_proxied) {  // A proxy's health checks cannot be told from its browsers.
-      gate_ = ListenGate(listeners | ranges::views::transform(&UniqueFd::get) | ranges::to_vector);
-    }
+    checks_.open(listeners);
     auto started = SpliceThread::start(std::move(listeners), options, *this);
     if (!started) {
       return started.error();
@@ -44,32 +40,17 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
   [[nodiscard]] SpliceThread& thread() { return *thread_; }
 
   SpliceEffects accepted(ConnectionId id, const std::string& source, Instant now) override {
-    gate_.on_accepted(source, now);
     return for_loop(machine().accepted(id, source, now));
-  }
-  SpliceEffects tick(Instant now) override {
-    gate_.tick(now);
-    return MachineRules::tick(now);
-  }
-  [[nodiscard]] std::optional<Instant> next_tick() const override {
-    const auto due = MachineRules::next_tick();
-    const auto gate_due = gate_.next_tick();
-    return due && gate_due ? std::min(due, gate_due) : std::max(due, gate_due);
   }
   void waited(Millis time) override { machine().waited(time); }
 
   void carry_out(RouteWanted wanted) const { ports_.route_wanted(std::move(wanted)); }
-  void carry_out(Refusal why) {
-    if (why == Refusal::overloaded) {
-      gate_.on_refused();
-    }
-    ports_.refused(why);
-  }
+  void carry_out(Refusal why) const { ports_.refused(why); }
 
   /// It follows an order, so `thread_` is set by now.
   void carry_out(const Connect& order) {
     if (order.checker) {
-      gate_.on_health_check(*order.checker);
+      checks_.on_health_check(*order.checker, std::chrono::steady_clock::now());
     }
     const auto adopted = [this, attempt = order.attempt](auto upstream, Instant now) {
       jobs_.erase(attempt);
@@ -113,7 +94,7 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
 
  private:
   Ports ports_;
-  ListenGate gate_{std::vector<int>{}};
+  CheckQueue checks_;
   DataPool pool_{Role::client};
   std::map<std::uint64_t, DataPool::Job> pool_jobs_;  ///< By attempt.
   Connector connector_;                               ///< For the edge's own site.

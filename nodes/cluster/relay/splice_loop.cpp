@@ -19,6 +19,7 @@ namespace {
 constexpr int events_max = 512;
 /// Few, so that a slow loop finishes what it has begun.
 constexpr int accepts_per_turn = 8;
+constexpr int splice_backlog_short = 8;
 /// After so much the loop looks for events, so that a new stream does not wait for all others.
 constexpr std::uint64_t bytes_per_round = 4U << 20U;
 constexpr int turns_per_round = 256;
@@ -193,8 +194,13 @@ void SpliceLoop::accept_all(int listener) {
       return errno == EMFILE || errno == ENFILE ? shed(listener) : void();
     }
     counters_.accepted.fetch_add(1, std::memory_order_relaxed);
-    const auto source = name_source_(socket.get());
     const auto waited = time_in_backlog(socket.get());
+    auto& backlog = backlogs_.try_emplace(listener, listener, splice_backlog_short).first->second;
+    backlog.on_accepted(waited, now_);
+    if (backlog.is_short() && waited > 4 * ListenBacklog::wait_max) {
+      continue;  // It is left over from the long queue, and would hold up all who come later.
+    }
+    const auto source = name_source_(socket.get());
     if (const auto id = add_leg(std::move(socket))) {
       apply(machine_.accepted(*id, source, now_));
       machine_.waited(waited);

@@ -7,12 +7,14 @@
 #include "nodes/cluster/relay/splice_engine.hpp"
 #include "nodes/cluster/relay/splice_pump.hpp"
 #include "nodes/cluster/relay/splice_thread.hpp"
+#include "nodes/common/link/listen_backlog.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <memory>
 #include <mutex>
 #include <sys/epoll.h>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -70,6 +72,7 @@ class SpliceLoop {
   [[nodiscard]] int wait_ms() const;
 
   std::vector<UniqueFd> listeners_;
+  std::unordered_map<int, ListenBacklog> backlogs_;  ///< By listener.
   SpliceRules& machine_;
   OrderQueue& queue_;
   SpliceCounters& counters_;

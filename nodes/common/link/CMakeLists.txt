@@ -3,7 +3,7 @@ hearth_layer(node_socket FOLDER nodes/common/link
   SOURCES address_history.cpp connection_race.cpp connector.cpp socket.cpp data_pool.cpp
     data_socket.cpp local_subnets.cpp socket_setup.cpp
     tunnel_dial.cpp tunnel_pump.cpp tunnel_server.cpp
-  HEADERS connector.hpp socket.hpp data_pool.hpp data_socket.hpp
+  HEADERS connector.hpp socket.hpp data_pool.hpp data_socket.hpp listen_backlog.hpp
     local_subnets.hpp socket_setup.hpp tunnel_dial.hpp tunnel_server.hpp
   INTERNAL address_history.hpp connection_race.hpp tunnel_attempt.hpp tunnel_pump.hpp
   PUBLIC hearth::node_support hearth::machines

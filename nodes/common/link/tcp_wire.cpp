@@ -20,9 +20,7 @@ constexpr std::size_t read_tokens = 32;
 constexpr std::size_t read_bytes_small = link::idle_buffer_bytes;
 constexpr std::size_t read_bytes_large = 16U << 10U;
 constexpr int accepts_per_turn_max = 64;
-constexpr Millis backlog_wait_max{500};
-constexpr int backlog_short = 128;
-constexpr Millis backlog_short_for{10'000};
+constexpr int link_backlog_short = 128;
 
 }  // namespace
 
@@ -116,25 +114,13 @@ void TcpWire::accept_waiting(int listener) {
       return;
     }
     if (i == 0) {
-      fit_backlog(listener, time_in_backlog(socket.get()));
+      auto& backlog = backlogs_.try_emplace(listener, listener, link_backlog_short).first->second;
+      backlog.on_accepted(time_in_backlog(socket.get()), std::chrono::steady_clock::now());
     }
     std::array<std::uint8_t, read_bytes_small> first{};
     const auto count = ::recv(socket.get(), first.data(), first.size(), 0);
     take_over(std::move(socket),
               BytesView(first).first(count > 0 ? static_cast<std::size_t>(count) : 0));
-  }
-}
-
-/// In a queue of several seconds, callers leave before they hear when to return, and call again.
-void TcpWire::fit_backlog(int listener, Millis waited) {
-  const auto now = std::chrono::steady_clock::now();
-  if (waited > backlog_wait_max) {
-    short_backlog_until_[listener] = now + backlog_short_for;
-    ::listen(listener, backlog_short);
-  } else if (const auto found = short_backlog_until_.find(listener);
-             found != short_backlog_until_.end() && now > found->second) {
-    short_backlog_until_.erase(found);
-    ::listen(listener, SOMAXCONN);
   }
 }
 

@@ -4,6 +4,7 @@
 #include "actors/link/link_shell.hpp"
 #include "actors/link/wire.hpp"
 #include "nodes/common/link/connector.hpp"
+#include "nodes/common/link/listen_backlog.hpp"
 #include "nodes/common/link/socket.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
@@ -82,7 +83,6 @@ class TcpWire final : public link::Wire {
   [[nodiscard]] std::optional<std::uint64_t> number_of(Handle handle) const;
   void on_accept(Handle handle);
   void accept_waiting(int listener);
-  void fit_backlog(int listener, Millis waited);
   void take_over(UniqueFd socket, BytesView first);
   void on_data(Handle handle, std::vector<char>& bytes);
   [[nodiscard]] std::size_t answer_at_once(std::uint64_t number, const Connection& connection,
@@ -103,7 +103,7 @@ class TcpWire final : public link::Wire {
   // Handles are descriptor numbers and come back; our numbers do not.
   std::unordered_map<Handle, std::uint64_t> numbers_;
   std::unordered_map<Handle, std::uint64_t> closing_;  ///< Broken, and CAF not told yet.
-  std::map<int, Instant> short_backlog_until_;         ///< By listener.
+  std::map<int, ListenBacklog> backlogs_;              ///< By listener.
   bool stopping_ = false;
   std::shared_ptr<Connector> connector_;
 };

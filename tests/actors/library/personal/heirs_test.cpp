@@ -46,13 +46,13 @@ class HeirsTest : public ::testing::Test {
     follow({slot});
   }
   void restart() {
-    std::ranges::for_each(std::exchange(appends, {}), [this](auto& each) { log.write(each); });
-    ASSERT_TRUE(personal.emplace().recover(log.log));
+    std::ranges::for_each(std::exchange(appends_, {}), [this](auto& each) { log_.write(each); });
+    ASSERT_TRUE(personal.emplace().recover(log_.log));
     follow({});
   }
 
   ItemId change(ChangePersonal wanted) {
-    wanted.id = {{1, ++changes}};
+    wanted.id = {{1, ++changes_}};
     caller.now += Millis(1);
     static_cast<void>(view());
     return personal->change(wanted, caller, step()).value().items.at(0).id;
@@ -96,7 +96,7 @@ class HeirsTest : public ::testing::Test {
   ItemId playlist;
 
  private:
-  PersonalStep step() { return {library.machine, library.index, appends}; }
+  PersonalStep step() { return {library.machine, library.index, appends_}; }
   LibraryView view() {
     auto budget = WorkBudget::unlimited();
     EXPECT_TRUE(personal->meet(caller, step(), budget));
@@ -109,9 +109,9 @@ class HeirsTest : public ::testing::Test {
     EXPECT_TRUE(personal->advance(step(), budget));
   }
 
-  std::vector<storage::Append> appends;
-  test::Disk log;
-  std::uint8_t changes = 0;
+  std::vector<storage::Append> appends_;
+  test::Disk log_;
+  std::uint8_t changes_ = 0;
 };
 
 TEST_F(HeirsTest, AnotherReleaseTakesOverWhetherItComesFirstOrLast) {
