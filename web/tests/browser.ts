@@ -232,11 +232,11 @@ export async function plays(page: Page, seconds = 0.1, selector = activeAudio): 
   return playback(page, selector);
 }
 
-export async function findings(page: Page): Promise<string[]> {
+export async function findings(page: Page, part = "html"): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axeSource);
-  return page.evaluate(async () => {
+  return page.evaluate(async (part) => {
     document.documentElement.toggleAttribute("data-drawn", true);
-    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
+    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(part, {
       resultTypes: ["violations"],
       preload: false,
       rules: { "target-size": { enabled: true }, "label-content-name-mismatch": { enabled: true } },
@@ -245,7 +245,7 @@ export async function findings(page: Page): Promise<string[]> {
     return violations.flatMap(({ id, nodes }) =>
       nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`),
     );
-  });
+  }, part);
 }
 
 /** Saves a picture in the folder that HEARTH_SCREENSHOTS names, if it names one. */
@@ -270,6 +270,8 @@ export async function inspect(page: Page, name: string): Promise<void> {
   const viewport = page.viewportSize() ?? desktop;
   const [other, own] = viewport.width < 2 * phone.width ? [desktop, phone] : [phone, desktop];
   await page.getByText("Loading …").first().waitFor({ state: "hidden" });
+  // What an offer to undo covers, and whether it is still there, depends on the machine's speed.
+  await page.evaluate(() => document.querySelector<HTMLElement>(".notice .button + *")?.click());
   const found: string[] = [];
   for (const size of [other, own]) {
     const isThorough = size === own || isLong || !!screenshots;
