@@ -118,6 +118,7 @@ const loadOfflineParts = () =>
     import("./pages/film"),
     import("./pages/watch"),
     import("./items/keep_dialog"),
+    import("./items/dialogs"),
   ]);
 
 effect(() => void (usesStore.value && !linkSecret && import("./keeping/main").catch(() => {})));

@@ -19,6 +19,7 @@ import { Entry } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { changePlaylist } from "../library/changes";
+import { mayAskHome } from "../library/contents";
 import { ownPlaylist } from "../library/playlist_edits";
 import { plural, t } from "../words/words";
 
@@ -180,7 +181,9 @@ export function showCredits(item: Item): void {
         {creditsOf(item).map(({ id, name, roles }) => (
           <Fragment key={name}>
             <dt>{roles}</dt>
-            <dd dir="auto">{id ? <a href={hrefOf({ home: item.home, id })}>{name}</a> : name}</dd>
+            <dd dir="auto">
+              {id && mayAskHome() ? <a href={hrefOf({ home: item.home, id })}>{name}</a> : name}
+            </dd>
           </Fragment>
         ))}
       </dl>

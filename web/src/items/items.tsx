@@ -10,7 +10,7 @@ import {
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { about, clock } from "../text/format";
-import { playFrom, playOne } from "../player/commands";
+import { playListed, playOne } from "../player/commands";
 import { current, isRemote } from "../player/output";
 import { attempt } from "../state/notices";
 import { useKeptScroll } from "../state/router";
@@ -58,7 +58,7 @@ function Opener({
       </a>
     );
   }
-  const play = attempt(() => playFrom(list.listing, index, item));
+  const play = attempt(() => playListed(list, index, item));
   return (
     <button
       type="button"
@@ -114,7 +114,7 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
           <span class="time">{clock(item.durationMs / 1000)}</span>
         )}
       </Opener>
-      <MoreButton item={item} place={place} />
+      <MoreButton item={item} place={place} play={() => playListed(list, index, item)} />
     </EditableRow>
   );
 }
@@ -127,7 +127,9 @@ export function Card(props: ItemProps) {
         <Cover item={item} size={320} isPoster={isFeature(item)} hasMarks />
         <Words title={item.title} about={obstacleOf(item) ?? about(item)} />
       </Opener>
-      {isToContinue(props.list) && <MoreButton item={item} />}
+      {isToContinue(props.list) && (
+        <MoreButton item={item} play={() => playListed(props.list, props.index, item)} />
+      )}
     </>
   );
 }
@@ -194,6 +196,7 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
       cell={cell}
       onRange={(first, last) => list.want(first, last)}
       reveal={lastSeenIn(list)}
+      idAt={(index) => list.at(index)?.id}
     />
   );
   return (

@@ -9,12 +9,12 @@ import {
   mdiTrayPlus,
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { childrenOf, fetchQueue, linkSecret } from "../requests/library";
+import { childrenOf, fetchQueue } from "../requests/library";
 import type { Item } from "../api/types";
 import { enqueue, playItems } from "../player/commands";
 import { RowEditor, type RowAction } from "../ui/row_editor";
 import { isFavourite, toggleFavourite } from "../library/changes";
-import { isPlayable, knownContents, searchContents } from "../library/contents";
+import { isPlayable, knownContents, mayAskHome, searchContents } from "../library/contents";
 import { dialogs } from "./menu";
 import type { PagedList } from "../library/paged_list";
 import { moveEntry, ownPlaylist, removeEntries } from "../library/playlist_edits";
@@ -64,7 +64,7 @@ function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
     hasMusic && action(t("Play"), mdiPlay, async (items) => playItems(await tracksAmong(items))),
     hasMusic && action(t("Play next"), mdiPlaylistPlay, queueAt("next")),
     hasMusic && action(t("Add to queue"), mdiTrayPlus, queueAt("last")),
-    hasMusic && !linkSecret && action(t("Add to playlist"), mdiPlaylistPlus, addToPlaylist),
+    hasMusic && mayAskHome() && action(t("Add to playlist"), mdiPlaylistPlus, addToPlaylist),
     playlist &&
       action(t("Remove"), mdiPlaylistRemove, (items, at) => removeEntries(playlist, items, at)),
     list.listing.view === "favourites" && action(t("Remove"), mdiHeartOffOutline, unmark),

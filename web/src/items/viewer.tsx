@@ -17,7 +17,7 @@ import { urlOf } from "../requests/client";
 import { pictureUrl } from "../requests/library";
 import type { Item } from "../api/types";
 import { facts, takenAt } from "../text/format";
-import { playOne, sendSlides } from "../player/commands";
+import { playListed, playOne, sendSlides } from "../player/commands";
 import { diagnose } from "../requests/diagnosis";
 import { unlockVideo } from "../player/film_element";
 import { isRemote, remote } from "../player/output";
@@ -275,7 +275,7 @@ function Viewer(props: ViewerProps) {
           />
         )}
         {item && <FavouriteButton item={item} />}
-        {item && <MoreButton item={item} />}
+        {item && <MoreButton item={item} play={() => playListed(list, index, item)} />}
       </div>
       <div class="slide" {...handlers}>
         {item && <Slide key={`${index} ${item.id}`} item={item} zoom={zoom} show={show} />}

@@ -14,6 +14,7 @@ import { Cover } from "../items/cover";
 import { CardRow } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
 import { obstacleOf } from "../library/contents";
+import { useFollowing } from "../library/following";
 import { useList } from "../library/paged_list";
 import { needsHlsLibrary } from "../player/abilities";
 import { fetchHlsLibrary, prepareFilm } from "../player/film";
@@ -249,6 +250,7 @@ function Episode({ item, isNext }: { item: Item; isNext: boolean }) {
 
 function Season({ season, nextId }: { season: Item; nextId?: string }) {
   const episodes = useFresh(() => fetchAll(childrenOf(season)), season.id);
+  useFollowing(childrenOf(season));
   return (
     <Loaded of={episodes}>
       {(all) => (
@@ -279,6 +281,7 @@ function SeasonChips({ children }: { children: ComponentChildren }) {
 export function SeriesScreen({ item }: { item: Item }) {
   const { home, nextId, episodeCount = 0, unwatchedCount } = item;
   const isSeries = item.collection === "series";
+  useFollowing(childrenOf(item));
   const loaded = useFresh(async () => {
     const [seasons, next] = await Promise.all([
       isSeries ? fetchAll(childrenOf(item)) : [item],

@@ -8,6 +8,7 @@ import type { Item } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { layouts, Tile } from "../items/items";
 import { dialogs } from "../items/menu";
+import { useFollowing } from "../library/following";
 import { PagedList, type Sequence } from "../library/paged_list";
 import { lastSeenIn } from "../items/viewer";
 import { playSlides } from "../player/commands";
@@ -120,6 +121,7 @@ function Months({ months }: { months: Item[] }) {
         onRange={(first, last) => timeline.want(first, last)}
         handle={handle}
         reveal={lastSeenIn(timeline)}
+        idAt={(index) => timeline.at(index)?.id}
       />
     </>
   );
@@ -128,6 +130,8 @@ function Months({ months }: { months: Item[] }) {
 export function PhotosScreen() {
   const home = homeId.value;
   const months = useLoad(() => fetchAll({ home, view: "months" }), home);
+  useFollowing({ home, view: "photos" });
+  useFollowing({ home, view: "clips" });
   useEffect(() => void ((months.value ?? months.error) && months.reload()), [revision.value]);
   return (
     <>

@@ -80,7 +80,7 @@ function playInQueueOf(listing: Listing, first: Item): Promise<void> {
 }
 
 /** Plays a track within its list. */
-export async function playFrom(listing: Listing, index: number, item: Item): Promise<void> {
+async function playFrom(listing: Listing, index: number, item: Item): Promise<void> {
   if (item.audiobook && !listing.parent) return playOne(item);
   const fits = listing.parent ? isTrack : isSong;
   const most = listing.parent ? tracksMax : 500;
