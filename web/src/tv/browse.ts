@@ -2,19 +2,19 @@
 // arrow keys and OK reach everything, because many browsers keep the Back key for themselves.
 
 import type { Item } from "../api/types";
+import { t } from "../words/words";
 import { Hero } from "./hero";
 import { menuFor } from "./menu";
-import { Pages, type Page, type PlayWish } from "./pages";
+import { nothingHere, type Page, type PlayWish } from "./pages";
+import { placesOf, type Place } from "./places";
 import { backKeys, post, type Library, type Screen, type Track } from "./protocol";
-import { make, pill, Rows, type Cell } from "./rows";
+import { isMirrored, make, onFocus, pill, Rows, type Cell } from "./rows";
 
-type Place = [name: string, page: Page];
-
-/** Rows down and columns right. The page and channel keys jump. */
+/** Rows down and columns onward. The page and channel keys jump. */
 const moves: Record<number, [number, number] | undefined> = {
-  37: [0, -1],
+  37: [0, isMirrored ? 1 : -1],
   38: [-1, 0],
-  39: [0, 1],
+  39: [0, isMirrored ? -1 : 1],
   40: [1, 0],
   33: [-5, 0],
   34: [5, 0],
@@ -25,7 +25,7 @@ const okKey = 13;
 const rowsAhead = 8;
 
 async function read<T>(asked: Promise<Response>): Promise<T> {
-  const answer = await asked.catch(() => Promise.reject(new Error("The home does not answer.")));
+  const answer = await asked.catch(() => Promise.reject(new Error(t("The home does not answer."))));
   const body = (await answer.json()) as T & { detail?: string };
   if (!answer.ok) throw new Error(body.detail);
   return body;
@@ -37,7 +37,7 @@ class TvLibrary implements Library {
   private readonly hero = new Hero(this.root);
   private readonly tabs = new Rows(false);
   private readonly pageBox = make("div", "page", "", this.root);
-  private readonly nowPlaying = pill("Now playing", () => this.setOpen(false));
+  private readonly nowPlaying = pill(t("Now playing"), () => this.setOpen(false));
   private readonly places: Place[];
   private readonly tabCells: Cell[];
   private placeAt = 0;
@@ -56,8 +56,8 @@ class TvLibrary implements Library {
 
   constructor(private readonly screen: Screen) {
     [this.root.id, this.menuBox.id] = ["library", "menu"];
-    this.menuBox.setAttribute("aria-label", "Menu");
-    const pages = new Pages({
+    this.menuBox.setAttribute("aria-label", t("Menu"));
+    this.places = placesOf({
       get: (verb) => read(fetch(screen.path(verb))),
       play: (wish, file) => this.play(wish, file),
       open: (page) => {
@@ -65,16 +65,10 @@ class TvLibrary implements Library {
         this.open([...this.stack, { page }]);
       },
       back: () => this.back(),
+      reload: () => void this.load(),
+      say: (texts) => this.hero.say(texts),
       describe: (item) => this.hero.describe(item),
     });
-    this.places = [
-      ["Home", pages.start],
-      ["Films", pages.list("view=films")],
-      ["Series", pages.list("view=series")],
-      ["Albums", pages.list("view=albums")],
-      ["Photos", pages.list("view=months")],
-      ["Folders", pages.list("")],
-    ];
     this.tabCells = this.places.map(([name], at) => pill(name, () => this.openPlace(at, false)));
     this.tabs.add([...this.tabCells, this.nowPlaying]);
     make("nav", "tabs", "", this.root).appendChild(this.tabs.element);
@@ -102,7 +96,7 @@ class TvLibrary implements Library {
     this.setOpen(!track || staysOpen);
   }
 
-  onKey(code: number): boolean {
+  onKey(code: number, heldMs = 0): boolean {
     const move = moves[code];
     const isBack = backKeys.indexOf(code) >= 0;
     if (this.track === undefined) return false;
@@ -114,7 +108,7 @@ class TvLibrary implements Library {
     } else if (!this.root.hidden) {
       if (code === okKey) (this.isOnTabs ? this.tabs : this.rows)?.cell?.run();
       else if (isBack) this.back();
-      else if (move) this.move(...move);
+      else if (move) this.move(...move, heldMs);
     } else if (this.track && move?.[0]) {
       const isAlone = this.track.kind === "video" && this.track.title === this.film;
       this.showMenu(menuFor(this.track, isAlone, this.screen, () => this.setOpen(true)));
@@ -162,7 +156,7 @@ class TvLibrary implements Library {
     [this.placeAt, this.isOnTabs] = [at, isOnTabs];
     this.tabs.select(0, at);
     this.tabCells.forEach(({ element }, each) => element.classList.toggle("chosen", each === at));
-    this.open([{ page: (this.places[at] as Place)[1] }]);
+    this.open([{ page: (this.places[at] as Place)[1]() }]);
   }
 
   private open(stack: typeof this.stack): void {
@@ -178,9 +172,12 @@ class TvLibrary implements Library {
     this.draw();
   }
 
-  private move(down: number, right: number): void {
-    if (!this.isOnTabs) {
-      // The left edge leads to the tabs too, which spares the way up through a long list.
+  /** A held key takes a row more with each second, and stops at the page's edge. */
+  private move(down: number, right: number, heldMs = 0): void {
+    if (!this.isOnTabs && heldMs) {
+      this.rows?.move(down * Math.min(5, Math.ceil(heldMs / 1000)), right);
+    } else if (!this.isOnTabs) {
+      // The start of a row leads to the tabs too, which spares the way up through a long list.
       const isOnButtons = this.stack.length > 1 && this.rows?.place[0] === 0;
       this.isOnTabs = !this.rows?.move(down, right) && (down < 0 || (right < 0 && !isOnButtons));
     } else if (down > 0) {
@@ -206,10 +203,10 @@ class TvLibrary implements Library {
       const like = top.rows ? rows.rowLike(top.rows) : -1;
       if (like >= 0) rows.select(like, top.rows?.place[1] ?? 0);
     } catch (error) {
-      const onFocus = () => this.hero.say(["This cannot be shown", (error as Error).message]);
-      const buttons = [pill("Try again", () => void this.load()), pill("Back", () => this.back())];
+      const explain = () => this.hero.say([t("This cannot be shown"), (error as Error).message]);
+      const again = pill(t("Try again"), () => void this.load());
       rows = new Rows();
-      rows.add(buttons.map((button) => Object.assign(button, { onFocus })));
+      rows.add(onFocus([again, pill(t("Back"), () => this.back())], explain));
     }
     if (round !== this.round) return;
     top.rows = rows;
@@ -224,8 +221,7 @@ class TvLibrary implements Library {
       if (rows) this.pageBox.appendChild(rows.element);
     }
     if (rows?.length === 0) this.isOnTabs = true;
-    const about =
-      rows?.length === 0 ? "There is nothing here in the folders that this TV sees." : "";
+    const about = rows?.length === 0 ? nothingHere : "";
     // An album or a series keeps its heading for as long as its page is open.
     if (this.stack.length === 1 && (this.isOnTabs || !rows))
       this.hero.say([(this.places[this.placeAt] as Place)[0], "", about]);
@@ -245,7 +241,7 @@ class TvLibrary implements Library {
     this.isStarting = true;
     read(post(this.screen.path("play"), wish)).catch(({ message }: Error) => {
       this.isStarting = false;
-      if (!this.root.hidden) this.hero.say(["This cannot be played", "", message]);
+      if (!this.root.hidden) this.hero.say([t("This cannot be played"), "", message]);
     });
   }
 }

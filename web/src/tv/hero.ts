@@ -20,6 +20,7 @@ export class Hero {
     make("div", "shade", "", parent);
     const box = make("div", "hero", "", parent);
     this.lines = [make("h1", "", "", box), make("p", "facts", "", box), make("p", "", "", box)];
+    for (const line of this.lines) line.dir = line.className ? "" : "auto";
   }
 
   describe(item: Item): void {

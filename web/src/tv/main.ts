@@ -1,6 +1,8 @@
 // The page of a screen, at /tv. It is built for the browsers of TVs from 2018: see tools/tv.ts.
 
+import { t } from "../words/words";
 import { Deck } from "./deck";
+import { jumpMs, Jumps } from "./jumps";
 import { followLyrics } from "./lyrics";
 import { answerOffer, showOffer } from "./offer";
 import { backKeys, pause, post, type Library, type Orders, type Wish } from "./protocol";
@@ -8,18 +10,19 @@ import { mendSubtitles, styleSubtitles } from "./subtitles";
 import { media, part, showCode, showNotice, showProgress } from "./view";
 
 const silenceMs = 6000;
-const jumpMs = 30_000;
 /** The arrows skip a clip up to this length, as they skip the photos around it. */
 const shortClipMs = 60_000;
-const noAnswer = "The home does not answer. This page keeps trying.";
+const noAnswer = t("The home does not answer. This page keeps trying.");
 
 let secret = "";
 let token = stored("tv");
 let isApproved = false;
+let pressedAt = 0;
 let library: Library | undefined;
 const path = (verb: string) => `/tv/${secret}/${verb}`;
 const deck = new Deck(() => void report());
 const ask = (wish?: Wish) => void report(wish);
+const jumps = new Jumps(deck, (targetMs) => ask({ key: "seek", targetMs }));
 const decline = () => answerOffer(deck, false, ask);
 
 /**
@@ -63,6 +66,7 @@ interface Answer {
   status: number;
   secret?: string;
   code?: string;
+  qr?: string[];
   token?: string;
 }
 
@@ -75,13 +79,19 @@ async function tell(path: string, body?: unknown): Promise<Answer> {
   }
 }
 
+/** While a jump is on its way, the bar shows where it leads. */
+function showPlace(): void {
+  const aim = jumps.aim();
+  showProgress(deck.track, aim === undefined ? deck.state : "loading", aim ?? deck.positionMs);
+}
+
 async function report(wish?: Wish): Promise<void> {
   if (!isApproved) return;
   const { state, track, orders } = deck;
-  showProgress(track, state, deck.positionMs);
+  showPlace();
   if (orders?.household && !library) loadLibrary();
   else if (orders?.household) library?.follow(track);
-  const blocked = "Press OK or click, so that this browser may play sound.";
+  const blocked = t("Press OK or click, so that this browser may play sound.");
   showNotice(state === "blocked" ? blocked : (track?.warning ?? ""));
   const told = { version: orders?.version ?? 0, state, url: track?.url, positionMs: deck.streamMs };
   const { status } = await tell(path("report"), { ...told, ...wish });
@@ -107,7 +117,7 @@ async function waitForApproval(): Promise<void> {
     if (answer.status === 403 && !(token && document.hidden)) {
       answer = await knock();
       secret = answer.secret ?? "";
-      if (answer.code) showCode(answer.code);
+      if (answer.code) showCode(answer.code, answer.qr);
       else if (secret) continue;
     }
     showNotice([200, 202, 403].indexOf(answer.status) < 0 ? noAnswer : "");
@@ -158,17 +168,16 @@ async function followOrders(): Promise<void> {
 }
 
 /** The media keys of TVs have only numbers: those of HbbTV, webOS and Tizen. */
-function onKey(code: number): boolean {
-  if (deck.state !== "blocked" && library?.onKey(code)) return true;
+function onKey(code: number, heldMs = 0): boolean {
+  if (deck.state !== "blocked" && library?.onKey(code, heldMs)) return true;
   if (code === 13 ? answerOffer(deck, true, ask) : backKeys.indexOf(code) >= 0 && decline())
     return true;
   const { kind, clip, durationMs = 0 } = deck.track ?? {};
   const isFilm = kind === "video" && !(clip && durationMs <= shortClipMs);
-  const move = (isForward: boolean, jumps: boolean): Wish => {
-    const targetMs = Math.max(0, deck.positionMs + (isForward ? jumpMs : -jumpMs));
-    return jumps && !(clip && targetMs >= durationMs)
-      ? { key: "seek", targetMs }
-      : { key: isForward ? "next" : "previous" };
+  const move = (isForward: boolean, isJump: boolean): Wish | undefined => {
+    const leavesClip = clip && isForward && deck.positionMs + jumpMs >= durationMs;
+    if (isJump && !leavesClip) return void jumps.press(isForward ? 1 : -1, heldMs);
+    return heldMs ? undefined : { key: isForward ? "next" : "previous" };
   };
   const among = (...codes: number[]) => codes.indexOf(code) >= 0;
   let wish: Wish | undefined;
@@ -180,7 +189,8 @@ function onKey(code: number): boolean {
   else if (among(176, 177, 10232, 10233)) wish = move(among(176, 10233), false);
   else if (among(178, 413)) wish = { key: "stop" };
   else return false;
-  void report(wish);
+  if (heldMs) showPlace();
+  else void report(wish);
   return true;
 }
 
@@ -191,10 +201,13 @@ async function run(): Promise<void> {
   }
 }
 
-addEventListener("keydown", (event) => onKey(event.keyCode) && event.preventDefault());
+addEventListener("keydown", (event) => {
+  if (!event.repeat) pressedAt = event.timeStamp;
+  if (onKey(event.keyCode, event.timeStamp - pressedAt)) event.preventDefault();
+});
 for (const id of ["stage", "notice"]) part(id).onclick = () => onKey(13);
 setInterval(() => {
-  showProgress(deck.track, deck.state, deck.positionMs);
+  showPlace();
   followLyrics(deck.positionMs);
   showOffer(deck);
 }, 200);

@@ -2,6 +2,7 @@
 
 import { indexAt } from "../play_rules/chapters";
 import { delayName, delayStepMs, subtitleSizes } from "../play_rules/evening";
+import { t } from "../words/words";
 import type { Screen, Track } from "./protocol";
 import { pill, Rows, type Cell } from "./rows";
 
@@ -23,8 +24,10 @@ function styleCells(screen: Screen): Cell[] {
     change(() => (delayMs = 0)),
   );
   const label = () => {
-    size.element.textContent = `Size: ${subtitleSizes[sizeAt()]?.[1] ?? `${sizePercent} %`}`;
-    delay.element.textContent = `Delay: ${delayName(delayMs)}`;
+    size.element.textContent = t("Size: {size}", {
+      size: subtitleSizes[sizeAt()]?.[1] ?? `${sizePercent} %`,
+    });
+    delay.element.textContent = t("Delay: {delay}", { delay: delayName(delayMs) });
   };
   label();
   const move = (text: string, by: number) =>
@@ -32,7 +35,7 @@ function styleCells(screen: Screen): Cell[] {
       text,
       change(() => (delayMs += by)),
     );
-  return [size, move("Earlier", -delayStepMs), move("Later", delayStepMs), delay];
+  return [size, move(t("Earlier"), -delayStepMs), move(t("Later"), delayStepMs), delay];
 }
 
 export function menuFor(track: Track, isAlone: boolean, screen: Screen, browse: () => void): Rows {
@@ -40,32 +43,32 @@ export function menuFor(track: Track, isAlone: boolean, screen: Screen, browse: 
   const rows = new Rows(false);
   const { soundTracks = [], soundNumber, subtitleTracks = [], subtitleNumber = 0 } = track;
   const turns = [
-    pill("Previous", () => ask({ key: "previous" })),
-    pill("Next", () => ask({ key: "next" })),
+    pill(t("Previous"), () => ask({ key: "previous" })),
+    pill(t("Next"), () => ask({ key: "next" })),
   ];
   rows.add([
-    ...(track.kind === "audio" ? [pill("Library", browse)] : []),
-    pill("Stop", () => ask({ key: "stop" })),
+    ...(track.kind === "audio" ? [pill(t("Library"), browse)] : []),
+    pill(t("Stop"), () => ask({ key: "stop" })),
     ...(isAlone ? [] : turns),
   ]);
   if (subtitleTracks.length > 0) {
     const choice = (name: string, at: number) =>
       pill(name, () => ask({ key: "tracks", subtitles: `${at || "off"}` }), at === subtitleNumber);
-    rows.add(["Off", ...subtitleTracks].map(choice), { title: "Subtitles" });
+    rows.add([t("Off"), ...subtitleTracks].map(choice), { title: t("Subtitles") });
   }
   if (soundTracks.length > 1) {
     const choice = (name: string, at: number) =>
       pill(name, () => ask({ key: "tracks", sound: `${at + 1}` }), at + 1 === soundNumber);
-    rows.add(soundTracks.map(choice), { title: "Sound" });
+    rows.add(soundTracks.map(choice), { title: t("Sound") });
   }
-  if (track.subtitlesUrl) rows.add(styleCells(screen), { title: "Subtitle size and delay" });
+  if (track.subtitlesUrl) rows.add(styleCells(screen), { title: t("Subtitle size and delay") });
   const { chapters = [] } = track;
   const current = indexAt(chapters, screen.now().positionMs / 1000);
   rows.add(
     chapters.map(({ title, startMs }, at) =>
       pill(title, () => ask({ key: "seek", targetMs: startMs }), at === current),
     ),
-    { title: "Chapters" },
+    { title: t("Chapters") },
   );
   return rows;
 }

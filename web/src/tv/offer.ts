@@ -1,6 +1,8 @@
-// Offers to skip an intro or the credits, and counts down to the next episode.
+// Offers to skip an intro or the credits, counts down to the next episode, and asks who has
+// touched nothing for some episodes whether to go on.
 
 import { countdownS, skipAt } from "../play_rules/evening";
+import { t } from "../words/words";
 import type { Deck } from "./deck";
 import type { Wish } from "./protocol";
 import { part } from "./view";
@@ -24,17 +26,19 @@ function offerOf({ track, orders, state, positionMs }: Deck): Offer | undefined 
   const skip = skipAt(track, positionMs / 1000);
   let offer: Offer | undefined;
   if (track.episode && orders?.continues && left > 0 && left <= countdownS) {
-    const text = `Next episode in ${left} s  ·  OK: now  ·  Back: cancel`;
+    const text = t("Next episode in {left} s  ·  OK: now  ·  Back: cancel", { left });
     offer = { text, accept: toEnd, decline: { key: "cancel" }, id: track.url };
   } else if (skip) {
     const accept: Wish = skip.isToEnd ? toEnd : { key: "seek", targetMs: skip.toMs };
-    offer = { text: `OK: ${skip.label}`, accept, id: track.url + skip.toMs };
+    offer = { text: t("OK: {action}", { action: skip.label }), accept, id: track.url + skip.toMs };
   }
   return offer?.id === declined ? undefined : offer;
 }
 
 export function showOffer(deck: Deck): void {
-  const text = offerOf(deck)?.text ?? "";
+  // OK ends the pause as it ends any other, and that is the answer.
+  const asks = deck.orders?.asksIfWatching && deck.state === "paused";
+  const text = asks ? t("Are you still watching?  OK: go on") : (offerOf(deck)?.text ?? "");
   part("offer").textContent = text;
   part("offer").hidden = !text;
 }

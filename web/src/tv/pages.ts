@@ -1,8 +1,10 @@
-// What the household's TV lists: the start page's shelves, and the grid of a view or a container.
+// What the household's TV lists: shelves, and the grid of a view or a container.
 
 import type { Item } from "../api/types";
 import { clock, episodeNumber } from "../text/format";
-import { pill, type Cell, type Rows } from "./rows";
+import { t } from "../words/words";
+import { alphabet, alphabetKey, keys, offsetOf } from "./letters";
+import { onFocus, pill, type Cell, type Rows } from "./rows";
 import { columns, shapeOf, tile, type Shape } from "./tiles";
 
 /** Adds the rows of a page. It is called again whenever the page may be out of date. */
@@ -10,7 +12,9 @@ export type Page = (rows: Rows) => Promise<void>;
 
 /** As the body of a play request in openapi.json. */
 export interface PlayWish {
-  item: string;
+  item?: string;
+  items?: string[];
+  index?: number;
   from?: string;
   resume?: boolean;
   shuffle?: boolean;
@@ -22,52 +26,110 @@ export interface Actions {
   play(wish: PlayWish, file?: Item): void;
   open(page: Page): void;
   back(): void;
+  /** Makes the open page anew. */
+  reload: () => void;
+  /** Shows a title, facts and a longer text above the rows. */
+  say(texts: string[]): void;
   /** Shows the item's title, facts and plot above the rows. */
   describe(item: Item): void;
 }
 
 interface Listing {
+  /** Of the view or the container. */
+  id: string;
   items: Item[];
   next?: string;
+  /** Only if an offset was given. */
+  total: number;
 }
 
+export const nothingHere = t("There is nothing here in the folders that this TV sees.");
+
 const shelfSize = 20;
+/** A shorter list needs no letters. */
+const letteredFrom = 15;
 /** Every shape's columns divide it, so that only the last page ends within a row. */
 const pageSize = 210;
 
 export class Pages {
   constructor(private readonly actions: Actions) {}
 
-  readonly start: Page = async (rows) => {
-    const shelf = async (query: string) =>
-      (await this.actions.get<Listing>(`items?limit=${shelfSize}&view=${query}`)).items;
-    const [begun = [], upNext = [], ...others] = await Promise.all(
-      ["resume", "next-up", "films&sort=-added", "series", "recent-albums", "months"].map(shelf),
-    );
-    const due = begun.concat(upNext.filter(({ id }) => !begun.some((item) => item.id === id)));
-    const resume = (item: Item) =>
-      this.cell(item, "wide", () => this.actions.play({ item: item.id, resume: true }, item));
-    rows.add(due.map(resume), { title: "Continue" });
-    others.forEach((items, at) => {
-      const cells = items.map((item) => this.cell(item, shapeOf(items), () => this.choose(item)));
-      rows.add(cells, { title: ["New films", "Series", "New albums", "Photos"][at] });
-    });
-  };
+  item(id: string): Promise<Item> {
+    return this.actions.get<Item>(`items/${id}`);
+  }
+
+  /** As many as a shelf holds. */
+  async first(verb: string): Promise<Item[]> {
+    return (await this.actions.get<Listing>(`${verb}&limit=${shelfSize}`)).items;
+  }
+
+  /** Fetches `verb` with each view appended, and returns what adds their shelves. */
+  async shelves(verb: string, views: string[][]): Promise<(rows: Rows) => void> {
+    const lists = await Promise.all(views.map(([view]) => this.first(verb + view)));
+    return (rows) =>
+      lists.forEach((items, at) => {
+        const shape = shapeOf(items);
+        const cells = items.map((item) =>
+          this.cell(item, shape === "song" ? "square" : shape, () => this.choose(item, items)),
+        );
+        rows.add(cells, { title: views[at]?.[1] });
+      });
+  }
 
   /** `query` names a view, and is empty for the media folders. */
   list(query: string): Page {
     return (rows) => this.addGrid(rows, query);
   }
 
+  /** A list that is sorted by name, from the letter on that is chosen above it. */
+  lettered(query: string): Page {
+    let letter = "#";
+    const jump = (chosen: string) => {
+      letter = chosen;
+      this.actions.reload();
+    };
+    const nameAt = async (offset: number) =>
+      (await this.one(query, offset)).items[0]?.sortName ?? "";
+    return async (rows) => {
+      const { total } = await this.one(query, 0);
+      if (total < letteredFrom) return this.addGrid(rows, query);
+      rows.add([alphabetKey(this.actions.reload), ...keys(`#${alphabet()}`, jump, letter)]);
+      rows.select(rows.length - 1, 1);
+      const offset = letter === "#" ? 0 : await offsetOf(letter, total, nameAt);
+      await this.addGrid(rows, query, undefined, `&offset=${offset}`);
+    };
+  }
+
+  /** One of the lists of music, below its buttons. */
+  view(name: string, title: string, isSorted: boolean): Page {
+    const query = `view=${name}`;
+    const page = isSorted ? this.lettered(query) : this.list(query);
+    return async (rows) => {
+      const { id, total } = await this.one(query, 0);
+      const buttons = total && (!isSorted || name === "tracks") ? this.playButtons(id) : [];
+      const show = () => this.actions.say([title, "", total ? "" : nothingHere]);
+      this.addButtons(rows, buttons, show);
+      await page(rows);
+      if (buttons.length === 0) rows.select(1, total < letteredFrom ? 0 : 1);
+      show();
+    };
+  }
+
+  /** `shown` is what the heading describes while the cell has the focus. */
+  cell(item: Item, shape: Shape, run: () => void, shown = item): Cell {
+    const look = tile(item, shape, shown !== item);
+    return Object.assign(look, { run, onFocus: () => this.actions.describe(shown) });
+  }
+
   private container(id: string): Page {
     return async (rows) => {
       const item = await this.item(id);
       const next = item.nextId ? episodeNumber(await this.item(item.nextId)) : "";
-      const play = (text: string, shuffle?: boolean) =>
-        pill(text, () => this.actions.play({ item: id, shuffle }));
-      const first = item.collection === "month" ? "Slide show" : `Play ${next}`.trim();
-      const isMusic = item.collection === "album" && !item.audiobook;
-      this.addButtons(rows, item, isMusic ? [play(first), play("Shuffle", true)] : [play(first)]);
+      const { collection = "", audiobook } = item;
+      const first = next ? t("Play {episode}", { episode: next }) : undefined;
+      const buttons = this.playButtons(id, collection === "month" ? t("Slide show") : first);
+      if (audiobook || !/album|artist|genre|playlist/.test(collection)) buttons.pop();
+      this.addButtons(rows, buttons, () => this.actions.describe(item));
       await this.addGrid(rows, `parent=${id}`, item);
     };
   }
@@ -79,52 +141,56 @@ export class Pages {
       const play = (text: string, resume: boolean) =>
         pill(text, () => this.actions.play({ item: id, resume }, item));
       const place = clock((item.positionMs ?? 0) / 1000);
-      const again = play("Play from the beginning", false);
-      const resume = item.positionMs ? [play(`Continue at ${place}`, true)] : [];
-      this.addButtons(rows, item, [...resume, again]);
+      const again = play(t("Play from the beginning"), false);
+      const resume = item.positionMs ? [play(t("Continue at {place}", { place }), true)] : [];
+      this.addButtons(rows, [...resume, again], () => this.actions.describe(item));
     };
   }
 
-  private item(id: string): Promise<Item> {
-    return this.actions.get<Item>(`items/${id}`);
+  private one(query: string, offset: number): Promise<Listing> {
+    return this.actions.get<Listing>(`items?limit=1&${query}&offset=${offset}`);
   }
 
-  private addButtons(rows: Rows, item: Item, buttons: Cell[]): void {
-    const onFocus = () => this.actions.describe(item);
-    const all = [...buttons, pill("Back", () => this.actions.back())];
-    rows.add(all.map((button) => Object.assign(button, { onFocus })));
+  private playButtons(item: string, text = t("Play")): Cell[] {
+    return [
+      pill(text, () => this.actions.play({ item })),
+      pill(t("Shuffle"), () => this.actions.play({ item, shuffle: true })),
+    ];
   }
 
-  private async addGrid(rows: Rows, query: string, parent?: Item): Promise<void> {
+  private addButtons(rows: Rows, buttons: Cell[], describe: () => void): void {
+    rows.add(onFocus([...buttons, pill(t("Back"), () => this.actions.back())], describe));
+  }
+
+  private async addGrid(rows: Rows, query: string, parent?: Item, start = ""): Promise<void> {
     let shape: Shape | undefined;
-    const addPage = async (cursor: string) => {
-      const from = cursor && `&cursor=${encodeURIComponent(cursor)}`;
+    const addPage = async (from: string) => {
       const verb = `items?limit=${pageSize}&${query}${from}`;
-      const { items, next } = await this.actions.get<Listing>(verb);
+      const { items: listed, next } = await this.actions.get<Listing>(verb);
+      const items = listed.filter(({ missing }) => !missing);
       const only = items.length === 1 ? items[0] : undefined;
       if (only?.collection === "season") return this.addGrid(rows, `parent=${only.id}`, only);
       const look = (shape ??= shapeOf(items));
       const cells = items.map((item) => {
         // The songs of an album leave its title and cover above them.
-        const shown = look === "song" ? parent : item;
-        return this.cell(item, look, () => this.choose(item, parent), shown);
+        const shown = look === "song" && parent?.collection === "album" ? parent : item;
+        return this.cell(item, look, () => this.choose(item, items, parent), shown);
       });
       while (cells.length > 0) rows.add(cells.splice(0, columns[look]), { isOfGrid: true });
-      rows.more = next ? () => addPage(next) : undefined;
+      rows.more = next ? () => addPage(`&cursor=${encodeURIComponent(next)}`) : undefined;
     };
-    await addPage("");
-  }
-
-  private cell(item: Item, shape: Shape, run: () => void, shown = item): Cell {
-    return Object.assign(tile(item, shape), { run, onFocus: () => this.actions.describe(shown) });
+    await addPage(start);
   }
 
   /** A song, photo or clip plays among its neighbours. The home says what follows anything else. */
-  private choose(item: Item, parent?: Item): void {
+  private choose(item: Item, listed: Item[], parent?: Item): void {
     const isFeature = item.kind === "video" && item.role !== "clip";
+    const items = listed.filter(({ kind }) => kind === item.kind).map(({ id }) => id);
     if (item.kind === "container") this.actions.open(this.container(item.id));
     else if (isFeature && item.positionMs) this.actions.open(this.begun(item.id));
-    else if (isFeature || !parent) this.actions.play({ item: item.id }, item);
-    else this.actions.play({ item: parent.id, from: item.id });
+    else if (isFeature) this.actions.play({ item: item.id }, item);
+    else if (parent) this.actions.play({ item: parent.id, from: item.id });
+    else if (item.audiobook) this.actions.play({ item: item.id, resume: true });
+    else this.actions.play({ items, index: items.indexOf(item.id) });
   }
 }

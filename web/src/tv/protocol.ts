@@ -49,6 +49,8 @@ export interface Orders {
   subtitleStyle: Required<SubtitleStyle>;
   /** Another track starts by itself when this one has ended. */
   continues: boolean;
+  /** Several episodes have ended untouched, so this one waits in a pause. */
+  asksIfWatching: boolean;
 }
 
 export type State = "loading" | "playing" | "paused" | "ended" | "failed" | "blocked";
@@ -75,8 +77,8 @@ export interface Screen {
 }
 
 export interface Library {
-  /** Returns whether it has used the key. */
-  onKey(code: number): boolean;
+  /** Returns whether it has used the key. `heldMs` is zero for a new press. */
+  onKey(code: number, heldMs: number): boolean;
   /** Call it with what the screen plays, after each of the home's orders. */
   follow(track: Track | null): void;
   /** The screen has ended, or the home has restarted. */

@@ -17,15 +17,25 @@ interface Row {
   column: number;
 }
 
+/** Rows run from right to left. */
+export const isMirrored = document.dir === "rtl";
+
+/** The text takes its own direction. */
 export function make(tag: string, className = "", text = "", parent?: HTMLElement): HTMLElement {
   const element = document.createElement(tag);
   element.className = className;
   element.textContent = text;
+  if (text) element.dir = "auto";
   return parent ? parent.appendChild(element) : element;
 }
 
 export function pill(text: string, run: () => void, isChosen = false): Cell {
   return { element: make("button", isChosen ? "pill chosen" : "pill", text), run };
+}
+
+export function onFocus(cells: Cell[], describe: () => void): Cell[] {
+  for (const cell of cells) cell.onFocus = describe;
+  return cells;
 }
 
 /** A TV has little memory, so only so many rows and columns around the focus have pictures. */
@@ -98,17 +108,21 @@ export class Rows {
     const [row, cell] = [this.rows[this.at], this.cell];
     if (!row || !cell) return;
     const { element } = cell;
-    const margin = (row.cells[0] as Cell).element.offsetLeft;
-    const beyond = element.offsetLeft + element.offsetWidth + margin - row.strip.offsetWidth;
-    row.strip.style.transform = `translateX(${-Math.max(0, beyond)}px)`;
+    const width = row.strip.offsetWidth;
+    const startOf = ({ offsetLeft, offsetWidth }: HTMLElement) =>
+      isMirrored ? width - offsetLeft - offsetWidth : offsetLeft;
+    const margin = startOf((row.cells[0] as Cell).element);
+    const beyond = Math.max(0, startOf(element) + element.offsetWidth + margin - width);
+    row.strip.style.transform = `translateX(${isMirrored ? beyond : -beyond}px)`;
     if (this.scrolls) this.scrollTo(row.element);
     this.showPictures();
     if (!hasFocus) return;
     element.classList.add("focused");
     element.focus();
-    // The browser scrolls to what has the focus, and Chromium 56 cannot be told not to.
+    // The browser scrolls to what has the focus, and Chromium 56 cannot be told not to. It also
+    // counts a mirrored box from its left end, so its start is the highest value there is.
     for (let box = element.parentElement; box; box = box.parentElement) {
-      box.scrollLeft = box.scrollTop = 0;
+      [box.scrollLeft, box.scrollTop] = [isMirrored ? 1e6 : 0, 0];
     }
     cell.onFocus?.();
   }

@@ -1,7 +1,8 @@
 // How an item looks in the library of the household's TV. All text from the home is set as text.
 
 import type { Item } from "../api/types";
-import { about, clock, episodeNumber, facts, length, monthName } from "../text/format";
+import { about, clock, episodeNumber, facts, length, listed, monthName } from "../text/format";
+import { locale, t } from "../words/words";
 import { make, type Cell } from "./rows";
 
 export const columns = { poster: 7, square: 6, wide: 5, song: 1 };
@@ -12,7 +13,7 @@ const isShow = ({ collection }: Item) => collection === "series" || collection =
 export function shapeOf(items: Item[]): Shape {
   if (items.every(({ kind }) => kind === "audio")) return "song";
   if (items.every((item) => item.role === "film" || isShow(item))) return "poster";
-  return items.every(({ collection }) => collection === "album") ? "square" : "wide";
+  return items.every(({ collection = "month" }) => collection !== "month") ? "square" : "wide";
 }
 
 /** A camera's names for its files say nothing, so photos and clips go by their day. */
@@ -22,13 +23,15 @@ export function titleOf(item: Item): string {
   if (!takenAt || role === "film" || !/\d{4}/.test(title) || /\s/.test(title)) return title;
   const local = new Date(Date.parse(takenAt) + takenOffsetMinutes * 60_000);
   const parts = { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" } as const;
-  return local.toLocaleDateString(undefined, parts);
+  return local.toLocaleDateString(locale, parts);
 }
 
 export function factsOf(item: Item): string {
   const { kind, role, positionMs = 0, durationMs = 0 } = item;
   const left =
-    positionMs > 0 && durationMs > positionMs && `${length(durationMs - positionMs)} left`;
+    positionMs > 0 &&
+    durationMs > positionMs &&
+    t("{time} left", { time: length(durationMs - positionMs) });
   return facts(
     about(item),
     role === "episode" && length(durationMs),
@@ -46,15 +49,20 @@ function markOf(item: Item): string {
   return item.kind === "video" && item.playCount && !item.positionMs ? "✓" : "";
 }
 
-function song(item: Item): HTMLElement {
+function song(item: Item, isInAlbum: boolean): HTMLElement {
   const element = make("button", "song");
   make("span", "time", clock((item.durationMs ?? 0) / 1000), element);
-  make("span", "name", item.track ? `${item.track}.  ${item.title}` : item.title, element);
+  const number = isInAlbum && item.track ? `${item.track}.  ` : "";
+  make("span", "name", number + facts(item.title, !isInAlbum && listed(item.artist)), element);
   return element;
 }
 
-export function tile(item: Item, shape: Shape): Pick<Cell, "element" | "onNear"> {
-  if (shape === "song") return { element: song(item) };
+export function tile(
+  item: Item,
+  shape: Shape,
+  isInAlbum: boolean,
+): Pick<Cell, "element" | "onNear"> {
+  if (shape === "song") return { element: song(item, isInAlbum) };
   const element = make("button", shape);
   const frame = make("span", "picture", Array.from(titleOf(item))[0], element);
   frame.setAttribute("aria-hidden", "true");

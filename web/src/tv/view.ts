@@ -1,7 +1,7 @@
 // What a screen shows. All text from the home is set as text.
 
-import { encode } from "uqr";
-import { clock } from "../text/format";
+import { clock, facts } from "../text/format";
+import { isolated, t } from "../words/words";
 import type { State, Track } from "./protocol";
 
 export const part = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
@@ -48,24 +48,24 @@ function showCard(title: string, about: string, code = "", coverUrl = ""): void 
   fill("about", about);
 }
 
-export function showCode(code: string): void {
-  const { data, size } = encode(`${location.origin}/#/screens/${code}`, { border: 3 });
+export function showCode(code: string, rows: string[] = []): void {
   const canvas = part<HTMLCanvasElement>("qr");
   const pixels = 8;
-  canvas.width = canvas.height = size * pixels;
+  canvas.width = canvas.height = rows.length * pixels;
   const pen = canvas.getContext("2d") as CanvasRenderingContext2D;
-  data.forEach((row, y) =>
-    row.forEach((isDark, x) => {
-      pen.fillStyle = isDark ? "#000" : "#fff";
+  rows.forEach((row, y) =>
+    row.split("").forEach((module, x) => {
+      pen.fillStyle = module === "#" ? "#000" : "#fff";
       pen.fillRect(x * pixels, y * pixels, pixels, pixels);
     }),
   );
-  const how = "Scan the QR code with your phone, or enter the code in Hearth under “Play on”.";
-  showCard("Play here from your phone", how, code);
+  canvas.setAttribute("aria-label", t("QR code that adds this screen"));
+  const how = t("Scan the QR code with your phone, or enter the code in Hearth under “Play on”.");
+  showCard(t("Play here from your phone"), how, code);
 }
 
 export function showTrack(name: string, track: Track | null): void {
-  if (!track) showCard(name, "Choose “Play on …” on your phone.");
+  if (!track) showCard(name, t("Choose “Play on …” on your phone."));
   else if (track.kind === "audio")
     showCard(
       track.title,
@@ -84,11 +84,11 @@ export function showProgress(track: Track | null, state: State, positionMs: numb
   const isBusy = state === "playing" || state === "ended" || (isSlide && state === "loading");
   part("bar").hidden = !track || (track.kind !== "audio" && !!isBusy);
   if (!track) return;
-  const word = state === "paused" ? "Paused  " : state === "loading" ? "Loading  " : "";
+  const word = state === "paused" ? t("Paused") : state === "loading" ? t("Loading") : "";
   const isPhoto = track.kind === "image";
-  fill("caption", track.kind === "audio" ? "" : (isPhoto ? "Paused · " : "") + track.title);
+  fill("caption", track.kind === "audio" ? "" : facts(track.title, isPhoto && t("Paused")));
   part("progress").hidden = isPhoto;
-  fill("time", word + clock(positionMs / 1000));
+  fill("time", `${isolated(word)}  ${clock(positionMs / 1000)}`.trim());
   fill("length", clock(track.durationMs / 1000));
   part("played").style.width = `${Math.min(100, (100 * positionMs) / (track.durationMs || 1))}%`;
 }

@@ -1,0 +1,130 @@
+// The tabs of the household's TV, and the three pages that are made of shelves.
+
+import type { Item } from "../api/types";
+import { chooseLanguage, languages } from "../words/languages";
+import { t } from "../words/words";
+import { alphabet, alphabetKey, keys } from "./letters";
+import { Pages, type Actions, type Page } from "./pages";
+import { pause } from "./protocol";
+import { onFocus, pill } from "./rows";
+
+/** A tab gets a fresh page each time, which has forgotten its letter or its words. */
+export type Place = [name: string, page: () => Page];
+type View = [view: string, title: string];
+
+const typingMs = 250;
+const queueId = `${"0".repeat(31)}f`;
+
+const newAlbums: View = ["recent-albums", t("New albums")];
+const series: View = ["series", t("Series")];
+const sortedMusic: View[] = [
+  ["albums", t("Albums")],
+  ["artists", t("Artists")],
+  ["tracks", t("Tracks")],
+  ["playlists", t("Playlists")],
+  ["genres", t("Genres")],
+  ["audiobooks", t("Audiobooks")],
+  ["composers", t("Composers")],
+];
+const markedMusic: View[] = [
+  ["favourites", t("Favourites")],
+  ["history", t("Recently played")],
+  ["most-played", t("Most played")],
+  ["rated", t("Best rated")],
+];
+
+export function placesOf(actions: Actions): Place[] {
+  const pages = new Pages(actions);
+  return [
+    [t("Home"), () => startPage(pages, actions)],
+    [t("Search"), () => searchPage(pages, actions)],
+    [t("Films"), () => pages.lettered("view=films")],
+    [t("Series"), () => pages.lettered("view=series")],
+    [t("Music"), () => musicPage(pages, actions)],
+    [t("Photos"), () => pages.list("view=months")],
+    [t("Folders"), () => pages.list("")],
+  ];
+}
+
+/** The song at which the saved queue was left. What keeps a place of its own is offered anyway. */
+async function leftSong(pages: Pages): Promise<Item[]> {
+  const { index = 0, positionMs, playedAt } = await pages.item(queueId);
+  const [song] = index || positionMs ? await pages.first(`items?view=queue&offset=${index}`) : [];
+  return song?.kind === "audio" && !song.resumeFromMs ? [Object.assign(song, { playedAt })] : [];
+}
+
+function startPage(pages: Pages, actions: Actions): Page {
+  return async (rows) => {
+    const [[song], begun, upNext, addShelves] = await Promise.all([
+      leftSong(pages),
+      pages.first("items?view=resume"),
+      pages.first("items?view=next-up"),
+      pages.shelves("items?view=", [
+        ["films&sort=-added", t("New films")],
+        series,
+        newAlbums,
+        ["months", t("Photos")],
+      ]),
+    ]);
+    const due = begun.concat(upNext.filter(({ id }) => !begun.some((item) => item.id === id)));
+    if (song) due.splice(begun.filter((one) => one.playedAt! > song.playedAt!).length, 0, song);
+    const resume = (item: Item) =>
+      actions.play({ item: item === song ? queueId : item.id, resume: true }, item);
+    const cells = due.map((item) => pages.cell(item, "wide", () => resume(item)));
+    rows.add(cells, { title: t("Continue") });
+    addShelves(rows);
+    if (rows.length === 0) return;
+    const title = t("Language");
+    const choices = (Object.keys(languages) as (keyof typeof languages)[]).map((code) =>
+      pill(languages[code], () => chooseLanguage(code)),
+    );
+    rows.add(
+      onFocus(choices, () => actions.say([title])),
+      { title },
+    );
+  };
+}
+
+function musicPage(pages: Pages, actions: Actions): Page {
+  return async (rows) => {
+    for (const views of [sortedMusic, markedMusic]) {
+      const cells = views.map(([view, title]) =>
+        pill(title, () => actions.open(pages.view(view, title, views === sortedMusic))),
+      );
+      rows.add(onFocus(cells, () => actions.say([t("Music")])));
+    }
+    (await pages.shelves("items?view=", [newAlbums]))(rows);
+  };
+}
+
+function searchPage(pages: Pages, actions: Actions): Page {
+  const views: View[] = [["films", t("Films")], series, ["episodes", t("Episodes")]];
+  let words = "";
+  let isFruitless = false;
+  const show = () =>
+    actions.say([words || t("Search"), isFruitless ? t("Nothing was found.") : ""]);
+  const write = (text: string) => {
+    [words, isFruitless] = [text, false];
+    show();
+    actions.reload();
+  };
+  const type = (letter: string) => write(words + letter);
+  return async (rows) => {
+    const typed = words;
+    const letters = onFocus(keys(alphabet(), type), show);
+    rows.add(letters.splice(0, Math.ceil(letters.length / 2)), { isOfGrid: true });
+    rows.add(letters, { isOfGrid: true });
+    const others = [
+      pill(t("Delete"), () => write(words.slice(0, -1))),
+      pill(t("Space"), () => type(" ")),
+      alphabetKey(actions.reload),
+    ];
+    rows.add(onFocus(others.concat(keys("1234567890", type)), show));
+    if (!typed.trim()) return;
+    await pause(typingMs);
+    if (typed !== words) return;
+    const search = `search?q=${encodeURIComponent(typed)}&view=`;
+    (await pages.shelves(search, views.concat(sortedMusic.slice(0, 4))))(rows);
+    isFruitless = typed === words && rows.length === 3;
+  };
+}
