@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { Item } from "../src/api/types";
 import { subtitleName } from "../src/text/film_format";
@@ -15,6 +16,8 @@ import {
   visibleSections,
 } from "../src/ui/windowing";
 import { zoomed } from "../src/items/zoom";
+import { untouchedEpisodesMax } from "../src/play_rules/evening";
+import { nextPlace, previousPlace } from "../src/play_rules/steps";
 import { loudnessFactor } from "../src/play_rules/loudness";
 import {
   following,
@@ -262,4 +265,21 @@ test("a playlist says whose it is", () => {
   assert.match(line(), /^Family ·/);
   assert.match(line("Ben"), /^From Ben ·/);
   assert.match(line(""), /^From the owner ·/);
+});
+
+interface PlayerRules {
+  untouchedEpisodesMax: number;
+  stepFiles: Record<string, { kind: Item["kind"]; durationS: number; chaptersS: number[] }>;
+  steps: { name: string; file: string; atS: number; key: string; to: number | "track" }[];
+}
+
+test("Previous, Next and the number of untouched episodes are those of the home's player", () => {
+  const rules = JSON.parse(readFileSync("../tests/data/player_rules.json", "utf8")) as PlayerRules;
+  for (const { name, file, atS, key, to } of rules.steps) {
+    const { kind, durationS, chaptersS } = rules.stepFiles[file] ?? assert.fail(file);
+    const chapters = chaptersS.map((start) => ({ title: "", startMs: start * 1000 }));
+    const place = key === "next" ? nextPlace : previousPlace;
+    assert.equal(place({ kind, chapters, durationMs: durationS * 1000 }, atS) ?? "track", to, name);
+  }
+  assert.equal(untouchedEpisodesMax, rules.untouchedEpisodesMax);
 });

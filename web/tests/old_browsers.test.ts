@@ -1,4 +1,4 @@
-// Checks every built-in that the screen's page and its QR library use against MDN's browser data.
+// Checks every built-in that the screen's page uses against MDN's browser data.
 
 import type { CompatData, Identifier } from "@mdn/browser-compat-data";
 import assert from "node:assert/strict";
@@ -74,7 +74,7 @@ longTest("the check finds what Chromium 56 lacks in the app", () => {
 test("the screen's page uses nothing that Chromium 56 lacks", () => {
   const page = readdirSync("src/tv").map((name) => `src/tv/${name}`);
   const words = ["src/words/choose.ts", "src/words/catalogue.ts"];
-  const used = builtInsOf([...page, ...words, "node_modules/uqr/dist/index.mjs"]);
+  const used = builtInsOf([...page, ...words]);
   assert.ok(used.has("Date.toLocaleDateString"), "what it uses of the app is checked too");
   assert.ok(used.has("SourceBuffer.appendBuffer") && used.has("EventSource"));
   assert.deepEqual(tooNew(used), []);

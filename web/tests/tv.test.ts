@@ -48,13 +48,12 @@ async function press(...keys: string[]): Promise<void> {
 async function pressUntil(key: string, text: string): Promise<void> {
   const hasFocus = async () => (await tv.locator(".focused:visible").innerText()).includes(text);
   for (let presses = 0; !(await hasFocus()); presses += 1) {
-    assert.ok(presses < 10, `${key} does not lead to ${text}`);
+    assert.ok(presses < 20, `${key} does not lead to ${text}`);
     await press(key);
   }
 }
 
-/** Opens a tab, and goes to the tile with this title in its first row. */
-async function find(tab: string, title: string): Promise<void> {
+async function openTab(tab: string): Promise<void> {
   await tv.locator("#library").waitFor();
   await until("a tab has the focus", async () => {
     await press("Up");
@@ -62,9 +61,20 @@ async function find(tab: string, title: string): Promise<void> {
   });
   await pressUntil("Left", "Home");
   await pressUntil("Right", tab);
+}
+
+/** Opens a tab, and goes to the tile with this title in its first row. */
+async function find(tab: string, title: string): Promise<void> {
+  await openTab(tab);
   await tv.locator(".page button", { hasText: title }).first().waitFor();
   await press("Down");
   await pressUntil("Right", title);
+}
+
+async function openMusic(list: string): Promise<void> {
+  await find("Music", list);
+  await press("OK");
+  await shows(".page .pill", "Back");
 }
 
 async function stop(): Promise<void> {
@@ -129,6 +139,30 @@ test("a pause reaches the home, and leaves the subtitles above the bar", async (
   );
 });
 
+test("quick presses add up, and a held key goes further", async () => {
+  const seekTo = async (seconds: number) => {
+    hearth("renderer", "seek", `${seconds}`, "--on", "Den");
+    await reaches(seconds);
+  };
+  const reaches = (seconds: number) =>
+    tv.waitForFunction((to) => document.querySelector("video")?.currentTime === to, seconds);
+  // All come in one task, so the home answers none of them in between.
+  const keys = (heldMs: number[]) =>
+    tv.evaluate((all) => {
+      for (const value of all) {
+        const event = new KeyboardEvent("keydown", { keyCode: 39, repeat: value > 0 });
+        dispatchEvent(Object.defineProperty(event, "timeStamp", { value }));
+      }
+    }, heldMs);
+  await seekTo(1);
+  await keys([0, 0, 0]);
+  await reaches(91);
+  await seekTo(2);
+  await keys([0, 500, 1000, 1500]);
+  await reaches(77);
+  await seekTo(30);
+});
+
 test("a film that was stopped can be continued", async () => {
   await stop();
   await find("Home", "Ferry");
@@ -149,7 +183,8 @@ test("a series offers its next episode", async () => {
 });
 
 test("a song is levelled within its album, and has its cover and timed lyrics", async () => {
-  await find("Albums", "Nights");
+  await openMusic("Albums");
+  await pressUntil("Right", "Nights");
   await press("OK");
   await shows(".focused", "Play");
   await press("Left");
@@ -169,6 +204,38 @@ test("a song is levelled within its album, and has its cover and timed lyrics", 
   await stop();
 });
 
+test("the start page offers the song that was left", async () => {
+  await find("Home", "<b>Dusk</b>");
+  await press("OK");
+  await plays(tv, 0.1, "#media").then(({ time }) => assert.ok(time > 29, `it is at ${time} s`));
+  await stop();
+});
+
+test("the arrow keys jump to a letter, open a playlist, and search", async () => {
+  const startsWith = (title: string) =>
+    until(title, async () => (await tv.locator(".song .name").first().innerText()) === title);
+  await openMusic("Tracks");
+  for (const letter of ["M", "O"]) {
+    await pressUntil("Right", letter);
+    await press("OK");
+    await startsWith(`${letter.replace("O", "Ö")} minor`);
+  }
+  await openMusic("Playlists");
+  await shows(".focused", "Supper");
+  await find("Search", "D");
+  await press("OK", "Right", "Right", "Right", "Right", "Right", "OK");
+  await shows(".hero h1", "DI");
+  await says(tv, "Nothing was found."); // Diary is private.
+  await press("Down", "Down", "OK", "Up", "Up");
+  await pressUntil("Left", "A");
+  await press("OK");
+  await shows(".page .square", "Dawn");
+  await pressUntil("Down", "Dawn");
+  await press("OK");
+  await shows("#title", "Dawn");
+  await stop();
+});
+
 test("photos and clips are one slide show", async () => {
   await find("Photos", "August 2023");
   await press("OK");
@@ -179,6 +246,20 @@ test("photos and clips are one slide show", async () => {
   await tv.locator(`#photo[src]:visible:not([alt="${first}"])`).waitFor();
   assert.equal(status().length, 3);
   await stop();
+});
+
+test("in Arabic, the rows and the arrow keys are mirrored", async () => {
+  await openTab("Home");
+  await shows(".page h2", "Language");
+  await pressUntil("Down", "English");
+  await pressUntil("Right", "العربية");
+  await press("OK");
+  await tv.locator('[dir="rtl"] .page .focused').waitFor();
+  const left = async () => (await tv.locator(".focused").boundingBox())?.x ?? assert.fail();
+  await press("Up");
+  const first = await left();
+  await press("Left");
+  assert.ok(first > 640 && (await left()) < first);
 });
 
 test("a TV that is removed shows a code again", async () => {

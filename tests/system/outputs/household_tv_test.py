@@ -126,6 +126,9 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         self.assertEqual([film["title"] for film in films], ["Anchor", "Big", "Ferry"])
         self.assertEqual(self.lan.status(films[0]["thumbnailUrl"]), 200)
         self.assertNotIn("/media/", json.dumps(films))
+        for words, titles in (("ferry", ["Ferry"]), ("diary", [])):
+            found = self.lan.json(f"{page.path}search?view=films&q={words}")["items"]
+            self.assertEqual([film["title"] for film in found], titles)
         for path in (f"items/{diary}", f"pictures/{diary}"):
             self.assertEqual(self.lan.status(page.path + path), 404, path)
         self.assertEqual(self.lan.status(page.path + "play", {}, "POST", {"item": diary}), 404)
@@ -137,15 +140,25 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
             cookie = {"Cookie": f"hearth-lan-{LAN_PORT}={token}"}
             self.assertEqual(self.lan.status(path, cookie), 401, path)
 
-    def test_it_survives_a_restart_of_the_home(self):
+    def test_it_survives_a_restart_with_what_a_phone_has_begun(self):
         with self.add_tv() as first:
-            pass
+            owner = self.sign_in()
+            for title in ("Anchor", "Diary"):
+                self.play_from(owner, first, title, paused=True)
+                self.public.json(f"/api/v1/renderers/{first.id}/seek", owner, "POST",
+                                 {"positionMs": 40_000})
+            wait_for("the place", lambda: self.lan.json(first.path + "items?view=resume")["items"])
         self.restart()
         listed = {each["id"]: each for each in self.home.run("screen", "ls")["screens"]}
         self.assertEqual((listed[first.id]["household"], listed[first.id]["online"]), (True, False))
         self.assertEqual(self.lan.status(first.path + "items"), 403)
         page = self.enterContext(Page(self.lan, first.token))
         page.start()
+        for view in ("resume", "queue", "history"):
+            self.assertNotIn("Diary", json.dumps(self.lan.json(f"{page.path}items?view={view}")))
+        begun = self.lan.json(page.path + "items?view=resume")["items"]
+        self.assertEqual([(film["title"], film["positionMs"]) for film in begun],
+                         [("Anchor", 40_000)])
         self.play(page, "Ferry")
         status = self.home.run("renderer", "status", "--on", first.id)
         self.assertEqual((status["state"], status["item"]["title"]), ("playing", "Ferry"))
@@ -294,7 +307,7 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         page.start()
         ferry = self.item("Ferry")
         self.assertIsNone(page.token)
-        for path in ("items", f"items/{ferry}", f"pictures/{ferry}"):
+        for path in ("items", "search?q=Ferry", f"items/{ferry}", f"pictures/{ferry}"):
             self.assertEqual(self.lan.status(page.path + path), 404, path)
         self.assertEqual(self.lan.status(page.path + "play", {}, "POST", {"item": ferry}), 404)
 
@@ -303,7 +316,12 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
 class TvPageTest(unittest.TestCase):
     def test_the_page_in_chromium(self):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        run_steps("tv", media=make_library(work / "Media"), data=work / "data")
+        media = make_library(work / "Media")
+        short = make(media / "Open/Short/Always.mp3", ["sine=d=0.3"]).read_bytes()
+        for number, letter in enumerate("BCEFGHIKLMNÖ", 1):
+            (media / f"Open/Short/{letter} minor.mp3").write_bytes(short + bytes(number))
+        (media / "Open/Supper.m3u").write_text("Nights/1.flac\n")
+        run_steps("tv", media=media, data=work / "data")
 
 
 if __name__ == "__main__":
