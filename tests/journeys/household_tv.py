@@ -11,13 +11,21 @@ from two_lans import Site, create_network
 
 STEPS = Path(__file__).with_name("household_tv_steps.mjs")
 FILM = "Night Ferry"
+EPISODES = 5
 
 
 def make_library(media):
     for name, colour in (("Films/Anchor (2001)", "red"), (f"Films/{FILM} (2019)", "blue"),
                          ("Private/Diary (2020)", "lime")):
-        make(media / f"{name}.mp4", [f"color={colour}:s=320x180:r=5:d=60", "sine=r=16000:d=60"],
+        make(media / f"{name}.mp4", [f"color={colour}:s=320x180:r=5:d=300", "sine=r=8000:d=300"],
              "-preset ultrafast -pix_fmt yuv420p")
+    episode = make(media / "Films/Blink/Blink S01E01.mp4", ["testsrc=s=160x90:r=5:d=4"],
+                   "-preset ultrafast -pix_fmt yuv420p").read_bytes()
+    for number in range(2, EPISODES + 1):
+        (media / f"Films/Blink/Blink S01E0{number}.mp4").write_bytes(episode + bytes(8 * number))
+    song = make(media / "Films/Songs/A minor.mp3", ["sine=d=1"]).read_bytes()
+    for number, letter in enumerate("BCDEFGHIJKLMNOP", 1):
+        (media / f"Films/Songs/{letter} minor.mp3").write_bytes(song + bytes(number))
     return media
 
 
@@ -45,3 +53,22 @@ def with_household_tv(work):
             assert tv("findFilm", FILM) == ["Anchor", FILM]
             tv("picture", str(pictures / "tv-library.png"))
             assert tv("watch") == FILM
+        with step("Three quick presses jump 90 seconds"):
+            tv("jump", 3)
+        with step("After a restart, the TV continues what was sent to it, unless that is private"):
+            for title in ("Anchor", "Diary"):
+                site.home.hearth("play", title, "--on", "Den", *site.trust)
+                site.home.hearth("renderer", "seek", "2:00", "--on", "Den")
+                site.home.hearth("renderer", "stop", "--on", "Den")
+            restart()
+            tv("seesLibrary")
+            assert tv("shelf", "Continue") == ["Anchor", FILM]
+            tv("reaches", 120)
+            site.home.hearth("renderer", "stop", "--on", "Den")
+        with step("It jumps to a letter"):
+            tv("jumpTo", "Tracks", "M", "M minor")
+        with step("It searches for a series, and asks after three untouched episodes"):
+            tv("search", "BLI", "Blink")
+            assert "still watching" in tv("awaitQuestion")
+            assert site.home.json("renderer", "status", "--on", "Den")["index"] == 3
+            tv("reaches", 0)

@@ -27,10 +27,16 @@ async function pressUntil(page, key, text) {
   }
 }
 
+async function openTab(page, name) {
+  await page.locator("#library .focused").waitFor();
+  while (!(await page.locator(".tabs .focused").isVisible())) await page.keyboard.press("ArrowUp");
+  await pressUntil(page, "ArrowLeft", "Home");
+  await pressUntil(page, "ArrowRight", name);
+}
+
 /** Returns the titles of all films that the TV offers. */
 async function findFilm(page, title) {
-  await pressUntil(page, "ArrowUp", "Home");
-  await pressUntil(page, "ArrowRight", "Films");
+  await openTab(page, "Films");
   const titles = page.locator("#library .page:not(:has(h2)) .poster .name");
   await titles.first().waitFor();
   await page.keyboard.press("ArrowDown");
@@ -49,12 +55,62 @@ async function watch(page) {
   return page.locator("#caption").textContent();
 }
 
+const passes = (page, seconds) =>
+  page.waitForFunction((least) => document.querySelector("video").currentTime > least, seconds);
+
+/** The film is too long to get there by playing. */
+async function jump(page, presses) {
+  for (let press = 0; press < presses; press += 1) await page.keyboard.press("ArrowRight");
+  await passes(page, 30 * presses + 1);
+}
+
+/** OK plays something from `seconds` on. */
+async function reaches(page, seconds) {
+  await page.keyboard.press("Enter");
+  await passes(page, seconds + 0.5);
+}
+
+async function jumpTo(page, list, letter, title) {
+  await openTab(page, "Music");
+  await page.locator(".page .pill", { hasText: list }).waitFor();
+  await page.keyboard.press("ArrowDown");
+  await pressUntil(page, "ArrowRight", list);
+  await page.keyboard.press("Enter");
+  await page.locator(".key.focused").waitFor();
+  await pressUntil(page, "ArrowRight", letter);
+  await page.keyboard.press("Enter");
+  await page.locator(".page .rows > :nth-child(3)", { hasText: title }).waitFor();
+}
+
+/** Types letters of the keyboard's first row, and plays the series that it finds. */
+async function search(page, letters, title) {
+  await openTab(page, "Search");
+  await page.locator(".key").first().waitFor();
+  await page.keyboard.press("ArrowDown");
+  for (const letter of letters) {
+    await pressUntil(page, (await focused(page)) < letter ? "ArrowRight" : "ArrowLeft", letter);
+    await page.keyboard.press("Enter");
+  }
+  await page.locator(".page .poster", { hasText: title }).waitFor();
+  await pressUntil(page, "ArrowDown", title);
+  await page.keyboard.press("Enter");
+  await page.locator(".focused", { hasText: "Play" }).waitFor();
+  await page.keyboard.press("Enter");
+}
+
 await serveSteps(
   {
     showCode,
     seesLibrary,
     findFilm,
     watch,
+    jump,
+    reaches,
+    jumpTo,
+    search,
+    shelf: (page, title) =>
+      page.locator(`.rows > :has(h2:text-is("${title}")) .name`).allInnerTexts(),
+    awaitQuestion: (page) => page.locator("#offer", { hasText: "?" }).innerText(),
     picture: async (page, path) => void (await page.screenshot({ path })),
   },
   ["--autoplay-policy=document-user-activation-required"],
