@@ -25,7 +25,7 @@ test("an iTunes library is previewed, and then imported for the chosen person", 
   await button(page, "Import now").click();
   await says(page, /Imported 1 playlist and 3 .* for Ben/);
   await go(page, "#/playlists");
-  await shows(["Old"]);
+  await shows(["Old", "Wrong"]);
   await says(page, "File · 1 track · 1 missing");
   await go(page, "#/settings/data");
   await previewLibrary();
@@ -54,7 +54,13 @@ test("what the scan says of playlist files is explained", async () => {
   await go(page, "#/settings/library");
   await says(page, "Named in a playlist file, but not in the library");
   await says(page, "hearth playlist create NAME --rules FILE");
+  await says(page, "the words of lyrics cannot be searched");
   await inspect(page, "skipped-playlists");
+  await go(page, "#/playlists");
+  await says(page, "Check its rules");
+  await main.getByText("Wrong").click();
+  await heading(page, "Wrong");
+  await says(page, "the words of lyrics cannot be searched");
 });
 
 test("a server that does not answer is named", async () => {

@@ -20,6 +20,7 @@ class PageImportTest(unittest.TestCase):
             write_track(work / f"Media/Ann/{album}/{title}.mp3", TIT2=title, TPE1="Ann", TALB=album)
         (work / "Media/Old.m3u").write_text("Ann/Live/Tide.mp3\nAnn/Live/Never.mp3\n")
         (work / "Media/Wrong.nsp").write_text('{"all": [{"is": {"lyrics": "la"}}]}')
+        (work / "Media/Cut.nsp").write_text('{"all": [')
         (work / "Library.xml").write_text(library_xml(
             [{"Location": location("C:/Music/Ann/Shore/Anchor & Rope.mp3"), "Rating": 100,
               "Play Count": 7, "Play Date UTC": datetime.datetime(2020, 9, 13)},

@@ -19,6 +19,8 @@ const fields: [string, string, Kind][] = [
   ["year", t("Year"), "number"],
   ["rating", t("Rating"), "number"],
   ["loved", t("Favourite"), "flag"],
+  ["albumloved", t("Favourite album"), "flag"],
+  ["artistloved", t("Favourite artist"), "flag"],
   ["playcount", t("Plays"), "number"],
   ["lastplayed", t("Last played"), "date"],
   ["dateadded", t("Date added"), "date"],
@@ -197,7 +199,8 @@ function Group({ rule, onChange, depth = 0 }: EditorProps<Rule> & { depth?: numb
 
 export function RuleEditor({ rule, onChange }: EditorProps<SmartRules>) {
   const sort = rule.sort?.toLowerCase() ?? "";
-  const sorts: Options = [["", t("Folder")], ["random", t("Random")], ...titles.slice(0, -1)];
+  const unsorted = rule.defaults === "navidrome" ? t("Default") : t("Folder");
+  const sorts: Options = [["", unsorted], ["random", t("Random")], ...titles.slice(0, -1)];
   const orders: Options = [
     ["asc", t("Ascending")],
     ["desc", t("Descending")],

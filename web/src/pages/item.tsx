@@ -28,7 +28,7 @@ import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
 import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
-import { t } from "../words/words";
+import { homeWords, t } from "../words/words";
 
 const FilmScreen = lazy(async () => (await import("./film")).FilmScreen);
 const SeriesScreen = lazy(async () => (await import("./film")).SeriesScreen);
@@ -109,6 +109,7 @@ function Hero({ item, contents, children }: HeroProps) {
             {release || item.comment}
           </p>
         )}
+        {item.problem && <p class="failure">{homeWords(item.problem)}</p>}
         {(collection === "album" || collection === "artist") && <Stars item={item} />}
       </div>
       <div class="buttons">

@@ -11,7 +11,7 @@ import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { MediaFoldersPanels } from "./media_folders";
-import { plural, t } from "../words/words";
+import { homeWords, plural, t } from "../words/words";
 
 const reasons: Record<string, string> = {
   album_list: t("Playlist files that only list their own album"),
@@ -41,7 +41,9 @@ function explained(reason: string, path = ""): string {
 function Skipped({ scan }: { scan: Scan }) {
   const { missing = [], problemsLeftOut } = scan;
   // A missing folder is marked among the media folders. The home also reports it as skipped.
-  const problems = scan.problems.filter(({ path }) => !missing.some((one) => one.path === path));
+  const problems = scan.problems.filter(
+    ({ path, detail }) => !detail && !missing.some((one) => one.path === path),
+  );
   const unopened = missing.filter(({ reason }) => reason === "unreadable").length;
   const skipped = (scan.skipped ?? [])
     .map((one) => (one.reason === "unreadable" ? { ...one, count: one.count - unopened } : one))
@@ -77,6 +79,18 @@ function Skipped({ scan }: { scan: Scan }) {
   );
 }
 
+function WrongRules({ scan }: { scan: Scan }) {
+  const entries = scan.problems.flatMap(({ path, detail }) =>
+    detail ? [<Entry key={path + detail} title={path} about={homeWords(detail)} />] : [],
+  );
+  if (entries.length === 0) return null;
+  return (
+    <Panel title={t("Smart playlists with a problem")}>
+      <ul class="entries">{entries}</ul>
+    </Panel>
+  );
+}
+
 export function LibraryPage() {
   const path = homePath(homeId.value);
   const scan = useLoad(() => get<Scan>(`${path}/scan`), path, 1500);
@@ -105,6 +119,7 @@ export function LibraryPage() {
       <Panel title={t("Scan")}>
         <Loaded of={scan}>{status}</Loaded>
       </Panel>
+      {scan.value && <WrongRules scan={scan.value} />}
       {scan.value && <Skipped scan={scan.value} />}
     </>
   );

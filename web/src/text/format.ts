@@ -144,7 +144,7 @@ export function about(item: Item): string {
           : item.sharedBy
             ? t("From {person}", { person: item.sharedBy })
             : t("From the owner"),
-        item.rules && t("Smart"),
+        item.rules && (item.problem ? t("Check its rules") : t("Smart")),
         count(children, "track"),
         item.missingCount && plural(item.missingCount, "{n} missing", "{n} missing"),
         length(item.durationMs),
