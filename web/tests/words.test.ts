@@ -42,14 +42,13 @@ test("each plural rule tells apart the numbers that Unicode's does, and has all 
 const homeLines = poOf("de").items.flatMap(({ msgctxt, msgid }) =>
   msgctxt === "home" ? msgid : [],
 );
-/** The string literals of C++ sources, where those that follow each other are joined. */
-const literalsOf = (source: string) =>
-  source.replace(/"\s+"/g, "").match(/"(\\.|[^"\\\n])*"/g) ?? [];
+/** A C++ source in which string literals that follow each other are joined. */
+const sourceOf = (file: string) => readFileSync(file, "utf8").replace(/"\s+"|\\(?=")/g, "");
 
 test("the home still says what home.txt lists", () => {
   const find = ["../nodes", "../actors", "../messages", "-name", "*.[ch]pp"];
   const files = execFileSync("find", find).toString().trim().split("\n");
-  const said = files.flatMap((file) => literalsOf(readFileSync(file, "utf8"))).join();
+  const said = files.map(sourceOf).join();
   const isSaid = (line: string) =>
     line.split(/\{\w+\}/).every((piece) => said.includes(piece.replace(/^\W+|\W+$/g, "")));
   assert.deepEqual(
@@ -59,8 +58,8 @@ test("the home still says what home.txt lists", () => {
 });
 
 test("home.txt lists the summary of every health finding", () => {
-  const source = readFileSync("../nodes/home/setup/health_routes.cpp", "utf8");
-  const summaries = literalsOf(source).flatMap((one) => /^"([A-Z].*\.)"$/.exec(one)?.[1] ?? []);
+  const summaries =
+    sourceOf("../nodes/home/setup/health_routes.cpp").match(/(?<=")[A-Z][^"\n]*\.(?=")/g) ?? [];
   assert.ok(summaries.length > 10);
   assert.deepEqual(
     summaries.filter((one) => !homeLines.includes(one)),

@@ -16,6 +16,9 @@ class LogicTest(unittest.TestCase):
     def test_the_page_of_a_screen_suits_old_browsers(self):
         run_steps("old_browsers")
 
+    def test_the_catalogues_of_languages(self):
+        run_steps("words")
+
 
 class MusicTest(unittest.TestCase):
     def setUp(self):

@@ -30,7 +30,7 @@ import { Avatar } from "../ui/avatar";
 import { Button, Icon, Select } from "../ui/controls";
 import { Empty, Failure, Heading, lazy, Loading } from "../ui/states";
 import { noMusic, places, type Place } from "./places";
-import { locale, rich, t } from "../words/words";
+import { locale, rich, t, tAs } from "../words/words";
 
 const FilmFilters = lazy(async () => (await import("./film_filters")).FilmFilters);
 
@@ -271,7 +271,7 @@ export function StartScreen() {
   const isNamed = !!owner || (homes.value?.length ?? 0) > 1;
   return (
     <>
-      <Heading title={isNamed ? homeName(home.value) : t("Home")} isTop>
+      <Heading title={isNamed ? homeName(home.value) : tAs("the start screen", "Home")} isTop>
         {has("recent-albums") && <MixButton />}
         <div class="narrow-only">
           <HomeChooser />

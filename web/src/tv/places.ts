@@ -2,11 +2,11 @@
 
 import type { Item } from "../api/types";
 import { chooseLanguage, languages } from "../words/languages";
-import { t } from "../words/words";
 import { alphabet, alphabetKey, keys } from "./letters";
 import { Pages, type Actions, type Page } from "./pages";
 import { pause } from "./protocol";
 import { onFocus, pill } from "./rows";
+import { t, tAs } from "../words/words";
 
 /** A tab gets a fresh page each time, which has forgotten its letter or its words. */
 export type Place = [name: string, page: () => Page];
@@ -36,7 +36,7 @@ const markedMusic: View[] = [
 export function placesOf(actions: Actions): Place[] {
   const pages = new Pages(actions);
   return [
-    [t("Home"), () => startPage(pages, actions)],
+    [tAs("the start screen", "Home"), () => startPage(pages, actions)],
     [t("Search"), () => searchPage(pages, actions)],
     [t("Films"), () => pages.lettered("view=films")],
     [t("Series"), () => pages.lettered("view=series")],
@@ -116,7 +116,7 @@ function searchPage(pages: Pages, actions: Actions): Page {
     rows.add(letters, { isOfGrid: true });
     const others = [
       pill(t("Delete"), () => write(words.slice(0, -1))),
-      pill(t("Space"), () => type(" ")),
+      pill(tAs("key", "Space"), () => type(" ")),
       alphabetKey(actions.reload),
     ];
     rows.add(onFocus(others.concat(keys("1234567890", type)), show));

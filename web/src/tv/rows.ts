@@ -30,6 +30,7 @@ export function make(tag: string, className = "", text = "", parent?: HTMLElemen
 }
 
 export function pill(text: string, run: () => void, isChosen = false): Cell {
+  // eslint-disable-next-line hearth/texts
   return { element: make("button", isChosen ? "pill chosen" : "pill", text), run };
 }
 
