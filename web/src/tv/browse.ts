@@ -2,7 +2,7 @@
 // arrow keys and OK reach everything, because many browsers keep the Back key for themselves.
 
 import type { Item } from "../api/types";
-import { t } from "../words/words";
+import { homeWords, t } from "../words/words";
 import { Hero } from "./hero";
 import { menuFor } from "./menu";
 import { nothingHere, type Page, type PlayWish } from "./pages";
@@ -27,7 +27,7 @@ const rowsAhead = 8;
 async function read<T>(asked: Promise<Response>): Promise<T> {
   const answer = await asked.catch(() => Promise.reject(new Error(t("The home does not answer."))));
   const body = (await answer.json()) as T & { detail?: string };
-  if (!answer.ok) throw new Error(body.detail);
+  if (!answer.ok) throw new Error(homeWords(body.detail ?? ""));
   return body;
 }
 

@@ -1,6 +1,6 @@
 // The page of a screen, at /tv. It is built for the browsers of TVs from 2018: see tools/tv.ts.
 
-import { t } from "../words/words";
+import { homeWords, t } from "../words/words";
 import { Deck } from "./deck";
 import { jumpMs, Jumps } from "./jumps";
 import { followLyrics } from "./lyrics";
@@ -92,7 +92,7 @@ async function report(wish?: Wish): Promise<void> {
   if (orders?.household && !library) loadLibrary();
   else if (orders?.household) library?.follow(track);
   const blocked = t("Press OK or click, so that this browser may play sound.");
-  showNotice(state === "blocked" ? blocked : (track?.warning ?? ""));
+  showNotice(state === "blocked" ? blocked : homeWords(track?.warning ?? ""));
   const told = { version: orders?.version ?? 0, state, url: track?.url, positionMs: deck.streamMs };
   const { status } = await tell(path("report"), { ...told, ...wish });
   if (status === 403) isApproved = false;

@@ -1,7 +1,16 @@
 // How an item looks in the library of the household's TV. All text from the home is set as text.
 
 import type { Item } from "../api/types";
-import { about, clock, episodeNumber, facts, length, listed, monthName } from "../text/format";
+import {
+  about,
+  clock,
+  episodeNumber,
+  facts,
+  length,
+  listed,
+  madeUp,
+  monthName,
+} from "../text/format";
 import { locale, t } from "../words/words";
 import { make, type Cell } from "./rows";
 
@@ -20,7 +29,7 @@ export function shapeOf(items: Item[]): Shape {
 export function titleOf(item: Item): string {
   const { collection, role, title, takenAt, takenOffsetMinutes = 0 } = item;
   if (collection === "month") return monthName(title);
-  if (!takenAt || role === "film" || !/\d{4}/.test(title) || /\s/.test(title)) return title;
+  if (!takenAt || role === "film" || !/\d{4}/.test(title) || /\s/.test(title)) return madeUp(title);
   const local = new Date(Date.parse(takenAt) + takenOffsetMinutes * 60_000);
   const parts = { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" } as const;
   return local.toLocaleDateString(locale, parts);
@@ -33,7 +42,7 @@ export function factsOf(item: Item): string {
     durationMs > positionMs &&
     t("{time} left", { time: length(durationMs - positionMs) });
   return facts(
-    about(item),
+    about({ ...item, artist: item.artist && madeUp(item.artist) }),
     role === "episode" && length(durationMs),
     kind === "video" && item.genre,
     left,
