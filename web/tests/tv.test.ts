@@ -230,6 +230,7 @@ test("the arrow keys jump to a letter, open a playlist, and search", async () =>
   await pressUntil("Left", "A");
   await press("OK");
   await shows(".page .square", "Dawn");
+  await tv.locator(".square", { hasText: "Dusk" }).waitFor({ state: "detached" }); // D finds both.
   await pressUntil("Down", "Dawn");
   await press("OK");
   await shows("#title", "Dawn");

@@ -15,66 +15,9 @@ from cluster import timed, wait_for
 from outputs import player_rules
 from outputs.limited_orders import RendererOrderTests
 from outputs.player_rules import RULES
-from outputs.screen_test import Page, ScreenSite
-from outputs.tv_site import ScriptedRenderer
+from outputs.screen_test import ScreenSite
+from outputs.still_outputs import Renderer, Screen
 from suite import sweep
-
-
-class Screen(Page):
-    """A page whose clock stands still until the test or a seek sets it."""
-
-    url, seeks, position_ms, state = None, 0, 0, None
-
-    def report(self, **more):
-        track = self.orders["track"] or {}
-        if track.get("url") != self.url:
-            self.url, self.state = track.get("url"), None
-            self.position_ms = track.get("startMs") or 500
-        if self.orders["seeks"] != self.seeks:
-            self.seeks, self.position_ms = self.orders["seeks"], self.orders["seekMs"]
-        state = {"state": self.state} if self.state else {}
-        super().report(**{"positionMs": self.position_ms, **state, **more})
-
-    def title(self, which="track"):
-        return (self.orders.get(which) or {}).get("title")
-
-    def reach(self, seconds, state=None):
-        self.position_ms, self.state = seconds * 1000, state
-        self.report()
-
-    def second(self):
-        return self.position_ms // 1000
-
-    def announced(self):
-        return self.title("next")
-
-
-class Renderer(ScriptedRenderer):
-    next_title = None
-
-    def obey(self, action, given):
-        super().obey(action, given)
-        if action == "SetAVTransportURI":
-            self.clock = "0:00:01"
-        elif action == "Seek":
-            self.clock = given["Target"]
-        elif action == "SetNextAVTransportURI":
-            metadata = given["NextURIMetaData"]
-            self.next_title = metadata and metadata.split("<dc:title>")[1].split("<")[0]
-
-    def title(self):
-        return self.item and self.item.title
-
-    def reach(self, seconds, state=None):
-        self.clock = f"{seconds // 3600}:{seconds // 60 % 60:02}:{seconds % 60:02}"
-        self.state = {"paused": "PAUSED_PLAYBACK", "ended": "STOPPED"}.get(state, self.state)
-
-    def second(self):
-        hours, minutes, seconds = map(int, self.clock.split(":"))
-        return 3600 * hours + 60 * minutes + seconds
-
-    def announced(self):
-        return self.next_title
 
 
 @functools.cache
@@ -266,41 +209,12 @@ class OutputTests:
                     self.output.report(key=row["key"])
                     now, wanted = self.call(), row["to"]
                 else:
-                    now, wanted = self.call(f"/{row['key']}", "POST"), row.get("requestTo", row["to"])
+                    now = self.call(f"/{row['key']}", "POST")
+                    wanted = row.get("requestTo", row["to"])
                 if wanted == "track":
                     self.assertEqual(now["index"], 2 if row["key"] == "next" else 0)
                 else:
                     self.assertEqual((now["index"], now["positionMs"] // 1000), (1, wanted))
-
-    def test_the_sleep_timer_follows_a_seek_to_the_end_of_that_chapter(self):
-        self.start("Tale", positionMs=100_000)
-        self.assertEqual(self.call("/sleep", "PUT", afterChapter=True)["sleep"],
-                         {"afterChapter": True})
-        self.call("/seek", "POST", positionMs=1_196_000)
-        wait_for("the seek", lambda: self.output.second() >= 1196)
-        self.output.reach(1200)
-        self.assertNotIn("sleep", self.follow_until("paused"))
-        self.assertEqual(self.call()["positionMs"], 1_200_000)
-
-    def test_it_asks_after_some_episodes_that_nobody_has_touched(self):
-        def watch(index):
-            self.finish_track()
-            wait_for("the next episode", lambda: (now := self.call())["index"] > index
-                     and now["state"] != "starting")
-
-        self.forget_progress()
-        titles = ("Making of", "Pilot", "Storm", "Calm", "Return")
-        self.call("/play", "POST", home=self.home_id, items=[self.ids[each] for each in titles])
-        watch(0)
-        self.call("/volume", "PUT", volume=50)
-        for index in range(1, 1 + RULES["untouchedEpisodesMax"]):
-            self.assertNotIn("asksIfWatching", self.call())
-            watch(index)
-        now = self.follow_until("paused")
-        self.assertEqual((now["asksIfWatching"], now["item"]["title"], "playCount" in now["item"]),
-                         (True, "Return", False))
-        now = self.call("/resume", "POST")
-        self.assertEqual((now["state"], "asksIfWatching" in now), ("playing", False))
 
     def test_stop_empties_the_queue_and_resume_plays_it_anew(self):
         self.start("Tones", index=1)
@@ -419,6 +333,36 @@ class AllTests(OutputTests):
         self.start("Tones")
         self.call("/sleep", "PUT", afterMs=300)
         self.assertNotIn("sleep", self.follow_until("paused"))
+
+    def test_the_sleep_timer_follows_a_seek_to_the_end_of_that_chapter(self):
+        self.start("Tale", positionMs=100_000)
+        self.assertEqual(self.call("/sleep", "PUT", afterChapter=True)["sleep"],
+                         {"afterChapter": True})
+        self.call("/seek", "POST", positionMs=1_196_000)
+        wait_for("the seek", lambda: self.output.second() >= 1196)
+        self.output.reach(1200)
+        self.assertNotIn("sleep", self.follow_until("paused"))
+        self.assertEqual(self.call()["positionMs"], 1_200_000)
+
+    def test_it_asks_after_some_episodes_that_nobody_has_touched(self):
+        def watch(index):
+            self.finish_track()
+            wait_for("the next episode", lambda: (now := self.call())["index"] > index
+                     and now["state"] != "starting")
+
+        self.forget_progress()
+        titles = ("Making of", "Pilot", "Storm", "Calm", "Return")
+        self.call("/play", "POST", home=self.home_id, items=[self.ids[each] for each in titles])
+        watch(0)
+        self.call("/volume", "PUT", volume=50)
+        for index in range(1, 1 + RULES["untouchedEpisodesMax"]):
+            self.assertNotIn("asksIfWatching", self.call())
+            watch(index)
+        now = self.follow_until("paused")
+        self.assertEqual((now["asksIfWatching"], now["item"]["title"], "playCount" in now["item"]),
+                         (True, "Return", False))
+        now = self.call("/resume", "POST")
+        self.assertEqual((now["state"], "asksIfWatching" in now), ("playing", False))
 
     def test_bad_input_leaves_the_queue_alone(self):
         revision, one = self.start("Tones")["revision"], self.ids["One"]

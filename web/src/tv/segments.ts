@@ -48,7 +48,7 @@ async function playlistOf(masterUrl: string) {
 function finished(buffer: SourceBuffer, begin: () => void): Promise<void> {
   return new Promise((resolve, reject) => {
     buffer.addEventListener("updateend", () => resolve(), { once: true });
-    buffer.addEventListener("error", () => reject(new Error("not decoded")), { once: true });
+    buffer.addEventListener("error", () => reject(new Error("undecodable")), { once: true });
     begin();
   });
 }
