@@ -23,7 +23,7 @@ test("an iTunes library is previewed, and then imported for the chosen person", 
   await says(page, "not in the folders that Ben sees");
   await inspect(page, "import-preview");
   await button(page, "Import now").click();
-  await says(page, /Imported 1 playlist and 3 .* for Ben/);
+  await says(page, /Imported 1 playlist and 2 .* for Ben/);
   await go(page, "#/playlists");
   await shows(["Old", "Wrong"]);
   await says(page, "File · 1 track · 1 missing");

@@ -68,6 +68,11 @@ export function HelpPage() {
           folder: <code>share/doc/hearth/docs</code>,
         })}
       </p>
+      <p class="about">
+        {t(
+          "This product uses TMDB and the TMDB APIs but is not endorsed, certified, or otherwise approved by TMDB.",
+        )}
+      </p>
     </>
   );
 }

@@ -35,6 +35,7 @@ interface Report extends Source {
   isPreview: boolean;
   /** These count an item each time that it is named. The lists have it once. */
   counts: { matched: number; ambiguous: number; missing: number };
+  leftOut: { playlists: number; marks: number };
   missing: ImportedItem[];
   ambiguous: ImportedItem[];
 }
@@ -90,10 +91,17 @@ async function runImport(source: Source, person: string, isPreview: boolean): Pr
   const distinct = (items: ImportedItem[]) => [
     ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
   ];
-  const matched = answers.reduce((sum, one) => sum + (one.matched ?? 0), 0);
+  const total = (of: (one: PersonalImport) => number | undefined) =>
+    answers.reduce((sum, one) => sum + (of(one) ?? 0), 0);
+  const matched = total((one) => one.matched);
+  const leftOut = {
+    playlists: total((one) => one.leftOut?.playlists),
+    marks: total((one) => one.leftOut?.marks),
+  };
+  const notes = [...new Set([source, ...answers].flatMap((one) => one.notes ?? []))];
   const unmatched = { missing: distinct(missing), ambiguous: distinct(ambiguous) };
   const counts = { matched, ambiguous: ambiguous.length, missing: missing.length };
-  return { ...source, person, isPreview, counts, ...unmatched };
+  return { ...source, person, isPreview, counts, leftOut, notes, ...unmatched };
 }
 
 function Unmatched({ items, children }: { items: ImportedItem[]; children: string }) {
@@ -117,8 +125,9 @@ function Unmatched({ items, children }: { items: ImportedItem[]; children: strin
 /** On a phone, a report or an error begins below the screen. */
 const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: "center" });
 
-function summaryOf({ data, person, isPreview, counts }: Report): string {
-  const [lists, marks] = [data?.playlists?.length ?? 0, data?.marks?.length ?? 0];
+function summaryOf({ data, person, isPreview, counts, leftOut }: Report): string {
+  const lists = (data?.playlists?.length ?? 0) - leftOut.playlists;
+  const marks = (data?.marks?.length ?? 0) - leftOut.marks;
   const what = data
     ? t("{playlists} and {marks}", {
         playlists: plural(lists, "{n} playlist", "{n} playlists"),

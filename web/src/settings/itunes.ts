@@ -9,6 +9,7 @@ import { t } from "../words/words";
 type Values = Record<string, string | undefined>;
 
 const entriesMax = 10_000;
+const playlistsMax = 1000;
 const named: Values = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
 function unescaped(text: string): string {
@@ -124,6 +125,8 @@ export function readItunesLibrary(text: string): ImportedFile {
     const isBuiltIn = isSet(values, "Master", "Folder") || values["Distinguished Kind"];
     if (section === "Playlists" && !isBuiltIn && values.Visible !== "false")
       lists.push([values, ids]);
+    if (lists.length > playlistsMax)
+      throw new Error(t("This library has more than 1,000 playlists. Delete some."));
   });
   const playlists: ImportedPlaylist[] = [];
   const uses = new Map<string, number>();
