@@ -36,11 +36,12 @@ export async function offsetOf(
   total: number,
   nameAt: (offset: number) => Promise<string>,
 ): Promise<number> {
+  const first = letter === "ا" ? "ء" : letter; // The forms with hamza sort before the bare alif.
   let [low, high] = [0, total - 1];
   while (low < high) {
     const middle = (low + high) >> 1;
     // English has the root collation, by which the home sorts for every language.
-    if ((await nameAt(middle)).localeCompare(letter, "en", { sensitivity: "base" }) < 0)
+    if ((await nameAt(middle)).localeCompare(first, "en", { sensitivity: "base" }) < 0)
       low = middle + 1;
     else high = middle;
   }
