@@ -16,7 +16,6 @@ import { PlayerBar } from "./player_controls/controls";
 import { ItemScreen } from "./pages/item";
 import { HomeChooser, MusicScreen, PlaceScreen, StartScreen } from "./pages/lists";
 import { SongsScreen } from "./pages/music";
-import { PhotosScreen } from "./pages/photos";
 import { places } from "./pages/places";
 import { FoundScreen, SearchScreen } from "./pages/search";
 import { route } from "./state/router";
@@ -28,6 +27,8 @@ import { WifiOffer } from "./ui/wifi_offer";
 import { plural, rich, t, tAs } from "./words/words";
 
 const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
+
+const PhotosScreen = lazy(async () => (await import("./pages/photos")).PhotosScreen);
 
 const KeptScreen = lazy(async () => (await import("./pages/kept")).KeptScreen);
 

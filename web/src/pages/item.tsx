@@ -51,8 +51,8 @@ function Trail({ folder }: { folder: Item }) {
     <nav class="trail" aria-label={t("Folders above")}>
       <a href="#/folders">{t("Folders")}</a>
       {ancestors.map((item) => (
-        <a key={item.id} dir="auto" href={hrefOf(item)}>
-          {item.title}
+        <a key={item.id} href={hrefOf(item)}>
+          <bdi>{item.title}</bdi>
         </a>
       ))}
     </nav>

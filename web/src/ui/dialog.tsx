@@ -111,7 +111,9 @@ export function Dialog({ title, onKeyDown, children, ...rest }: DialogProps) {
         children
       ) : (
         <div class="sheet-body">
-          <h2 dir="auto">{title}</h2>
+          <h2>
+            <bdi>{title}</bdi>
+          </h2>
           {children}
           <Button icon={mdiClose} label={t("Close")} class="sheet-close" onClick={layer?.close} />
         </div>
