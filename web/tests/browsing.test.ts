@@ -32,7 +32,7 @@ test("the app is locked until the link is followed, also from another site", asy
   await stranger.context().close();
 });
 
-test("the first load is at most 150 kB, and its files are cached for good", async (context) => {
+test("the first load is at most 100 kB, and its files are cached for good", async (context) => {
   await page.getByRole("heading", { name: "Recently added" }).waitFor();
   const files = await page.evaluate(() =>
     (performance.getEntries() as PerformanceResourceTiming[])
@@ -41,7 +41,7 @@ test("the first load is at most 150 kB, and its files are cached for good", asyn
   );
   const bytes = files.reduce((sum, file) => sum + file.encodedBodySize, 0);
   context.diagnostic(`first load: ${bytes} bytes in ${files.length} files`);
-  assert.ok(bytes > 10_000 && bytes <= 150_000, `${bytes} bytes`);
+  assert.ok(bytes > 10_000 && bytes <= 100_000, `${bytes} bytes`);
   const script = files.find(({ name }) => name.endsWith(".js"))?.name ?? "";
   const { headers } = await fetch(script);
   assert.equal(headers.get("content-encoding"), "gzip");

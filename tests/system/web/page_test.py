@@ -74,12 +74,19 @@ class PageTest(unittest.TestCase):
     def test_playing(self):
         run_steps("playing", login=self.login)
 
-    def test_phone(self):
+    def home_login(self):
         token = (self.cluster.data / "home/token").read_text()
         host = self.cluster.one("home")["admin"].rsplit(":", 1)[0]
         ports = tomllib.loads((self.cluster.data / "ports.toml").read_text())
+        return f"http://{host}:{ports['home']['http']}/login?token={token}"
+
+    def test_languages(self):
+        # Without the flag, Chromium starts no service worker under the cluster's certificate.
+        run_steps("languages", login=self.home_login(), chromiumFlag="--ignore-certificate-errors")
+
+    def test_phone(self):
         run_steps("phone", login=self.login, url=self.cluster.edge["url"],
-                  homeLogin=f"http://{host}:{ports['home']['http']}/login?token={token}")
+                  homeLogin=self.home_login())
 
 
 if __name__ == "__main__":
