@@ -11,10 +11,14 @@
 #include <string_view>
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const auto changes =
-      hearth::gateway::read_personal_file({reinterpret_cast<const char*>(data), size});
+  auto file = hearth::gateway::read_personal_file({reinterpret_cast<const char*>(data), size});
+  while (file && !file.value().unread.empty()) {
+    if (!hearth::gateway::read_more_items(file.value())) {
+      return 0;
+    }
+  }
   for (const auto& change :
-       changes ? changes.value().changes : std::vector<hearth::home::ChangePersonal>()) {
+       file ? file.value().changes : std::vector<hearth::home::ChangePersonal>()) {
     const hearth::home::PersonalChanged sent{{}, 0, change};
     HEARTH_CHECK(hearth::decode<hearth::home::PersonalChanged>(hearth::encode(sent)).value() ==
                  sent);

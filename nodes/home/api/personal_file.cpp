@@ -139,29 +139,19 @@ class MemberReader {
     }
   }
 
-  /// Calls `read` with each object of the list `name`, up to the first mistake.
-  template <class Read>
-  void each_object(const char* name, const Read& read) {
-    const auto* list = find(name);
-    if (list == nullptr || !expect(list->is_array(), name, "a list")) {
-      return;
-    }
-    for (std::size_t i = 0; i < list->size() && findings_.problem.empty(); ++i) {
-      // A text alone is a path.
-      const auto& given = (*list)[i];
-      const auto path = given.is_string() ? FileJson{{"path", given}} : FileJson();
-      MemberReader each(given.is_string() ? path : given, fmt::format("{}/{}/{}", place_, name, i),
-                        findings_);
-      read(each);
-      each.note_unread();
-    }
+  /// Null if there is none.
+  [[nodiscard]] const FileJson* list(const char* name) {
+    const auto* given = find(name);
+    return given != nullptr && expect(given->is_array(), name, "a list") ? given : nullptr;
   }
+
+  [[nodiscard]] std::string place_of(const char* name) const { return place_ + '/' + name; }
 
   /// Calls `read` with the object `name`, if there is one.
   template <class Read>
   void object(const char* name, const Read& read) {
     if (const auto* given = find(name)) {
-      MemberReader inner(*given, fmt::format("{}/{}", place_, name), findings_);
+      MemberReader inner(*given, place_of(name), findings_);
       read(inner);
       inner.note_unread();
     }
@@ -208,6 +198,20 @@ class MemberReader {
   ReadFindings& findings_;
   std::vector<const FileJson*> read_;
 };
+
+/// Calls `read` with at most `count` objects of `list` from `first` on, up to the first mistake.
+template <class Read>
+void read_objects(const FileJson& list, const std::string& place, std::size_t first,
+                  std::size_t count, ReadFindings& findings, const Read& read) {
+  for (auto i = first; i < std::min(list.size(), first + count) && findings.problem.empty(); ++i) {
+    // A text alone is a path.
+    const auto path = list[i].is_string() ? FileJson{{"path", list[i]}} : FileJson();
+    MemberReader each(list[i].is_string() ? path : list[i], fmt::format("{}/{}", place, i),
+                      findings);
+    read(each);
+    each.note_unread();
+  }
+}
 
 /// Turns a file URL or a Windows path into a path with slashes.
 std::string with_slashes(std::string path) {
@@ -304,20 +308,18 @@ std::size_t count_items(const FileJson& file) {
 
 /// Divides the list `name` among as many copies of `change` as it takes.
 void add_changes(MemberReader& in, const char* name, home::ChangePersonal change,
-                 std::vector<home::ChangePersonal>& changes, std::int64_t now_ms) {
-  changes.push_back(change);
-  in.each_object(name, [&](MemberReader& each) {
-    if (changes.back().imported.size() == home::imported_items_max) {
-      change.offset += home::imported_items_max;
-      changes.push_back(change);
+                 PersonalFile& file) {
+  const auto* list = in.list(name);
+  const auto size = list == nullptr ? 0 : list->size();
+  // The home knows the end of a playlist by a short part, which may be empty.
+  const bool is_playlist = change.action == home::PersonalAction::import_playlist;
+  for (std::size_t first = 0; first == 0 || first < size || (first == size && is_playlist);
+       first += home::imported_items_max) {
+    if (first < size) {
+      file.unread.push_back({file.changes.size(), list, first, in.place_of(name)});
     }
-    changes.back().imported.push_back(read_listed_item(each, change.action, now_ms));
-  });
-  // The home knows the end of a playlist by a short part.
-  if (change.action == home::PersonalAction::import_playlist &&
-      changes.back().imported.size() == home::imported_items_max) {
+    file.changes.push_back(change);
     change.offset += home::imported_items_max;
-    changes.push_back(change);
   }
 }
 
@@ -389,8 +391,7 @@ std::string m3u_entry(const home::Item& item) {
                      path);
 }
 
-Result<PersonalFile> read_personal_file(std::string_view text, WallTime now) {
-  const auto now_ms = now.time_since_epoch().count();
+Result<PersonalFile> read_personal_file(std::string_view text) {
   auto parsed = input::parse_json<FileJson>(text);
   if (!parsed) {
     return Error{ErrorCode::value_invalid,
@@ -412,30 +413,33 @@ Result<PersonalFile> read_personal_file(std::string_view text, WallTime now) {
                  "import` and the app do"};
   }
   ReadFindings findings;
-  MemberReader in(json, "", findings);
+  PersonalFile file{.json = std::make_shared<const FileJson>(std::move(json))};
+  MemberReader in(*file.json, "", findings);
   const bool is_export = in.find("format") != nullptr;
   std::uint32_t version = personal_file_version;
   in.number("version", version);
   in.expect(version == personal_file_version, "version", "1: upgrade Hearth for a later one");
-  std::vector<home::ChangePersonal> changes;
   std::set<std::pair<std::string, std::int64_t>> playlists;  // A list may have several pieces.
-  in.each_object("playlists", [&](MemberReader& playlist) {
-    auto head = read_playlist_head(playlist, is_export);
-    playlists.emplace(head.name, head.at_ms);
-    in.expect(playlists.size() <= home::playlists_max, "playlists", "a list of at most 1000");
-    add_changes(playlist, "items", std::move(head), changes, now_ms);
-  });
-  add_changes(in, "marks", {home::PersonalAction::import_marks}, changes, now_ms);
+  if (const auto* list = in.list("playlists")) {
+    read_objects(*list, "/playlists", 0, list->size(), findings, [&](MemberReader& playlist) {
+      auto head = read_playlist_head(playlist, is_export);
+      playlists.emplace(head.name, head.at_ms);
+      in.expect(playlists.size() <= home::playlists_max, "playlists", "a list of at most 1000");
+      add_changes(playlist, "items", std::move(head), file);
+    });
+  }
+  add_changes(in, "marks", {home::PersonalAction::import_marks}, file);
   in.object("queue", [&](MemberReader& queue) {
     home::ChangePersonal change{home::PersonalAction::import_queue};
     queue.number("index", change.index);
     queue.number("positionMs", change.position_ms);
     queue.time("changedAt", change.at_ms);
     queue.number("offset", change.offset);
-    add_changes(queue, "items", std::move(change), changes, now_ms);
+    add_changes(queue, "items", std::move(change), file);
   });
-  in.object("languages", [&changes](MemberReader& languages) {
-    auto& change = changes.emplace_back(home::ChangePersonal{home::PersonalAction::set_languages});
+  in.object("languages", [&file](MemberReader& languages) {
+    auto& change =
+        file.changes.emplace_back(home::ChangePersonal{home::PersonalAction::set_languages});
     languages.text("sound", change.languages.sound);
     languages.text("subtitles", change.languages.subtitles);
     languages.expect(home::check_languages(change.languages).ok(), "", "languages such as en");
@@ -444,7 +448,29 @@ Result<PersonalFile> read_personal_file(std::string_view text, WallTime now) {
   if (!findings.problem.empty()) {
     return Error{ErrorCode::value_invalid, findings.problem};
   }
-  return PersonalFile{std::move(changes), std::move(findings.notes)};
+  file.notes = std::move(findings.notes);
+  return file;
+}
+
+Result<void> read_more_items(PersonalFile& file, WallTime now) {
+  constexpr std::size_t step_items = 3000;
+  ReadFindings findings{"", std::move(file.notes)};
+  for (std::size_t count = 0; count < step_items && !file.unread.empty(); file.unread.pop_front()) {
+    const auto& part = file.unread.front();
+    auto& change = file.changes[part.change];
+    change.imported.reserve(std::min(part.list->size() - part.first, home::imported_items_max));
+    read_objects(*part.list, part.place, part.first, home::imported_items_max, findings,
+                 [&](MemberReader& each) {
+                   change.imported.push_back(
+                       read_listed_item(each, change.action, now.time_since_epoch().count()));
+                 });
+    count += change.imported.size();
+  }
+  file.notes = std::move(findings.notes);
+  if (!findings.problem.empty()) {
+    return Error{ErrorCode::value_invalid, findings.problem};
+  }
+  return {};
 }
 
 }  // namespace hearth::gateway

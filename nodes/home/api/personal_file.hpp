@@ -4,6 +4,8 @@
 #include "messages/base/result.hpp"
 #include "messages/home/personal_messages.hpp"
 
+#include <deque>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <set>
 #include <string>
@@ -22,13 +24,27 @@ inline constexpr int personal_file_version = 1;
 [[nodiscard]] std::string m3u_entry(const home::Item& item);
 
 struct PersonalFile {
-  std::vector<home::ChangePersonal> changes = {};
-  std::set<std::string> notes = {};  ///< Sentences about what was ignored.
+  /// The items of one of `changes`, from `first` on in the JSON array at `place`.
+  struct Unread {
+    std::size_t change = 0;
+    const nlohmann::ordered_json* list = nullptr;
+    std::size_t first = 0;
+    std::string place = {};
+  };
+
+  std::vector<home::ChangePersonal> changes = {};  ///< Complete once nothing is `unread`.
+  std::set<std::string> notes = {};                ///< Sentences about what was ignored.
+  std::deque<Unread> unread = {};
+  std::shared_ptr<const nlohmann::ordered_json> json = {};  ///< It owns those arrays.
 };
 
-/// Returns the changes that import `text`, which is an exported file, a part of one, or what a
-/// script wrote. `now` dates the favourites that state no time.
-/// Errors: `value_invalid`, with the place of the mistake.
-[[nodiscard]] Result<PersonalFile> read_personal_file(std::string_view text, WallTime now = {});
+// Errors of both: `value_invalid`, with the place of the mistake.
+
+/// Begins the changes that import `text`, which is an exported file, a part of one, or what a
+/// script wrote.
+[[nodiscard]] Result<PersonalFile> read_personal_file(std::string_view text);
+/// Reads a few thousand of the `unread` items, so that others can be served in between. `now` dates
+/// the favourites that state no time.
+[[nodiscard]] Result<void> read_more_items(PersonalFile& file, WallTime now = {});
 
 }  // namespace hearth::gateway

@@ -73,9 +73,26 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     read(view_id(View::playlists), keep_own, [this] { write_playlist(0); });
   }
 
-  /// Error: `value_invalid` for the query of `request`.
-  Result<void> import_all(PersonalFile file, const http::Request& request) {
-    const auto query = http::Query::parse(request.query);
+  /// Reads the whole file before it changes anything. Error: `value_invalid`.
+  Result<void> read_and_import(const std::shared_ptr<PersonalFile>& file) {
+    if (auto read = read_more_items(*file, wall_now()); !read) {
+      return read;
+    }
+    if (file->unread.empty()) {
+      return import_all(std::move(*file));
+    }
+    // Other requests are served until the home has answered this cheap question.
+    library_.show(home_, view_id(View::queue), unless_failed<Item>([this, file](const Item&) {
+                    if (const auto begun = read_and_import(file); !begun) {
+                      exchange_->respond(http::problem_of(begun.error()));
+                    }
+                  }));
+    return {};
+  }
+
+  /// Error: `value_invalid` for the request's query.
+  Result<void> import_all(PersonalFile file) {
+    const auto query = http::Query::parse(exchange_->request().query);
     const auto preview = query ? query->find("preview").value_or("false") : "";
     const auto person = query ? query->find("person") : std::nullopt;
     if ((preview != "true" && preview != "false") || (person && !check_new_name(*person))) {
@@ -347,14 +364,15 @@ Result<void> start_export(Transfer& transfer, const http::Request& /*request*/,
 
 Result<void> start_import(Transfer& transfer, const http::Request& request,
                           const http::PathValues& /*values*/) {
-  auto file = read_personal_file(request.body, wall_now());
-  return file ? transfer.import_all(std::move(file.value()), request) : file.error();
+  auto file = read_personal_file(request.body);
+  return file ? transfer.read_and_import(std::make_shared<PersonalFile>(std::move(file.value())))
+              : file.error();
 }
 
-Result<void> start_nfo_import(Transfer& transfer, const http::Request& request,
+Result<void> start_nfo_import(Transfer& transfer, const http::Request& /*request*/,
                               const http::PathValues& /*values*/) {
   return transfer.import_all(
-      {.changes = {home::ChangePersonal{home::PersonalAction::import_watched}}}, request);
+      {.changes = {home::ChangePersonal{home::PersonalAction::import_watched}}});
 }
 
 Result<void> start_m3u(Transfer& transfer, const http::Request& /*request*/,

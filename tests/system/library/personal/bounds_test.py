@@ -87,6 +87,8 @@ class BoundsTest(FamilySite):
         ben = self.phone("--person", "Ben")
         pieces = [{"name": "Sea", "offset": at, "items": [{"title": "Loud"}]} for at in range(1001)]
         marks = [{"title": "Loud"}] * sweep(10_001, 24_000) + [{"title": "Loud", "rating": 3}]
+        self.assertEqual(self.post(ben, "personal", {"marks": [*reversed(marks), {}]})[0], 400)
+        self.assertEqual(self.seen(ben, "rated"), [])
         self.assertEqual(self.post(ben, "personal", HEAD | {"playlists": pieces, "marks": marks})[0],
                          200)
         self.assertEqual(self.seen(ben, "rated"), ["Loud"])
