@@ -86,7 +86,9 @@ export function madeUp(name: string): string {
 export const listed = (values?: string) => values?.replace(/; /g, ", ");
 
 export function facts(...parts: (string | number | false | undefined)[]): string {
-  return parts.filter(Boolean).map(String).map(isolated).join(" · ");
+  // Facts within facts have no direction of their own, and would run left to right if isolated.
+  const apart = (part: string) => (part[0] === "\u2068" ? part : isolated(part));
+  return parts.filter(Boolean).map(String).map(apart).join(" · ");
 }
 
 export function homeName(home: Home | undefined): string {
