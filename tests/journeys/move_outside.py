@@ -1,5 +1,6 @@
 """The end of the move: posters from TMDB's stand-in, and plays for ListenBrainz's."""
 
+import os
 import urllib.request
 
 from access.family_site import ffmpeg
@@ -22,6 +23,7 @@ def posters(household):
         return found
 
     assert colours("films") == colours("series") == {}
+    os.environ["HEARTH_LONG"] = "1"  # The correction of a series is among the long steps.
     run_steps("outside", login=household.pc.said(r"Open (http://\S+)")[1], key=API_KEY, token=ANN)
     assert colours("films") == {("Red Desert", 1964): "blue"}, colours("films")
     assert colours("series") == {("Harbour Nights", 2018): "blue"}, colours("series")
