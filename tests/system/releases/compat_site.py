@@ -35,6 +35,9 @@ COMMANDS = {
 }
 DAY = 86_400  # Seconds.
 TESTS = pathlib.Path(__file__).resolve().parents[2]
+# The ids of a playlist file of 0d02da35, and of its two songs.
+FOLK_NSP = "19bd15cae87b74d09235d1160dfe7dee"
+ETE, FRUEHLING = "7311b5a5a79fb1664668e3a189562b83", "29dd1f263f267aadeaa1b19c7962bf9b"
 GOLDEN = TESTS / "golden/folders"
 
 
@@ -49,6 +52,10 @@ def corrected(record):
     if record.get("album") == "Разное" and "displayAlbumArtist" in record:  # A compilation.
         path = record["path"].replace("Хор/", "Various Artists/")
         return {**record, "displayAlbumArtist": "Various Artists", "path": path}
+    if record.get("id") == FOLK_NSP:  # Navidrome sorts titles by their bytes, and "É" follows "F".
+        record = json.loads(json.dumps(record).replace(ETE, FRUEHLING))  # Its cover changes.
+        if "children" in record:
+            record["children"].reverse()
     return record
 
 

@@ -297,7 +297,7 @@ class CollectorFoldersTest(FoldersTest):
     def test_smart_playlists_choose_their_songs(self):
         playlists = self.playlists("owner")
         self.assertEqual((playlists["Best"], playlists["Folk"]),
-                         (["Frühling"], ["Été <live>", "Frühling"]))
+                         (["Frühling"], ["Frühling", "Été <live>"]))
 
     def test_each_person_sees_of_a_family_playlist_what_they_may_see(self):
         self.assertEqual([self.playlists(login)["For all"] for login in ("Cleo", "Ben")],
