@@ -10,7 +10,7 @@ import { video } from "./film_element";
 import { film as filmOnScreen } from "./media_session";
 import * as player from "./player";
 import { keepDelayFor } from "./subtitle_style";
-import { t } from "../words/words";
+import { homeWords, t } from "../words/words";
 
 interface StageOptions {
   /** In seconds. */
@@ -52,7 +52,7 @@ export function Trouble({ film }: { film: Film }) {
   if (delay) return <Loading text={`${delay.message} ${t("Trying again …")}`} />;
   return plan?.warning ? (
     <p class="film-warning" role="status">
-      {plan.warning}
+      {homeWords(plan.warning)}
     </p>
   ) : null;
 }

@@ -51,7 +51,8 @@ export function topOf({ home, id }: Pick<Item, "home" | "id">): Listing {
 export function itemOf(home: string, item: Omit<Item, "home">): Item {
   const month = item.collection === "month" && { month: item.title, title: monthName(item.title) };
   const artist = listed(item.artist && madeUp(item.artist));
-  return { ...item, home, title: madeUp(item.title), artist, genre: listed(item.genre), ...month };
+  const title = madeUp(item.title, item.collection ?? item.role);
+  return { ...item, home, title, artist, genre: listed(item.genre), ...month };
 }
 
 async function askPage(listing: Listing, paging: Query): Promise<Page> {

@@ -76,10 +76,11 @@ export function namesMonth(words: string, month: string): boolean {
   return typed.every(fits) && typed.some((word) => word.length > 2);
 }
 
-/** Translates the names that the home makes up where the files give none. */
-export function madeUp(name: string): string {
-  const isMadeUp = /^((Season|Episode) \d+|Specials|Unknown (artist|album)|Various Artists)$/;
-  return isMadeUp.test(name) ? homeWords(name) : name;
+/** Translates the names that the home makes up. An album "Specials" or a playlist keeps its own. */
+export function madeUp(name: string, kind = "artist"): string {
+  const isMadeUp =
+    /^(season (Season \d+|Specials)|episode Episode \d+|\w+ (Unknown a\w+|Various Artists))$/;
+  return kind !== "playlist" && isMadeUp.test(`${kind} ${name}`) ? homeWords(name) : name;
 }
 
 /** The API joins the values of a tag with "; ". */

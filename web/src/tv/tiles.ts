@@ -29,7 +29,8 @@ export function shapeOf(items: Item[]): Shape {
 export function titleOf(item: Item): string {
   const { collection, role, title, takenAt, takenOffsetMinutes = 0 } = item;
   if (collection === "month") return monthName(title);
-  if (!takenAt || role === "film" || !/\d{4}/.test(title) || /\s/.test(title)) return madeUp(title);
+  if (!takenAt || role === "film" || !/\d{4}/.test(title) || /\s/.test(title))
+    return madeUp(title, collection ?? role);
   const local = new Date(Date.parse(takenAt) + takenOffsetMinutes * 60_000);
   const parts = { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" } as const;
   return local.toLocaleDateString(locale, parts);
