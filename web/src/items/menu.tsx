@@ -191,6 +191,15 @@ interface MoreProps {
   play?: (() => Promise<void>) | false;
 }
 
+type DialogName =
+  | "addToPlaylist"
+  | "download"
+  | "exportM3u"
+  | "shareLink"
+  | "showCredits"
+  | "showDetails"
+  | "showShotFiles";
+
 function openItemMenu(
   { item, place, play = () => playOne(item) }: MoreProps,
   { hasMusic }: Contents,
@@ -199,19 +208,7 @@ function openItemMenu(
   const isEmpty = isPlaylist && !item.childCount;
   const canFetch = isPlayable(item) && !isEmpty && !isOffline.value;
   const isOfFriend = homes.value?.some(({ id, owner }) => id === item.home && owner);
-  const open =
-    (
-      name:
-        | "addToPlaylist"
-        | "download"
-        | "exportM3u"
-        | "shareLink"
-        | "showCredits"
-        | "showDetails"
-        | "showShotFiles",
-    ) =>
-    async () =>
-      (await dialogs())[name](item);
+  const open = (name: DialogName) => async () => (await dialogs())[name](item);
   const favourite = {
     text: isFavourite(item) ? t("Remove from favourites") : t("Add to favourites"),
     icon: isFavourite(item) ? mdiHeart : mdiHeartOutline,

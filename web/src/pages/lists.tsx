@@ -90,6 +90,12 @@ function orderOf({ name, sorts }: Place): string | undefined {
   return route.value.query.sort ?? sorts?.find(([sort]) => sort === last)?.[0];
 }
 
+const EmptyText = ({ place }: { place: Place }) => (
+  <>
+    {place.empty} {place.media && <HowToAdd />}
+  </>
+);
+
 export function PlaceScreen({ place }: { place: Place }) {
   const { name, sorts, views } = place;
   const sort = orderOf(place) || undefined;
@@ -149,15 +155,7 @@ export function PlaceScreen({ place }: { place: Place }) {
         list={list}
         layout={place.layout}
         emptyIcon={place.icon}
-        emptyText={
-          isNarrowed ? (
-            t("Nothing matches these filters.")
-          ) : (
-            <>
-              {place.empty} {place.media && <HowToAdd />}
-            </>
-          )
-        }
+        emptyText={isNarrowed ? t("Nothing matches these filters.") : <EmptyText place={place} />}
       />
     </>
   );

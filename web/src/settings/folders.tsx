@@ -90,17 +90,14 @@ export function RootChoice({ setup, chosen, onChange }: RootChoiceProps) {
   );
 }
 
-export function Folders({
-  setup,
-  missing = [],
-  submit,
-  onSaved,
-}: {
+interface FoldersProps {
   setup: Setup;
   missing?: Missing;
   submit: string;
   onSaved: () => void;
-}) {
+}
+
+export function Folders({ setup, missing = [], submit, onSaved }: FoldersProps) {
   const [offered, setOffered] = useState([...new Set([...setup.folders, ...setup.suggestions])]);
   const [chosen, setChosen] = useState(setup.folders.length ? setup.folders : setup.suggestions);
   // The first run offers the usual places for disks, until some have been chosen.
