@@ -61,7 +61,8 @@ hearth_layer(machines FOLDER actors
     library/personal/recording.cpp library/personal/recording_index.cpp
     library/personal/recording_tracker.cpp library/personal/relinker.cpp
     library/personal/playlist_names.cpp library/personal/smart_fields.cpp
-    library/personal/smart_lists.cpp library/personal/smart_pass.cpp library/personal/smart_rules.cpp
+    library/personal/smart_lists.cpp library/personal/smart_pass.cpp
+    library/personal/smart_rules.cpp
     library/photos/capture_dates.cpp library/photos/motion_photos.cpp library/photos/photo_shots.cpp
     library/photos/photo_copies.cpp library/photos/time_zones.cpp
     library/views/catalogue_index.cpp library/views/catalogue_order.cpp
@@ -160,7 +161,8 @@ hearth_layer(machines FOLDER actors
     library/personal/recording.hpp library/personal/recording_index.hpp
     library/personal/recording_tracker.hpp library/personal/relinker.hpp
     library/personal/playlist_names.hpp library/personal/smart_fields.hpp
-    library/personal/smart_lists.hpp library/personal/smart_pass.hpp library/personal/smart_rules.hpp
+    library/personal/smart_lists.hpp library/personal/smart_pass.hpp
+    library/personal/smart_rules.hpp
     library/photos/capture_dates.hpp library/photos/motion_photos.hpp library/photos/photo_shots.hpp
     library/photos/photo_copies.hpp library/photos/time_zones.hpp
     library/views/catalogue_index.hpp library/views/catalogue_order.hpp

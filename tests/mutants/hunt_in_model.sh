@@ -8,7 +8,8 @@ work=$(mktemp -d)
 trap 'rm -r "$work"' EXIT
 
 # The tests give their processes no variables of the environment.
-printf '#!/bin/sh\nHEARTH_MUTANT=%s exec "%s" "$@"\n' "$mutant" "$build/hearth-mutated" >"$work/hearth"
+printf '#!/bin/sh\nHEARTH_MUTANT=%s exec "%s" "$@"\n' "$mutant" "$build/hearth-mutated" \
+  >"$work/hearth"
 chmod +x "$work/hearth"
 HEARTH_PROGRAM=$work/hearth HEARTH_MEDIA=$build/demo-media PYTHONPATH=$system \
   "$system/own_loopback.sh" python3 -B "$system/access/access_model_test.py" -f -k every_work \

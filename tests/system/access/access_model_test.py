@@ -1,7 +1,7 @@
 """Drives a real home through random steps, and compares what each user gets with a model.
 
-HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The long run's four of the first
-case fail if a link does not check its file's content, or if a rebuilt catalogue gives out a
+HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The long run's four of the
+first case fail if a link does not check its file's content, or if a rebuilt catalogue gives out a
 folder's id again. The quick run has one seed, and finds those two faults with lost_access_test.
 """
 

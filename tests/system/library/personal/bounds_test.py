@@ -89,8 +89,8 @@ class BoundsTest(FamilySite):
         marks = [{"title": "Loud"}] * sweep(10_001, 24_000) + [{"title": "Loud", "rating": 3}]
         self.assertEqual(self.post(ben, "personal", {"marks": [*reversed(marks), {}]})[0], 400)
         self.assertEqual(self.seen(ben, "rated"), [])
-        self.assertEqual(self.post(ben, "personal", HEAD | {"playlists": pieces, "marks": marks})[0],
-                         200)
+        whole = HEAD | {"playlists": pieces, "marks": marks}
+        self.assertEqual(self.post(ben, "personal", whole)[0], 200)
         self.assertEqual(self.seen(ben, "rated"), ["Loud"])
         [sea] = ben.call("GET", f"{ben.home}/views/playlists")["items"]
         self.assertEqual(sea["childCount"], 1001)
