@@ -104,7 +104,6 @@ class SmartRuleReader {
     }
     expect(!rules_.root.parts.empty(), R"(give a list of conditions as "all" or "any")");
     if (is_navidromes()) {
-      expect(rules_.root.parts.size() < 2, R"(put one of "all" and "any" inside the other)");
       rules_.offset = rules_.limit == 0 && rules_.limit_percent == 0 ? 0 : rules_.offset;
       if (rules_.sort.empty()) {
         rules_.sort.push_back({{SmartSource::title}});
