@@ -39,6 +39,7 @@ import { Failure, lazy, Loading, Solo } from "./ui/states";
 import { WifiOffer } from "./ui/wifi_offer";
 import { t } from "./words/words";
 import "./styles/base.css";
+import "./styles/dialogs.css";
 import "./styles/layout.css";
 import "./styles/library.css";
 import "./styles/row_editor.css";
