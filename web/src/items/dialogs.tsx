@@ -114,6 +114,7 @@ export function shareLink(item: Item): void {
 
 const tagNames: Record<string, string> = {
   albumartist: t("Album artist"),
+  camera: t("Camera"),
   comment: t("Comment"),
   composer: t("Composer"),
   date: t("Date"),
