@@ -100,6 +100,9 @@ class SmartRuleReader {
         rules_.comment = smart_text_of(member.value());
       } else if (name == "limit" || name == "offset" || name == "limitpercent") {
         count_named(name) = read_count(name, member.value());
+      } else if (name != "name" && name != "public" && name != "defaults" &&
+                 name != "refreshdelay" && name != "description") {
+        rules_.warning = smart_quoted(member.key()) + " is ignored: correct or remove it";
       }
     }
     expect(!rules_.root.parts.empty(), R"(give a list of conditions as "all" or "any")");

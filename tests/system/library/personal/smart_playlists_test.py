@@ -112,19 +112,21 @@ class SmartPlaylistsTest(FamilySite):
         self.write("id.nsp", only(inside(id="dVX0hgcj4JJFjTs66xpEqI")))
         self.write("colour.nsp", only({"is": {"colour": "red"}}))
         self.write("sort.nsp", only(JAZZ, sort="colour"))
+        self.write("typo.nsp", only(JAZZ, limt=1))
         self.write("second.nsp", only({"is": {"library_id": 2}}))
         self.start()
         ann = self.phone()
         own = self.create(ann, "Own", only({"notInPlaylist": {"name": "a"}}))
         wanted = {"a.nsp": "circle", "b.nsp": "circle", "Own": "circle", "second.nsp": "library_id",
                   "id.nsp": 'no playlist "dVX0', "colour.nsp": '"colour" is no field',
-                  "sort.nsp": "sort is ignored"}
+                  "sort.nsp": "sort is ignored", "typo.nsp": '"limt" is ignored'}
         found = problems()
         self.assertEqual(found.keys(), wanted.keys())
         for name, words in wanted.items():
             self.assertIn(words, found[name])
         self.assertCountEqual([each["problem"] for each in self.view("playlists")], found.values())
-        self.assertEqual({name for name, songs in self.songs_of(ann).items() if songs}, {"sort"})
+        self.assertEqual({name for name, songs in self.songs_of(ann).items() if songs},
+                         {"sort", "typo"})
         for genre, songs in (("Jazz", "Gull tide"), ("", "Calm Scary")):
             ann.call("PATCH", f"{ann.home}/playlists/{own['id']}",
                      {"rules": only({"is": {"genre": genre}})})
