@@ -94,8 +94,10 @@ def freeze(daemon):
 
 
 def alive(pid):
+    """Its first thread may be a zombie while others still hold its sockets."""
     try:
-        return pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[0] != "Z"
+        fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+        return fields[0] != "Z" or int(fields[17]) > 1
     except OSError:
         return False
 
