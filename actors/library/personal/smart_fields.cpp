@@ -205,14 +205,16 @@ SmartTotals artist_totals(const SmartSong& song) {
       groups.artist_id({.name = std::string(names.front()),
                         .musicbrainz_id = std::string(ids.size() == names.size() ? ids[0] : "")});
   const auto [known, is_new] = song.groups.try_emplace(id);
-  if (const auto artist = is_new ? groups.find(id) : no_slot; artist != no_slot) {
-    known->second = marked_totals(items.view().personal(), id);
-    const auto name = caseless(names.front());
-    for (const auto& [album, link] : groups.at(artist).albums) {
-      for (const auto file : groups.files(album)) {
-        if (std::ranges::count(performers_of(items.store(), file), name, caseless) != 0) {
-          add_song_to(known->second, items, file);
-        }
+  const auto artist = is_new ? groups.find(id) : no_slot;
+  if (artist == no_slot) {
+    return known->second;
+  }
+  known->second = marked_totals(items.view().personal(), id);
+  const auto name = caseless(names.front());
+  for (const auto& [album, link] : groups.at(artist).albums) {
+    for (const auto file : groups.files(album)) {
+      if (std::ranges::count(performers_of(items.store(), file), name, caseless) != 0) {
+        add_song_to(known->second, items, file);
       }
     }
   }

@@ -160,9 +160,8 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
     for (const auto& named : links.named) {
       for (const auto& other : named) {
         // A result that is made from one in its time of grace is as old as that.
-        if (other->library_revision != library_revision_) {
-          list->library_revision = other->library_revision;
-        }
+        const bool is_old = other->library_revision != library_revision_;
+        list->library_revision = (is_old ? other : list)->library_revision;
       }
     }
     if (links.is_circular) {

@@ -106,12 +106,12 @@ void put_exponents(const Ac3Layout& layout, FrameBits& bits) {
 void put_ac3(const Ac3Layout& layout, FrameBits& bits) {
   constexpr std::size_t size_code = 8;
   constexpr std::size_t stream_id = 8;
-  const auto stereo = layout.mode == 2 ? 1U : 0U;
+  const std::size_t stereo = layout.mode == 2 ? 1 : 0;
   bits.zeros(16).put(layout.rate, 2).put(size_code, 6).put(stream_id, 5).zeros(3);  // crc1 to bsmod
   bits.put(layout.mode, 3).zeros(2 * stereo + 4 * layout.lfe);  // dsurmod, or cmixlev and surmixlev
   bits.put(layout.lfe, 1).put(ac3_usual_dialnorm, 5).zeros(8);  // compre to addbsie
   bits.zeros(2 * layout.channels + 1).put(1, 1).zeros(1);  // blksw, dithflag, dynrnge; no coupling
-  bits.put(1, stereo).zeros(std::size_t{4} * stereo);      // rematstr, rematflg
+  bits.put(1, stereo).zeros(4 * stereo);                   // rematstr, rematflg
   bits.repeat(layout.channels, ac3_coarse_exponents, 2).put(1, layout.lfe);
   put_exponents(layout, bits);
   bits.put(1, 1).zeros(11).put(1, 1);  // baie, its codes, snroffste
