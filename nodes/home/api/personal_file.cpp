@@ -199,11 +199,17 @@ class MemberReader {
   std::vector<const FileJson*> read_;
 };
 
-/// Calls `read` with at most `count` objects of `list` from `first` on, up to the first mistake.
+struct ListStretch {
+  std::size_t first = 0;
+  std::size_t count_max = 0;
+};
+
+/// Calls `read` with the objects in a stretch of `list`, up to the first mistake.
 template <class Read>
-void read_objects(const FileJson& list, const std::string& place, std::size_t first,
-                  std::size_t count, ReadFindings& findings, const Read& read) {
-  for (auto i = first; i < std::min(list.size(), first + count) && findings.problem.empty(); ++i) {
+void read_objects(const FileJson& list, const std::string& place, ListStretch stretch,
+                  ReadFindings& findings, const Read& read) {
+  const auto end = std::min(list.size(), stretch.first + stretch.count_max);
+  for (auto i = stretch.first; i < end && findings.problem.empty(); ++i) {
     // A text alone is a path.
     const auto path = list[i].is_string() ? FileJson{{"path", list[i]}} : FileJson();
     MemberReader each(list[i].is_string() ? path : list[i], fmt::format("{}/{}", place, i),
@@ -421,7 +427,7 @@ Result<PersonalFile> read_personal_file(std::string_view text) {
   in.expect(version == personal_file_version, "version", "1: upgrade Hearth for a later one");
   std::set<std::pair<std::string, std::int64_t>> playlists;  // A list may have several pieces.
   if (const auto* list = in.list("playlists")) {
-    read_objects(*list, "/playlists", 0, list->size(), findings, [&](MemberReader& playlist) {
+    read_objects(*list, "/playlists", {0, list->size()}, findings, [&](MemberReader& playlist) {
       auto head = read_playlist_head(playlist, is_export);
       playlists.emplace(head.name, head.at_ms);
       in.expect(playlists.size() <= home::playlists_max, "playlists", "a list of at most 1000");
@@ -459,7 +465,7 @@ Result<void> read_more_items(PersonalFile& file, WallTime now) {
     const auto& part = file.unread.front();
     auto& change = file.changes[part.change];
     change.imported.reserve(std::min(part.list->size() - part.first, home::imported_items_max));
-    read_objects(*part.list, part.place, part.first, home::imported_items_max, findings,
+    read_objects(*part.list, part.place, {part.first, home::imported_items_max}, findings,
                  [&](MemberReader& each) {
                    change.imported.push_back(
                        read_listed_item(each, change.action, now.time_since_epoch().count()));

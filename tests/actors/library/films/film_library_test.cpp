@@ -131,9 +131,9 @@ TEST_F(FilmLibrary, APhotoBorrowsAZoneOnlyFromTheCallersScope) {
 
 TEST_F(FilmLibrary, AClipInUtcIsInTheMonthOfItsNeighboursZone) {
   constexpr std::int64_t february_s = std::int64_t{31} * 86'400;
-  auto clip = file_at("PXL_0001.mp4", february_s + 4 * 3600);
+  auto clip = file_at("PXL_0001.mp4", february_s + std::int64_t{4} * 3600);
   clip.item.details.clock = ClockKind::utc;
-  auto photo = file_at("A.jpg", february_s + 3 * 3600);
+  auto photo = file_at("A.jpg", february_s + std::int64_t{3} * 3600);
   photo.item.details.clock = ClockKind::zoned;
   photo.item.details.utc_offset_min = -420;
   put({clip});
