@@ -288,7 +288,9 @@ bool RecordingTracker::is_lost(const ItemId& id, const LibraryView& view) const 
            view.store().find(described.parent) == no_slot;
   }
   const auto file = view.store().find(id);
-  return file == no_slot || !view.store().is_in(view.scope(), file);
+  // A song outside the scope keeps its marks, as the limit may change again.
+  return file == no_slot ||
+         (described.kind == ItemKind::video && !view.store().is_in(view.scope(), file));
 }
 
 Relinking RecordingTracker::follow(const std::vector<ItemId>& ids, const LibraryItems& items,
