@@ -40,9 +40,9 @@ class RecordingTracker {
   /// recording gets an id of its own, to which every account must be relinked.
   [[nodiscard]] std::vector<Relink> review(const std::vector<ItemId>& ids,
                                            const CatalogueStore& store, WorkBudget& budget);
-  /// Whether `follow` will look for a file on behalf of this item.
+  /// Whether the item's file is gone, or is a video outside the view's scope.
   [[nodiscard]] bool is_lost(const ItemId& id, const LibraryView& view) const;
-  /// Finds those of the account's `ids` that it does not see among the items that it does. What an
+  /// Finds those of the account's `ids` that are lost among the items that it sees. What an
   /// earlier call did not find is looked for only in the `changed` slots, if they are given.
   [[nodiscard]] Relinking follow(const std::vector<ItemId>& ids, const LibraryItems& items,
                                  const std::vector<Slot>* changed);
