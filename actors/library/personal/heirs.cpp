@@ -71,10 +71,9 @@ std::optional<std::pair<Heir, std::uint64_t>> heir_among(const CatalogueStore& s
   const auto facts_of = [&store](Slot slot) -> const FilmFacts& {
     return film_facts(store.at(slot));
   };
-  std::ranges::stable_partition(versions,
-                                [&, cut = home::cut_of(facts.edition)](const auto& version) {
-                                  return home::cut_of(facts_of(version.front()).edition) == cut;
-                                });
+  std::ranges::stable_sort(versions, {}, [&, cut = home::cut_of(facts.edition)](const auto& each) {
+    return home::cut_of(facts_of(each.front()).edition) != cut;
+  });
   for (const auto& version : versions) {
     std::uint64_t length_ms = 0;
     for (const auto part : version) {

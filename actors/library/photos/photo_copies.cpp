@@ -40,7 +40,7 @@ void PhotoCopies::put(const CatalogueStore& store, Slot slot, bool is_in_timelin
 std::vector<Slot> PhotoCopies::settle(const CatalogueStore& store) {
   auto hashes = std::exchange(unsettled_, {});
   std::ranges::sort(hashes);
-  hashes.erase(std::ranges::unique(hashes).begin(), hashes.end());
+  hashes.erase(std::unique(hashes.begin(), hashes.end()), hashes.end());
   std::vector<Slot> changed;
   for (const auto hash : hashes) {
     auto files = by_bytes_.find_all(hash, [](Slot /*slot*/) { return true; });
