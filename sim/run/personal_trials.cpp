@@ -37,7 +37,7 @@ void PersonalTrials::judge(const GrantRecord& kept, const home::ItemsPage& page)
   for (const auto& item : page.items) {
     if ((item.collection == home::Collection::playlist && item.title != holder) ||
         (item.context.marks.favourite_at_ms != 0 &&
-         !favourites_asked_.contains({holder, item.id}))) {
+         !favourites_asked_.contains(favourite_of(kept, item.id)))) {
       people_.scene().violate("P13", kept.home->name(),
                               "shows a grant's holder a playlist or a favourite of somebody else");
     }
@@ -51,6 +51,15 @@ std::string PersonalTrials::holder_of(const GrantRecord& kept) {
              : people_.world().household_of(client != nullptr ? *client : *kept.home).account;
 }
 
+/// A film and its copy in the backup folder are one work, so a mark may pass between them.
+std::pair<std::string, ItemId> PersonalTrials::favourite_of(const GrantRecord& kept,
+                                                            const ItemId& id) {
+  const auto& entries = people_.shelf(*kept.home).entries();
+  const auto found = entries.find(id);
+  const bool is_film = found != entries.end() && found->second.file.is_film;
+  return {holder_of(kept), is_film ? home::item_id_of(Media::folder, found->second.file.path) : id};
+}
+
 void PersonalTrials::add(const GrantRecord& kept) {
   const auto holder = holder_of(kept);
   const auto item = people_.pick(people_.shelf(*kept.home).media());
@@ -62,7 +71,7 @@ void PersonalTrials::add(const GrantRecord& kept) {
     change.items = {item};
   } else {
     change.item = item;
-    favourites_asked_.emplace(holder, item);
+    favourites_asked_.insert(favourite_of(kept, item));
   }
   kept.home->home()->ask(
       change, kept.grant.id, [this, &kept, holder, is_playlist](const auto& answer) {
@@ -93,7 +102,7 @@ void PersonalTrials::expect_kept(const GrantRecord& kept, const Belonging& own) 
 /// To unmark a file is allowed, and must leave the other holder's mark: `expect_kept` sees to that.
 void PersonalTrials::try_to_remove(const GrantRecord& kept, const Belonging& anothers) {
   const bool is_playlist = anothers.is_playlist;
-  if (favourites_asked_.contains({holder_of(kept), anothers.id})) {
+  if (favourites_asked_.contains(favourite_of(kept, anothers.id))) {
     return;
   }
   const home::ChangePersonal change{.action = is_playlist ? home::PersonalAction::delete_playlist

@@ -34,6 +34,8 @@ class PersonalTrials final {
   };
 
   [[nodiscard]] std::string holder_of(const GrantRecord& kept);
+  [[nodiscard]] std::pair<std::string, ItemId> favourite_of(const GrantRecord& kept,
+                                                            const ItemId& id);
   void add(const GrantRecord& kept);
   void expect_kept(const GrantRecord& kept, const Belonging& own);
   void try_to_remove(const GrantRecord& kept, const Belonging& anothers);
