@@ -140,7 +140,8 @@ async function playedOnScreen(tour: Tour, path: Path, like: Played): Promise<Pla
   const answer = owner.waitForResponse(
     (one) => /renderers\/.*\/(play|queue)$/.test(one.url()) && one.request().method() !== "GET",
   );
-  await tour.follow(path);
+  const view = await tour.follow(path);
+  assert.deepEqual(view?.failures, [], `${path.hash} ${path.labels.join(" › ")}`);
   const { item } = (await (await answer).json()) as Playback;
   await until("the queue is whole", async () => !(await ask<Playback>(owner, screen)).collecting);
   const queue = await ask<PlaybackQueue>(owner, `${screen}/queue`);

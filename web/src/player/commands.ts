@@ -145,9 +145,9 @@ export async function sendSlides(list: Sequence, first: number): Promise<void> {
     "The next {n} photo is queued.",
     "The next {n} photos are queued.",
   );
-  await undoably(() =>
-    playItems(items.filter(isSlide)).then(() => tellWhereShown(isCut ? cut : "")),
-  );
+  // The first was chosen, even if it is the RAW file of another photo.
+  const slides = items.filter((item, at) => isSlide(at ? item : { ...item, shotId: undefined }));
+  await undoably(() => playItems(slides).then(() => tellWhereShown(isCut ? cut : "")));
 }
 
 function tellWhereShown(more = ""): void {
