@@ -246,6 +246,7 @@ function openItemMenu(
       },
     can("links") &&
       mayAskHome() &&
+      !/^(view|artist|genre|month)$/.test(item.collection ?? "") &&
       !isOfFriend && { text: t("Share a link"), icon: mdiLinkVariant, run: open("shareLink") },
     keepChoice(item, canFetch),
     canFetch && { text: t("Download"), icon: mdiDownload, run: open("download") },

@@ -4,7 +4,7 @@ import { mdiQrcode } from "@mdi/js";
 import { get, send } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { AppPassword, AppPasswords, Link, Links } from "../api/types";
-import { facts, when } from "../text/format";
+import { facts, madeUp, when } from "../text/format";
 import { lanOnlyNote, personNote, reachOf } from "../text/reach";
 import { useLoad } from "../ui/use_load";
 import { LinkDetails } from "../items/dialogs";
@@ -32,6 +32,12 @@ function RevokeButton(props: { name: string; path: string; effect: string; onDon
     </Button>
   );
 }
+
+/** A link does not tell its item's kind, but a made-up name such as "Season 1" begins with it. */
+const titled = (link: Link): Link => ({
+  ...link,
+  title: madeUp(link.title, link.title.split(" ")[0]?.toLowerCase()),
+});
 
 export function LinksPage() {
   const path = `${homePath(homeId.value)}/links`;
@@ -75,7 +81,7 @@ export function LinksPage() {
       </p>
       <Loaded of={links}>
         {({ links }) =>
-          links.length ? <ul class="entries">{links.map(entry)}</ul> : <p>{none}</p>
+          links.length ? <ul class="entries">{links.map(titled).map(entry)}</ul> : <p>{none}</p>
         }
       </Loaded>
       {isAtLanAddress() && (
