@@ -2,14 +2,14 @@
 
 import { isMirrored, pill, type Cell } from "./rows";
 
-/** The home's search ignores accents. */
+/** The home's search ignores accents. Latin is one press away from Arabic. */
 const alphabets = [
-  "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
   "ابتثجحخدذرزسشصضطظعغفقكلمنهويءةى",
+  "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
   "АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯ",
   "ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩ",
 ];
-let chosen = isMirrored ? 1 : 0;
+let chosen = isMirrored ? 0 : 1;
 
 export const alphabet = (): string => alphabets[chosen] as string;
 
