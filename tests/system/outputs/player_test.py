@@ -202,10 +202,13 @@ class OutputTests:
     def test_the_table_of_steps(self):
         for row in RULES["steps"]:
             with self.subTest(row["name"]):
+                earlier = self.kind == "screen" and self.output.url
                 self.call("/play", "POST", home=self.home_id, paused=True, index=1,
                           items=[self.ids[each] for each in ("One", row["file"], "Two")],
                           positionMs=row["atS"] * 1000)
                 if self.kind == "screen":
+                    # The home answers a paused start before the page has its orders.
+                    self.output.wait_for_track(row["file"], earlier)
                     self.output.report(key=row["key"])
                     now, wanted = self.call(), row["to"]
                 else:

@@ -1,5 +1,6 @@
 """A screen and a renderer whose clocks only a test moves."""
 
+from cluster import wait_for
 from outputs.screen_test import Page
 from outputs.tv_site import ScriptedRenderer
 
@@ -21,6 +22,12 @@ class Screen(Page):
 
     def title(self, which="track"):
         return (self.orders.get(which) or {}).get("title")
+
+    def wait_for_track(self, title, earlier_url):
+        def has_come():
+            track = self.orders.get("track") or {}
+            return track.get("title") == title and track["url"] != earlier_url
+        wait_for(title, has_come)
 
     def reach(self, seconds, state=None):
         self.position_ms, self.state = seconds * 1000, state
