@@ -15,6 +15,7 @@
 #include <filesystem>
 #include <fstream>
 #include <future>
+#include <iostream>
 #include <memory>
 #include <poll.h>
 #include <string>
@@ -182,7 +183,10 @@ TEST_F(LongTranscoding, ASongThatPlaysOvertakesADownloadAndAnotherDownloadDoesNo
     meanwhile += read_once(*second).value().size();
   }
   EXPECT_GT(meanwhile, 10U * 4000) << "ten seconds to play";
-  EXPECT_LT(meanwhile, download.get() / 2);
+  const auto whole = download.get();
+  EXPECT_LT(meanwhile, whole) << "the first download ends first";
+  // A reader that is not scheduled gives up its turn, so `./dev bench deadline` judges the share.
+  std::cout << "measured transcode.held_back_percent " << 100 * meanwhile / whole << " 50\n";
 }
 
 TEST_F(Transcoding, OnlyWorkUsesUpTheTimeForTheFirstBytes) {
