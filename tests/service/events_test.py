@@ -55,8 +55,14 @@ class QueryTest(unittest.TestCase):
         with self.assertRaises(OSError):
             https_connection("https://nobody.test", *way)
 
-        leader = max((each for each in cluster.ready["processes"] if each["role"] == "directory"),
-                     key=lambda each: cluster.metrics(each)["hearth_raft_groups_led"])
+        def knows_the_leaders(directory):
+            shown = cluster.metrics(directory)
+            return shown["hearth_raft_groups_with_quorum"] == shown["hearth_raft_groups"]
+
+        # A directory reports that it has taken over only from a leader that its survey has seen.
+        directories = [each for each in cluster.ready["processes"] if each["role"] == "directory"]
+        wait_for("the first surveys", lambda: all(map(knows_the_leaders, directories)), pause=0.5)
+        leader = max(directories, key=lambda each: cluster.metrics(each)["hearth_raft_groups_led"])
         os.kill(leader["pid"], signal.SIGSTOP)
         self.addCleanup(subprocess.run, ["kill", "-CONT", str(leader["pid"])], check=False,
                         capture_output=True)
