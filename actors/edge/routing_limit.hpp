@@ -14,8 +14,9 @@ namespace hearth::edge {
 /// RoutingLimit keeps an overloaded edge from beginning more browsers than it finishes.
 ///
 /// The edge is overloaded if it is late in accepting, and has begun to need long for its browsers.
-/// Either alone may be a pause, or a slow home. It then routes only as many at a time as it has
-/// joined within `routing_time`, so that each takes about that long (Little's law). Pure.
+/// Either alone may be a pause, or a slow home. It then routes at a time two thirds of those that
+/// it has joined within `routing_time`, so that each takes two thirds of that time (Little's law).
+/// A phone's first answer takes about three times as long as its routing. Pure.
 class RoutingLimit {
  public:
   static constexpr Millis routing_time{500};
@@ -38,7 +39,7 @@ class RoutingLimit {
       routing_.erase(routing_.begin());
     }
     const bool is_full =
-        lag_ > lag_max_ && routing_.size() >= std::max(at_once_least, joins_.size());
+        lag_ > lag_max_ && routing_.size() >= std::max(at_once_least, 2 * joins_.size() / 3);
     if (is_full && (is_shedding(now) || is_slow(now))) {
       sheds_until_ = now + memory;
       return false;

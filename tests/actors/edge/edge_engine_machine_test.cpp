@@ -320,7 +320,7 @@ TEST_F(EdgeEngine, ShedsOnlyWhileItIsBothLateAndSlow) {
   EXPECT_EQ(routed_of(40, 0ms), 40U) << "its homes are slow";
 }
 
-TEST(RoutingLimit, LetsAsManyBeRoutedAtOnceAsWereJoinedInTheTimeThatEachMayTake) {
+TEST(RoutingLimit, RoutesAtOnceTwoThirdsOfThoseThatWereJustJoined) {
   edge::RoutingLimit limit(10ms);
   Instant now{1h};
   ConnectionId begun = 0;
@@ -336,7 +336,7 @@ TEST(RoutingLimit, LetsAsManyBeRoutedAtOnceAsWereJoinedInTheTimeThatEachMayTake)
     limit.end(browser, now);
   }
   fill(1000);
-  EXPECT_EQ(begun, 60U);
+  EXPECT_EQ(begun, 50U);
 }
 
 }  // namespace
