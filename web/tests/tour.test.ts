@@ -267,7 +267,10 @@ test("long texts from right to left, at 200 %, fit and are all translated", asyn
 });
 
 longTest("a limited person is offered only what works, also offline", async () => {
-  const page = await enter(site.invitation, true);
+  // An invitation expires sooner than the tours above end.
+  const wish = { person: "Νίκος" };
+  const { url } = await ask<{ url: string }>(owner, `${home}/logins/invitations`, "POST", wish);
+  const page = await enter(url, true);
   await page.locator("form input").fill("Κινητό");
   await page.locator("form .primary").click();
   await page.getByRole("navigation").first().waitFor();

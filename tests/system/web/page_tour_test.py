@@ -76,7 +76,6 @@ class TourTest(unittest.TestCase):
         home.run("person", "add", "Νίκος", "--folder", f"{FOLDER}/Θήκη 1",
                  "--folder", "Βιβλία", "--folder", "Ταινίες")
         run_steps("tour", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
-                  invitation=home.run("login", "invite", "--person", "Νίκος")["url"],
                   word=WORD, background=BACKGROUND)
 
 
