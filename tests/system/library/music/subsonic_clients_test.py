@@ -32,7 +32,7 @@ class ForeignClientsTest(SubsonicSite):
     def test_sublime_music(self):
         # Debian's Python packages belong to Debian's interpreter.
         self.assertEqual(self.drive("/usr/bin/python3", DRIVERS / "sublime.py"), {
-            "artists": {"Ann": ["Shore", "Hills"], "Émile": ["Shore", "Nuit & Jour"],
+            "artists": {"Ann": ["Shore", "Hills"], "Émile": ["Nuit & Jour", "Shore"],
                         "Unknown artist": ["Unknown album"]},
             "albums": ["Hills", "Nuit & Jour", "Shore", "Unknown album"],
             "songs": ["Anchor", "Buoy", "Cliff"],
