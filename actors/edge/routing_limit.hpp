@@ -16,7 +16,7 @@ namespace hearth::edge {
 /// The edge is overloaded if it is late in accepting, and has begun to need long for its browsers.
 /// Either alone may be a pause, or a slow home. It then routes at a time two thirds of those that
 /// it has joined within `routing_time`, so that each takes two thirds of that time (Little's law).
-/// A phone's first answer takes about three times as long as its routing. Pure.
+/// The queue must be that short, because a phone's first answer passes it several times. Pure.
 class RoutingLimit {
  public:
   static constexpr Millis routing_time{500};
