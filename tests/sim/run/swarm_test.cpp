@@ -44,6 +44,7 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
                                      {"operator-who-asks-everybody", 710000059},
                                      {"leaderless-neighbour", 1},
                                      {"region-loss-rested", 1},
+                                     {"edge-overload", 8810003},
                                      {"dormant-homes", 1}};
 
 const std::filesystem::path found_folder =
