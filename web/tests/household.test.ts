@@ -311,6 +311,18 @@ test("an open list follows the library, and its rows stay where they are", async
   });
   await until("the rows have moved", async () => (await page.evaluate(() => scrollY)) === 3120);
   assert.deepEqual(await row.boundingBox(), box);
+
+  const path = (title: string) => `${site.media}/Music/Long/${title}.mp3`;
+  for (const [from, to] of [
+    ["Entry 51", "Entry 51 (live)"],
+    ["Entry 51 (live)", "Entry 51"],
+  ] as const) {
+    renameSync(path(from), path(to));
+    await until("the title changes in its place", async () => {
+      await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+      return (await titles()).includes(to);
+    });
+  }
 });
 
 longTest("a link and the timeline play as slide shows too", async () => {

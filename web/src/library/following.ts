@@ -1,5 +1,5 @@
 // Notices that a list on the screen has changed at the home. The home tells nobody of
-// that, so the app asks for the list's length and first entry, which costs about a kilobyte.
+// that, so the app asks again for the list's length and the entries in view.
 
 import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
@@ -9,7 +9,15 @@ import { revision } from "../state/session";
 
 const everyMs = 15_000;
 
-export const markOf = (total: number | undefined, first?: Item): string => `${total} ${first?.id}`;
+/** What some entries of a list look like. Places and play counts change while the person plays. */
+export interface Mark {
+  offset: number;
+  limit: number;
+  text: string;
+}
+
+export const textOf = (total: number | undefined, items: (Item | undefined)[]): string =>
+  JSON.stringify([total, items.map((it) => [it?.id, it?.title, it?.artist, it?.album, it?.year])]);
 
 /** Each says whether its list has changed. */
 const checks = new Set<() => Promise<boolean>>();
@@ -31,21 +39,22 @@ async function checkAll(): Promise<void> {
 setInterval(() => void checkAll(), everyMs);
 document.addEventListener("visibilitychange", () => void checkAll());
 
-async function askMark(listing: Listing): Promise<string> {
-  const { total, items } = await fetchPage({ ...listing, isFresh: true }, { offset: 0, limit: 1 });
-  return markOf(total, items[0]);
+async function askMark(listing: Listing, offset = 0, limit = 1): Promise<Mark> {
+  const { total, items } = await fetchPage({ ...listing, isFresh: true }, { offset, limit });
+  return { offset, limit, text: textOf(total, items) };
 }
 
 /**
  * Has the screen read again when `listing` changes. `shown` gives the mark of what is on the
- * screen, or nothing while that is not settled. Without it, the home is asked for that too.
+ * screen, or nothing while that is not settled. Without it, the first entry is watched.
  */
-export function useFollowing(listing: Listing, shown?: () => string | undefined): void {
+export function useFollowing(listing: Listing, shown?: () => Mark | undefined): void {
   useEffect(() => {
-    const asked = shown || isOffline.peek() ? undefined : askMark(listing).catch(() => "");
+    const unknown = (): Mark => ({ offset: 0, limit: 1, text: "" });
+    const asked = shown || isOffline.peek() ? undefined : askMark(listing).catch(unknown);
     const check = async (): Promise<boolean> => {
       const known = shown ? shown() : await asked;
-      return known !== undefined && known !== (await askMark(listing));
+      return !!known && known.text !== (await askMark(listing, known.offset, known.limit)).text;
     };
     checks.add(check);
     return () => void checks.delete(check);

@@ -8,13 +8,14 @@ import type { Item, Page } from "../api/types";
 import { opensOffline } from "../state/app_copy";
 import { revision } from "../state/session";
 import { remember, remembered } from "../store/database";
-import { markOf, useFollowing } from "./following";
+import { textOf, useFollowing, type Mark } from "./following";
 import { t } from "../words/words";
 
 const pageSize = 100;
 const pagesKept = 30;
 const listsKept = 60;
 const requestsAtOnce = 2;
+const watchedMax = 40;
 
 /** Items by their index, as lists and the photo viewer read them. */
 export interface Sequence {
@@ -44,6 +45,7 @@ export class PagedList implements Sequence {
   private readonly pages = new Map<number, Page & { round: number }>();
   private readonly fetching = new Set<number>();
   private wanted = [0];
+  private watched = { offset: 0, limit: 1 };
   private round = 0;
   /** A home that runs an older version knows no offsets, so its lists grow page by page. */
   private usesCursors = false;
@@ -74,11 +76,14 @@ export class PagedList implements Sequence {
   }
 
   /** What tells whether the home's list has changed. Results of a search and mixes stay. */
-  get mark(): string | undefined {
+  get mark(): Mark | undefined {
     const { words, seed } = this.listing;
     const isBusy = this.fetching.size > 0 || this.unsaved > 0;
     if (words || seed !== undefined || isBusy || this.usesCursors || this.error) return undefined;
-    return markOf(this.total, this.at(0));
+    const { offset, limit } = this.watched;
+    const length = Math.min(limit, (this.total ?? 0) - offset);
+    const items = Array.from({ length }, (_, n) => this.at(offset + n));
+    return { offset, limit, text: textOf(this.total, items) };
   }
 
   firstPage(): Item[] {
@@ -86,7 +91,9 @@ export class PagedList implements Sequence {
   }
 
   want(first: number, last: number): void {
-    const from = Math.floor(Math.max(first, 0) / pageSize);
+    const offset = Math.max(first, 0);
+    const from = Math.floor(offset / pageSize);
+    this.watched = { offset, limit: Math.max(1, Math.min(last - offset + 1, watchedMax)) };
     this.wanted = Array.from(
       { length: Math.floor(last / pageSize) - from + 1 },
       (_, n) => from + n,
