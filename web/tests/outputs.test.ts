@@ -252,6 +252,14 @@ test("a slide show says that it is on the screen, and goes on when it is taken b
   await button(bar(), /^Open the player.*IMG_000/).waitFor();
 });
 
+test("what the TV has stopped is not called paused, and can be resumed", async () => {
+  await button(bar(), "Playing on TV").waitFor();
+  await tv.evaluate(() => dispatchEvent(new KeyboardEvent("keydown", { keyCode: 413 })));
+  await button(bar(), "Connected to TV").waitFor();
+  await button(bar(), "Resume").click();
+  await button(bar(), "Playing on TV").waitFor();
+});
+
 test("a phone that has missed a start adds to that queue, and does not replace it", async () => {
   const other = await logIn();
   await bar(other).waitFor();

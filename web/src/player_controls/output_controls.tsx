@@ -33,10 +33,11 @@ export function PlayOnButton(): JSX.Element | null {
   return <Button icon={icon} label={t("Play on …")} class={look} onClick={chooseOutput} />;
 }
 
-function stateOn(name: string): string {
+function stateOn(name: string, reported = ""): string {
   if (state.value === "gone") return t("{name} is gone", { name });
   if (isPlaying.value) return t("Playing on {name}", { name });
-  return current.value ? t("Paused on {name}", { name }) : t("Connected to {name}", { name });
+  const isHeld = current.value && !["stopped", "finished"].includes(reported);
+  return isHeld ? t("Paused on {name}", { name }) : t("Connected to {name}", { name });
 }
 
 /** Says where it plays, unless that is here. If the output is gone, it offers this device. */
@@ -55,7 +56,7 @@ export function OutputMark(): JSX.Element | null {
   return (
     <div class={isGone ? "output-mark failed" : "output-mark"} role="status">
       <Button icon={isGone ? mdiCastOff : mdiCastConnected} onClick={chooseOutput}>
-        {stateOn(name)}
+        {stateOn(name, reported)}
       </Button>
       {isGone && (
         <Button class="primary" onClick={() => playHere()}>
