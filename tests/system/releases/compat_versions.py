@@ -55,7 +55,8 @@ def comparable(node):
                 for key, value in node.items()}
     if isinstance(node, list):
         return sorted(map(comparable, node), key=title_of)
-    varies = isinstance(node, str) and re.fullmatch(r"[0-9a-f]{10,}|https://.*|[-\d]+T.*Z", node)
+    varies = isinstance(node, str) and re.fullmatch(
+        r"[0-9a-f]{10,}(-\d+)?|https://.*|[-\d]+T.*Z", node)  # A cover's id may have a stamp.
     return "*" if varies else node
 
 
