@@ -112,7 +112,7 @@ const usesStore = computed(
   () => hasKeeps.value || copies.value.size > 0 || player.state.value === "playing",
 );
 
-/** Without a copy of the app, the parts that play what is kept must be loaded before a tunnel. */
+/** The parts that play what is kept. A tunnel may come while the app has no copy of itself. */
 const loadOfflineParts = () =>
   Promise.all([
     import("./pages/kept"),
@@ -123,9 +123,7 @@ const loadOfflineParts = () =>
   ]);
 
 effect(() => void (usesStore.value && !linkSecret && import("./keeping/main").catch(() => {})));
-effect(
-  () => void (hasKeeps.value && !opensOffline && !linkSecret && loadOfflineParts().catch(() => {})),
-);
+effect(() => void (hasKeeps.value && !linkSecret && loadOfflineParts().catch(() => {})));
 effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectViewer(openViewer);

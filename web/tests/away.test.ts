@@ -320,3 +320,16 @@ test("signing out while offline erases the store, and ends the login at the next
   await own.context().setOffline(false);
   await heading(own, "Sign in to Hearth");
 });
+
+test("what is kept shows and plays in a tunnel that comes before the app has its copy", async () => {
+  const page = await newPhone();
+  await page.addInitScript(() => (navigator.serviceWorker.register = () => new Promise(() => {})));
+  await signIn(page, await invite(), "Hasty");
+  await keep(page, album);
+  await holds(page, [ebb, flow]);
+  await setOnline(page, false);
+  await lists(page, album.title, /^Kept/);
+  await page.getByRole("link", { name: album.title }).click();
+  await button(page, "Play").click();
+  await plays(page);
+});
