@@ -329,6 +329,16 @@ test("a clip that is swiped to waits to be played on the chosen screen", async (
   await button(page, "Close").click();
 });
 
+test("a screen names a book's chapter, and its keys go by chapter", async () => {
+  await find(page, "Voyage");
+  await button(page.getByRole("main"), "Play").click();
+  await tvShows("Voyage");
+  await tvPlays(0.1);
+  await says(tv, "The Harbour");
+  await tv.keyboard.press("ArrowRight");
+  await says(tv, "Open Water");
+});
+
 test("a screen that vanishes is shown as gone, and this device goes on from its place", async () => {
   await find(page, "Meadow");
   await button(page.getByRole("main"), "Play").click();

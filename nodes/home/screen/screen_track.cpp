@@ -110,8 +110,8 @@ Track track_for(const Browser& browser, const NodeId& home, const home::Item& ca
       json["coverUrl"] = picture(cover_pixels);
     }
   }
+  gateway::add_chapters(json, item);
   if (item.kind == home::ItemKind::video) {
-    gateway::add_chapters(json, item);
     json["episode"] = item.details.film.role == home::VideoRole::episode;
   }
   if (item.details.film.role == home::VideoRole::clip) {

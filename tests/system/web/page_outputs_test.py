@@ -9,6 +9,7 @@ from cluster import wait_for
 from ffmpeg_tools import make
 from outputs import player_rules
 from outputs.dlna_site import Home
+from web.page_music_library import CHAPTERS, song
 from web.page_test import run_steps
 
 ALBUMS = {"Harbour": ["Anchor", "Buoy", "Crane"], "Meadow": ["Daisy", "Elder"]}
@@ -26,6 +27,9 @@ def make_library(media):
                  f"-b:a 16k -compression_level 9 -metadata title={title} -metadata album={album} "
                  f"-metadata artist=Ann -metadata track={number}")
     (media / "Music/Harbour/1.lrc").write_text("[00:01.00]Cast off\n[01:40.00]Far out\n")
+    (chapters := media.with_name("chapters.txt")).write_text(CHAPTERS)
+    song(media / "Audiobooks/Voyage.m4b", "anullsrc=r=8000:cl=mono:d=300", "-i", str(chapters),
+         title="Voyage", album="Voyage", artist="Ben")
     for number, colour in enumerate(COLOURS, 1):
         episode = media / f"Series/{SERIES}/{SERIES} S01E0{number}.mp4"
         make(episode, [f"color={colour}:s=160x90:r=5:d={EPISODE_S}",

@@ -1,5 +1,6 @@
 // What a screen shows. All text from the home is set as text.
 
+import { indexAt } from "../play_rules/chapters";
 import { clock, facts } from "../text/format";
 import { isolated, t } from "../words/words";
 import type { State, Track } from "./protocol";
@@ -86,7 +87,9 @@ export function showProgress(track: Track | null, state: State, positionMs: numb
   if (!track) return;
   const word = state === "paused" ? t("Paused") : state === "loading" ? t("Loading") : "";
   const isPhoto = track.kind === "image";
-  fill("caption", track.kind === "audio" ? "" : facts(track.title, isPhoto && t("Paused")));
+  const { chapters = [] } = track;
+  const chapter = chapters[indexAt(chapters, positionMs / 1000)]?.title ?? "";
+  fill("caption", track.kind === "audio" ? chapter : facts(track.title, isPhoto && t("Paused")));
   part("progress").hidden = isPhoto;
   fill("time", `${isolated(word)}  ${clock(positionMs / 1000)}`.trim());
   fill("length", clock(track.durationMs / 1000));
