@@ -6,7 +6,7 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import type { Homes, Item, Page as Items, Session } from "../src/api/types";
+import type { Homes, Item, LoginInvitation, Page as Items, Session } from "../src/api/types";
 import { choose, hasAppCopy, keep, lists, newPhone, set, signIn, stored } from "./away_phone";
 import { ask, button, go, heading, inspect, plays, says, site, until } from "./browser";
 import { longTest, sweep } from "./suite";
@@ -26,7 +26,17 @@ async function api<T>(path: string, method = "GET", body?: object): Promise<T> {
 
 const home = `homes/${(await api<Homes>("homes")).homes[0]?.id}`;
 const view = async (name: string) => (await api<Items>(`${home}/views/${name}`)).items;
-const invite = async () => (await api<{ url: string }>(`${home}/logins/invitations`, "POST")).url;
+let aheadMs = 0;
+
+/** The home asks its servers for the time, so it learns late that their clocks have leapt. */
+async function invite(): Promise<string> {
+  const make = () => api<LoginInvitation>(`${home}/logins/invitations`, "POST");
+  await until("the home has the servers' time", async () => {
+    return Date.now() + aheadMs - Date.parse((await make()).createdAt) < 300_000;
+  });
+  return (await make()).url;
+}
+
 const [album, episode] = [...(await view("albums")), ...(await view("episodes"))] as [Item, Item];
 const [calm, ebb, flow] = (await view("tracks")) as [Item, Item, Item];
 
@@ -177,8 +187,6 @@ async function marksAtHome(): Promise<Marks[]> {
     plays: playCount,
   }));
 }
-
-let aheadMs = 0;
 
 /** Far more than any request takes, so that the order of two edits is never in doubt. */
 async function passTenMinutes(devices: Device[]): Promise<void> {
