@@ -9,13 +9,14 @@ import { revision } from "../state/session";
 
 const everyMs = 15_000;
 
-/** What some entries of a list look like. Places and play counts change while the person plays. */
+/** A run of a list's entries, and their `textOf` when they were fetched. */
 export interface Mark {
   offset: number;
   limit: number;
   text: string;
 }
 
+/** It leaves out places and play counts, which change all the time while the person plays. */
 export const textOf = (total: number | undefined, items: (Item | undefined)[]): string =>
   JSON.stringify([total, items.map((it) => [it?.id, it?.title, it?.artist, it?.album, it?.year])]);
 
@@ -46,7 +47,7 @@ async function askMark(listing: Listing, offset = 0, limit = 1): Promise<Mark> {
 
 /**
  * Has the screen read again when `listing` changes. `shown` gives the mark of what is on the
- * screen, or nothing while that is not settled. Without it, the first entry is watched.
+ * screen, or nothing while that is not settled. Without it, only the first entry counts.
  */
 export function useFollowing(listing: Listing, shown?: () => Mark | undefined): void {
   useEffect(() => {

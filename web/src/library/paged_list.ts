@@ -15,7 +15,8 @@ const pageSize = 100;
 const pagesKept = 30;
 const listsKept = 60;
 const requestsAtOnce = 2;
-const watchedMax = 40;
+/** Each check for changes fetches this many entries at most. */
+const checkedMax = 40;
 
 /** Items by their index, as lists and the photo viewer read them. */
 export interface Sequence {
@@ -45,7 +46,7 @@ export class PagedList implements Sequence {
   private readonly pages = new Map<number, Page & { round: number }>();
   private readonly fetching = new Set<number>();
   private wanted = [0];
-  private watched = { offset: 0, limit: 1 };
+  private inView = { offset: 0, limit: 1 };
   private round = 0;
   /** A home that runs an older version knows no offsets, so its lists grow page by page. */
   private usesCursors = false;
@@ -80,7 +81,7 @@ export class PagedList implements Sequence {
     const { words, seed } = this.listing;
     const isBusy = this.fetching.size > 0 || this.unsaved > 0;
     if (words || seed !== undefined || isBusy || this.usesCursors || this.error) return undefined;
-    const { offset, limit } = this.watched;
+    const { offset, limit } = this.inView;
     const length = Math.min(limit, (this.total ?? 0) - offset);
     const items = Array.from({ length }, (_, n) => this.at(offset + n));
     return { offset, limit, text: textOf(this.total, items) };
@@ -93,7 +94,7 @@ export class PagedList implements Sequence {
   want(first: number, last: number): void {
     const offset = Math.max(first, 0);
     const from = Math.floor(offset / pageSize);
-    this.watched = { offset, limit: Math.max(1, Math.min(last - offset + 1, watchedMax)) };
+    this.inView = { offset, limit: Math.max(1, Math.min(last - offset + 1, checkedMax)) };
     this.wanted = Array.from(
       { length: Math.floor(last / pageSize) - from + 1 },
       (_, n) => from + n,
