@@ -7,6 +7,7 @@ import {
   mdiPlayCircle,
   mdiVolumeHigh,
 } from "@mdi/js";
+import { useEffect } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { about, clock } from "../text/format";
@@ -270,6 +271,8 @@ export const shelfLength = 14;
 
 export function CardRow({ list, length }: { list: PagedList; length: number }) {
   const items = Array.from({ length }, (_, index) => list.at(index));
+  // Another screen may have left the same list scrolled far down.
+  useEffect(() => list.want(0, 0), [list]);
   return (
     <ul ref={useKeptScroll<HTMLUListElement>(JSON.stringify(list.listing))}>
       {items.map(
