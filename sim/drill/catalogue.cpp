@@ -55,7 +55,7 @@ constexpr CatalogueEntry entries[] = {
      within},
     {22, "rolling-upgrade-mixed", "Nodes go from one version to the next one by one, under load.",
      within},
-    {23, "upgrade-rollback", "A new version writes new events and is rolled back.", within},
+    {23, "upgrade-rollback", "Servers are upgraded one by one, and rolled back.", within},
     {24, "poison-event", "A record that cannot be applied gets into the log of a home.", within},
     {25, "clock-drift-directory", "The clock of one directory of a group drifts and jumps.",
      within},
