@@ -19,23 +19,33 @@ nav:
   - Households:
       - docs/install.md
       - docs/getting_started.md
-      - docs/phone.md
-      - docs/offline.md
-      - docs/tv.md
-      - docs/dlna.md
-      - docs/library.md
       - docs/music.md
       - docs/films.md
+      - docs/photos.md
       - docs/playlists.md
-      - docs/moving.md
-      - docs/outside_services.md
-      - docs/family.md
-      - docs/accounts.md
+      - docs/smart_playlists.md
+      - docs/phone.md
+      - docs/tv.md
+      - docs/dlna.md
+      - docs/subsonic.md
+      - docs/remote_access.md
+      - docs/offline.md
+      - docs/laptop.md
       - docs/https.md
+      - docs/library.md
+      - docs/film_library.md
+      - docs/formats.md
+      - docs/outside_services.md
+      - docs/moving.md
+      - docs/family.md
+      - docs/sharing.md
+      - docs/accounts.md
       - docs/managing.md
+      - docs/backup.md
       - docs/troubleshooting.md
   - Operators:
       - docs/operating/README.md
+      - docs/operating/first_server.md
       - docs/operating/servers.md
       - docs/operating/edge.md
       - docs/operating/networks.md
@@ -61,6 +71,7 @@ nav:
       - docs/drills/format.md
   - Developers:
       - docs/dev/README.md
+      - docs/api.md
       - docs/embedding.md
       - CONTRIBUTING.md
       - docs/dev/tour.md
