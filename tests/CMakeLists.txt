@@ -26,6 +26,12 @@ target_compile_options(hearth_tests_main PRIVATE ${HEARTH_TEST_OPTIONS})
 target_include_directories(hearth_tests_main PRIVATE "${CMAKE_BINARY_DIR}/test_root")
 target_link_libraries(hearth_tests_main PRIVATE hearth_warnings GTest::gmock)
 
+# Plain `./dev test` builds these two targets, and runs the labels `unit` and `smoke`. The smoke
+# tests are a few simulated drills, and one story each of a home, a cluster and a live drill.
+add_custom_target(unit_tests)
+add_custom_target(smoke_tests)
+add_dependencies(smoke_tests hearth hearth-drill sim_disasters_tests)
+
 # hearth_add_test(<name> <command>...) gives each case of the command a deadline, and measures its
 # CPU time.
 function(hearth_add_test name)
@@ -64,6 +70,7 @@ function(hearth_test layer)
   set(labels ${layer})
   if(NOT ARG_COST)
     list(APPEND labels unit)
+    add_dependencies(unit_tests ${layer}_tests)
   endif()
   if(NOT ARG_SHARDS)
     set(ARG_SHARDS 1)

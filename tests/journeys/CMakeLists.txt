@@ -18,3 +18,4 @@ foreach(stem IN ITEMS household_test prefix_test standalone_test embed_test path
   set_tests_properties(journey_${stem} PROPERTIES LABELS journeys SKIP_RETURN_CODE 77
     FIXTURES_REQUIRED demo_library COST 90 ENVIRONMENT "${environment}")
 endforeach()
+set_property(TEST journey_standalone_test journey_household_test APPEND PROPERTY LABELS smoke)

@@ -16,3 +16,4 @@ hearth_test(sim_disasters
   SOURCES sim/run/disasters_test.cpp
   LINKS hearth::sim_run
   COST 20)
+set_property(TEST sim_disasters_tests APPEND PROPERTY LABELS smoke)

@@ -1,4 +1,4 @@
-"""Every test in the tree belongs to `./dev test` or to `./dev test --long`."""
+"""Every test in the tree belongs to `./dev test --all` or to `./dev test --long`."""
 
 import ast
 import json
