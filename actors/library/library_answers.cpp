@@ -334,7 +334,8 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request, const L
   view.set_knows_cards(knows_cards);
   const auto file = file_holding(view.store(), request.item);
   const auto looked_up = view.look_up(file);
-  if (const auto picture = looked_up ? std::nullopt : find_kept_picture(view, request.item)) {
+  if (const auto picture =
+          looked_up ? std::nullopt : find_kept_picture(view.store(), view.scope(), request.item)) {
     return found_kept(picture->path, picture->item, request);
   }
   if (!looked_up) {

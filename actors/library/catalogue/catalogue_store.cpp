@@ -121,11 +121,6 @@ std::size_t id_hash(BytesView id) {
   return std::hash<std::string_view>{}({reinterpret_cast<const char*>(id.data()), id.size()});
 }
 
-std::pair<std::string_view, std::string_view> split_path(std::string_view path) {
-  const auto slash = path.rfind('/');
-  return {path.substr(0, slash == std::string_view::npos ? 0 : slash), path.substr(slash + 1)};
-}
-
 TextId CatalogueStore::hold_tags(const TextTags& tags, std::string& own_tags) {
   const auto similar = last_put_ == no_slot ? TextIds() : tag_parts(entries_[last_put_]);
   const auto guess = [&similar](std::size_t at) {

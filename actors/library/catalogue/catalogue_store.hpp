@@ -3,6 +3,7 @@
 #include "actors/library/catalogue/slot_index.hpp"
 #include "actors/library/catalogue/text_pool.hpp"
 #include "actors/library/views/library_scope.hpp"
+#include "actors/library/views/text_folding.hpp"
 #include "messages/home/catalogue_events.hpp"
 
 #include <cstddef>
@@ -275,8 +276,5 @@ class CatalogueStore {
 };
 
 [[nodiscard]] std::size_t id_hash(BytesView id);
-
-/// The directory and the last component of a path. The directory of a bare name is empty.
-[[nodiscard]] std::pair<std::string_view, std::string_view> split_path(std::string_view path);
 
 }  // namespace hearth::home

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/catalogue/catalogue_store.hpp"
+#include "actors/library/views/stable_hash.hpp"
 #include "messages/home/catalogue_events.hpp"
 
 #include <cstdint>
@@ -13,9 +14,6 @@
 
 namespace hearth::home {
 
-/// FNV-1a of the bytes of `seed`, then of `text`. The results are stored, so it must not change.
-[[nodiscard]] std::uint64_t stable_hash(std::string_view text, std::uint64_t seed = 0);
-[[nodiscard]] std::uint64_t stable_hash(std::uint64_t first, std::int64_t second);
 [[nodiscard]] std::uint32_t paths_hash(std::span<const std::string> paths);
 
 [[nodiscard]] ItemTrace trace_at(std::string_view folder, std::string_view path, std::uint64_t key,

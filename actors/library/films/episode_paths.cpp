@@ -1,8 +1,8 @@
 #include "actors/library/films/episode_paths.hpp"
 
-#include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/films/name_pattern.hpp"
 #include "actors/library/photos/capture_dates.hpp"
+#include "actors/library/views/stable_hash.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,7 +1,7 @@
 #include "actors/library/films/film_names.hpp"
 
-#include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/films/name_pattern.hpp"
+#include "actors/library/views/stable_hash.hpp"
 #include "actors/library/views/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 

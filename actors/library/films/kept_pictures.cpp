@@ -50,12 +50,12 @@ void hide_kept_pictures(Item& video, bool has_own_cover) {
   std::erase_if(tags, [](const auto& tag) { return tag.first.starts_with(kept_tag_prefix); });
 }
 
-std::optional<FoundPicture> find_kept_picture(const LibraryView& view, const ItemId& id) {
-  const auto& store = view.store();
+std::optional<FoundPicture> find_kept_picture(const CatalogueStore& store,
+                                              const LibraryScope& scope, const ItemId& id) {
   const auto kinds = kept_picture_names.size();
   for (std::size_t difference = 0; difference < kept_variants * kinds; ++difference) {
     const auto slot = store.find(with_difference(id, difference));
-    if (slot == no_slot || !store.is_in(view.scope(), slot)) {
+    if (slot == no_slot || !store.is_in(scope, slot)) {
       continue;
     }
     const auto path =

@@ -3,7 +3,7 @@
 // video. A stored video names them in tags that no caller sees. docs/dev/formats/outside.md has
 // more.
 
-#include "actors/library/views/library_view.hpp"
+#include "actors/library/catalogue/catalogue_store.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -32,8 +32,9 @@ struct FoundPicture {
   std::string path;  ///< Below the folder of kept pictures.
 };
 
-/// Nothing unless `id` is a `kept_picture_id` of a video in `view`.
-[[nodiscard]] std::optional<FoundPicture> find_kept_picture(const LibraryView& view,
+/// Nothing unless `id` is a `kept_picture_id` of a video in `scope`.
+[[nodiscard]] std::optional<FoundPicture> find_kept_picture(const CatalogueStore& store,
+                                                            const LibraryScope& scope,
                                                             const ItemId& id);
 
 }  // namespace hearth::home

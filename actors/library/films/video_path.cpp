@@ -1,6 +1,5 @@
 #include "actors/library/films/video_path.hpp"
 
-#include "actors/library/catalogue/catalogue_store.hpp"
 #include "actors/library/films/name_pattern.hpp"
 #include "actors/library/views/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"

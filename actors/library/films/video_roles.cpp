@@ -1,11 +1,10 @@
 #include "actors/library/films/video_roles.hpp"
 
-#include "actors/library/catalogue/catalogue_store.hpp"
-#include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/films/episode_paths.hpp"
 #include "actors/library/films/film_names.hpp"
 #include "actors/library/films/name_pattern.hpp"
 #include "actors/library/photos/capture_dates.hpp"
+#include "actors/library/views/stable_hash.hpp"
 #include "actors/library/views/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"

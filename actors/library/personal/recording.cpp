@@ -183,8 +183,8 @@ bool is_replaced(const Recording& before, const Recording& after) {
   return (before.sound != 0 && after.sound != 0) || before.duration_ms != after.duration_ms;
 }
 
-std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const LibraryView& view,
-                                  const std::vector<Slot>& candidates) {
+std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const CatalogueStore& store,
+                                  const LibraryScope& scope, const std::vector<Slot>& candidates) {
   std::multimap<std::uint64_t, std::size_t> by_key;
   std::map<std::uint64_t, std::size_t> imports_by_key;
   for (std::size_t i = 0; i < wanted.size(); ++i) {
@@ -196,10 +196,9 @@ std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const Li
   }
   std::vector<std::optional<Rank>> ranks(wanted.size());
   std::vector<Slot> best(wanted.size(), no_slot);
-  const auto& store = view.store();
   for (const auto slot : candidates) {
     if (by_key.empty() || !store.is_used(slot) || store.at(slot).is_folder() ||
-        !store.is_in(view.scope(), slot)) {
+        !store.is_in(scope, slot)) {
       continue;
     }
     const Recording found(store, slot);

@@ -1,7 +1,7 @@
 #pragma once
 // Whether two files hold the same recording. docs/dev/formats/personal.md has the rules.
 
-#include "actors/library/views/library_view.hpp"
+#include "actors/library/catalogue/catalogue_store.hpp"
 
 #include <array>
 #include <cstdint>
@@ -44,10 +44,11 @@ struct Recording {
 /// Whether an item that kept its id holds another recording now.
 [[nodiscard]] bool is_replaced(const Recording& before, const Recording& after);
 
-/// Returns for each of `wanted` the best file among those `candidates` that are in the view, or
+/// Returns for each of `wanted` the best file among those `candidates` that are in the scope, or
 /// `no_slot`. `candidates` may hold any slots.
 [[nodiscard]] std::vector<Slot> find_recordings(const std::vector<Recording>& wanted,
-                                                const LibraryView& view,
+                                                const CatalogueStore& store,
+                                                const LibraryScope& scope,
                                                 const std::vector<Slot>& candidates);
 
 /// Files with any evidence for each other share one of these. Zero stands for none.

@@ -108,12 +108,12 @@ std::vector<Slot> RecordingIndex::candidates(const std::vector<Recording>& wante
   return having(std::move(keys));
 }
 
-Slot RecordingIndex::only_folder(std::string_view title, const LibraryView& view) const {
-  const auto& store = view.store();
+Slot RecordingIndex::only_folder(std::string_view title, const CatalogueStore& store,
+                                 const LibraryScope& scope) const {
   auto only = no_slot;
   for (const auto slot : having({stable_hash(title)})) {
     if (store.is_used(slot) && store.at(slot).is_folder() && store.at(slot).title() == title &&
-        store.is_in(view.scope(), slot) && std::exchange(only, slot) != no_slot) {
+        store.is_in(scope, slot) && std::exchange(only, slot) != no_slot) {
       return no_slot;
     }
   }

@@ -20,8 +20,9 @@ class RecordingIndex {
 
   /// All files that `find_recordings` could choose for `wanted`, and perhaps other slots.
   [[nodiscard]] std::vector<Slot> candidates(const std::vector<Recording>& wanted) const;
-  /// Returns `no_slot` unless the view has exactly one folder with this title.
-  [[nodiscard]] Slot only_folder(std::string_view title, const LibraryView& view) const;
+  /// Returns `no_slot` unless the scope has exactly one folder with this title.
+  [[nodiscard]] Slot only_folder(std::string_view title, const CatalogueStore& store,
+                                 const LibraryScope& scope) const;
 
  private:
   struct Entry {

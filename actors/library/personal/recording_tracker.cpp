@@ -270,7 +270,7 @@ void RecordingTracker::find_files(std::set<ItemId> missing, const LibraryItems& 
   auto lost = sought.begin();
   const auto candidates =
       changed != nullptr ? *changed : index_of(items.store()).candidates(wanted);
-  for (const auto slot : find_recordings(wanted, items.view(), candidates)) {
+  for (const auto slot : find_recordings(wanted, items.store(), items.view().scope(), candidates)) {
     if (const auto from = known.at(*lost++).id; slot != no_slot) {
       found.relinks.push_back({from, listed_id_of(items.store().at(slot).id, items)});
     }
@@ -359,7 +359,8 @@ ItemId RecordingTracker::container_like(const Item& imported, const LibraryItems
   if (imported.collection != Collection::folder || items.find(imported.id)) {
     return imported.id;
   }
-  const auto folder = index_of(items.store()).only_folder(imported.title, items.view());
+  const auto folder =
+      index_of(items.store()).only_folder(imported.title, items.store(), items.view().scope());
   return folder == no_slot ? imported.id : items.store().at(folder).id;
 }
 
@@ -386,9 +387,9 @@ std::vector<ItemId> RecordingTracker::adopt(const std::vector<Item>& imported,
       places.push_back(i);
     }
   }
-  const auto found =
-      wanted.empty() ? std::vector<Slot>()
-                     : find_recordings(wanted, items.view(), index_of(store).candidates(wanted));
+  const auto found = wanted.empty() ? std::vector<Slot>()
+                                    : find_recordings(wanted, items.store(), items.view().scope(),
+                                                      index_of(store).candidates(wanted));
   for (std::size_t each = 0; each < places.size(); ++each) {
     const auto i = places[each];
     if (found[each] != no_slot) {

@@ -2,6 +2,7 @@
 
 #include "actors/library/catalogue/work_budget.hpp"
 #include "actors/library/personal/smart_rules.hpp"
+#include "actors/library/personal/smart_song.hpp"
 #include "actors/library/views/sorted_list.hpp"
 #include "messages/base/types.hpp"
 

@@ -3,6 +3,7 @@
 // docs/playlists.md describes.
 
 #include "actors/library/personal/smart_fields.hpp"
+#include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 
 #include <cstddef>

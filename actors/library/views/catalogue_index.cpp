@@ -465,7 +465,7 @@ Result<ItemsPage> CatalogueIndex::show(const ShowItem& query, const LibraryView&
   const auto file = file_holding(items.store(), query.item);
   const auto ref = items.look_up(file);
   if (!ref) {
-    if (const auto picture = find_kept_picture(narrowed, query.item)) {
+    if (const auto picture = find_kept_picture(items.store(), narrowed.scope(), query.item)) {
       return ItemsPage{{picture->item}, {}};
     }
     return file == query.item ? ref.error() : items.look_up(query.item).error();

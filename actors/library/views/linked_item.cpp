@@ -36,8 +36,9 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (const auto photo = file_holding(view_.store(), item); photo != item) {
     return contains(photo);
   }
-  if (const auto picture =
-          view_.store().find(item) == no_slot ? find_kept_picture(view_, item) : std::nullopt) {
+  if (const auto picture = view_.store().find(item) == no_slot
+                               ? find_kept_picture(view_.store(), view_.scope(), item)
+                               : std::nullopt) {
     return contains(picture->video);
   }
   if (is_folder_) {

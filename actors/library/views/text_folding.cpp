@@ -164,4 +164,9 @@ std::string_view name_stem(std::string_view name) {
   return name.substr(0, name.rfind('.'));
 }
 
+std::pair<std::string_view, std::string_view> split_path(std::string_view path) {
+  const auto slash = path.rfind('/');
+  return {path.substr(0, slash == std::string_view::npos ? 0 : slash), path.substr(slash + 1)};
+}
+
 }  // namespace hearth::home

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace hearth::home {
 
@@ -18,5 +19,7 @@ namespace hearth::home {
 
 /// A file name without its extension.
 [[nodiscard]] std::string_view name_stem(std::string_view name);
+/// The directory and the last component of a path. The directory of a bare name is empty.
+[[nodiscard]] std::pair<std::string_view, std::string_view> split_path(std::string_view path);
 
 }  // namespace hearth::home
