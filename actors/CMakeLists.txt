@@ -29,47 +29,46 @@ hearth_layer(machines FOLDER actors
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     home/unconfirmed_accounts.cpp home/waiting_questions.cpp
     library/library_answers.cpp library/library_machine.cpp
-    library/catalogue/artwork.cpp library/catalogue/better_copies.cpp
-    library/catalogue/catalogue_log.cpp library/catalogue/catalogue_machine.cpp
-    library/catalogue/catalogue_store.cpp library/catalogue/folder_copies.cpp
-    library/catalogue/folder_ids.cpp library/catalogue/index_file.cpp
-    library/catalogue/index_image.cpp library/catalogue/item_id.cpp library/catalogue/item_trace.cpp
-    library/catalogue/library_scan.cpp library/catalogue/missing_places.cpp
-    library/catalogue/move_tracker.cpp library/catalogue/moved_files.cpp
-    library/catalogue/next_version.cpp library/catalogue/scan_scope.cpp
-    library/catalogue/slot_index.cpp library/catalogue/text_pool.cpp
-    library/films/card_files.cpp library/films/episode_paths.cpp library/films/film_cards.cpp
-    library/films/film_context.cpp library/films/film_files.cpp library/films/film_filter.cpp
-    library/films/film_groups.cpp library/films/film_lists.cpp library/films/film_marks.cpp
-    library/films/film_names.cpp library/films/film_work.cpp library/films/kept_pictures.cpp
-    library/films/name_pattern.cpp library/films/series_progress.cpp library/films/track_labels.cpp
-    library/films/video_path.cpp library/films/video_roles.cpp library/films/whole_film.cpp
-    library/music/album_credits.cpp library/music/album_editions.cpp
-    library/music/audiobook_names.cpp library/music/cue_tracks.cpp library/music/music_context.cpp
-    library/music/music_lists.cpp library/music/music_tags.cpp library/music/namesakes.cpp
-    library/music/song_choices.cpp library/music/split_images.cpp library/music/tag_values.cpp
-    library/music/untagged_tracks.cpp
-    library/personal/album_lists.cpp library/personal/change_stamps.cpp
-    library/personal/followed_files.cpp library/personal/heirs.cpp library/personal/import_index.cpp
-    library/personal/inheritance.cpp library/personal/known_items.cpp
-    library/personal/late_changes.cpp library/personal/marked_lists.cpp
-    library/personal/personal_budget.cpp library/personal/personal_data.cpp
-    library/personal/personal_import.cpp library/personal/personal_library.cpp
-    library/personal/personal_log.cpp library/personal/playlist_copies.cpp
-    library/personal/playlist_files.cpp library/personal/playlist_lists.cpp
-    library/personal/playlist_names.cpp library/personal/recording.cpp
-    library/personal/recording_index.cpp library/personal/recording_tracker.cpp
-    library/personal/relinker.cpp library/personal/smart_fields.cpp library/personal/smart_lists.cpp
-    library/personal/smart_pass.cpp library/personal/smart_rules.cpp library/personal/smart_song.cpp
-    library/photos/capture_dates.cpp library/photos/motion_photos.cpp
-    library/photos/photo_copies.cpp library/photos/photo_shots.cpp library/photos/time_zones.cpp
-    library/views/catalogue_index.cpp library/views/catalogue_order.cpp
-    library/views/container_files.cpp library/views/folder_facts.cpp library/views/item_context.cpp
-    library/views/library_groups.cpp library/views/library_items.cpp library/views/library_lists.cpp
-    library/views/library_scope.cpp library/views/library_view.cpp library/views/link_contents.cpp
-    library/views/linked_item.cpp library/views/list_key.cpp library/views/list_search.cpp
-    library/views/scope_index.cpp library/views/search_index.cpp library/views/search_rank.cpp
-    library/views/sorted_list.cpp library/views/stable_hash.cpp library/views/text_folding.cpp
+    library/catalogue/better_copies.cpp library/catalogue/catalogue_log.cpp
+    library/catalogue/catalogue_machine.cpp library/catalogue/folder_copies.cpp
+    library/catalogue/folder_ids.cpp library/catalogue/library_scan.cpp
+    library/catalogue/missing_places.cpp library/catalogue/move_tracker.cpp
+    library/catalogue/moved_files.cpp library/catalogue/next_version.cpp
+    library/changes/import_index.cpp library/changes/inheritance.cpp
+    library/changes/late_changes.cpp library/changes/personal_import.cpp
+    library/changes/personal_library.cpp library/changes/playlist_copies.cpp
+    library/changes/recording_tracker.cpp library/changes/relinker.cpp
+    library/entries/artwork.cpp library/entries/catalogue_store.cpp library/entries/cue_tracks.cpp
+    library/entries/film_files.cpp library/entries/item_id.cpp library/entries/item_trace.cpp
+    library/entries/kept_pictures.cpp library/entries/library_scope.cpp library/entries/list_key.cpp
+    library/entries/motion_photos.cpp library/entries/music_tags.cpp library/entries/photo_shots.cpp
+    library/entries/scan_scope.cpp library/entries/slot_index.cpp library/entries/tag_values.cpp
+    library/entries/text_pool.cpp
+    library/indexes/album_lists.cpp library/indexes/film_groups.cpp library/indexes/folder_facts.cpp
+    library/indexes/index_image.cpp library/indexes/library_groups.cpp
+    library/indexes/library_view.cpp library/indexes/namesakes.cpp
+    library/indexes/playlist_files.cpp library/indexes/scope_index.cpp
+    library/indexes/search_index.cpp library/indexes/search_rank.cpp library/indexes/sorted_list.cpp
+    library/indexes/time_zones.cpp library/indexes/untagged_tracks.cpp
+    library/lists/card_files.cpp library/lists/catalogue_index.cpp library/lists/container_files.cpp
+    library/lists/film_context.cpp library/lists/film_filter.cpp library/lists/film_lists.cpp
+    library/lists/film_marks.cpp library/lists/followed_files.cpp library/lists/heirs.cpp
+    library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
+    library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/linked_item.cpp
+    library/lists/list_search.cpp library/lists/marked_lists.cpp library/lists/music_context.cpp
+    library/lists/music_lists.cpp library/lists/playlist_lists.cpp library/lists/playlist_names.cpp
+    library/lists/series_progress.cpp library/lists/smart_lists.cpp library/lists/smart_pass.cpp
+    library/lists/smart_song.cpp library/lists/song_choices.cpp library/lists/whole_film.cpp
+    library/marks/change_stamps.cpp library/marks/known_items.cpp library/marks/personal_budget.cpp
+    library/marks/personal_data.cpp library/marks/personal_log.cpp library/marks/smart_fields.cpp
+    library/marks/smart_rules.cpp
+    library/names/audiobook_names.cpp library/names/capture_dates.cpp
+    library/names/catalogue_order.cpp library/names/episode_paths.cpp library/names/film_names.cpp
+    library/names/name_pattern.cpp library/names/stable_hash.cpp library/names/text_folding.cpp
+    library/names/track_labels.cpp library/names/video_path.cpp library/names/video_roles.cpp
+    library/works/album_credits.cpp library/works/album_editions.cpp library/works/film_cards.cpp
+    library/works/film_work.cpp library/works/photo_copies.cpp library/works/recording.cpp
+    library/works/recording_index.cpp library/works/split_images.cpp
     link/authorization.cpp link/channel_machine.cpp link/data_pool_machine.cpp link/data_preface.cpp
     link/detour_policy.cpp link/dial_plan.cpp link/failure_detector.cpp link/frame_sender.cpp
     link/inbound_table.cpp link/keep_alive.cpp link/link_frames.cpp link/link_machine.cpp
@@ -123,51 +122,49 @@ hearth_layer(machines FOLDER actors
     home/served_caller.hpp home/stream_sender_machine.hpp home/super_peer_choice.hpp
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
     library/library_machine.hpp
-    library/catalogue/artwork.hpp library/catalogue/better_copies.hpp
-    library/catalogue/catalogue_log.hpp library/catalogue/catalogue_machine.hpp
-    library/catalogue/catalogue_store.hpp library/catalogue/change_tally.hpp
+    library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
+    library/catalogue/catalogue_machine.hpp library/catalogue/change_tally.hpp
     library/catalogue/folder_copies.hpp library/catalogue/folder_ids.hpp
-    library/catalogue/index_file.hpp library/catalogue/index_image.hpp
-    library/catalogue/item_trace.hpp library/catalogue/library_scan.hpp
-    library/catalogue/missing_places.hpp library/catalogue/move_tracker.hpp
-    library/catalogue/moved_files.hpp library/catalogue/next_version.hpp
-    library/catalogue/scan_scope.hpp library/catalogue/slot_index.hpp
-    library/catalogue/slot_sets.hpp library/catalogue/text_pool.hpp
-    library/catalogue/work_budget.hpp
-    library/films/card_files.hpp library/films/episode_paths.hpp library/films/film_cards.hpp
-    library/films/film_context.hpp library/films/film_files.hpp library/films/film_filter.hpp
-    library/films/film_groups.hpp library/films/film_lists.hpp library/films/film_marks.hpp
-    library/films/film_names.hpp library/films/film_work.hpp library/films/kept_pictures.hpp
-    library/films/name_pattern.hpp library/films/packed_credits.hpp
-    library/films/series_progress.hpp library/films/track_labels.hpp library/films/video_path.hpp
-    library/films/video_roles.hpp library/films/whole_film.hpp
-    library/music/album_credits.hpp library/music/album_editions.hpp
-    library/music/audiobook_names.hpp library/music/cue_tracks.hpp library/music/music_context.hpp
-    library/music/music_lists.hpp library/music/music_tags.hpp library/music/namesakes.hpp
-    library/music/packed_tags.hpp library/music/plain_flac.hpp library/music/song_choices.hpp
-    library/music/split_images.hpp library/music/tag_names.hpp library/music/tag_values.hpp
-    library/music/text_tags.hpp library/music/untagged_tracks.hpp
-    library/personal/album_lists.hpp library/personal/change_stamps.hpp
-    library/personal/followed_files.hpp library/personal/heirs.hpp library/personal/import_index.hpp
-    library/personal/import_limits.hpp library/personal/inheritance.hpp
-    library/personal/known_items.hpp library/personal/late_changes.hpp
-    library/personal/marked_lists.hpp library/personal/personal_budget.hpp
-    library/personal/personal_data.hpp library/personal/personal_library.hpp
-    library/personal/personal_log.hpp library/personal/playlist_copies.hpp
-    library/personal/playlist_files.hpp library/personal/playlist_lists.hpp
-    library/personal/playlist_names.hpp library/personal/recording.hpp
-    library/personal/recording_index.hpp library/personal/recording_tracker.hpp
-    library/personal/relinker.hpp library/personal/smart_fields.hpp library/personal/smart_lists.hpp
-    library/personal/smart_pass.hpp library/personal/smart_rules.hpp library/personal/smart_song.hpp
-    library/photos/capture_dates.hpp library/photos/motion_photos.hpp
-    library/photos/photo_copies.hpp library/photos/photo_shots.hpp library/photos/time_zones.hpp
-    library/views/catalogue_index.hpp library/views/catalogue_order.hpp
-    library/views/container_files.hpp library/views/folder_facts.hpp library/views/item_context.hpp
-    library/views/library_groups.hpp library/views/library_items.hpp library/views/library_lists.hpp
-    library/views/library_scope.hpp library/views/library_view.hpp library/views/link_contents.hpp
-    library/views/linked_item.hpp library/views/list_key.hpp library/views/list_search.hpp
-    library/views/scope_index.hpp library/views/search_index.hpp library/views/search_rank.hpp
-    library/views/sorted_list.hpp library/views/stable_hash.hpp library/views/text_folding.hpp
+    library/catalogue/library_scan.hpp library/catalogue/missing_places.hpp
+    library/catalogue/move_tracker.hpp library/catalogue/moved_files.hpp
+    library/catalogue/next_version.hpp
+    library/changes/import_index.hpp library/changes/inheritance.hpp
+    library/changes/late_changes.hpp library/changes/personal_library.hpp
+    library/changes/playlist_copies.hpp library/changes/recording_tracker.hpp
+    library/changes/relinker.hpp
+    library/entries/artwork.hpp library/entries/catalogue_store.hpp library/entries/cue_tracks.hpp
+    library/entries/film_files.hpp library/entries/item_trace.hpp library/entries/kept_pictures.hpp
+    library/entries/library_scope.hpp library/entries/list_key.hpp library/entries/motion_photos.hpp
+    library/entries/music_tags.hpp library/entries/photo_shots.hpp library/entries/scan_scope.hpp
+    library/entries/slot_index.hpp library/entries/slot_sets.hpp library/entries/tag_names.hpp
+    library/entries/tag_values.hpp library/entries/text_pool.hpp library/entries/work_budget.hpp
+    library/indexes/album_lists.hpp library/indexes/film_groups.hpp library/indexes/folder_facts.hpp
+    library/indexes/index_image.hpp library/indexes/library_groups.hpp
+    library/indexes/library_view.hpp library/indexes/namesakes.hpp
+    library/indexes/playlist_files.hpp library/indexes/scope_index.hpp
+    library/indexes/search_index.hpp library/indexes/search_rank.hpp library/indexes/sorted_list.hpp
+    library/indexes/time_zones.hpp library/indexes/untagged_tracks.hpp
+    library/lists/card_files.hpp library/lists/catalogue_index.hpp library/lists/container_files.hpp
+    library/lists/film_context.hpp library/lists/film_filter.hpp library/lists/film_lists.hpp
+    library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
+    library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
+    library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/linked_item.hpp
+    library/lists/list_search.hpp library/lists/marked_lists.hpp library/lists/music_context.hpp
+    library/lists/music_lists.hpp library/lists/playlist_lists.hpp library/lists/playlist_names.hpp
+    library/lists/series_progress.hpp library/lists/smart_lists.hpp library/lists/smart_pass.hpp
+    library/lists/smart_song.hpp library/lists/song_choices.hpp library/lists/whole_film.hpp
+    library/marks/change_stamps.hpp library/marks/known_items.hpp library/marks/personal_budget.hpp
+    library/marks/personal_data.hpp library/marks/personal_log.hpp library/marks/smart_fields.hpp
+    library/marks/smart_rules.hpp
+    library/names/audiobook_names.hpp library/names/capture_dates.hpp
+    library/names/catalogue_order.hpp library/names/episode_paths.hpp library/names/film_names.hpp
+    library/names/name_pattern.hpp library/names/packed_credits.hpp library/names/packed_tags.hpp
+    library/names/plain_flac.hpp library/names/stable_hash.hpp library/names/text_folding.hpp
+    library/names/text_tags.hpp library/names/track_labels.hpp library/names/video_path.hpp
+    library/names/video_roles.hpp
+    library/works/album_credits.hpp library/works/album_editions.hpp library/works/film_cards.hpp
+    library/works/film_work.hpp library/works/import_limits.hpp library/works/photo_copies.hpp
+    library/works/recording.hpp library/works/recording_index.hpp library/works/split_images.hpp
     link/authorization.hpp link/channel_machine.hpp link/data_pool_machine.hpp link/data_preface.hpp
     link/detour_policy.hpp link/dial_plan.hpp link/failure_detector.hpp link/frame_sender.hpp
     link/handshake_queue.hpp link/hello_work.hpp link/idle_policy.hpp link/inbound_table.hpp

@@ -1,8 +1,8 @@
 #include "actors/access/grant_rules.hpp"
 
 #include "actors/access/access_machine.hpp"
-#include "actors/library/views/search_rank.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/indexes/search_rank.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"

@@ -2,8 +2,8 @@
 // What the home machine and its node say to each other: the scanner's findings come in, orders to
 // scan and to serve streams go out.
 
-#include "actors/library/catalogue/scan_scope.hpp"
-#include "actors/library/views/library_scope.hpp"
+#include "actors/library/entries/library_scope.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "actors/link/parking_wish.hpp"
 #include "messages/base/address_range.hpp"
 #include "messages/base/ids.hpp"

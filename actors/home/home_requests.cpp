@@ -3,7 +3,7 @@
 #include "actors/access/credentials.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/home/served_caller.hpp"
-#include "actors/library/views/linked_item.hpp"
+#include "actors/library/lists/linked_item.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"

@@ -2,7 +2,7 @@
 // Whose personal data a question to the library concerns.
 
 #include "actors/access/access_machine.hpp"
-#include "actors/library/views/library_view.hpp"
+#include "actors/library/indexes/library_view.hpp"
 #include "messages/home/library_question.hpp"
 
 namespace hearth::home {

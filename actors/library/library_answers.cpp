@@ -1,12 +1,12 @@
 // LibraryMachine: what clients ask of it.
 
-#include "actors/library/films/kept_pictures.hpp"
-#include "actors/library/films/whole_film.hpp"
+#include "actors/library/entries/kept_pictures.hpp"
+#include "actors/library/entries/motion_photos.hpp"
 #include "actors/library/library_machine.hpp"
-#include "actors/library/personal/playlist_lists.hpp"
-#include "actors/library/photos/motion_photos.hpp"
-#include "actors/library/views/link_contents.hpp"
-#include "actors/library/views/linked_item.hpp"
+#include "actors/library/lists/link_contents.hpp"
+#include "actors/library/lists/linked_item.hpp"
+#include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/lists/whole_film.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"

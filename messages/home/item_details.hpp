@@ -50,7 +50,7 @@ struct Subtitle {
 };
 
 /// Text tags by name, such as "composer". No name or value is empty. The names are in
-/// actors/library/music/text_tags.hpp, and others are passed on unchanged.
+/// actors/library/names/text_tags.hpp, and others are passed on unchanged.
 using TextTags = std::map<std::string, std::string, std::less<>>;
 
 /// A chapter of an audio file or a video. It ends where the next one starts.

@@ -1,6 +1,6 @@
 // Any bytes as a cue sheet, and as the CUESHEET block of a FLAC file, up to the tracks that result.
 
-#include "actors/library/music/cue_tracks.hpp"
+#include "actors/library/entries/cue_tracks.hpp"
 #include "messages/base/check.hpp"
 #include "messages/envelope/codec.hpp"
 #include "nodes/home/scan/cue_text.hpp"

@@ -1,9 +1,9 @@
 // Any bytes as a cursor, as a query and as a file name.
 
-#include "actors/library/music/tag_values.hpp"
-#include "actors/library/views/catalogue_order.hpp"
-#include "actors/library/views/list_key.hpp"
-#include "actors/library/views/search_index.hpp"
+#include "actors/library/entries/list_key.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/indexes/search_index.hpp"
+#include "actors/library/names/catalogue_order.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
 

@@ -1,8 +1,8 @@
 // Any bytes as the input of the parsers that the prober does not take from a library.
 
-#include "actors/library/catalogue/artwork.hpp"
-#include "actors/library/films/video_roles.hpp"
-#include "actors/library/photos/capture_dates.hpp"
+#include "actors/library/entries/artwork.hpp"
+#include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/video_roles.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"

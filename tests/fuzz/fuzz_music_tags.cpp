@@ -1,6 +1,6 @@
 // Any bytes as lyrics, as an ID3 tag, and as lines of NAME=value in a song's tags.
 
-#include "actors/library/music/music_tags.hpp"
+#include "actors/library/entries/music_tags.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/media/lyrics.hpp"

@@ -7,7 +7,7 @@
 //   1 byte   the size of the blocks, in eights
 //   then     edits of 4 bytes each: a kind, a place in the file, and a value
 
-#include "actors/library/catalogue/index_file.hpp"
+#include "actors/library/lists/index_file.hpp"
 #include "messages/base/check.hpp"
 #include "messages/home/views.hpp"
 #include "storage/crc32c.hpp"

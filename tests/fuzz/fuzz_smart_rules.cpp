@@ -1,6 +1,6 @@
 // Any bytes as an .nsp file. What is accepted is stored in a form that reads as itself.
 
-#include "actors/library/personal/smart_rules.hpp"
+#include "actors/library/marks/smart_rules.hpp"
 #include "messages/base/check.hpp"
 
 #include <cstddef>

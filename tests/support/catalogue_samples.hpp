@@ -2,7 +2,7 @@
 // Findings of a scanner, for tests of the catalogue.
 
 #include "actors/library/catalogue/catalogue_machine.hpp"
-#include "actors/library/views/catalogue_index.hpp"
+#include "actors/library/lists/catalogue_index.hpp"
 
 #include <string>
 

@@ -1,4 +1,5 @@
-// Folders stay small. Those of nodes/ stand in rows, and each includes only those in lower rows.
+// Folders stay small. Those of nodes/ and actors/library/ stand in rows, and each includes only
+// those in lower rows.
 
 #include "tests/tidy/source_text.hpp"
 
@@ -73,6 +74,30 @@ TEST(Layout, FoldersOfNodesAreIncludedOnlyFromHigherRows) {
       ASSERT_TRUE(row_of.contains(upper) && row_of.contains(lower)) << file.path << ": " << line;
       EXPECT_GT(row_of.at(upper), row_of.at(lower)) << file.path << ": " << line;
       ++checked;
+    }
+  }
+  EXPECT_GT(checked, 0);
+}
+
+TEST(Layout, AStageOfTheLibraryIncludesOnlyEarlierOnes) {
+  // The table in actors/library/README.md, and then the files beside those folders.
+  const std::vector<std::string> stages{
+      "names/", "entries/", "works/", "catalogue/", "marks/", "indexes/", "lists/", "changes/", ""};
+  const std::string library = "actors/library/";
+  const auto stage_of = [&](const std::string& text) {
+    const auto rest = text.substr(text.find(library) + library.size());
+    return std::ranges::find(stages, rest.substr(0, rest.find('/') + 1)) - stages.begin();
+  };
+  int checked = 0;
+  for (const auto& file : read_sources()) {
+    for (const auto& line : file.code) {
+      if (file.path.starts_with(library) && line.starts_with("#include \"" + library)) {
+#include <algorithm>
+#include <vector>
+        ASSERT_LT(stage_of(file.path), std::ssize(stages)) << file.path << " is in no stage";
+        EXPECT_GE(stage_of(file.path), stage_of(line)) << file.path << ": " << line;
+        ++checked;
+      }
     }
   }
   EXPECT_GT(checked, 0);

@@ -1,9 +1,9 @@
 #include "actors/library/catalogue/better_copies.hpp"
 
-#include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/catalogue/move_tracker.hpp"
-#include "actors/library/films/film_work.hpp"
-#include "actors/library/personal/recording.hpp"
+#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/works/film_work.hpp"
+#include "actors/library/works/recording.hpp"
 
 #include <algorithm>
 #include <unordered_map>

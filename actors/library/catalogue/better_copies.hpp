@@ -1,7 +1,7 @@
 #pragma once
 // A file that replaces another copy of its song or film is not new to the library.
 
-#include "actors/library/catalogue/catalogue_store.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
 
 #include <cstdint>
 #include <vector>

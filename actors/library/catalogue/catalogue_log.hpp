@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/library/catalogue/catalogue_machine.hpp"
-#include "actors/library/catalogue/catalogue_store.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
 #include "storage/event_log.hpp"
 
 #include <cstdint>

@@ -1,10 +1,10 @@
 #include "actors/library/catalogue/catalogue_machine.hpp"
 
 #include "actors/library/catalogue/better_copies.hpp"
-#include "actors/library/catalogue/item_trace.hpp"
 #include "actors/library/catalogue/next_version.hpp"
-#include "actors/library/films/film_files.hpp"
-#include "actors/library/music/cue_tracks.hpp"
+#include "actors/library/entries/cue_tracks.hpp"
+#include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/item_trace.hpp"
 
 #include <algorithm>
 #include <numeric>

@@ -3,7 +3,7 @@
 // drawn from what the scanner finds. The aggregate of the stream "catalogue".
 
 #include "actors/home/home_ports.hpp"
-#include "actors/library/catalogue/catalogue_store.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
 #include "messages/home/home_messages.hpp"

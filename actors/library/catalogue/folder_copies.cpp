@@ -1,6 +1,6 @@
 #include "actors/library/catalogue/folder_copies.hpp"
 
-#include "actors/library/catalogue/item_trace.hpp"
+#include "actors/library/entries/item_trace.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/library/catalogue/catalogue_store.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
 #include "messages/base/types.hpp"
 
 #include <cstddef>

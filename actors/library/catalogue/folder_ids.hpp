@@ -4,7 +4,7 @@
 // catalogue's events.
 
 #include "actors/library/catalogue/catalogue_machine.hpp"
-#include "actors/library/views/library_scope.hpp"
+#include "actors/library/entries/library_scope.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/seal/identity.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "actors/library/catalogue/catalogue_machine.hpp"
 #include "actors/library/catalogue/folder_copies.hpp"
-#include "actors/library/catalogue/item_trace.hpp"
+#include "actors/library/entries/item_trace.hpp"
 
 #include <cstdint>
 #include <functional>

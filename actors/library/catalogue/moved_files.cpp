@@ -1,9 +1,9 @@
 #include "actors/library/catalogue/moved_files.hpp"
 
-#include "actors/library/catalogue/catalogue_store.hpp"
-#include "actors/library/music/audiobook_names.hpp"
-#include "actors/library/photos/capture_dates.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/names/audiobook_names.hpp"
+#include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 
 #include <utility>

@@ -1,6 +1,6 @@
 #include "nodes/cli/library/personal_commands.hpp"
 
-#include "actors/library/personal/smart_rules.hpp"
+#include "actors/library/marks/smart_rules.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/item_details.hpp"

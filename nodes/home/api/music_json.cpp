@@ -1,6 +1,6 @@
 #include "nodes/home/api/music_json.hpp"
 
-#include "actors/library/music/music_tags.hpp"
+#include "actors/library/entries/music_tags.hpp"
 
 #include <nlohmann/json.hpp>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "nodes/home/api/personal_file.hpp"
 
-#include "actors/library/personal/personal_data.hpp"
-#include "actors/library/personal/recording.hpp"
+#include "actors/library/marks/personal_data.hpp"
+#include "actors/library/works/recording.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"

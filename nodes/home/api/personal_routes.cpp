@@ -1,6 +1,6 @@
 #include "nodes/home/api/personal_routes.hpp"
 
-#include "actors/library/personal/personal_data.hpp"
+#include "actors/library/marks/personal_data.hpp"
 #include "messages/base/names.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/api/transfer_routes.hpp"
 
-#include "actors/library/personal/personal_data.hpp"
+#include "actors/library/marks/personal_data.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/home/views.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/dlna/didl_writer.hpp"
 
-#include "actors/library/films/film_names.hpp"
+#include "actors/library/names/film_names.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/wire_text.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/local/music_opener.hpp"
 
-#include "actors/library/music/plain_flac.hpp"
+#include "actors/library/names/plain_flac.hpp"
 #include "nodes/home/local/music_content.hpp"
 #include "nodes/home/local/transcode_content.hpp"
 #include "nodes/home/media/encoding.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/media/chapter_rule.hpp"
 
-#include "actors/library/films/name_pattern.hpp"
+#include "actors/library/names/name_pattern.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "nodes/home/media/encoding.hpp"
 
-#include "actors/library/music/plain_flac.hpp"
+#include "actors/library/names/plain_flac.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/track_choice.hpp"
 

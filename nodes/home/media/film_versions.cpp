@@ -1,6 +1,6 @@
 #include "nodes/home/media/film_versions.hpp"
 
-#include "actors/library/films/film_names.hpp"
+#include "actors/library/names/film_names.hpp"
 #include "messages/base/language.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_plan.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/media/play_rule.hpp"
 
-#include "actors/library/catalogue/artwork.hpp"
+#include "actors/library/entries/artwork.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/home/outside/listen_queue.hpp"
 
-#include "actors/library/films/name_pattern.hpp"
+#include "actors/library/names/name_pattern.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"

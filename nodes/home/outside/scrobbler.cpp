@@ -1,6 +1,6 @@
 #include "nodes/home/outside/scrobbler.hpp"
 
-#include "actors/library/films/name_pattern.hpp"
+#include "actors/library/names/name_pattern.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/support/config/home_choices.hpp"

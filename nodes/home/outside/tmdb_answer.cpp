@@ -1,7 +1,7 @@
 #include "nodes/home/outside/tmdb_answer.hpp"
 
-#include "actors/library/films/kept_pictures.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/entries/kept_pictures.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/support/files/files.hpp"

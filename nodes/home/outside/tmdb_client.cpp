@@ -1,6 +1,6 @@
 #include "nodes/home/outside/tmdb_client.hpp"
 
-#include "actors/library/films/name_pattern.hpp"
+#include "actors/library/names/name_pattern.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "storage/input/bounded_json.hpp"

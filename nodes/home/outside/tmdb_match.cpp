@@ -1,7 +1,7 @@
 #include "nodes/home/outside/tmdb_match.hpp"
 
-#include "actors/library/films/film_names.hpp"
-#include "actors/library/films/name_pattern.hpp"
+#include "actors/library/names/film_names.hpp"
+#include "actors/library/names/name_pattern.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/probe_answer.hpp"

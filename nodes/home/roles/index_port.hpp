@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/library/catalogue/index_file.hpp"
+#include "actors/library/lists/index_file.hpp"
 
 #include <filesystem>
 

@@ -1,8 +1,8 @@
 #include "nodes/home/scan/cue_files.hpp"
 
-#include "actors/library/catalogue/catalogue_store.hpp"
-#include "actors/library/catalogue/item_trace.hpp"
-#include "actors/library/catalogue/scan_scope.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/cue_text.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/cue_text.hpp"
 
-#include "actors/library/music/text_tags.hpp"
+#include "actors/library/names/text_tags.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"

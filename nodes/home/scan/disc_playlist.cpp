@@ -1,7 +1,7 @@
 #include "nodes/home/scan/disc_playlist.hpp"
 
-#include "actors/library/catalogue/catalogue_store.hpp"
-#include "actors/library/catalogue/scan_scope.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "nodes/home/scan/film_lookup.hpp"
 
-#include "actors/library/catalogue/item_trace.hpp"
-#include "actors/library/films/film_names.hpp"
-#include "actors/library/films/name_pattern.hpp"
-#include "actors/library/films/video_roles.hpp"
+#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/names/film_names.hpp"
+#include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/video_roles.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"

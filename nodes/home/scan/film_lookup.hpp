@@ -2,7 +2,7 @@
 // The scanner's side of looking up films that have no NFO file. The scanner says which names it
 // wants described, and later reads the answers as NFO files. It never waits for one.
 
-#include "actors/library/catalogue/scan_scope.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "messages/base/types.hpp"
 #include "messages/home/item_details.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/folder_listing.hpp"
 
-#include "actors/library/catalogue/scan_scope.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 
 #include <algorithm>
 #include <dirent.h>

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/folder_walk.hpp"
 
-#include "actors/library/catalogue/item_trace.hpp"
+#include "actors/library/entries/item_trace.hpp"
 #include "messages/base/limits.hpp"
 #include "nodes/home/scan/cue_files.hpp"
 #include "nodes/home/scan/disc_playlist.hpp"

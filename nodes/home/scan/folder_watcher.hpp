@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/library/catalogue/scan_scope.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "messages/base/types.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 

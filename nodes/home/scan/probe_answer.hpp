@@ -1,7 +1,7 @@
 #pragma once
 // What a probe worker says of a file, and the bytes that it says it with. Pure.
 
-#include "actors/library/music/text_tags.hpp"
+#include "actors/library/names/text_tags.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/home/cue_sheet.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/scan_run.hpp"
 
-#include "actors/library/catalogue/catalogue_store.hpp"
+#include "actors/library/entries/catalogue_store.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "nodes/common/support/text/time_text.hpp"

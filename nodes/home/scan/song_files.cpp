@@ -1,7 +1,7 @@
 #include "nodes/home/scan/song_files.hpp"
 
-#include "actors/library/catalogue/scan_scope.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/entries/scan_scope.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/media_type.hpp"

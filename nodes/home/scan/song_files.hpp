@@ -1,7 +1,7 @@
 #pragma once
 // What the names around a song say: its lyrics file, and whether it is part of an audiobook.
 
-#include "actors/library/music/audiobook_names.hpp"
+#include "actors/library/names/audiobook_names.hpp"
 #include "nodes/home/scan/sidecars.hpp"
 
 #include <map>

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/used_sidecars.hpp"
 
-#include "actors/library/catalogue/scan_scope.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "nodes/home/scan/cue_files.hpp"
 #include "nodes/home/scan/descriptions.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/home/screen/tv_library.hpp"
 
-#include "actors/library/music/music_tags.hpp"
+#include "actors/library/entries/music_tags.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/item_json.hpp"

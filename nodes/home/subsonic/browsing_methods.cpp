@@ -1,9 +1,9 @@
 // Folders, artists, albums, songs and genres.
 
-#include "actors/library/music/music_tags.hpp"
-#include "actors/library/music/tag_values.hpp"
-#include "actors/library/views/list_key.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/entries/list_key.hpp"
+#include "actors/library/entries/music_tags.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"

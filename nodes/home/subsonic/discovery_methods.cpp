@@ -1,7 +1,7 @@
 // Top songs, similar songs and artists, and what else other servers ask Last.fm for. All of it
 // comes from the library's own tags and the caller's plays.
 
-#include "actors/library/music/tag_values.hpp"
+#include "actors/library/entries/tag_values.hpp"
 #include "messages/home/views.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/http/text.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/subsonic/entities.hpp"
 
-#include "actors/library/music/music_tags.hpp"
+#include "actors/library/entries/music_tags.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_plan.hpp"
 #include "nodes/home/subsonic/tag_fields.hpp"

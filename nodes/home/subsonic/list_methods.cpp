@@ -1,7 +1,7 @@
 // Album lists, song lists, stars and search.
 
-#include "actors/library/music/tag_values.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"

@@ -1,7 +1,7 @@
 // Lyrics, by a song's id or by its artist and title.
 
-#include "actors/library/music/music_tags.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/entries/music_tags.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/media/lyrics.hpp"

@@ -1,6 +1,6 @@
 // The account's playlists. Files, the family's playlists and smart ones' entries are read-only.
 
-#include "actors/library/personal/personal_data.hpp"
+#include "actors/library/marks/personal_data.hpp"
 #include "messages/base/names.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/subsonic/entities.hpp"

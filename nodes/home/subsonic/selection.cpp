@@ -1,7 +1,7 @@
 #include "nodes/home/subsonic/selection.hpp"
 
-#include "actors/library/music/tag_values.hpp"
-#include "actors/library/views/text_folding.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/home/views.hpp"
 #include "messages/seal/random.hpp"
 

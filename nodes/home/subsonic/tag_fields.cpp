@@ -1,7 +1,7 @@
 #include "nodes/home/subsonic/tag_fields.hpp"
 
-#include "actors/library/music/music_tags.hpp"
-#include "actors/library/music/tag_values.hpp"
+#include "actors/library/entries/music_tags.hpp"
+#include "actors/library/entries/tag_values.hpp"
 
 #include <charconv>
 #include <cstdint>

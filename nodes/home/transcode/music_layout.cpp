@@ -3,7 +3,7 @@
 
 #include "nodes/home/transcode/music_layout.hpp"
 
-#include "actors/library/music/plain_flac.hpp"
+#include "actors/library/names/plain_flac.hpp"
 #include "nodes/home/media/byte_writer.hpp"
 #include "nodes/home/transcode/music_tags.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/home/transcode/music_tags.hpp"
 
-#include "actors/library/music/music_tags.hpp"
+#include "actors/library/entries/music_tags.hpp"
 #include "nodes/home/media/byte_writer.hpp"
 
 #include <algorithm>

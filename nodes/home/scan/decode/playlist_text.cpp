@@ -1,6 +1,6 @@
 #include "nodes/home/scan/decode/playlist_text.hpp"
 
-#include "actors/library/personal/smart_rules.hpp"
+#include "actors/library/marks/smart_rules.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"

@@ -1,6 +1,6 @@
-#include "actors/library/catalogue/index_file.hpp"
+#include "actors/library/lists/index_file.hpp"
 
-#include "actors/library/catalogue/index_image.hpp"
+#include "actors/library/indexes/index_image.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "actors/library/views/search_index.hpp"
-#include "actors/library/views/sorted_list.hpp"
+#include "actors/library/indexes/search_index.hpp"
+#include "actors/library/indexes/sorted_list.hpp"
 #include "messages/base/text.hpp"
 #include "tests/support/stored_library.hpp"
 

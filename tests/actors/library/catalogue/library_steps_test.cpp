@@ -1,9 +1,9 @@
 // Long work in the library takes steps, which other requests pass. Steps are counted, never timed.
 
 #include "actors/home/home_machine.hpp"
-#include "actors/library/music/tag_values.hpp"
-#include "actors/library/views/list_key.hpp"
-#include "actors/library/views/sorted_list.hpp"
+#include "actors/library/entries/list_key.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/indexes/sorted_list.hpp"
 #include "tests/support/identities.hpp"
 #include "tests/support/stored_library.hpp"
 

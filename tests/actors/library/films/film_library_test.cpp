@@ -1,6 +1,6 @@
-#include "actors/library/films/video_roles.hpp"
-#include "actors/library/music/tag_values.hpp"
-#include "actors/library/views/linked_item.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/linked_item.hpp"
+#include "actors/library/names/video_roles.hpp"
 #include "messages/envelope/codec.hpp"
 #include "tests/support/stored_library.hpp"
 

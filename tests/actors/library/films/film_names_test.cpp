@@ -1,5 +1,5 @@
-#include "actors/library/films/video_roles.hpp"
-#include "actors/library/photos/capture_dates.hpp"
+#include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/video_roles.hpp"
 
 #include <gtest/gtest.h>
 

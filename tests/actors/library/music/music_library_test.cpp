@@ -1,7 +1,7 @@
-#include "actors/library/music/music_tags.hpp"
-#include "actors/library/music/tag_values.hpp"
-#include "actors/library/views/container_files.hpp"
-#include "actors/library/views/linked_item.hpp"
+#include "actors/library/entries/music_tags.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/container_files.hpp"
+#include "actors/library/lists/linked_item.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

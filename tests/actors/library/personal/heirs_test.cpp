@@ -1,6 +1,6 @@
 // Personal data while films, episodes and books are replaced by other releases.
 
-#include "actors/library/films/video_roles.hpp"
+#include "actors/library/names/video_roles.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // Personal data while people change their files: a real library machine over a model of two disks.
 
-#include "actors/library/music/tag_values.hpp"
+#include "actors/library/entries/tag_values.hpp"
 #include "tests/support/stored_library.hpp"
 #include "tests/support/suite.hpp"
 

@@ -1,7 +1,7 @@
-#include "actors/library/personal/personal_log.hpp"
+#include "actors/library/marks/personal_log.hpp"
 
 #include "actors/home/home_ports.hpp"
-#include "actors/library/personal/personal_budget.hpp"
+#include "actors/library/marks/personal_budget.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/library/music/tag_values.hpp"
+#include "actors/library/entries/tag_values.hpp"
 #include "messages/envelope/codec.hpp"
 #include "tests/support/stored_library.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/library/music/tag_values.hpp"
+#include "actors/library/entries/tag_values.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

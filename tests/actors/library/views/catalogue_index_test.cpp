@@ -1,6 +1,6 @@
 // Pages over a library: their order, their cursors, and search.
 
-#include "actors/library/views/catalogue_index.hpp"
+#include "actors/library/lists/catalogue_index.hpp"
 
 #include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"

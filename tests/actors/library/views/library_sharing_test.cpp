@@ -1,7 +1,7 @@
 // Parts of a library: what is in a scope, what shares call folders, what a view shows.
 
 #include "actors/library/catalogue/folder_ids.hpp"
-#include "actors/library/views/library_view.hpp"
+#include "actors/library/indexes/library_view.hpp"
 #include "messages/seal/folder_id.hpp"
 #include "tests/support/catalogue_samples.hpp"
 #include "tests/support/identities.hpp"

@@ -2,7 +2,7 @@
 
 #include "nodes/home/subsonic/service.hpp"
 
-#include "actors/library/music/tag_values.hpp"
+#include "actors/library/entries/tag_values.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "tests/support/stored_library.hpp"
 #include "tests/support/suite.hpp"

@@ -1,0 +1,79 @@
+#include "actors/library/changes/late_changes.hpp"
+
+#include "actors/library/lists/film_marks.hpp"
+#include "actors/library/marks/personal_data.hpp"
+
+#include <algorithm>
+
+namespace hearth::home {
+
+namespace {
+
+bool is_same_device(const ChangeId& one, const ChangeId& other) {
+  return std::ranges::equal(one.view().first(change_device_bytes),
+                            other.view().first(change_device_bytes));
+}
+
+}  // namespace
+
+Slot book_of(const LibraryItems& items, const ItemId& item) {
+  const auto& store = items.store();
+  const auto file = store.find(item);
+  const bool is_part = file != no_slot && store.at(file).is_audiobook &&
+                       (store.at(file).album != TextId::empty || store.at(file).track != 0);
+  return is_part ? items.groups().group_of(file) : no_slot;
+}
+
+ChangeOrder::ChangeOrder(const ChangePersonal& wanted, PersonalChanged& event,
+                         const LibraryItems& items)
+    : wanted_(wanted), event_(event), items_(items) {
+  if (wanted.at_ms > 0 && (is_mark(wanted) || wanted.action == PersonalAction::set_queue)) {
+    event.at_ms = std::min(event.at_ms, wanted.at_ms);
+  }
+}
+
+/// A book has one position, and a film's versions have all their marks in common.
+ItemId ChangeOrder::subject_for(MarkAspect aspect, const ItemId& item) const {
+  if (const auto book = aspect == MarkAspect::position ? book_of(items_, item) : no_slot;
+      book != no_slot) {
+    return items_.groups().at(book).id;
+  }
+  const auto ref = items_.find(item);
+  return ref ? items_.id(listed_for_marks(items_, *ref)) : item;
+}
+
+bool ChangeOrder::claim(MarkAspect aspect, const ItemId& item) {
+  const auto subject = subject_for(aspect, item);
+  const auto* last = items_.view().personal().stamps().find(aspect, subject);
+  if (wanted_.at_ms > 0 && last != nullptr && last->at_ms > event_.at_ms) {
+    if (!is_same_device(last->change, wanted_.id)) {
+      return false;
+    }
+    event_.at_ms = last->at_ms;  // A device sends its changes in order, whatever its clock does.
+  }
+  event_.stamps.push_back({aspect, subject, event_.at_ms, wanted_.id});
+  return true;
+}
+
+/// Every play counts, unless the item has been marked as unwatched since.
+bool ChangeOrder::admit_play() {
+  claim(MarkAspect::position, wanted_.item);
+  const bool is_latest = claim(MarkAspect::watched, wanted_.item);
+  event_.stamps.push_back({MarkAspect::play, ItemId{wanted_.id.bytes}, event_.at_ms});
+  const auto ref = items_.find(wanted_.item);
+  return is_latest || (ref && items_.marks(*ref).play_count != 0);
+}
+
+bool ChangeOrder::admit() {
+  switch (wanted_.action) {
+    case PersonalAction::favourite:
+    case PersonalAction::unfavourite: return claim(MarkAspect::favourite, wanted_.item);
+    case PersonalAction::set_rating: return claim(MarkAspect::rating, wanted_.item);
+    case PersonalAction::set_position:
+    case PersonalAction::set_queue: return claim(MarkAspect::position, subject_of(wanted_));
+    case PersonalAction::count_play: return admit_play();
+    default: return true;
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,35 @@
+#pragma once
+// A device that was offline sends its changes afterwards, each with the time at which it was made.
+// Of two changes to one aspect of an item the later one counts, in whichever order they arrive.
+
+#include "actors/library/lists/library_items.hpp"
+#include "messages/home/personal_events.hpp"
+
+namespace hearth::home {
+
+/// ChangeOrder compares one change with what its account has changed before.
+class ChangeOrder {
+ public:
+  /// All three must outlive it. `event` is the record of `wanted`, which gets its time and stamps.
+  ChangeOrder(const ChangePersonal& wanted, PersonalChanged& event, const LibraryItems& items);
+
+  /// Stamps what the change alters. False if a later change has replaced all that it would do.
+  /// It is true for watched marks, whose files are each claimed by themselves.
+  [[nodiscard]] bool admit();
+  /// Stamps that aspect of `item`, unless another device has changed it since.
+  bool claim(MarkAspect aspect, const ItemId& item);
+
+ private:
+  [[nodiscard]] ItemId subject_for(MarkAspect aspect, const ItemId& item) const;
+  [[nodiscard]] bool admit_play();
+
+  const ChangePersonal& wanted_;
+  PersonalChanged& event_;
+  const LibraryItems& items_;
+};
+
+/// The audiobook whose one place `item` shares, or `no_slot`. Files with neither an album nor a
+/// number may be several books in one folder.
+[[nodiscard]] Slot book_of(const LibraryItems& items, const ItemId& item);
+
+}  // namespace hearth::home

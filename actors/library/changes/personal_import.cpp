@@ -1,0 +1,419 @@
+// PersonalLibrary: imports. Each adds only what the account lacks, so it can be repeated.
+
+#include "actors/library/changes/import_index.hpp"
+#include "actors/library/changes/personal_library.hpp"
+#include "actors/library/changes/playlist_copies.hpp"
+#include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "messages/base/names.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// A playlist is known by its name, and by when it was created and whether it is smart, if the
+/// import says that.
+const Playlist* playlist_like(const std::string& name, std::int64_t created_at_ms,
+                              const PersonalData& data, std::optional<bool> is_smart = {}) {
+  const auto trimmed = trimmed_name(name);
+  for (const auto& [id, playlist] : data.playlists()) {
+    if ((created_at_ms == 0 || playlist.created_at_ms == created_at_ms) &&
+        playlist.name == trimmed && is_smart != playlist.rules.empty()) {
+      return &playlist;
+    }
+  }
+  return nullptr;
+}
+
+/// Adds `marks` to the record unless the account has them already. What has no time is dated when
+/// it first arrives, and leaves alone a position that is there.
+void add_lacking_marks(const ItemId& id, PersonalMarks marks, const PersonalData& data,
+                       PersonalChanged& event) {
+  const auto found = data.marks().find(id);
+  const auto before = found == data.marks().end() ? PersonalMarks{} : found->second;
+  if (marks.position_ms != 0 && marks.played_at_ms == 0 && before.played_at_ms == 0) {
+    marks.played_at_ms = event.at_ms;
+  }
+  auto after = before;
+  merge_marks(after, marks, std::max(before.play_count, marks.play_count));
+  if (after != before) {
+    event.imported.push_back({id, marks});
+  }
+}
+
+bool add_marks(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
+               const PersonalData& data, PersonalChanged& event) {
+  event.change.action = PersonalAction::unfavourite;
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const auto& item = wanted.imported[i];
+    const auto* playlist = item.collection == Collection::playlist
+                               ? playlist_like(item.title, item.added_at_ms, data)
+                               : nullptr;
+    if (const auto id = playlist != nullptr ? playlist->id : ids[i]; !id.is_zero()) {
+      add_lacking_marks(id, item.context.marks, data, event);
+    }
+  }
+  return !event.imported.empty();
+}
+
+bool add_entries(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
+                 const PersonalData& data, PersonalChanged& event) {
+  event.change.items = ids;
+  const auto* playlist =
+      playlist_like(wanted.name, wanted.at_ms, data, wanted.edit.rules.has_value());
+  if (playlist == nullptr) {
+    event.change.action = PersonalAction::create_playlist;
+    event.change.name = wanted.name;
+    event.change.edit = wanted.edit;
+    return true;
+  }
+  event.change.action = PersonalAction::extend_playlist;
+  event.change.item = playlist->id;
+  if (playlist->items.size() != wanted.offset) {  // Otherwise these continue it, repeats and all.
+    std::set<ItemId> lacking(ids.begin(), ids.end());
+    for (auto id = playlist->items.begin(); id != playlist->items.end() && !lacking.empty(); ++id) {
+      lacking.erase(*id);
+    }
+    std::erase_if(event.change.items, [&](const ItemId& id) { return !lacking.contains(id); });
+  }
+  return !event.change.items.empty() && playlist->rules.empty();
+}
+
+/// The newer queue stays.
+bool add_queue(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
+               const PersonalData& data, PersonalChanged& event) {
+  const auto& queue = data.queue();
+  const bool begins =
+      wanted.offset == 0 && (queue.items.empty() || queue.changed_at_ms < wanted.at_ms);
+  if (ids.empty() ||
+      (!begins && (queue.changed_at_ms != wanted.at_ms || queue.items.size() != wanted.offset))) {
+    return false;
+  }
+  auto& change = event.change;
+  change.action = PersonalAction::set_queue;
+  change.items = begins ? std::vector<ItemId>() : queue.items;
+  change.items.insert(change.items.end(), ids.begin(), ids.end());
+  change.index = std::min(wanted.index, static_cast<std::uint32_t>(change.items.size() - 1));
+  change.position_ms = wanted.position_ms;
+  event.at_ms = wanted.at_ms;
+  return true;
+}
+
+PlaylistOrigin origin_in(const ChangePersonal& wanted) {
+  const bool is_known = wanted.action == PersonalAction::import_playlist && !wanted.edit.rules &&
+                        !wanted.edit.is_shared &&
+                        wanted.index <= static_cast<std::uint32_t>(PlaylistOrigin::read_only);
+  return is_known ? static_cast<PlaylistOrigin>(wanted.index) : PlaylistOrigin::own;
+}
+
+/// Lets `origin_of` recognise the playlist that `event` creates or continues.
+void keep_origin(const ChangePersonal& wanted, const LibraryView& view, PersonalChanged& event) {
+  const auto origin = origin_in(wanted);
+  if (origin == PlaylistOrigin::own) {
+    return;
+  }
+  const auto& playlists = view.personal().playlists();
+  if (event.change.action == PersonalAction::create_playlist) {
+    const Playlist copy{.name = trimmed_name(wanted.name), .created_at_ms = event.at_ms};
+    event.change.id = copy_change_id(event.account, copy, origin);
+    if (playlists.contains(subject_of(event.change))) {  // An earlier copy was renamed.
+      event.change.id = wanted.id;
+    }
+  } else if (const auto& copy = playlists.at(event.change.item);
+             (wanted.offset != 0 || origin == PlaylistOrigin::read_only) &&
+             origin_of(view, copy) == origin) {
+    event.change.index = wanted.index;
+  }
+}
+
+/// The answer to a part of a playlist that is there as a file. Entries can be compared only at the
+/// last part, which is short. The earlier parts have then made a copy.
+std::optional<Item> file_instead(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
+                                 const LibraryItems& items) {
+  const auto origin = origin_in(wanted);
+  const bool is_last = ids.size() < imported_items_max;
+  if (origin == PlaylistOrigin::own || (origin == PlaylistOrigin::elsewhere && !is_last)) {
+    return std::nullopt;
+  }
+  const PlaylistOriginals originals(items);
+  Playlist whole{.name = trimmed_name(wanted.name), .comment = wanted.edit.comment.value_or("")};
+  auto file = originals.find(whole, origin);
+  const bool is_told = !file || wanted.offset == 0;
+  if (const auto* begun = playlist_like(wanted.name, wanted.at_ms, items.view().personal(), false);
+      begun != nullptr && begun->items.size() >= wanted.offset) {
+    whole.items.assign(begun->items.begin(), begun->items.begin() + wanted.offset);
+  }
+  if (!file && is_last && whole.items.size() == wanted.offset) {
+    whole.items.insert(whole.items.end(), ids.begin(), ids.end());
+    file = originals.find(whole, origin);
+  }
+  if (!file) {
+    return std::nullopt;
+  }
+  Item answer;
+  answer.id = items.id(*file);
+  answer.title = is_told ? whole.name : "";
+  answer.collection = Collection::playlist_file;
+  answer.context.child_count = static_cast<std::uint32_t>(ids.size());
+  return answer;
+}
+
+/// `ids` are those of `wanted.imported` at this home.
+std::optional<PersonalChanged> import_event(const ChangePersonal& wanted,
+                                            const std::vector<ItemId>& ids,
+                                            const LibraryCaller& caller, const LibraryView& view) {
+  PersonalChanged event{caller.account,
+                        wanted.at_ms != 0 ? wanted.at_ms : caller.now.time_since_epoch().count(),
+                        {.id = wanted.id}};
+  const auto add = wanted.action == PersonalAction::import_marks      ? add_marks
+                   : wanted.action == PersonalAction::import_playlist ? add_entries
+                                                                      : add_queue;
+  const bool lacks_any = add(wanted, ids, view.personal(), event);
+  event.change.edit.is_shared = event.change.edit.is_shared && caller.family;
+  if (event.change.action == PersonalAction::extend_playlist) {
+    event.at_ms = caller.now.time_since_epoch().count();
+  }
+  keep_origin(wanted, view, event);
+  return lacks_any ? std::optional(std::move(event)) : std::nullopt;
+}
+
+/// An export of Hearth gives each item its id. Other programs and scripts give none.
+bool is_from_elsewhere(const Item& imported) {
+  return imported.id.is_zero() && imported.kind != ItemKind::container;
+}
+
+/// Describes an item from elsewhere that has no file, under an id that only its account arrives
+/// at. An ambiguous one loses its tags, by which the next scan would choose a file for it.
+CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& account,
+                                    bool is_ambiguous) {
+  CatalogueEntry entry;
+  entry.path = imported.context.file_name;
+  entry.item = is_ambiguous ? Item() : imported;
+  entry.item.kind = imported.kind;
+  entry.item.details.film = {};
+  // Servers state whole seconds, which for a short track is further off than a scan forgives.
+  constexpr std::uint64_t short_track_ms = 10'000;
+  if (imported.duration_ms < short_track_ms && imported.duration_ms % 1000 == 0) {
+    entry.item.duration_ms = 0;
+  }
+  entry.item.title = imported.title.empty() ? std::string(name_stem(split_path(entry.path).second))
+                                            : imported.title;
+  // Only its year tells a film that is named by its title from a remake.
+  const bool needs_year = imported.details.year != 0 && imported.artist.empty() &&
+                          imported.album.empty() && entry.path.empty();
+  entry.item.id = item_id_of(to_text(account) + to_text(imported.id),
+                             imported.title + '\n' + imported.artist + '\n' + imported.album +
+                                 '\n' + entry.path + imported.details.tag(recording_id_tag) +
+                                 (needs_year ? std::to_string(imported.details.year) : ""));
+  return entry;
+}
+
+/// What the items of one change are at this home.
+struct ImportedItems {
+  std::vector<ItemId> ids = {};
+  CatalogueStore unknown = {};  ///< Describes those that have no file.
+  /// From what an earlier import kept as missing to the file that it has now.
+  std::vector<Relink> found = {};
+  ItemsPage unmatched = {};
+};
+
+void match_file(const ChangePersonal& wanted, std::size_t at, const LibraryItems& items,
+                ImportIndex& index, ImportedItems& imported) {
+  const auto& item = wanted.imported[at];
+  const auto match = index.find(item, items);
+  const auto entry = entry_from_elsewhere(item, items.view().account(), match.rivals != 0);
+  if (match.file != no_slot) {
+    // A title means the film's card. A path, or a later part, means the file.
+    const bool means_card =
+        item.context.file_name.empty() && film_facts(items.store().at(match.file)).part <= 1;
+    const auto file = means_card ? items.index().cards().lead_of(match.file) : match.file;
+    imported.ids[at] = items.store().at(file).id;
+    if (items.find_missing(entry.item.id)) {
+      imported.found.push_back({entry.item.id, imported.ids[at]});
+    }
+    return;
+  }
+  imported.unmatched.items.push_back(item);
+  imported.unmatched.items.back().title = entry.item.title;
+  imported.unmatched.items.back().context.child_count = match.rivals;
+  // An ambiguous entry keeps its place in a list, where its owner sees it and can replace it.
+  if (match.rivals == 0 || wanted.action != PersonalAction::import_marks) {
+    imported.ids[at] = imported.unknown.at(imported.unknown.put(entry)).id;
+  }
+}
+
+/// The album of the song that `album` came with. Servers append a version to its title and choose
+/// their own artist, and editions share both. The song may also be on a wholly different album.
+std::optional<Ref> album_of_song(const Item& album, const LibraryItems& items, ImportIndex& index) {
+  const auto song = album.versions.empty() ? no_slot : index.find(album.versions[0], items).file;
+  const auto group = song == no_slot ? no_slot : items.groups().group_of(song);
+  if (group == no_slot || items.groups().at(group).collection != Collection::album) {
+    return std::nullopt;
+  }
+  const auto title = fold_letters(items.groups().at(group).title);
+  return !title.empty() && fold_letters(album.title).starts_with(title)
+             ? std::optional(Ref(Ref::Table::groups, group))
+             : std::nullopt;
+}
+
+/// Otherwise an album, artist or genre has the id that its names give. If it is missing, its marks
+/// wait under that id.
+ItemId group_from_elsewhere(const Item& item, const LibraryItems& items, ImportIndex& index) {
+  const auto& artist = item.details.album_artist.empty() ? item.artist : item.details.album_artist;
+  const bool is_album = item.collection == Collection::album;
+  const auto named = is_album ? group_id(Collection::album, album_title(item.title), artist)
+                              : group_id(item.collection, item.title);
+  const auto of_song = is_album ? album_of_song(item, items, index) : std::nullopt;
+  const auto ref = of_song ? of_song : items.find(named);
+  return ref ? items.id(*ref) : named;
+}
+
+ImportedItems match_items(const ChangePersonal& wanted, const LibraryItems& items,
+                          RecordingTracker& tracker, ImportIndex& index) {
+  ImportedItems imported{std::vector<ItemId>(wanted.imported.size())};
+  std::vector<Item> exported;
+  std::ranges::remove_copy_if(wanted.imported, std::back_inserter(exported), is_from_elsewhere);
+  const auto adopted = tracker.adopt(exported, items, imported.unknown);
+  auto next = adopted.begin();
+  for (std::size_t at = 0; at < wanted.imported.size(); ++at) {
+    const auto& item = wanted.imported[at];
+    if (is_from_elsewhere(item)) {
+      match_file(wanted, at, items, index, imported);
+      continue;
+    }
+    auto& id = imported.ids[at] = *next++;
+    if (id.is_zero() && item.collection >= Collection::artist &&
+        item.collection <= Collection::genre) {
+      id = group_from_elsewhere(item, items, index);
+    }
+    if (item.collection != Collection::playlist && !items.find(id)) {
+      imported.unmatched.items.push_back(item);
+      imported.unmatched.items.back().versions.clear();
+    }
+  }
+  return imported;
+}
+
+}  // namespace
+
+bool PersonalLibrary::prepare_import(const ChangePersonal& wanted, const CatalogueStore& store,
+                                     WorkBudget& budget) {
+  if (!import_index_) {
+    import_index_ = std::make_shared<ImportIndex>();
+  }
+  const auto needs_index = [](const Item& item) {
+    return is_from_elsewhere(item) || !item.versions.empty();
+  };
+  return std::ranges::none_of(wanted.imported, needs_index) ||
+         import_index_->advance(store, budget);
+}
+
+void PersonalLibrary::drop_copies_of_files(const LibraryCaller& caller, const PersonalStep& step) {
+  const auto view = view_for(caller, step.catalogue);
+  if (view.personal().playlists().empty()) {
+    return;
+  }
+  const auto items = step.index.items(view);
+  const PlaylistOriginals originals(items);
+  std::vector<ItemId> copies;
+  for (const auto& [id, playlist] : view.personal().playlists()) {
+    if (!originals.is_empty() && originals.find(playlist, origin_of(view, playlist))) {
+      copies.push_back(id);
+    }
+  }
+  for (const auto& id : copies) {
+    add_to_log({caller.account,
+                caller.now.time_since_epoch().count(),
+                {.action = PersonalAction::delete_playlist, .item = id, .id = ChangeId{id.bytes}}},
+               items, step);
+  }
+  write(step);
+}
+
+Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
+                                               const LibraryCaller& caller,
+                                               const PersonalStep& step) {
+  if (wanted.action == PersonalAction::import_watched) {
+    return import_watched(wanted, caller, step);
+  }
+  auto budget = WorkBudget::unlimited();
+  static_cast<void>(prepare_import(wanted, step.catalogue.store(), budget));
+  const auto view = view_for(caller, step.catalogue);
+  const auto items = step.index.items(view);
+  auto imported = match_items(wanted, items, tracker_, *import_index_);
+  const auto file = file_instead(wanted, imported.ids, items);
+  if (file) {
+    imported.unmatched.items = {*file};
+  }
+  const bool completes_copy = file && !file->title.empty() && wanted.offset != 0;
+  if (wanted.is_preview || (file && !completes_copy)) {
+    return std::move(imported.unmatched);
+  }
+  if (!imported.found.empty()) {
+    for (const auto& [from, to] : imported.found) {
+      tracker_.track(to, items);
+    }
+    relinker_.relink(caller.account, {imported.found}, relinking(step));
+    write(step);
+  }
+  const auto event = import_event(wanted, imported.ids, caller, view_for(caller, step.catalogue));
+  if (const auto recorded = event ? record(*event, items, step, imported.unknown) : Result<void>();
+      !recorded) {
+    return recorded.error();
+  }
+  if (file) {
+    drop_copies_of_files(caller, step);
+  }
+  return std::move(imported.unmatched);
+}
+
+Result<ItemsPage> PersonalLibrary::import_watched(const ChangePersonal& wanted,
+                                                  const LibraryCaller& caller,
+                                                  const PersonalStep& step) {
+  const auto view = view_for(caller, step.catalogue);
+  const auto items = step.index.items(view);
+  const auto& store = items.store();
+  const PersonalChanged empty{caller.account,
+                              caller.now.time_since_epoch().count(),
+                              {.action = PersonalAction::unfavourite, .id = wanted.id}};
+  std::vector<PersonalChanged> events{empty};
+  ItemsPage page;
+  for (Slot slot = 0; slot < store.slot_count(); ++slot) {
+    if (store.at(slot).kind != ItemKind::video || !items.index().has({Ref::Table::entries, slot})) {
+      continue;
+    }
+    const auto& stated = film_facts(store.at(slot)).viewing;
+    if (stated.play_count == 0 && stated.position_ms == 0 && stated.rating == 0 &&
+        !stated.is_favourite) {
+      continue;
+    }
+    ++page.total;
+    if (events.back().imported.size() == imported_items_max) {
+      events.push_back(empty);
+    }
+    // A time in the future would outrank every position that is saved until then.
+    const auto played_at_ms = stated.played_at_ms <= empty.at_ms ? stated.played_at_ms : 0;
+    add_lacking_marks(store.at(slot).id,
+                      {stated.is_favourite ? empty.at_ms : 0, stated.play_count, played_at_ms,
+                       stated.position_ms, stated.rating, stated.rating != 0},
+                      view.personal(), events.back());
+  }
+  for (const auto& event : events) {
+    if (const auto recorded = wanted.is_preview || event.imported.empty()
+                                  ? Result<void>()
+                                  : record(event, items, step);
+        !recorded) {
+      return recorded.error();
+    }
+  }
+  return page;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,291 @@
+#include "actors/library/changes/relinker.hpp"
+
+#include "actors/library/changes/inheritance.hpp"
+#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/lists/catalogue_index.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "actors/library/works/import_limits.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <unordered_map>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// Beyond so many changes, it is no cheaper to go by them than through all items.
+constexpr std::size_t touched_max = 10'000;
+/// Beyond so many, missing files are sought by the index of recordings instead of among them.
+constexpr std::size_t compared_changes_max = 64;
+constexpr std::size_t ids_at_once = 128;
+constexpr std::size_t seeking_units = 20;
+
+void append_ids(std::vector<ItemId>& to, const auto& ids) {
+  to.insert(to.end(), ids.begin(), ids.end());
+}
+
+std::vector<ItemId> take_last(std::vector<ItemId>& ids, std::size_t count) {
+  const auto first = ids.end() - static_cast<std::ptrdiff_t>(std::min(count, ids.size()));
+  std::vector<ItemId> last(first, ids.end());
+  ids.erase(first, ids.end());
+  if (ids.empty()) {
+    ids.shrink_to_fit();
+  }
+  return last;
+}
+
+std::vector<ItemId> all_ids_in(const CatalogueStore& store) {
+  std::vector<ItemId> ids;
+  for (const auto slot : store.slots()) {
+    ids.push_back(store.at(slot).id);
+  }
+  return ids;
+}
+
+/// Moves those of `ids` that have marks or are in a playlist to the result.
+std::set<ItemId> take_referenced(const PersonalData& data, std::set<ItemId>& ids) {
+  std::set<ItemId> referenced;
+  for (auto id = ids.begin(); id != ids.end();) {
+    if (const auto each = id++; data.marks().contains(*each)) {
+      referenced.insert(referenced.end(), ids.extract(each));
+    }
+  }
+  for (const auto& [id, playlist] : data.playlists()) {
+    for (auto item = playlist.items.begin(); item != playlist.items.end() && !ids.empty(); ++item) {
+      referenced.insert(ids.extract(*item));
+    }
+  }
+  return referenced;
+}
+
+/// Leaves `alike_imports_max` of the imported items with the same tags in `queue`, and returns the
+/// others. `find_recordings` has this limit too, but sees only a few items at a time.
+std::vector<ItemId> take_surplus_imports(std::vector<ItemId>& queue, const CatalogueStore& known) {
+  std::unordered_map<std::uint64_t, std::size_t> counts;
+  std::vector<ItemId> surplus;
+  std::erase_if(queue, [&](const ItemId& id) {
+    const auto slot = known.find(id);
+    if (slot == no_slot || known.at(slot).is_folder() || known.at(slot).folder != TextId::empty) {
+      return false;
+    }
+    const auto& entry = known.at(slot);
+    const auto tags = stable_hash(known.hash_of(entry.artist), known.hash_of(entry.album));
+    const bool is_surplus =
+        (entry.artist != TextId::empty || entry.album != TextId::empty) &&
+        ++counts[stable_hash(first_letters(entry.title(), SIZE_MAX), tags)] > alike_imports_max;
+    if (is_surplus) {
+      surplus.push_back(id);
+    }
+    return is_surplus;
+  });
+  return surplus;
+}
+
+LibraryView view_of(const AccountId& account, const LibraryScope& scope, const RelinkStep& step) {
+  LibraryView view(step.catalogue, scope);
+  view.set_account(account, step.log.of(account), &step.tracker.known().store());
+  return view;
+}
+
+}  // namespace
+
+void Relinker::note(const CatalogueEvent& event, const CatalogueStore& known) {
+  if (const auto* removed = std::get_if<ItemRemoved>(&event);
+      removed != nullptr && touched_ && known.find(removed->item) != no_slot) {
+    removed_.push_back(removed->item);
+  }
+}
+
+void Relinker::touch(const std::vector<Slot>& slots) {
+  is_settled_ = is_settled_ && slots.empty();
+  if (touched_ && touched_->size() + slots.size() <= touched_max) {
+    touched_->insert(touched_->end(), slots.begin(), slots.end());
+  } else {
+    touched_.reset();
+  }
+}
+
+void Relinker::settle(const RelinkStep& step) {
+  if (std::exchange(is_settled_, true)) {
+    return;
+  }
+  const auto& store = step.catalogue.store();
+  const auto& known = step.tracker.known().store();
+  step.tracker.move_missing(store);
+  step.index.forget_missing();
+  const auto touched = std::exchange(touched_, std::vector<Slot>());
+  if (touched) {
+    for (const auto slot : *touched) {
+      if (store.is_used(slot)) {
+        changed_.push_back(slot);
+        unreviewed_.push_back(store.at(slot).id);
+      }
+    }
+    append_ids(maybe_unused_, released_);
+    append_ids(maybe_unused_, removed_);
+  } else {
+    unreviewed_ = maybe_unused_ = all_ids_in(known);
+  }
+  for (auto& [account, follower] : followers_) {
+    follower.due = std::max(follower.due, touched ? Due::watched : Due::all);
+    follower.watched.insert(removed_.begin(), removed_.end());
+    for (const auto slot : follower.scope.is_all() ? std::vector<Slot>() : changed_) {
+      if (store.is_used(slot) && !store.is_in(follower.scope, slot) &&
+          known.find(store.at(slot).id) != no_slot) {  // It may have moved out of the scope.
+        follower.watched.insert(store.at(slot).id);
+      }
+    }
+  }
+  released_ = {};
+  removed_ = {};
+}
+
+void Relinker::meet(const AccountId& account, const LibraryScope& scope) {
+  const auto known = followers_.find(account);
+  if (!account.is_zero() && (known == followers_.end() || known->second.scope != scope)) {
+    followers_.insert_or_assign(account, Follower{.scope = scope, .due = Due::all, .is_new = true});
+  }
+}
+
+void Relinker::watch(const AccountId& account, const std::vector<ItemId>& ids,
+                     const CatalogueStore& store) {
+  const auto follower = followers_.find(account);
+  for (const auto& id : ids) {
+    // A cue track goes, or gives way to a file, without an event of its own.
+    if (const auto slot = store.find(id);
+        follower != followers_.end() &&
+        (slot == no_slot || store.at(slot).is_folder() || store.at(slot).is_cue_track() ||
+         !store.is_in(follower->second.scope, slot))) {
+      follower->second.watched.insert(id);
+    }
+  }
+}
+
+void Relinker::release(const std::vector<ItemId>& ids) {
+  // What is not noted is forgotten with the next look at all items.
+  if (released_.size() < touched_max) {
+    append_ids(released_, ids);
+  }
+}
+
+void Relinker::release_all(const CatalogueStore& known) {
+  maybe_unused_ = all_ids_in(known);
+}
+
+bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
+  while (!unreviewed_.empty() && budget.has_room()) {
+    budget.spend(ids_at_once);
+    const auto detached =
+        step.tracker.review(take_last(unreviewed_, ids_at_once), step.catalogue.store(), budget);
+    for (const auto& [account, data] : step.log.accounts()) {
+      relink(account, {detached}, step);
+    }
+  }
+  const auto is_followed = [&](const auto& each) { return follow(each.first, step, budget); };
+  if (!unreviewed_.empty() || !std::ranges::all_of(followers_, is_followed)) {
+    return false;
+  }
+  changed_.clear();
+  return true;
+}
+
+bool Relinker::follow_all(const AccountId& account, const RelinkStep& step, WorkBudget& budget) {
+  return !followers_.at(account).is_new || follow(account, step, budget);
+}
+
+bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudget& budget) {
+  const auto& store = step.catalogue.store();
+  auto& follower = followers_.at(account);
+  auto& queue = follower.queue;
+  if (follower.due != Due::nothing) {
+    if (!budget.has_room()) {
+      return false;
+    }
+    if (std::exchange(follower.due, Due::nothing) == Due::all) {
+      queue = step.log.of(account).referenced();
+      follower.is_thorough = true;
+    } else {
+      append_ids(queue, take_referenced(step.log.of(account), follower.watched));
+    }
+    follower.watched.clear();
+    budget.spend(queue.size() / 2);
+    watch(account, take_surplus_imports(queue, step.tracker.known().store()), store);
+  }
+  const auto view = view_of(account, follower.scope, step);
+  while (!queue.empty() && budget.has_room() && step.index.prepare_groups(view, budget)) {
+    const auto ids = take_last(queue, ids_at_once);
+    const auto is_lost = [&](const ItemId& id) { return step.tracker.is_lost(id, view); };
+    if (std::ranges::any_of(ids, is_lost) && !step.tracker.recordings().catch_up(store, budget)) {
+      append_ids(queue, ids);
+      break;
+    }
+    const auto watched = follower.watched.size();
+    watch(account, ids, store);
+    budget.spend(2 * ids.size() + seeking_units * (follower.watched.size() - watched));
+    const bool is_few = !follower.is_thorough && changed_.size() <= compared_changes_max;
+    relink(account, step.tracker.follow(ids, step.index.items(view), is_few ? &changed_ : nullptr),
+           step);
+  }
+  follower.is_thorough = follower.is_thorough && !queue.empty();
+  follower.is_new = follower.is_new && !queue.empty();
+  return queue.empty();
+}
+
+void Relinker::relink(const AccountId& account, Relinking relinking, const RelinkStep& step) {
+  auto& relinks = relinking.relinks;
+  std::vector<ItemId> ids;
+  for (const auto& [from, succession] : relinking.successions) {
+    std::ranges::transform(succession.heirs, std::back_inserter(ids), &Heir::id);
+  }
+  append_ids(maybe_unused_, ids);
+  std::set<ItemId> former;
+  for (const auto& each : relinks) {
+    former.insert(each.from);
+    append_ids(maybe_unused_, std::array{each.from, each.to});
+  }
+  const auto referenced = take_referenced(step.log.of(account), former);
+  std::erase_if(relinks, [&](const Relink& each) { return !referenced.contains(each.from); });
+  if (relinks.empty()) {
+    return;
+  }
+  for (const auto& [from, to] : relinks) {
+    append_ids(ids, std::array{from, to});
+  }
+  pass_to_heirs(account, relinking.successions, step.log);
+  step.log.add(
+      {.account = account, .change = {PersonalAction::unfavourite}, .relinks = std::move(relinks)});
+  watch(account, ids, step.catalogue.store());
+  step.index.touch_personal(view_of(account, LibraryScope::all(), step), ids);
+}
+
+bool Relinker::forget_unused(const RelinkStep& step, WorkBudget& budget) {
+  constexpr std::size_t forgetting_units = 3;
+  const auto& known = step.tracker.known().store();
+  while (!maybe_unused_.empty() && budget.has_room()) {
+    const auto ids = take_last(maybe_unused_, budget.take(maybe_unused_.size(), forgetting_units));
+    // A witness is needed as long as its container is.
+    std::set<ItemId> unused(ids.begin(), ids.end());
+    for (const auto& id : ids) {
+      for (const auto container : id.is_zero() ? std::vector<Slot>() : known.children(id)) {
+        unused.insert(known.at(container).id);
+      }
+    }
+    for (const auto& [account, data] : step.log.accounts()) {
+      take_referenced(data, unused);
+    }
+    const auto is_unused = [&](Slot slot) { return unused.contains(known.at(slot).id); };
+    for (const auto& id : ids) {
+      const auto slot = unused.contains(id) ? known.find(id) : no_slot;
+      if (slot != no_slot && std::ranges::all_of(known.children(id), is_unused)) {
+        maybe_unused_.push_back(known.at(slot).parent);
+        step.tracker.forget(id);
+      }
+    }
+  }
+  return maybe_unused_.empty();
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,183 @@
+#include "actors/library/entries/film_files.hpp"
+
+#include "actors/library/entries/kept_pictures.hpp"
+#include "actors/library/entries/list_key.hpp"
+#include "actors/library/entries/scan_scope.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/catalogue_order.hpp"
+#include "actors/library/names/text_folding.hpp"
+
+#include <initializer_list>
+#include <tuple>
+
+namespace hearth::home {
+
+namespace {
+
+/// A Live Photo lasts about three seconds, and longer if several were taken in a row.
+constexpr std::uint64_t motion_ms_max = 6000;
+/// The iCloud downloader adds this to the name of a Live Photo's video.
+constexpr std::string_view motion_suffix = "_HEVC";
+
+/// The first file named `start` and one of `endings` that `accepts` takes, or `no_slot`.
+template <class Accepts>
+Slot find_with_ending(const CatalogueStore& store, const StoredEntry& neighbour, std::string start,
+                      std::initializer_list<std::string_view> endings, const Accepts& accepts) {
+  const auto length = start.size();
+  for (const auto ending : endings) {
+    const auto slot = store.find(store.text(neighbour.folder), start.erase(length).append(ending));
+    if (slot != no_slot && accepts(slot)) {
+      return slot;
+    }
+  }
+  return no_slot;
+}
+
+std::string path_without_extension(const CatalogueStore& store, const StoredEntry& entry) {
+  return join_path(store.text(entry.directory), name_stem(entry.name()));
+}
+
+/// Cameras use names again, so the times must agree. Only one of them may have a time zone.
+bool is_live_photo(const StoredEntry& still, const StoredEntry& video) {
+  constexpr std::int64_t slack_s = 30;
+  return still.kind == ItemKind::image && may_be_motion(video) &&
+         (!still.has_taken_at || !video.has_taken_at ||
+          offset_between(still.taken_at_s, video.taken_at_s, slack_s));
+}
+
+/// Zero minus one is the highest number.
+std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& episode) {
+  return {film_facts(episode).season - 1U, film_facts(episode).episode - 1U};
+}
+
+}  // namespace
+
+const FilmFacts& film_facts(const StoredEntry& entry) {
+  static const FilmFacts none;
+  return entry.lists && entry.lists->film ? entry.lists->film->facts : none;
+}
+
+bool is_production(const StoredEntry& entry) {
+  const auto role = film_facts(entry).role;
+  return role == VideoRole::film || role == VideoRole::episode || role == VideoRole::extra;
+}
+
+bool may_be_motion(const StoredEntry& entry) {
+  return entry.duration_ms <= motion_ms_max && film_facts(entry).role == VideoRole::clip;
+}
+
+Slot still_of(const CatalogueStore& store, const StoredEntry& video) {
+  if (!may_be_motion(video)) {
+    return no_slot;
+  }
+  auto start = path_without_extension(store, video);
+  if (start.ends_with(motion_suffix)) {
+    start.resize(start.size() - motion_suffix.size());
+  }
+  return find_with_ending(store, video, start,
+                          {".HEIC", ".heic", ".JPG", ".jpg", ".JPEG", ".jpeg", ".HEIF", ".heif"},
+                          [&](Slot still) { return is_live_photo(store.at(still), video); });
+}
+
+Slot motion_of(const CatalogueStore& store, const StoredEntry& still) {
+  const auto& extension = store.text(still.extension);
+  if (extension == "png" || extension == "gif" || extension == "webp") {
+    return no_slot;
+  }
+  return find_with_ending(store, still, path_without_extension(store, still),
+                          {".MOV", ".mov", ".MP4", ".mp4", "_HEVC.MOV"},
+                          [&](Slot video) { return is_live_photo(still, store.at(video)); });
+}
+
+std::vector<Slot> images_named_like(const CatalogueStore& store, const StoredEntry& video) {
+  std::vector<Slot> images;
+  find_with_ending(store, video, path_without_extension(store, video),
+                   {".jpg", ".JPG", ".jpeg", ".png", ".PNG", ".webp"}, [&](Slot image) {
+                     images.push_back(image);
+                     return false;
+                   });
+  return images;
+}
+
+Slot find_image(const CatalogueStore& store, const StoredEntry& neighbour,
+                std::string_view directory, const std::vector<std::string>& stems) {
+  const auto find = [&](const std::string& stem) {
+    return find_with_ending(store, neighbour, join_path(directory, stem),
+                            {".jpg", ".png", ".jpeg", ".webp", ".JPG"},
+                            [&](Slot slot) { return store.at(slot).kind == ItemKind::image; });
+  };
+  for (auto stem : stems) {
+    auto found = find(stem);
+    if (found == no_slot && !stem.empty() && stem.front() >= 'a' && stem.front() <= 'z') {
+      stem.front() = static_cast<char>(stem.front() - 'a' + 'A');
+      found = find(stem);
+    }
+    if (found != no_slot) {
+      return found;
+    }
+  }
+  return no_slot;
+}
+
+ItemId SeenSeries::id() const {
+  return group_id(Collection::series, title, std::to_string(year));
+}
+
+ItemId SeenSeries::season_id(std::uint32_t season) const {
+  return group_id(Collection::season, title, std::to_string(year) + ' ' + std::to_string(season));
+}
+
+SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,
+                     const StoredEntry& episode) {
+  const auto* folder = &episode.lists->film->series;
+  if (folder->title != TextId::empty &&
+      scope.contains(store.text(episode.folder), store.text(folder->path))) {
+    return {store.text(folder->title), folder->year, folder};
+  }
+  return {film_facts(episode).series, film_facts(episode).series_year};
+}
+
+// The title that a lookup brings counts like the reading of a new release.
+void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after) {
+  const auto& old = before.item.details.film;
+  auto& facts = after.item.details.film;
+  if (old.role != VideoRole::episode || facts.role != VideoRole::episode) {
+    return;
+  }
+  const auto series = [](const CatalogueEntry& entry) {
+    const auto& own = entry.item.details.film;
+    return entry.series.title.empty() ? SeenSeries{own.series, own.series_year}
+                                      : SeenSeries{entry.series.title, entry.series.year};
+  };
+  const auto season = series(before).season_id(old.season);
+  if (season == series(after).season_id(facts.season) || !old.keys.former_series.is_zero()) {
+    if (series(before).id() == series(after).id() || before.path == after.path) {
+      facts.keys.former_series = old.keys.former_series;
+      facts.keys.former_season = old.keys.former_season;
+    }
+  } else if (before.path == after.path &&
+             (before.probe_version != after.probe_version ||
+              (has_kept_pictures(after.item) && !has_kept_pictures(before.item)))) {
+    facts.keys.former_series = series(before).id();
+    facts.keys.former_season = season;
+  }
+}
+
+bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other) {
+  return episode_numbers(one) != episode_numbers(other)
+             ? episode_numbers(one) < episode_numbers(other)
+             : episode_key(one) < episode_key(other);
+}
+
+std::string episode_key(const StoredEntry& episode) {
+  constexpr std::size_t name_key_bytes_max = 320;
+  const auto& facts = film_facts(episode);
+  auto key = ListKey().ordinal(facts.season).ordinal(facts.episode).then("");
+  // An episode of a day has that day at the start of its title, however its name spells it.
+  const auto name = facts.episode == 0 && facts.keys.film != 0 ? episode.title() : episode.name();
+  key.append(natural_key(name, name_key_bytes_max)).push_back('\0');
+  return key + ListKey().then(episode.id);
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,161 @@
+#include "actors/library/entries/photo_shots.hpp"
+
+#include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "messages/base/text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <tuple>
+
+namespace hearth::home {
+
+namespace {
+
+/// The best to show comes first.
+enum class ShotForm : std::uint8_t { edit, plain, heif, raw };
+
+struct ShotName {
+  std::string shot;  ///< In lower case, and without what tells the files of a shot apart.
+  ShotForm form = ShotForm::plain;
+};
+
+/// As Google Photos, Lightroom and Apple's exports name edits.
+constexpr std::array<std::string_view, 12> edit_suffixes{
+    "-edited",  "_edited",     " (edited)",   "-edit",    "-effects",   "-bearbeitet",
+    "-bewerkt", "-modificato", "-ha editado", "-editado", "-edytowane", "-modifié"};
+
+bool is_camera_raw(std::string_view mime) {
+  constexpr std::array<std::string_view, 15> makers{
+      "adobe", "canon",   "epson",     "fuji",   "hasselblad", "kodak",   "leica", "minolta",
+      "nikon", "olympus", "panasonic", "pentax", "phaseone",   "samsung", "sony"};
+  constexpr std::string_view prefix = "image/x-";
+  return mime.starts_with(prefix) && std::ranges::any_of(makers, [&](std::string_view maker) {
+           return mime.substr(prefix.size()).starts_with(maker);
+         });
+}
+
+bool is_all_digits(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+/// Takes the mark of an edit off a lower-case stem, and says whether there was one.
+bool take_edit_mark(std::string& stem) {
+  if (stem.starts_with("img_e") && is_all_digits(stem.substr(5, 4))) {  // An iPhone's.
+    stem.erase(4, 1);
+    return true;
+  }
+  const auto cut = stem.find_last_of("-~");
+  const bool is_numbered = cut != std::string::npos && is_all_digits(stem.substr(cut + 1));
+  if (is_numbered && stem[cut] == '~') {  // Android's.
+    stem.resize(cut);
+    return true;
+  }
+  const auto unnumbered = std::string_view(stem).substr(0, is_numbered ? cut : stem.size());
+  for (const auto suffix : edit_suffixes) {
+    if (unnumbered.ends_with(suffix)) {
+      stem.resize(unnumbered.size() - suffix.size());
+      return true;
+    }
+  }
+  return false;
+}
+
+ShotName shot_name_of(const CatalogueStore& store, const StoredEntry& photo) {
+  ShotName name{ascii_lower(name_stem(photo.name()))};
+  const bool is_edit = take_edit_mark(name.shot);
+  // A Pixel phone writes "PXL_1.RAW-01.MP.COVER.jpg" and "PXL_1.RAW-02.ORIGINAL.dng".
+  if (name.shot.starts_with("pxl_")) {
+    name.shot.resize(std::min(name.shot.size(), name.shot.find('.')));
+  }
+  if (const auto& mime = store.text(photo.mime); is_camera_raw(mime)) {
+    name.form = ShotForm::raw;
+  } else if (is_edit) {
+    name.form = ShotForm::edit;
+  } else if (mime.starts_with("image/hei")) {
+    name.form = ShotForm::heif;
+  }
+  return name;
+}
+
+/// Cameras use names again, so the times must agree. One of the files may lack its time zone.
+bool is_same_moment(const StoredEntry& one, const StoredEntry& other) {
+  constexpr std::int64_t slack_s = 2;
+  if (!one.has_taken_at || !other.has_taken_at) {
+    return true;
+  }
+  const auto apart_min = offset_between(one.taken_at_s, other.taken_at_s, slack_s);
+  return apart_min == 0 || apart_min == other.utc_offset_min - one.utc_offset_min ||
+         (apart_min && one.clock != other.clock);
+}
+
+/// A file without a date would move the shot to the day on which it was copied.
+auto showing_rank(const CatalogueStore& store, const StoredEntry& photo) {
+  return std::tuple(!photo.has_taken_at, shot_name_of(store, photo).form, -photo.mtime_ns,
+                    photo.name());
+}
+
+}  // namespace
+
+const PhotoShots::Names& PhotoShots::names_in(const ItemId& folder) {
+  const auto [known, is_new] = folders_.try_emplace(folder);
+  auto& names = known->second;
+  if (!is_new) {
+    return names;
+  }
+  bool are_all_plain = true;
+  for (const auto slot : store_.children(folder)) {
+    if (store_.at(slot).kind == ItemKind::image) {
+      const auto name = shot_name_of(store_, store_.at(slot));
+      names.emplace_back(std::hash<std::string>()(name.shot), slot);
+      are_all_plain = are_all_plain && name.form == ShotForm::plain;
+    }
+  }
+  if (are_all_plain) {
+    names = Names();
+  }
+  std::ranges::sort(names);
+  return names;
+}
+
+std::vector<Slot> PhotoShots::others(const StoredEntry& photo) {
+  std::vector<Slot> found;
+  if (photo.kind != ItemKind::image || names_in(photo.parent).empty()) {
+    return found;
+  }
+  const auto own = shot_name_of(store_, photo);
+  const auto& names = names_in(photo.parent);
+  const auto wanted = std::hash<std::string>()(own.shot);
+  const std::span namesakes(std::ranges::lower_bound(names, std::pair(wanted, Slot{0})),
+                            std::ranges::upper_bound(names, std::pair(wanted, no_slot)));
+  // A folder with more namesakes than that holds a numbered series, and no edits.
+  if (namesakes.size() > shot_files_max) {
+    return found;
+  }
+  for (const auto& [hash, slot] : namesakes) {
+    const auto& other = store_.at(slot);
+    const auto name = shot_name_of(store_, other);
+    const bool are_both_plain = own.form == ShotForm::plain && name.form == ShotForm::plain;
+    if (other.id != photo.id && name.shot == own.shot && !are_both_plain &&
+        is_same_moment(photo, other)) {
+      found.push_back(slot);
+    }
+  }
+  std::ranges::sort(found, {}, [this](Slot slot) { return showing_rank(store_, store_.at(slot)); });
+  return found;
+}
+
+Slot PhotoShots::shown_for(const StoredEntry& photo) {
+  const auto found = others(photo);
+  return !found.empty() &&
+                 showing_rank(store_, store_.at(found.front())) < showing_rank(store_, photo)
+             ? found.front()
+             : no_slot;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,60 @@
+#include "actors/library/indexes/film_groups.hpp"
+
+#include "actors/library/entries/film_files.hpp"
+
+#include <algorithm>
+#include <string>
+
+namespace hearth::home {
+
+namespace {
+
+/// The first episode that lies in the folder of its series, or else the first of all.
+Slot describing_episode(const CatalogueStore& store, const LibraryScope& scope, Slot best,
+                        Slot other) {
+  if (best == no_slot) {
+    return other;
+  }
+  const auto has_folder = [&](Slot slot) {
+    return series_of(store, scope, store.at(slot)).folder != nullptr;
+  };
+  if (has_folder(best) != has_folder(other)) {
+    return has_folder(best) ? best : other;
+  }
+  return is_earlier_episode(store.at(other), store.at(best)) ? other : best;
+}
+
+}  // namespace
+
+void summarise_season(const CatalogueStore& store, const LibraryScope& scope,
+                      const std::vector<Slot>& episodes, LibraryGroup& season) {
+  season.picture = no_slot;
+  season.added_at_ms = 0;
+  for (const auto slot : episodes) {
+    season.picture = describing_episode(store, scope, season.picture, slot);
+    season.added_at_ms = std::max(season.added_at_ms, store.at(slot).added_at_ms);
+  }
+  const auto& first = store.at(season.picture);
+  const auto number = film_facts(first).season;
+  season.title = number == 0 ? "Specials" : "Season " + std::to_string(number);
+  season.year = first.year;
+}
+
+void summarise_series(const CatalogueStore& store, const LibraryScope& scope,
+                      const LibraryGroups& groups, LibraryGroup& series) {
+  series.picture = no_slot;
+  series.added_at_ms = 0;
+  for (const auto& each : series.albums) {
+    const auto& season = groups.at(each.first);
+    series.picture = describing_episode(store, scope, series.picture, season.picture);
+    series.added_at_ms = std::max(series.added_at_ms, season.added_at_ms);
+  }
+  if (series.picture != no_slot) {
+    const auto seen = series_of(store, scope, store.at(series.picture));
+    series.title = seen.title;
+    series.year = seen.year;
+    series.genre = seen.folder == nullptr ? TextId::empty : seen.folder->genre;
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,78 @@
+#pragma once
+
+#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/slot_sets.hpp"
+#include "actors/library/entries/work_budget.hpp"
+#include "actors/library/works/split_images.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+namespace hearth::home {
+
+/// FolderFacts caches what follows from the content of the folders in one scope.
+class FolderFacts {
+ public:
+  /// The pictures in one folder that may show an artist.
+  struct Portraits {
+    Slot of_artist = no_slot;  ///< "artist.jpg".
+    Slot of_folder = no_slot;  ///< "folder.jpg" and the like.
+  };
+
+  [[nodiscard]] SplitImages& splits() { return splits_; }
+  [[nodiscard]] const SplitImages& splits() const { return splits_; }
+
+  /// Says that the entry has come, changed or gone.
+  void touch(const CatalogueStore& store, Slot slot, bool is_present);
+  /// Reads some of the folders before they are asked for. Returns whether all have been read once.
+  [[nodiscard]] bool advance(const CatalogueStore& store, const LibraryScope& scope,
+                             WorkBudget& budget);
+
+  [[nodiscard]] Portraits portraits(const CatalogueStore& store, const LibraryScope& scope,
+                                    const ItemId& folder) {
+    return of(store, scope, folder).portraits;
+  }
+  /// Any of those pictures in folders that have the artist's name or sort name.
+  [[nodiscard]] std::vector<Slot> portraits_named(const CatalogueStore& store, const Item& artist);
+  /// Playlist files do not count.
+  [[nodiscard]] std::uint32_t child_count(const CatalogueStore& store, const LibraryScope& scope,
+                                          const ItemId& folder) {
+    return of(store, scope, folder).child_count;
+  }
+  /// A file in the folder or in its first subfolders that has a picture, or `no_slot`.
+  [[nodiscard]] Slot picture(const CatalogueStore& store, const LibraryScope& scope,
+                             const ItemId& folder, unsigned depth = 2);
+  /// Whether track numbers order the folder better than names do. They do not if a number occurs
+  /// twice on an album, or if the folder is a mix with fewer than two tracks for each album.
+  [[nodiscard]] bool has_track_order(const CatalogueStore& store, const LibraryScope& scope,
+                                     const ItemId& folder);
+
+ private:
+  struct Facts {
+    std::uint32_t child_count = 0;
+    Slot picture = no_slot;
+    Portraits portraits;
+    std::vector<Slot> first_subfolders;
+    std::optional<bool> has_track_order;
+  };
+
+  Facts& of(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder);
+
+  std::unordered_map<Slot, Facts> facts_;        ///< The root is `no_slot`.
+  SparseSlots<std::optional<Slot>> counted_in_;  ///< The folder in which an entry was last seen.
+  std::set<Slot> portrait_files_;
+  /// The same by the `plain_name` of their folders. It is made anew when it is next needed.
+  std::optional<std::unordered_multimap<std::string, Slot>> portraits_by_name_;
+  Slot next_unread_ = 0;
+  SplitImages splits_;
+};
+
+/// Folder names replace or drop punctuation, as in "AC_DC". This is what remains of either name.
+[[nodiscard]] std::string plain_name(std::string_view name);
+
+}  // namespace hearth::home

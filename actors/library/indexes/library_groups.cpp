@@ -1,0 +1,487 @@
+#include "actors/library/indexes/library_groups.hpp"
+
+#include "actors/library/entries/artwork.hpp"
+#include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/indexes/film_groups.hpp"
+#include "actors/library/indexes/library_view.hpp"
+#include "actors/library/names/packed_tags.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "actors/library/works/album_editions.hpp"
+
+#include <range/v3/view/take.hpp>
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+std::vector<std::string_view> tag_texts(const CatalogueStore& store, const StoredEntry& entry) {
+  const auto parts = store.tag_parts(entry);
+  std::vector<std::string_view> texts(parts.size());
+  for (std::size_t at = 0; at < parts.size(); ++at) {
+    texts[at] = store.text(parts[at]);
+  }
+  return texts;
+}
+
+bool is_about_album_artist(std::string_view tag_name) {
+  return tag_name.find("albumartist") != std::string_view::npos;
+}
+
+}  // namespace
+
+Slot LibraryGroups::find(const ItemId& id) const {
+  auto found = find_exactly(id);
+  if (found != no_slot) {
+    return found;
+  }
+  for (auto at = by_other_id_.lower_bound({id, 0}); at != by_other_id_.end() && at->first == id;
+       ++at) {
+    found = found == no_slot || groups_[at->second].id < groups_[found].id ? at->second : found;
+  }
+  return found;
+}
+
+Slot LibraryGroups::find_exactly(const ItemId& id) const {
+  return by_id_.find(id_hash(id.view()), [&](Slot slot) { return groups_[slot].id == id; });
+}
+
+Slot LibraryGroups::find_or_add(Collection collection, const ItemId& id) {
+  auto slot = find_exactly(id);
+  if (slot == no_slot) {
+    slot = take_slot(groups_, free_);
+    groups_[slot].id = id;
+    groups_[slot].collection = collection;
+    by_id_.insert(id_hash(id.view()), slot);
+  }
+  stale_.insert(slot);
+  return slot;
+}
+
+Slot LibraryGroups::group_for(const CatalogueStore& store, const LibraryScope& scope,
+                              const TimeZones& zones, Slot file, LastGroup& last) {
+  const auto& entry = store.at(file);
+  if (!entry.is_media()) {
+    return no_slot;
+  }
+  if (const auto& facts = film_facts(entry); facts.role == VideoRole::episode) {
+    return find_or_add(Collection::season, series_of(store, scope, entry).season_id(facts.season));
+  }
+  if (is_production(entry) || copies_.is_copy(file)) {
+    return no_slot;
+  }
+  const bool is_track = entry.kind == ItemKind::audio;
+  const auto collection = is_track ? Collection::album : Collection::month;
+  const auto name = is_track ? album_title(store, scope, entry) : zones.month_of(store, file);
+  const auto credit = is_track ? credits_.credit(store, file) : std::string_view();
+  if (collection != last.collection || name != last.name || credit != last.credit) {
+    const auto id = group_id(collection, name, main_artist(credit));
+    last = {collection, name, credit, find_or_add(collection, id)};
+    if (!is_track) {
+      groups_[last.group].title = name;
+    }
+  }
+  return last.group;
+}
+
+bool LibraryGroups::move(Slot file, Slot group) {
+  const auto old = files_.assign(file, group);
+  if (old != no_slot && old != group) {
+    stale_.insert(old);
+  }
+  for (const auto changed : {old, group}) {
+    if (changed != no_slot && groups_[changed].collection == Collection::album) {
+      const auto first = first_editions_.find(changed);
+      undivided_.insert(first == first_editions_.end() ? changed : first->second);
+    }
+  }
+  return old != group;
+}
+
+std::vector<Slot> LibraryGroups::update(const CatalogueStore& store, const LibraryScope& scope,
+                                        const TimeZones& zones, const std::vector<Slot>& present,
+                                        const std::vector<Slot>& absent) {
+  if (is_frozen_) {
+    return {};
+  }
+  for (const auto file : absent) {
+    credits_.erase(file);
+    copies_.put(store, file, false);
+    move(file, no_slot);
+  }
+  credits_.put(store, present);
+  auto others = credits_.settle(store);
+  LastGroup last;
+  ArtworkJudge artwork(store);
+  for (const auto file : present) {
+    const auto& entry = store.at(file);
+    const bool is_hidden = artwork.hides(entry);
+    copies_.put(
+        store, file,
+        !is_hidden && entry.is_media() && entry.kind != ItemKind::audio && !is_production(entry));
+    move(file, is_hidden ? no_slot : group_for(store, scope, zones, file, last));
+  }
+  std::ranges::copy(copies_.settle(store), std::back_inserter(others));
+  std::erase_if(others,
+                [&](Slot file) { return !move(file, group_for(store, scope, zones, file, last)); });
+  for (const auto album : std::exchange(undivided_, {})) {
+    divide(store, scope, album, others);
+  }
+  return others;
+}
+
+/// `album` has the id that follows from its title and artist, which the first edition keeps.
+void LibraryGroups::divide(const CatalogueStore& store, const LibraryScope& scope, Slot album,
+                           std::vector<Slot>& moved) {
+  auto tracks = files(album);
+  if (const auto former = later_editions_.extract(album)) {
+    for (const auto edition : former.mapped()) {
+      tracks.insert(tracks.end(), files(edition).begin(), files(edition).end());
+      first_editions_.erase(edition);
+    }
+  }
+  if (tracks.empty()) {
+    return;
+  }
+  const bool is_compilation =
+      std::ranges::any_of(tracks, [&](Slot track) { return store.at(track).is_compilation; }) ||
+      caseless(main_artist(credits_.credit(store, tracks.front()))) == caseless(various_artists);
+  auto editions = album_title(store, scope, store.at(tracks.front())).empty()
+                      ? std::vector<AlbumEdition>()
+                      : editions_among(store, tracks, is_compilation);
+  if (editions.empty()) {
+    editions.push_back({{}, std::move(tracks)});
+  }
+  for (const auto& edition : editions) {
+    auto group = album;
+    if (&edition != &editions.front()) {
+      group = find_or_add(Collection::album,
+                          group_id(Collection::album, edition.label, to_text(groups_[album].id)));
+      later_editions_[album].push_back(group);
+      first_editions_[group] = album;
+    }
+    stale_.insert(group);
+    for (const auto track : edition.tracks) {
+      if (const auto old = files_.assign(track, group); old != group) {
+        stale_.insert(old);
+        moved.push_back(track);
+      }
+    }
+  }
+}
+
+std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const LibraryScope& scope,
+                                           WorkBudget& budget) {
+  constexpr std::size_t units_each = 12;
+  std::vector<Slot> changed;
+  auto waiting = std::exchange(stale_, {});
+  while (!waiting.empty() && budget.has_room()) {
+    const auto slot = changed.emplace_back(waiting.extract(waiting.begin()).value());
+    budget.spend(units_each * (1 + files(slot).size()));
+    if (groups_[slot].collection == Collection::season) {
+      link_season(store, scope, slot);
+      continue;
+    }
+    summarise_files(store, scope, slot);
+    if (groups_[slot].collection == Collection::album) {
+      link_album(store, slot);
+      note_other_ids(store, slot);
+    }
+  }
+  // Linking has marked the artists and genres of those albums as stale.
+  divide_artists();
+  stale_holders_.merge(stale_);
+  stale_ = std::move(waiting);
+  while (!stale_holders_.empty() && budget.has_room()) {
+    const auto slot = stale_holders_.extract(stale_holders_.begin()).value();
+    budget.spend(units_each + groups_[slot].albums.size() / 4);
+    if (groups_[slot].collection == Collection::series) {
+      summarise_series(store, scope, *this, groups_[slot]);
+    } else {
+      summarise_albums(groups_[slot]);
+    }
+    changed.push_back(slot);
+  }
+  for (const auto slot : changed) {
+    if (files(slot).empty() && groups_[slot].albums.empty()) {
+      groups_[slot] = {};
+      by_id_.erase(slot);
+      free_.push_back(slot);
+    }
+  }
+  return changed;
+}
+
+/// The result must not depend on the order of slots, which differs after a restart.
+void LibraryGroups::summarise_files(const CatalogueStore& store, const LibraryScope& scope,
+                                    Slot slot) {
+  if (files(slot).empty()) {
+    return;
+  }
+  const auto earlier = [&store](Slot best, Slot file) {
+    const auto rank = [&store](Slot each) {
+      const auto& entry = store.at(each);
+      return std::tie(entry.disc, entry.track, entry.taken_at_s, entry.id);
+    };
+    return best == no_slot || rank(file) < rank(best) ? file : best;
+  };
+  LibraryGroup group;
+  auto first = no_slot;
+  auto with_genre = no_slot;
+  for (const auto file : files(slot)) {
+    const auto& entry = store.at(file);
+    first = earlier(first, file);
+    with_genre = entry.genre == TextId::empty ? with_genre : earlier(with_genre, file);
+    group.witness = entry.tags == TextId::empty ? group.witness : earlier(group.witness, file);
+    group.is_audiobook = group.is_audiobook || entry.is_audiobook;
+    if (has_picture(store, scope, entry)) {
+      group.picture = earlier(group.picture, file);
+    }
+    group.is_compilation = group.is_compilation || entry.is_compilation;
+    group.year = std::max(group.year, entry.year);
+    group.added_at_ms = std::max(group.added_at_ms, entry.added_at_ms);
+    group.duration_ms += entry.duration_ms;
+  }
+  group.id = groups_[slot].id;
+  group.collection = groups_[slot].collection;
+  group.holders = std::move(groups_[slot].holders);
+  if (group.collection == Collection::month) {
+    group.title = std::move(groups_[slot].title);
+  } else {
+    group.title = album_title(store, scope, store.at(first));
+    group.artist = album_artist(store, first);
+    group.genre = store.at(with_genre == no_slot ? first : with_genre).genre;
+    group.witness = group.witness == no_slot ? first : group.witness;
+    group.is_compilation = group.is_compilation || group.artist == various_artists;
+  }
+  groups_[slot] = std::move(group);
+}
+
+/// The id of a season contains that of its series, so it never changes its series.
+void LibraryGroups::link_season(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
+  auto& season = groups_[slot];
+  if (!files(slot).empty()) {
+    summarise_season(store, scope, files(slot), season);
+    const auto id = series_of(store, scope, store.at(season.picture)).id();
+    season.holders = {find_or_add(Collection::series, id)};
+    groups_[season.holders.front()].albums.try_emplace(slot);
+  } else if (!season.holders.empty()) {
+    groups_[season.holders.front()].albums.erase(slot);
+    stale_.insert(season.holders.front());
+  }
+}
+
+void LibraryGroups::link_album(const CatalogueStore& store, Slot album) {
+  auto& group = groups_[album];
+  for (const auto holder : std::exchange(group.holders, {})) {
+    groups_[holder].albums.erase(album);
+    stale_.insert(holder);
+  }
+  // Tracks with the same tags are read once, and in an order that does not depend on their slots.
+  using Texts = std::tuple<std::string_view, std::string_view, std::string_view,
+                           std::vector<std::string_view>>;
+  std::map<Texts, Slot> credited;
+  std::map<std::string_view, std::uint32_t> genres;
+  for (const auto file : files(album)) {
+    const auto& entry = store.at(file);
+    credited.try_emplace({store.text(entry.artist), credits_.credit(store, file),
+                          store.text(entry.album_artist), tag_texts(store, entry)},
+                         file);
+    ++genres[store.text(entry.genre)];
+  }
+  for (const auto& [texts, track] : credited) {
+    link_artists(store, album, track);
+  }
+  for (const auto& [tag, tracks] : genres) {
+    std::set<const AlbumLink*> counted;  // A tag may name a genre twice.
+    for (const auto name : genres_in(tag)) {
+      auto& linked = link(album, Collection::genre, name);
+      linked.tracks += counted.insert(&linked).second ? tracks : 0;
+    }
+  }
+}
+
+AlbumLink& LibraryGroups::link(Slot album, Collection collection, std::string_view name) {
+  auto& holders = groups_[album].holders;
+  // Hashing a name costs more than comparing it with a few.
+  for (const auto holder : holders | ranges::views::take(8)) {
+    auto& known = groups_[holder].albums.at(album);
+    if (groups_[holder].collection == collection && known.spelling == name) {
+      return known;
+    }
+  }
+  const auto holder = find_or_add(collection, group_id(collection, name));
+  const auto [at, is_new] = groups_[holder].albums.try_emplace(album, AlbumLink{std::string(name)});
+  if (is_new) {
+    holders.push_back(holder);
+  }
+  return at->second;
+}
+
+void LibraryGroups::link_artists(const CatalogueStore& store, Slot album, Slot track) {
+  for (const auto& credit : credits(store, track)) {
+    auto& known = link(album, Collection::artist, credit.name);
+    known.roles |= role_bit(credit.role);
+    if (known.identity == 0) {
+      known.identity = artist_identity(credit.musicbrainz_id);
+    }
+    const bool has_sort_name = !credit.sort_name.empty();
+    if (!known.has_sort_name && (has_sort_name || !credit.musicbrainz_id.empty())) {
+      known.witness = track;
+      known.has_sort_name = has_sort_name;
+    }
+  }
+  // These keep their ids where other tags divide or replace them.
+  const std::string_view artist = store.text(store.at(track).artist);
+  for (const auto tag : {artist, credits_.own_credit(store, track)}) {
+    for (const auto name : artists_in(tag)) {
+      link(album, Collection::artist, name);
+    }
+  }
+}
+
+void LibraryGroups::divide_artists() {
+  std::set<Slot> firsts;
+  for (const auto slot : stale_) {
+    if (groups_[slot].collection == Collection::artist) {
+      firsts.insert(namesakes_.first_of(slot));
+    }
+  }
+  for (const auto first : firsts) {
+    stale_.insert(first);
+    namesakes_.divide(groups_, first,
+                      [this](const ItemId& id) { return find_or_add(Collection::artist, id); });
+  }
+}
+
+ItemId LibraryGroups::artist_id(const ArtistCredit& credit) const {
+  const auto id = namesake_id(credit.name, artist_identity(credit.musicbrainz_id));
+  return namesakes_.has(id) ? id : group_id(Collection::artist, credit.name);
+}
+
+void LibraryGroups::note_other_ids(const CatalogueStore& store, Slot album) {
+  if (const auto former = other_ids_.extract(album)) {
+    for (const auto& id : former.mapped()) {
+      by_other_id_.erase({id, album});
+    }
+  }
+  std::set<std::pair<std::string_view, std::string_view>> names;
+  for (const auto file : files(album)) {
+    const auto& entry = store.at(file);
+    const auto credit = credits_.own_credit(store, file);
+    if (entry.album == TextId::empty ? !credit.empty() || entry.genre != TextId::empty
+                                     : credit != credits_.credit(store, file)) {
+      names.emplace(store.text(entry.album), credit);
+    }
+  }
+  for (const auto& [title, credit] : names) {
+    const auto id = group_id(Collection::album, album_title(title), main_artist(credit));
+    if (id != groups_[album].id) {
+      other_ids_[album].insert(id);
+      by_other_id_.emplace(id, album);
+    }
+  }
+}
+
+void LibraryGroups::summarise_albums(LibraryGroup& group) const {
+  const auto rank = [](const LibraryGroup& album) {
+    return std::tie(album.is_compilation, album.year, album.id);
+  };
+  std::map<std::string_view, std::size_t> spellings;
+  const LibraryGroup* cover = nullptr;
+  group.added_at_ms = 0;
+  const auto only_credits = std::ranges::count_if(group.albums, [](const auto& each) {
+    return each.second.roles != 0 && (each.second.roles & main_roles) == 0;
+  });
+  group.lists_credits = 2 * only_credits > std::ssize(group.albums);
+  group.roles = 0;
+  group.witness = no_slot;
+  std::pair<bool, ItemId> best_witness;
+  for (const auto& [slot, linked] : group.albums) {
+    const auto& album = groups_[slot];
+    group.roles |= linked.roles;
+    if (const std::pair witness(linked.has_sort_name, album.id);
+        linked.witness != no_slot && witness > best_witness) {
+      best_witness = witness;
+      group.witness = linked.witness;
+    }
+    if (!group.lists(linked)) {
+      continue;
+    }
+    ++spellings[linked.spelling];
+    group.added_at_ms = std::max(group.added_at_ms, album.added_at_ms);
+    if (album.picture != no_slot && (cover == nullptr || rank(album) < rank(*cover))) {
+      cover = &album;
+    }
+  }
+  group.picture = cover == nullptr ? no_slot : cover->picture;
+  if (!spellings.empty()) {
+    group.title = std::ranges::max_element(spellings, {}, [](const auto& each) {
+                    return each.second;
+                  })->first;
+  }
+}
+
+std::string_view LibraryGroups::album_artist(const CatalogueStore& store, Slot track) const {
+  const auto credit = credits_.credit(store, track);
+  return main_artist(credit).empty() ? unknown_artist : credit;
+}
+
+std::vector<ArtistCredit> LibraryGroups::credits(const CatalogueStore& store, Slot track) const {
+  const auto& entry = store.at(track);
+  ItemDetails details;
+  details.album_artist = store.text(entry.album_artist);
+  // Copying all tags would cost more than the rest. Those of one track alone name nobody.
+  const auto parts = store.tag_parts(entry);
+  for (std::size_t at = 0; at < parts.size(); ++at) {
+    for (PackedTags packed(store.text(parts[at])); packed.has_next();) {
+      if (const auto tag = packed.next(); at != 0 || is_about_album_artist(tag.name)) {
+        details.tags.emplace(tag.name, tag.value);
+      }
+    }
+  }
+  const auto credit = album_artist(store, track);
+  const std::string_view artist = store.text(entry.artist);
+  return credits_in(artist.empty() ? credit : artist, credit, details);
+}
+
+TextTags LibraryGroups::tags(const CatalogueStore& store, const LibraryGroup& group) const {
+  TextTags found;
+  const auto add = [&found](std::string_view name, std::string_view value) {
+    if (!value.empty()) {
+      found.emplace(name, value);
+    }
+  };
+  if (group.witness != no_slot && group.collection == Collection::artist) {
+    const auto name = caseless(group.title);
+    for (const auto& credit : credits(store, group.witness)) {
+      if (caseless(credit.name) == name) {
+        add("artistsort", credit.sort_name);
+        add("musicbrainz_artistid", credit.musicbrainz_id);
+      }
+    }
+  } else if (group.collection == Collection::album) {
+    const auto& track = store.at(group.witness);
+    const bool is_its_artist = track.album_artist == TextId::empty
+                                   ? group.artist != various_artists
+                                   : store.text(track.album_artist) == group.artist;
+    for (PackedTags packed(store.album_tags(track)); packed.has_next();) {
+      const auto tag = packed.next();
+      if (tag.row != nullptr && tag.row->level == TagLevel::album &&
+          (is_its_artist || !is_about_album_artist(tag.name))) {
+        add(tag.name, tag.value);
+      }
+    }
+    if (store.text(track.artist) == group.artist) {
+      add("albumartistsort", store.tag(group.witness, "artistsort"));
+    }
+  }
+  return found;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/slot_sets.hpp"
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+/// PlaylistFiles resolves the locations in playlist files to the media files of one scope. A
+/// location that names no file exactly is matched by the end of its path, without regard to case
+/// and normalisation. The index for that is built when it is first needed.
+class PlaylistFiles {
+ public:
+  /// Says that an entry of the scope was added, changed or removed.
+  void touch(const CatalogueStore& store, const LibraryScope& scope, Slot slot);
+  /// Returns `no_slot` if the location matches no file, or several.
+  [[nodiscard]] Slot locate(const CatalogueStore& store, const LibraryScope& scope, Slot playlist,
+                            const std::string& location);
+  /// Likewise, but only the file with exactly that path will do.
+  [[nodiscard]] static Slot locate_exactly(const CatalogueStore& store, Slot playlist,
+                                           const std::string& location);
+  /// Caches `lists_one_album`, because a collection has thousands of such files.
+  [[nodiscard]] bool is_album_list(const CatalogueStore& store, Slot playlist);
+
+ private:
+  void index(const CatalogueStore& store, const LibraryScope& scope, Slot slot);
+  [[nodiscard]] Slot find_similar(const CatalogueStore& store, Slot playlist,
+                                  std::string_view path) const;
+
+  std::map<ItemId, std::set<Slot>> album_lists_;  ///< By their folder.
+  bool has_index_ = false;
+  SlotIndex by_tail_;  ///< By the last two components of the path.
+  SparseSlots<bool> is_indexed_;
+};
+
+}  // namespace hearth::home

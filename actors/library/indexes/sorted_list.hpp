@@ -1,0 +1,116 @@
+#pragma once
+
+#include "actors/library/entries/slot_index.hpp"
+#include "actors/library/entries/work_budget.hpp"
+
+#include <compare>
+#include <cstdint>
+#include <functional>
+#include <list>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+/// Ref names a member of a list in four bytes. It is valid until the library changes.
+class Ref {
+ public:
+  enum class Table : std::uint8_t {
+    entries,    ///< A slot of the `CatalogueStore`.
+    groups,     ///< A slot of the scope's `LibraryGroups`.
+    playlists,  ///< A position among the caller's own playlists, and then the foreign ones.
+    views,      ///< The number of a `View`. Zero is the root.
+    missing,    ///< A slot of the `KnownItems`.
+  };
+
+  Ref(Table table, Slot slot) : bits_(static_cast<std::uint32_t>(table) << slot_bits | slot) {}
+  [[nodiscard]] static Ref root() { return {Table::views, 0}; }
+
+  [[nodiscard]] Table table() const { return static_cast<Table>(bits_ >> slot_bits); }
+  [[nodiscard]] Slot slot() const { return bits_ & ((1U << slot_bits) - 1); }
+  [[nodiscard]] bool is_entry() const { return table() == Table::entries; }
+  [[nodiscard]] bool is_group() const { return table() == Table::groups; }
+  [[nodiscard]] bool is_missing() const { return table() == Table::missing; }
+  friend auto operator<=>(const Ref&, const Ref&) = default;
+
+ private:
+  static constexpr unsigned slot_bits = 29;
+  std::uint32_t bits_;
+};
+
+using Refs = std::vector<Ref>;
+
+[[nodiscard]] Refs refs_to(Ref::Table table, const std::vector<Slot>& slots);
+/// The first `count` slots of a table.
+[[nodiscard]] Refs refs_below(Ref::Table table, std::size_t count);
+
+/// The definition of a list.
+struct ListSource {
+  std::function<Refs()> candidates;
+  /// Decides for any `Ref`, even a free slot, whether it is a member. If it is empty, all
+  /// candidates are members, and any change rebuilds the list.
+  std::function<bool(Ref)> contains;
+  /// The sort key. If it is empty, the order is that of the candidates.
+  std::function<std::string(Ref)> key;
+  /// Optional: the start of `key`, which is cheaper. A sort needs `key` only where this one ties.
+  std::function<std::string(Ref)> leading_key = {};
+  /// Optional: does a step of what would make `candidates` slow. Returns whether nothing is left.
+  std::function<bool(WorkBudget&)> prepare = {};
+};
+
+/// SortedList caches the members of a list. It stores no keys: it sorts once, when the order is
+/// first needed, and then moves only what was touched. Every call passes an equivalent source.
+class SortedList {
+ public:
+  /// Says that the membership or the key of `ref` may have changed.
+  void touch(Ref ref);
+  /// Takes the members, in their order, from an earlier life of the list.
+  void assume_sorted(Refs refs) {
+    *this = {};
+    refs_ = std::move(refs);
+    is_built_ = is_sorted_ = true;
+  }
+  /// In order only if `is_sorted` afterwards.
+  const Refs& members(const ListSource& source);
+  const Refs& sorted(const ListSource& source);
+  /// Does a step of the work of `sorted`, and returns whether nothing is left. The library may
+  /// change between two steps. A list without `contains` is short, and is left to `sorted`.
+  [[nodiscard]] bool advance(const ListSource& source, WorkBudget& budget);
+
+  [[nodiscard]] bool is_sorted() const { return is_built_ && is_sorted_; }
+  [[nodiscard]] std::size_t backlog() const { return touched_.size(); }
+
+ private:
+  class Build;
+
+  void patch(const ListSource& source, std::size_t count_max = SIZE_MAX);
+
+  Refs refs_;
+  Refs touched_;
+  std::shared_ptr<Build> build_;  ///< While `advance` makes the list.
+  bool is_built_ = false;
+  bool is_sorted_ = false;
+};
+
+/// Sorts by the key of `source`, if it has one.
+void sort_refs(Refs& refs, const ListSource& source);
+
+/// ListCache keeps the most recently used lists by name.
+class ListCache {
+ public:
+  explicit ListCache(std::size_t lists_max) : lists_max_(lists_max) {}
+
+  /// Adds the list if it is not there.
+  [[nodiscard]] std::shared_ptr<SortedList> get(const std::string& name);
+  void touch(Ref ref, std::string_view name_prefix = {});
+  void forget(std::string_view name_prefix);
+
+ private:
+  std::size_t lists_max_;
+  std::list<std::pair<std::string, std::shared_ptr<SortedList>>> lists_;
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,496 @@
+#include "actors/library/lists/catalogue_index.hpp"
+
+#include "actors/library/entries/artwork.hpp"
+#include "actors/library/entries/kept_pictures.hpp"
+#include "actors/library/entries/motion_photos.hpp"
+#include "actors/library/indexes/index_image.hpp"
+#include "actors/library/indexes/scope_index.hpp"
+#include "actors/library/indexes/search_index.hpp"
+#include "actors/library/indexes/untagged_tracks.hpp"
+#include "actors/library/lists/card_files.hpp"
+#include "actors/library/lists/film_filter.hpp"
+#include "actors/library/lists/item_context.hpp"
+#include "actors/library/lists/library_lists.hpp"
+#include "actors/library/lists/list_search.hpp"
+#include "actors/library/lists/smart_lists.hpp"
+#include "actors/library/names/catalogue_order.hpp"
+#include "actors/library/names/packed_tags.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
+#include "messages/home/views.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <list>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// The indexes of guests are dropped, least recently used first, beyond so many scopes or entries.
+constexpr std::size_t guest_scopes_max = 64;
+constexpr std::size_t guest_entries_max = 500'000;
+
+/// EntryTexts makes search texts. It folds the tags that neighbouring files share only once.
+class EntryTexts {
+ public:
+  void put(const CatalogueStore& store, Slot slot, SearchIndex& index) {
+    const auto& entry = store.at(slot);
+    std::vector<std::string_view> names;
+    for (const auto tag : {entry.artist, entry.album, entry.album_artist, entry.genre}) {
+      names.push_back(folded(tag, [&](SearchText& name) { name.add(store.text(tag)); }));
+    }
+    const auto parts = store.tag_parts(entry);
+    for (std::size_t at = 0; at < parts.size(); ++at) {
+      const PackedTags part(store.text(parts[at]));
+      names.push_back(folded(parts[at], [&](SearchText& name) { add_searched(part, name); }));
+    }
+    SearchText text;
+    if (!entry.is_folder()) {
+      // Folding normalises by itself, so only names in a legacy code page are converted.
+      const auto name = entry.name();
+      text.add_file_name(is_utf8(name) ? std::string(name) : display_name(name));
+    }
+    text.add_title(entry.title());
+    text.add(entry.keywords());
+    add_searched(PackedTags(entry.own_tags()), text);
+    text.add_year(entry.year);
+    index.put(slot, text, names);
+    if (folded_.size() > folded_max) {
+      folded_.clear();
+    }
+  }
+
+ private:
+  static void add_searched(PackedTags tags, SearchText& text) {
+    while (tags.has_next()) {
+      if (const auto tag = tags.next(); tag.row == nullptr || tag.row->is_searched) {
+        text.add(tag.value);
+      }
+    }
+  }
+
+  template <class Fill>
+  std::string_view folded(TextId text, const Fill& fill) {
+    const auto [known, is_new] = folded_.try_emplace(text);
+    if (is_new) {
+      SearchText name;
+      fill(name);
+      known->second = name.joined();
+    }
+    return known->second;
+  }
+
+  static constexpr std::size_t folded_max = 1024;
+  std::unordered_map<TextId, std::string> folded_;
+};
+
+/// Visits the lists in which the app searches. The first search must not wait for their order.
+template <class Visit>
+void visit_searched_lists(const LibraryItems& items, const Visit& visit) {
+  visit(open_list(items, {.container = Ref::root(), .is_recursive = true}));
+  for (const auto view : {View::artists, View::albums, View::tracks, View::series, View::films,
+                          View::episodes, View::photos, View::clips}) {
+    visit(open_list(items, {Ref(Ref::Table::views, static_cast<Slot>(view))}));
+  }
+}
+
+/// A validated request for a page.
+struct PageRequest {
+  ListChoice choice;
+  std::string cursor_scope;
+  std::optional<std::string> after;  ///< A key, or for a sequence a count of items in decimal.
+  std::uint32_t offset = 0;
+  std::uint32_t limit = 0;
+  bool counts = false;
+};
+
+template <class Query>
+Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
+                                 const std::string& words) {
+  const auto& options = query.options;
+  if (query.limit < 1 || query.limit > limits::page_items_max) {
+    return Error{ErrorCode::value_invalid, "limit must be 1 to 500"};
+  }
+  if (options.sort.size() > sort_keys_max) {
+    return Error{ErrorCode::value_invalid, "a list is sorted by at most 4 fields"};
+  }
+  const auto parent =
+      query.parent.is_zero() ? Result<Ref>(Ref::root()) : items.look_up(query.parent);
+  if (!parent) {
+    return parent.error();
+  }
+  if (items.is_media(parent.value())) {
+    return Error{ErrorCode::value_invalid, "the parent is no container"};
+  }
+  PageRequest request{{parent.value(), options.sort, !words.empty()},
+                      to_text(query.parent).append(sort_name(options.sort)).append(words),
+                      {},
+                      options.offset,
+                      query.limit,
+                      options.counts};
+  if (const auto like = options.like.is_zero() ? parent : items.look_up(options.like); !like) {
+    return like.error();
+  }
+  request.choice.like = options.like;
+  request.choice.seed = options.seed;
+  request.choice.filter = options.filter;
+  if (options.filter != FilmFilter{} && !takes_film_filter(parent.value())) {
+    return Error{
+        ErrorCode::value_invalid,
+        "unwatched, genre and collection narrow only the views films, series and episodes"};
+  }
+  if (words.empty() && (options.with_missing || options.for_export)) {
+    request.choice.missing = options.for_export ? Missing::exported : Missing::shown;
+  }
+  if (!query.cursor.empty()) {
+    const auto position = read_cursor(request.cursor_scope, query.cursor);
+    if (!position) {
+      return position.error();
+    }
+    request.choice.by_track = position.value().front() == 't';
+    request.after = position.value().substr(1);
+  }
+  return request;
+}
+
+std::size_t page_start(const PageRequest& request, const OpenList& list, const Refs& refs) {
+  std::size_t start = request.offset;
+  if (const auto& after = request.after; after && list.is_sequence) {
+    std::from_chars(after->data(), after->data() + after->size(), start);
+  } else if (after) {
+    const auto is_given = [&](Ref ref) { return list.source.key(ref) <= *after; };
+    start = static_cast<std::size_t>(std::partition_point(refs.begin(), refs.end(), is_given) -
+                                     refs.begin());
+  }
+  return std::min(start, refs.size());
+}
+
+ItemsPage empty_page(const LibraryItems& items) {
+  ItemsPage page;
+  page.revision = items.index().revision() + items.view().personal().revision();
+  return page;
+}
+
+ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const OpenList& list,
+                  const Refs& refs) {
+  auto page = empty_page(items);
+  page.total = request.counts ? static_cast<std::uint32_t>(refs.size()) : 0;
+  auto at = page_start(request, list, refs);
+  const auto end = std::min(at + request.limit, refs.size());
+  page.items.reserve(end - at);
+  ItemDescriber describer(items, request.choice.missing == Missing::exported);
+  for (std::size_t bytes = 0; at < end; ++at) {
+    auto item = describer.describe(refs[at]);
+    bytes += encoded_bytes_max(item);
+    if (bytes > limits::list_bytes_max) {
+      break;
+    }
+    page.items.push_back(std::move(item));
+  }
+  if (at < refs.size()) {
+    std::string position(1, list.by_track ? 't' : 'n');
+    position += list.is_sequence ? std::to_string(at) : list.source.key(refs[at - 1]);
+    page.next = make_cursor(request.cursor_scope, position);
+  }
+  return page;
+}
+
+/// What the app's start screen and Subsonic apps ask for first, in the orders that they use.
+std::vector<BrowseItems> opening_lists() {
+  std::vector<BrowseItems> lists;
+  const auto add = [&lists](View view, std::vector<SortKey> sort = {}) {
+    lists.push_back({view_id(view), "", 1, {.sort = std::move(sort)}});
+  };
+  for (const auto view : {View::recent_albums,
+                          View::history,
+                          View::resume,
+                          View::next_up,
+                          View::playlists,
+                          View::photos,
+                          View::albums,
+                          View::artists,
+                          View::album_artists,
+                          View::genres,
+                          View::played_albums,
+                          View::most_played_albums,
+                          View::favourite_albums,
+                          View::rated_albums,
+                          View::tracks,
+                          View::top,
+                          View::films,
+                          View::series,
+                          View::episodes,
+                          View::clips}) {
+    add(view);
+  }
+  add(View::films, {{SortField::added, true}});
+  add(View::series, {{SortField::added, true}});
+  add(View::albums, {{SortField::artist}});
+  add(View::albums, {{SortField::date}});
+  add(View::albums, {{SortField::date, true}});
+  add(View::tracks, {{SortField::date}});
+  lists.push_back({{}, "", 1});
+  return lists;
+}
+
+}  // namespace
+
+bool is_plain_subject(const CatalogueStore& store, const ItemId& item) {
+  constexpr std::array plain{View::tracks, View::songs, View::recent, View::photos, View::queue};
+  return item.is_zero() || store.find(item) != no_slot ||
+         std::ranges::find(plain, item, view_id) != plain.end();
+}
+
+struct CatalogueIndex::State {
+  SearchIndex texts;
+  UntaggedTracks untagged;
+  AmbiguousImages images;
+  ScopeIndex whole{LibraryScope::all()};
+  std::list<ScopeIndex> guests;  ///< The most recently used comes first.
+
+  State() { whole.lists().smart = std::make_shared<SmartLists>(whole, guests); }
+
+  void for_each_scope(const std::function<void(ScopeIndex&)>& visit) {
+    visit(whole);
+    std::ranges::for_each(guests, visit);
+  }
+};
+
+CatalogueIndex::CatalogueIndex() : state_(std::make_unique<State>()) {}
+CatalogueIndex::CatalogueIndex(CatalogueIndex&& other) noexcept = default;
+CatalogueIndex& CatalogueIndex::operator=(CatalogueIndex&& other) noexcept = default;
+CatalogueIndex::~CatalogueIndex() = default;
+
+void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>& changed) {
+  const auto update_scopes = [&](const std::vector<Slot>& slots) {
+    state_->whole.update(store, slots);
+    for (auto& guest : state_->guests) {
+      guest.update(store, slots);
+    }
+  };
+  update_scopes(changed);
+  state_->whole.lists().smart->touch(changed);
+  if (const auto reversed = state_->images.update(store, changed); !reversed.empty()) {
+    update_scopes(reversed);
+  }
+  EntryTexts texts;
+  for (const auto slot : changed) {
+    state_->untagged.update(store, slot);
+    if (store.is_used(slot)) {
+      texts.put(store, slot, state_->texts);
+    } else {
+      state_->texts.erase(slot);
+    }
+  }
+}
+
+void CatalogueIndex::restore(const CatalogueMachine& machine) {
+  state_ = std::make_unique<State>();
+  update(machine.store(), machine.store().slots());
+}
+
+void CatalogueIndex::sort_searched_lists(const CatalogueMachine& machine) {
+  const LibraryView view(machine);
+  visit_searched_lists(items(view), [](const OpenList& list) { static_cast<void>(list.sorted()); });
+}
+
+void CatalogueIndex::save(const CatalogueMachine& machine, ImageStream& image) {
+  sort_searched_lists(machine);
+  transfer(image, state_->texts);
+  state_->whole.save(machine.store(), image);
+  const LibraryView view(machine);
+  visit_searched_lists(items(view), [&image](const OpenList& list) {
+    auto order = list.sorted();
+    transfer(image, order);
+  });
+}
+
+void CatalogueIndex::load(const CatalogueMachine& machine, ImageStream& image) {
+  const auto& store = machine.store();
+  state_ = std::make_unique<State>();
+  transfer(image, state_->texts);
+  state_->whole.load(store, image);
+  if (!image.is_good()) {
+    return;
+  }
+  const auto slots = store.slots();
+  static_cast<void>(state_->images.update(store, slots));
+  for (const auto slot : slots) {
+    state_->untagged.update(store, slot);
+  }
+  const LibraryView view(machine);
+  visit_searched_lists(items(view), [&image](const OpenList& list) {
+    Refs order;
+    transfer(image, order);
+    list.cached->assume_sorted(std::move(order));
+  });
+}
+
+void CatalogueIndex::forget_personal(const AccountId& account) {
+  state_->for_each_scope([prefix = to_text(account)](ScopeIndex& index) {
+    auto& lists = index.lists();
+    for (auto* cache : {&lists.marked, &lists.with_missing, &lists.containers, &lists.searches}) {
+      cache->forget(prefix);
+    }
+  });
+}
+
+void CatalogueIndex::touch_personal(const LibraryView& view, const std::vector<ItemId>& ids) {
+  state_->for_each_scope([&, prefix = to_text(view.account())](ScopeIndex& index) {
+    index.touch_marks(view.store(), *view.known(), prefix, ids);
+  });
+}
+
+void CatalogueIndex::forget_missing() {
+  state_->for_each_scope([](ScopeIndex& index) { index.lists().with_missing.forget({}); });
+}
+
+ScopeIndex& CatalogueIndex::index_of(const LibraryView& view) const {
+  auto budget = WorkBudget::unlimited();
+  return *index_of(view, budget);
+}
+
+ScopeIndex* CatalogueIndex::index_of(const LibraryView& view, WorkBudget& budget) const {
+  if (view.scope().is_all()) {
+    return &state_->whole;
+  }
+  auto& guests = state_->guests;
+  if (const auto found = std::ranges::find(guests, view.scope(), &ScopeIndex::scope);
+      found != guests.end()) {
+    guests.splice(guests.begin(), guests, found);
+  } else {
+    guests.emplace_front(view.scope()).lists().smart = state_->whole.lists().smart;
+  }
+  const bool is_complete = guests.front().catch_up(view.store(), budget);
+  std::size_t entries = 0;
+  for (const auto& guest : guests) {
+    entries += guest.size();
+  }
+  while (guests.size() > guest_scopes_max || (guests.size() > 2 && entries > guest_entries_max)) {
+    entries -= guests.back().size();
+    guests.pop_back();
+  }
+  return is_complete ? &guests.front() : nullptr;
+}
+
+bool CatalogueIndex::prepare_groups(const LibraryView& view, WorkBudget& budget) const {
+  auto* index = index_of(view, budget);
+  return index != nullptr && index->summarise(view.store(), budget);
+}
+
+bool CatalogueIndex::prepare(const ItemId& item, const LibraryView& view,
+                             WorkBudget& budget) const {
+  return is_plain_subject(view.store(), item) ? index_of(view, budget) != nullptr
+                                              : prepare_groups(view, budget);
+}
+
+bool CatalogueIndex::prepare(const BrowseItems& query, const LibraryView& view,
+                             WorkBudget& budget) const {
+  const auto narrowed = view.within(query.within);
+  if ((query.options.only_filters && !prepare(query.parent, view, budget)) ||
+      !prepare(query.options.like, narrowed, budget) || !prepare(query.parent, narrowed, budget)) {
+    return false;
+  }
+  const LibraryItems items(narrowed, index_of(narrowed));
+  const auto request = read_request(items, query, {});
+  return !request || open_list(items, request.value().choice).advance(budget);
+}
+
+bool CatalogueIndex::warm(const LibraryView& view, WorkBudget& budget) const {
+  const auto is_ready = [&](const BrowseItems& query) { return prepare(query, view, budget); };
+  return std::ranges::all_of(opening_lists(), is_ready) &&
+         index_of(view).folders().advance(view.store(), view.scope(), budget);
+}
+
+Result<ItemsPage> CatalogueIndex::browse(const BrowseItems& query, const LibraryView& view) const {
+  const auto narrowed = view.within(query.within);
+  const LibraryItems items(narrowed, index_of(narrowed));
+  const auto request = read_request(items, query, {});
+  if (!request) {
+    return request.error();
+  }
+  const auto list = open_list(items, request.value().choice);
+  const auto files = view.knows_cards()
+                         ? std::nullopt
+                         : files_of_cards(items, request.value().choice.container, list);
+  auto page = page_of(items, request.value(), list, files ? *files : list.sorted());
+  if (query.options.only_filters && narrowed.is_narrowed()) {
+    widen_album_ids(items, {view, index_of(view)}, page);
+  }
+  return page;
+}
+
+Result<ItemsPage> CatalogueIndex::search(const SearchItems& query, const LibraryView& view) const {
+  const auto words = SearchQuery::parse(query.query);
+  if (!words) {
+    return words.error();
+  }
+  const auto narrowed = view.within(query.within);
+  const LibraryItems items(narrowed, index_of(narrowed));
+  const bool ranks = query.options.ranks && query.options.sort.empty();
+  const auto request = read_request(items, query, words.value().canonical() + (ranks ? "\n" : ""));
+  if (!request) {
+    return request.error();
+  }
+  const auto list = open_list(items, request.value().choice);
+  const ListSearch search(items, list, {state_->texts, state_->untagged}, words.value());
+  const auto name = list.name + words.value().canonical() +
+                    (ranks ? '\n' + words.value().rank().phrase() : std::string());
+  const auto cached = items.index().lists().searches.get(name);
+  const auto& found =
+      cached->members({[&] { return ranks ? search.ranked() : search.matches(); }, {}, {}});
+  auto results = list;
+  if (ranks && !list.is_sequence) {
+    results.source.key = [&](Ref ref) {
+      return static_cast<char>(search.place(ref, found.size())) + list.source.key(ref);
+    };
+  }
+  auto page = page_of(items, request.value(), results, found);
+  if (query.options.only_filters && narrowed.is_narrowed()) {
+    widen_album_ids(items, {view, index_of(view)}, page);
+  }
+  return page;
+}
+
+Result<ItemsPage> CatalogueIndex::show(const ShowItem& query, const LibraryView& view) const {
+  const auto narrowed = view.within(query.within);
+  const LibraryItems items(narrowed, index_of(narrowed));
+  const auto file = file_holding(items.store(), query.item);
+  const auto ref = items.look_up(file);
+  if (!ref) {
+    if (const auto picture = find_kept_picture(items.store(), narrowed.scope(), query.item)) {
+      return ItemsPage{{picture->item}, {}};
+    }
+    return file == query.item ? ref.error() : items.look_up(query.item).error();
+  }
+  auto page = empty_page(items);
+  auto item = ItemDescriber(items).describe(ref.value());
+  page.items.push_back(file == query.item ? std::move(item) : motion_item(item));
+  return page;
+}
+
+bool CatalogueIndex::lists(const ItemId& container, const ItemId& item,
+                           const LibraryView& view) const {
+  const LibraryItems items(view, index_of(view));
+  const auto holder = items.find(container);
+  const auto member = items.find(item);
+  if (!holder || !member || items.is_media(*holder)) {
+    return false;
+  }
+  const auto list = open_list(items, {*holder});
+  const auto& members = list.members();
+  return std::find(members.begin(), members.end(), *member) != members.end();
+}
+
+LibraryItems CatalogueIndex::items(const LibraryView& view) const {
+  return {view, index_of(view)};
+}
+
+}  // namespace hearth::home

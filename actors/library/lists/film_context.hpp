@@ -1,0 +1,39 @@
+#pragma once
+
+#include "actors/library/entries/photo_shots.hpp"
+#include "actors/library/lists/library_items.hpp"
+
+#include <map>
+
+namespace hearth::home {
+
+/// FilmDescriber adds to the videos, photos, series and seasons of one answer what belongs to them.
+class FilmDescriber {
+ public:
+  explicit FilmDescriber(const LibraryItems& items) : items_(items), shots_(items.store()) {}
+
+  /// Leaves any other item as it is.
+  void describe(Ref ref, Item& item);
+  /// Whether `item` is an episode or a picture of the series or season `root`, or of its seasons.
+  [[nodiscard]] bool belongs_to(const ItemId& root, const ItemId& item);
+
+ private:
+  struct Pictures {
+    ItemId poster;
+    ItemId backdrop;
+  };
+
+  void describe_film(Slot slot, Item& item) const;
+  void describe_photo(Slot slot, Item& item);
+  void describe_episode(Slot slot, Item& item);
+  void describe_group(Slot slot, Item& item);
+  const Pictures& pictures_of(Slot group);
+  /// Zero for `no_slot` and for a file outside of the scope.
+  [[nodiscard]] ItemId seen_id(Slot file) const;
+
+  const LibraryItems& items_;
+  PhotoShots shots_;
+  std::map<Slot, Pictures> pictures_;  ///< Of series and seasons.
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,166 @@
+#include "actors/library/lists/film_marks.hpp"
+
+#include "actors/library/lists/series_progress.hpp"
+#include "actors/library/lists/whole_film.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <tuple>
+
+namespace hearth::home {
+
+namespace {
+
+/// An id with shared marks, and where the positions that it stores lie in the film.
+struct MarkHolder {
+  ItemId id;
+  std::uint64_t start_ms = 0;
+  std::uint64_t end_ms = std::numeric_limits<std::uint64_t>::max();
+};
+
+std::vector<MarkHolder> holders_of_film(const LibraryItems& items, Slot video) {
+  const auto& store = items.store();
+  std::vector<MarkHolder> holders;
+  for (const auto& version : items.index().cards().versions(video)) {
+    std::uint64_t start_ms = 0;
+    for (const auto part : joined_parts(items, version.front())) {
+      const auto end_ms = start_ms + store.at(part).duration_ms;
+      holders.push_back(start_ms == 0 ? MarkHolder{store.at(part).id}
+                                      : MarkHolder{store.at(part).id, start_ms, end_ms});
+      start_ms = end_ms;
+    }
+  }
+  return holders;
+}
+
+std::vector<MarkHolder> holders_of_group(const LibraryItems& items, Slot group) {
+  const auto& own = items.groups().at(group);
+  std::vector<MarkHolder> holders;
+  if (own.collection != Collection::series && own.collection != Collection::season) {
+    return holders;
+  }
+  for (const auto& [id, episodes] : items.index().cards().former_ids()) {
+    if (items.view().personal().marks().contains(id) && items.groups().find(id) == no_slot &&
+        group_formerly(items, id) == group) {
+      holders.push_back({id});
+    }
+  }
+  if (!holders.empty()) {
+    holders.push_back({own.id});
+  }
+  return holders;
+}
+
+/// Empty, or with `ref` among them. A part that plays by itself has marks of its own.
+std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
+  std::vector<MarkHolder> holders;
+  if (ref.is_entry()) {
+    holders = holders_of_film(items, ref.slot());
+  } else if (ref.is_group()) {
+    holders = holders_of_group(items, ref.slot());
+  }
+  if (holders.size() < 2 || std::ranges::count(holders, items.id(ref), &MarkHolder::id) == 0) {
+    holders.clear();
+  }
+  return holders;
+}
+
+/// The position is the latest one, on the timeline of the whole film.
+PersonalMarks merged_marks(const PersonalData& data, const std::vector<MarkHolder>& holders) {
+  PersonalMarks sum;
+  for (const auto& holder : holders) {
+    const auto found = data.marks().find(holder.id);
+    if (found == data.marks().end()) {
+      continue;
+    }
+    auto own = found->second;
+    own.position_ms += own.position_ms == 0 ? 0 : holder.start_ms;
+    if (std::tie(own.played_at_ms, own.position_ms) > std::tie(sum.played_at_ms, sum.position_ms)) {
+      sum.played_at_ms = own.played_at_ms;
+      sum.position_ms = own.position_ms;
+    }
+    sum.favourite_at_ms = std::max(sum.favourite_at_ms, own.favourite_at_ms);
+    sum.play_count = std::max(sum.play_count, own.play_count);
+    sum.rating = std::max(sum.rating, own.rating);
+    sum.is_rated = sum.is_rated || own.is_rated;
+  }
+  return sum;
+}
+
+PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
+  const bool is_within = marks.position_ms > holder.start_ms && marks.position_ms < holder.end_ms;
+  marks.position_ms = is_within ? marks.position_ms - holder.start_ms : 0;
+  return marks;
+}
+
+/// Turns a change of one item into the marks that it leaves.
+void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
+  const auto id = event.change.item;
+  PersonalData data(PersonalAccount{.marks = {{id, before}}});
+  data.apply(event.change, event.at_ms);
+  event.replaced = {{id, data.marks().contains(id) ? data.marks().at(id) : PersonalMarks{}}};
+  event.change = {.action = PersonalAction::unfavourite, .id = event.change.id};
+}
+
+}  // namespace
+
+Slot group_formerly(const LibraryItems& items, const ItemId& id) {
+  const auto& cards = items.index().cards();
+  const auto found = cards.former_ids().find(id);
+  if (found == cards.former_ids().end()) {
+    return no_slot;
+  }
+  const auto& store = items.store();
+  const auto episode =
+      std::ranges::min(found->second, {}, [&store](Slot slot) { return store.at(slot).id; });
+  const auto season = items.groups().group_of(cards.lead_of(episode));
+  return season == no_slot || store.at(episode).lists->film->facts.keys.former_season == id
+             ? season
+             : series_holding(items.groups(), season);
+}
+
+std::optional<PersonalMarks> shared_marks(const LibraryItems& items, Ref ref) {
+  const auto holders = holders_with(items, ref);
+  if (holders.empty()) {
+    return std::nullopt;
+  }
+  return marks_for_holder(merged_marks(items.view().personal(), holders),
+                          *std::ranges::find(holders, items.id(ref), &MarkHolder::id));
+}
+
+Ref listed_for_marks(const LibraryItems& items, Ref ref) {
+  return ref.is_entry() && items.index().cards().hides(ref.slot()) &&
+                 !holders_with(items, ref).empty()
+             ? Ref(Ref::Table::entries, items.index().cards().lead_of(ref.slot()))
+             : ref;
+}
+
+void spread_marks(PersonalChanged& event, const LibraryItems& items) {
+  const auto holders_of = [&items](const ItemId& id) {
+    const auto ref = id.is_zero() ? std::nullopt : items.find(id);
+    return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
+  };
+  // A position is saved every few seconds, and the latest one counts wherever it is.
+  if (event.replaced.empty() && event.change.action <= PersonalAction::count_play &&
+      !holders_of(event.change.item).empty()) {
+    state_as_marks(event, items.marks(items.find(event.change.item).value()));
+  }
+  std::map<ItemId, PersonalMarks> spread;
+  for (auto [id, marks] : event.replaced) {
+    const auto holders = holders_of(id);
+    spread[id] = marks;
+    if (!holders.empty() && marks.position_ms != 0) {
+      marks.position_ms += std::ranges::find(holders, id, &MarkHolder::id)->start_ms;
+    }
+    for (const auto& holder : holders) {
+      spread[holder.id] = marks_for_holder(marks, holder);
+    }
+  }
+  event.replaced.clear();
+  for (const auto& [id, marks] : spread) {
+    event.replaced.push_back({id, marks});
+  }
+}
+
+}  // namespace hearth::home

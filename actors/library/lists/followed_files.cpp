@@ -1,0 +1,159 @@
+#include "actors/library/lists/followed_files.hpp"
+
+#include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "messages/base/limits.hpp"
+
+#include <map>
+#include <set>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+const std::vector<std::string>& locations_in(const StoredEntry& playlist) {
+  static const std::vector<std::string> none;
+  return playlist.lists ? playlist.lists->playlist : none;
+}
+
+/// What is stored for the file, whichever version of it that describes.
+const Playlist* stored_for(const LibraryView& view, const StoredEntry& playlist) {
+  const auto& all = view.followed_files().playlists();
+  const auto found = all.find(playlist.id);
+  return found == all.end() ? nullptr : &found->second;
+}
+
+bool describes_version(const Playlist* stored, const StoredEntry& playlist) {
+  return stored != nullptr && stored->name == to_text(playlist.version) &&
+         stored->items.size() == locations_in(playlist).size() &&
+         stored->locations.size() == stored->items.size();
+}
+
+/// The entries of an edited file keep their items, unless their path now names a file. An entry
+/// that has never had an item has the hash of its location in place of one.
+Playlist read_anew(const CatalogueStore& store, Slot slot, const Playlist* before) {
+  const auto& file = store.at(slot);
+  std::map<ItemId, ItemId> meant;
+  for (std::size_t i = 0; before != nullptr && i < before->locations.size(); ++i) {
+    meant.emplace(before->locations[i], before->items.at(i));
+  }
+  Playlist playlist{file.id, to_text(file.version)};
+  for (const auto& location : locations_in(file)) {
+    const auto hash = item_id_of(to_text(file.id), location);
+    const auto exact = PlaylistFiles::locate_exactly(store, slot, location);
+    playlist.locations.push_back(hash);
+    playlist.items.push_back(exact != no_slot ? store.at(exact).id
+                                              : meant.try_emplace(hash, hash).first->second);
+  }
+  return playlist;
+}
+
+/// It has only the file's name, because the rest of the path may tell what a caller may not know.
+CatalogueEntry entry_of_location(const ItemId& id, std::string_view location) {
+  CatalogueEntry entry;
+  entry.path = split_path(location).second;
+  entry.path.resize(entry.path.size() <= limits::title_bytes_max ? entry.path.size() : 0);
+  entry.item.id = id;
+  entry.item.kind = ItemKind::audio;
+  entry.item.title = name_stem(entry.path);
+  return entry;
+}
+
+FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* stored) {
+  const auto& store = items.store();
+  const auto& locations = locations_in(store.at(slot));
+  FollowedFile followed{describes_version(stored, store.at(slot)) ? *stored
+                                                                  : read_anew(store, slot, stored)};
+  for (std::size_t i = 0; i < locations.size(); ++i) {
+    auto& id = followed.playlist.items[i];
+    if (store.find(id) != no_slot) {
+      continue;
+    }
+    const auto file =
+        items.index().playlist_files().locate(store, items.view().scope(), slot, locations[i]);
+    if (file != no_slot) {
+      id = store.at(file).id;
+    } else if (!items.find_missing(id)) {
+      id = followed.playlist.locations[i];
+      followed.unknown.push_back(entry_of_location(id, locations[i]));
+    }
+  }
+  return followed;
+}
+
+}  // namespace
+
+std::vector<FollowedFile> changed_playlist_files(const LibraryItems& items) {
+  const auto& store = items.store();
+  const auto& all = items.view().followed_files().playlists();
+  std::vector<Slot> files;
+  std::set<ItemId> ids;
+  for (const auto ref : listed_playlist_files(items)) {
+    if (const auto& file = store.at(ref.slot());
+        !is_smart_file(store, file) && !locations_in(file).empty()) {
+      files.push_back(ref.slot());
+      ids.insert(file.id);
+    }
+  }
+  std::vector<FollowedFile> changed;
+  std::size_t count = 0;
+  std::size_t entries = 0;
+  for (const auto& [id, stored] : all) {
+    if (ids.contains(id)) {
+      ++count;
+      entries += stored.items.size();
+    } else {
+      changed.push_back({Playlist{id}});
+    }
+  }
+  for (const auto slot : files) {
+    const auto* stored = stored_for(items.view(), store.at(slot));
+    const auto size = locations_in(store.at(slot)).size();
+    // The files beyond an account's limits are read by their paths alone.
+    if (stored == nullptr && (count == playlists_max || entries + size > personal_items_max)) {
+      continue;
+    }
+    count += stored == nullptr ? 1 : 0;
+    entries += stored == nullptr ? size : 0;
+    auto followed = follow_file(items, slot, stored);
+    if (stored == nullptr || followed.playlist != *stored || !followed.unknown.empty()) {
+      changed.push_back(std::move(followed));
+    }
+  }
+  return changed;
+}
+
+Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing) {
+  const auto& store = items.store();
+  const auto& scope = items.view().scope();
+  const auto& locations = locations_in(store.at(playlist));
+  const auto* stored = stored_for(items.view(), store.at(playlist));
+  const bool is_followed = describes_version(stored, store.at(playlist));
+  Refs entries;
+  for (std::size_t i = 0; i < locations.size(); ++i) {
+    auto file = is_followed ? store.find(stored->items[i]) : no_slot;
+    if (file != no_slot && !items.index().has({Ref::Table::entries, file})) {
+      file = no_slot;
+    }
+    // A smaller scope may hold a copy of what the entry means in the whole library.
+    if (file == no_slot && (!is_followed || !scope.is_all())) {
+      file = items.index().playlist_files().locate(store, scope, playlist, locations[i]);
+    }
+    if (file != no_slot) {
+      entries.emplace_back(Ref::Table::entries, file);
+    } else if (const auto versions =
+                   is_followed && !scope.is_all() ? items.files_among({stored->items[i]}) : Refs();
+               !versions.empty()) {
+      entries.insert(entries.end(), versions.begin(), versions.end());
+    } else if (with_missing && is_followed &&
+               (scope.is_all() || stored->items[i] != stored->locations[i])) {
+      if (const auto missing = items.find_missing(stored->items[i])) {
+        entries.push_back(*missing);
+      }
+    }
+  }
+  return entries;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,24 @@
+#pragma once
+// How a playlist file follows its songs. The home stores which item each location meant when it
+// was first found, as a playlist of `playlist_files_account`. From then on the entry follows its
+// recording like that of any other playlist.
+
+#include "actors/library/lists/library_items.hpp"
+
+#include <vector>
+
+namespace hearth::home {
+
+struct FollowedFile {
+  Playlist playlist;  ///< Without items: the file is gone, or is no playlist any more.
+  /// Describes the locations that have never matched a file, so that they are listed as missing.
+  std::vector<CatalogueEntry> unknown = {};
+};
+
+/// Returns what is to be stored anew. `items` are those of the whole library.
+[[nodiscard]] std::vector<FollowedFile> changed_playlist_files(const LibraryItems& items);
+
+/// The files of an M3U or PLS file that the caller sees, in order and with repeats.
+[[nodiscard]] Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing);
+
+}  // namespace hearth::home

@@ -1,0 +1,281 @@
+#include "actors/library/lists/heirs.hpp"
+
+#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/library_lists.hpp"
+#include "actors/library/names/film_names.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "actors/library/names/video_roles.hpp"
+#include "actors/library/works/film_work.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// The file whose heirs are sought, in the store that describes it.
+struct FormerFile {
+  const CatalogueStore& store;
+  Slot slot;
+
+  [[nodiscard]] const StoredEntry& entry() const { return store.at(slot); }
+};
+
+/// The work that a scan would make of a missing video today. Earlier releases did not keep an
+/// episode's series and read some names differently, and a series may have been renamed since.
+Work work_read_anew(const FormerFile& former, const CatalogueStore& store,
+                    const LibraryScope& scope) {
+  auto entry = former.store.entry(former.slot);
+  auto facts = entry.item.details.film;
+  const auto folder = identify_video({entry.folder, entry.path}, entry.item);
+  const auto& read = entry.item.details.film;
+  if (read.role != facts.role) {
+    return {};
+  }
+  if (facts.role == VideoRole::film || facts.keys.film == 0) {
+    facts.keys = read.keys;
+  }
+  if (folder.title.empty() || !scope.contains(entry.folder, folder.path)) {
+    return work_of(facts, {facts.series, facts.series_year});
+  }
+  // The episodes that are there know what the folder's NFO file or a lookup calls the series.
+  for (const auto slot : store.below(folder.path)) {
+    const auto& other = store.at(slot);
+    if (film_facts(other).role == VideoRole::episode && store.text(other.folder) == entry.folder &&
+        store.text(other.lists->film->series.path) == folder.path) {
+      return work_of(facts, series_of(store, scope, other));
+    }
+  }
+  return work_of(facts, {folder.title, folder.year});
+}
+
+/// The other parts may be unknown. They are about as long as this one, and the last ends the film.
+std::uint64_t start_of_part(const StoredEntry& part, std::uint64_t film_ms) {
+  const std::uint64_t number = film_facts(part).part;
+  if (number <= 1) {
+    return 0;
+  }
+  const bool is_last = (2 * number + 1) * part.duration_ms > 2 * film_ms;
+  return is_last ? film_ms - std::min(film_ms, part.duration_ms) : (number - 1) * part.duration_ms;
+}
+
+/// The heir among the versions of one card, and the length of its version. The same cut comes
+/// first. What is left of the former file's own version does not stand in for a part.
+std::optional<std::pair<Heir, std::uint64_t>> heir_among(const CatalogueStore& store,
+                                                         std::vector<FilmVersion> versions,
+                                                         const StoredEntry& former) {
+  const auto& facts = film_facts(former);
+  const auto facts_of = [&store](Slot slot) -> const FilmFacts& {
+    return film_facts(store.at(slot));
+  };
+  std::ranges::stable_sort(versions, {}, [&, cut = cut_of(facts.edition)](const auto& each) {
+    return cut_of(facts_of(each.front()).edition) != cut;
+  });
+  for (const auto& version : versions) {
+    std::uint64_t length_ms = 0;
+    for (const auto part : version) {
+      length_ms += store.at(part).duration_ms;
+    }
+    const auto same =
+        std::ranges::find(version, facts.part, [&](Slot slot) { return facts_of(slot).part; });
+    if (same != version.end()) {
+      return std::pair(Heir{store.at(*same).id}, length_ms);
+    }
+    const auto& first = facts_of(version.front());
+    if (first.part == 0 ||
+        (first.part == 1 && (facts.part == 0 || first.keys.version != facts.keys.version))) {
+      return std::pair(Heir{.id = store.at(version.front()).id,
+                            .start_ms = static_cast<std::int64_t>(start_of_part(former, length_ms)),
+                            .is_merged = facts.part != 0},
+                       length_ms);
+    }
+  }
+  return std::nullopt;
+}
+
+std::uint64_t episode_count(const Work& work) {
+  return std::uint64_t{work.last} - work.first + 1;
+}
+
+/// Says where the episodes `held`, which last `length_ms`, lie beside those of the former file.
+/// The episodes in a file are taken to be equally long.
+Heir placed_heir(Heir heir, const Work& held, std::uint64_t length_ms, const Work& former,
+                 std::uint64_t former_ms) {
+  const auto lead = std::int64_t{former.first} - held.first;
+  const auto each_ms =
+      lead > 0 ? length_ms / episode_count(held) : former_ms / episode_count(former);
+  heir.start_ms += lead * static_cast<std::int64_t>(each_ms);
+  if (held.last < former.last) {
+    heir.cut_at_ms = length_ms;
+  }
+  heir.goes_on = held.last > former.last;
+  heir.is_merged = heir.is_merged || heir.goes_on || lead > 0;
+  return heir;
+}
+
+/// The episodes `rest` of the former file as a missing item, which finds its own heirs later.
+CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, const Work& rest) {
+  auto entry = former.store.entry(former.slot);
+  auto& item = entry.item;
+  item.id = item_id_of(to_text(item.id),
+                       "episodes " + std::to_string(rest.first) + '-' + std::to_string(rest.last));
+  item.details.film.episode = rest.first;
+  item.details.film.last_episode = rest.last == rest.first ? 0 : rest.last;
+  item.duration_ms = item.duration_ms / episode_count(whole) * episode_count(rest);
+  item.size = entry.fingerprint = entry.disk.key = 0;  // No file has its bytes.
+  return entry;
+}
+
+std::optional<Succession> succession_of_work(const LibraryItems& items, const FormerFile& former,
+                                             const Work& work) {
+  const auto& cards = items.index().cards();
+  auto works = cards.overlapping(work);
+  std::ranges::stable_sort(works, {}, [&work](const Work& each) {
+    return std::pair(each != work, episode_count(each));
+  });
+  Succession succession{former.entry().duration_ms};
+  const auto add = [&](const Heir& heir, const Work& held, std::uint64_t length_ms) {
+    succession.heirs.push_back(placed_heir(heir, held, length_ms, work, succession.length_ms));
+  };
+  for (std::uint64_t next = work.first; next <= work.last && !works.empty();) {
+    Work rest{work.key, static_cast<std::uint32_t>(next), work.last};
+    const auto held = std::ranges::find_if(
+        works, [next](const Work& each) { return each.first <= next && next <= each.last; });
+    if (held == works.end()) {
+      for (const auto& later : works) {
+        rest.last = later.first > next ? std::min(rest.last, later.first - 1) : rest.last;
+      }
+      const auto& item = succession.awaited.emplace_back(awaited_episodes(former, work, rest)).item;
+      add({item.id}, rest, item.duration_ms);
+    } else if (const auto heir = heir_among(items.store(), cards.files_of(*held), former.entry())) {
+      add(heir->first, *held, heir->second);
+      rest = *held;
+    } else {
+      return std::nullopt;
+    }
+    next = std::uint64_t{rest.last} + 1;
+  }
+  return works.empty() ? std::nullopt : std::optional(std::move(succession));
+}
+
+std::optional<Succession> succession_of_video(const LibraryItems& items, const FormerFile& former,
+                                              bool is_thorough) {
+  // The caller's scope says how its own cards are named, but nothing about a file outside of it.
+  const auto& own = items.view().scope();
+  const auto scope = former.store.is_in(own, former.slot) ? own : LibraryScope::all();
+  const auto& entry = former.entry();
+  const bool is_present = &former.store == &items.store();
+  const bool may_lack_series = film_facts(entry).role == VideoRole::episode &&
+                               entry.lists->film->series.title == TextId::empty;
+  auto succession = is_present || !may_lack_series
+                        ? succession_of_work(items, former, work_of(former.store, scope, entry))
+                        : std::nullopt;
+  if (succession || is_present || !is_thorough) {
+    return succession;
+  }
+  return succession_of_work(items, former, work_read_anew(former, items.store(), scope));
+}
+
+/// Encoders pad each file, so the sum of many differs by more than one file does.
+bool is_like_book_length(std::uint64_t one_ms, std::uint64_t other_ms) {
+  const auto [shorter, longer] = std::minmax(one_ms, other_ms);
+  return shorter != 0 && longer - shorter <= longer / 50;
+}
+
+/// The chapter of a book in one file that was the former file: by its title, or else its number.
+std::optional<Heir> heir_with_chapter(const StoredEntry& book, const StoredEntry& former) {
+  if (!book.lists) {
+    return std::nullopt;
+  }
+  const auto& chapters = book.lists->chapters;
+  std::optional<Heir> heir;
+  for (std::size_t at = 0; at < chapters.size(); ++at) {
+    const bool is_last = at + 1 == chapters.size();
+    const auto start_ms = chapters[at].start_ms;
+    const auto end_ms = is_last ? book.duration_ms : chapters[at + 1].start_ms;
+    const bool has_title = caseless(chapters[at].title) == caseless(former.title());
+    if ((has_title || (!heir && at + 1 == former.track)) &&
+        is_like_book_length(end_ms - std::min(start_ms, end_ms), former.duration_ms)) {
+      heir = Heir{book.id, static_cast<std::int64_t>(start_ms), {}, !is_last, true};
+    }
+  }
+  return heir;
+}
+
+std::optional<Succession> succession_of_book(const LibraryItems& items, const FormerFile& former) {
+  const auto& entry = former.entry();
+  const auto& author =
+      former.store.text(entry.album_artist == TextId::empty ? entry.artist : entry.album_artist);
+  const auto book = items.groups().find(
+      group_id(Collection::album, album_title(former.store, items.view().scope(), entry),
+               main_artist(author)));
+  if (book == no_slot) {
+    return std::nullopt;
+  }
+  const auto list = open_list(items, {Ref(Ref::Table::groups, book)});
+  const auto& files = list.sorted();
+  if (files.size() == 1) {
+    const auto heir = heir_with_chapter(items.store().at(files.front().slot()), entry);
+    return heir ? std::optional(Succession{entry.duration_ms, {*heir}, true}) : std::nullopt;
+  }
+  Succession succession{.length_ms = entry.duration_ms, .is_book = true};
+  std::uint64_t start_ms = 0;
+  for (const auto file : files) {
+    const auto& piece = items.store().at(file.slot());
+    succession.heirs.push_back(
+        {piece.id, -static_cast<std::int64_t>(start_ms),
+         file == files.back() ? std::nullopt : std::optional(piece.duration_ms)});
+    start_ms += piece.duration_ms;
+  }
+  return is_like_book_length(start_ms, entry.duration_ms) ? std::optional(std::move(succession))
+                                                          : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<Succession> find_succession(const LibraryItems& items, const CatalogueStore* known,
+                                          const ItemId& former, bool is_thorough) {
+  const bool is_gone = known != nullptr && items.store().find(former) == no_slot;
+  const auto& store = is_gone ? *known : items.store();
+  const auto slot = store.find(former);
+  if (slot == no_slot) {
+    return std::nullopt;
+  }
+  const auto role = film_facts(store.at(slot)).role;
+  if (role == VideoRole::film || role == VideoRole::episode) {
+    return succession_of_video(items, {store, slot}, is_thorough);
+  }
+  return store.at(slot).is_audiobook ? succession_of_book(items, {store, slot}) : std::nullopt;
+}
+
+bool may_succeed(const StoredEntry& former, const StoredEntry& changed) {
+  const auto& one = film_facts(former);
+  const auto& other = film_facts(changed);
+  return one.role == other.role && one.season == other.season &&
+         one.episode <= std::max(other.episode, other.last_episode) &&
+         other.episode <= std::max(one.episode, one.last_episode);
+}
+
+std::vector<ItemId> with_heirs(const std::vector<ItemId>& entries, const Successions& successions) {
+  std::vector<ItemId> result;
+  bool follows_merged = false;
+  const auto add = [&](const Heir& heir) {
+    if (result.empty() || result.back() != heir.id || !(heir.is_merged || follows_merged)) {
+      result.push_back(heir.id);
+    }
+    follows_merged = heir.is_merged;
+  };
+  for (const auto& id : entries) {
+    if (const auto found = successions.find(id); found != successions.end()) {
+      std::ranges::for_each(found->second.heirs, add);
+    } else {
+      add({id});
+    }
+  }
+  return result;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "actors/library/catalogue/catalogue_log.hpp"
+#include "actors/library/lists/catalogue_index.hpp"
+
+#include <functional>
+#include <iosfwd>
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace hearth::home {
+
+/// Where a home keeps its index between two starts. Without a port, each start builds it.
+struct IndexPort {
+  std::string program = {};  ///< Differs for any two builds. Empty: there is no port.
+  std::function<std::unique_ptr<std::istream>()> read = {};
+  /// Discards what was there. Null: there is no room.
+  std::function<std::unique_ptr<std::ostream>()> write = {};
+};
+
+/// IndexFile saves a start from decoding and indexing the whole catalogue. The file is a cache: it
+/// counts only if it is whole, if this very program wrote it, and if the log leads from it to the
+/// log's rows. See docs/dev/formats/catalogue_rows.md.
+class IndexFile {
+ public:
+  explicit IndexFile(IndexPort port) : port_(std::move(port)) {}
+
+  /// Fills the empty `catalogue` and `index`, and renews a file that was of no use.
+  /// Errors: those of `CatalogueLog::recover`.
+  [[nodiscard]] Result<void> recover(const storage::LogReader& disk, CatalogueLog& log,
+                                     CatalogueMachine& catalogue, CatalogueIndex& index);
+  /// Does nothing if the file is up to date.
+  void save(const CatalogueLog& log, const CatalogueMachine& catalogue, CatalogueIndex& index);
+
+ private:
+  bool load(std::istream& file, CatalogueMachine& catalogue, CatalogueIndex& index);
+
+  IndexPort port_;
+  CatalogueLog::Position saved_;
+};
+
+}  // namespace hearth::home

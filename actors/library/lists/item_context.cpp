@@ -1,0 +1,195 @@
+#include "actors/library/lists/item_context.hpp"
+
+#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/missing_places.hpp"
+#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/library_lists.hpp"
+#include "actors/library/lists/marked_lists.hpp"
+#include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/lists/whole_film.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/limits.hpp"
+#include "messages/home/views.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+namespace hearth::home {
+
+namespace {
+
+/// If the playing entry is hidden, the next visible one takes its place, from its start.
+void describe_queue(const LibraryItems& items, ItemContext& context) {
+  const auto& queue = items.view().personal().queue();
+  context.marks.played_at_ms = queue.changed_at_ms;
+  context.playlist.author = queue.changed_by;
+  if (context.child_count == 0) {
+    return;
+  }
+  const std::vector<ItemId> played(queue.items.begin(), queue.items.begin() + queue.index);
+  context.queue_index = std::min(static_cast<std::uint32_t>(items.files_among(played).size()),
+                                 context.child_count - 1);
+  context.marks.position_ms = items.find(queue.items[queue.index]) ? queue.position_ms : 0;
+}
+
+/// It changes with the library and with the caller's favourites and ratings among the artists.
+/// Unlike a page's revision it outlasts a play, so a gateway can keep what it made of the list.
+ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
+  std::uint64_t taste = 0;
+  for (const auto artist : artists) {
+    if (const auto marks = items.marks(artist); marks.favourite_at_ms != 0 || marks.rating != 0) {
+      taste += stable_hash(stable_hash(id_hash(items.id(artist).view()), marks.favourite_at_ms),
+                           marks.rating);
+    }
+  }
+  return item_version_of(view_id(View::artists), items.index().revision(), 0, taste);
+}
+
+/// A cover or poster beside a file is an item too, with a version of its own.
+std::uint16_t picture_stamp_of(const LibraryView& view, const ItemId& picture) {
+  const auto& store = view.store();
+  const auto file = picture.is_zero() ? no_slot : store.find(picture);
+  if (file == no_slot) {
+    return 0;
+  }
+  const auto& entry = store.at(file);
+  const auto cover = entry.art_path != TextId::empty && has_cover(store, view.scope(), entry)
+                         ? store.find(store.text(entry.folder), store.text(entry.art_path))
+                         : no_slot;
+  const auto& version = store.at(cover == no_slot ? file : cover).version;
+  return static_cast<std::uint16_t>(id_hash(version.view()));
+}
+
+}  // namespace
+
+Item ItemDescriber::describe(Ref ref) {
+  auto item = items_.item(ref);
+  item.context.marks = items_.marks(ref);
+  if (!item.context.marks.is_rated && !with_paths_) {
+    item.context.marks.rating = item.details.rating;
+  }
+  if (item.kind == ItemKind::video || item.id == view_id(View::films)) {
+    item.context.languages = items_.view().personal().languages();
+  }
+  if (ref.is_missing()) {
+    item.context.file_name = name_of(*items_.view().known(), ref.slot());
+    return item;
+  }
+  if (items_.is_media(ref)) {
+    describe_file(ref.slot(), item);
+  } else if (items_.is_folder(ref)) {
+    auto& folders = items_.index().folders();
+    const auto& scope = items_.view().scope();
+    item.context.is_media_folder =
+        item.parent.is_zero() && (!scope.is_all() || items_.store().at(ref.slot()).name().empty());
+    item.context.child_count = folders.child_count(items_.store(), scope, item.id);
+    item.context.picture = id_or_zero(folders.picture(items_.store(), scope, item.id));
+  } else if (ref.is_group()) {
+    describe_group(ref.slot(), item);
+  } else {
+    describe_list(ref, item);
+  }
+  films_.describe(ref, item);
+  item.context.picture_stamp = picture_stamp_of(items_.view(), item.context.picture);
+  if (ref.is_entry() && !items_.is_folder(ref)) {
+    item.context.file_name = name_of(items_.store(), ref.slot());
+  }
+  return item;
+}
+
+/// Only the owner learns where a media folder is, and nobody what lies above their scope.
+std::string ItemDescriber::name_of(const CatalogueStore& store, Slot file) const {
+  if (!with_paths_) {
+    return display_name(store.at(file).name());
+  }
+  const auto& folder = store.text(store.at(file).folder);
+  auto path = store.path(file);
+  if (items_.view().account().is_zero() && items_.view().scope().is_all() && !folder.empty()) {
+    path = join_path(folder, path);
+  }
+  for (const auto& place : items_.view().scope().places()) {
+    if (LibraryScope({place}).contains(folder, path)) {
+      path.erase(0, place.path.rfind('/') + 1);
+      break;
+    }
+  }
+  return shown_path(path.substr(0, limits::path_bytes_max));
+}
+
+void ItemDescriber::describe_file(Slot slot, Item& item) {
+  if (has_picture(items_.store(), items_.view().scope(), items_.store().at(slot))) {
+    item.context.picture = item.id;
+  }
+  if (item.kind == ItemKind::audio) {
+    music_.describe_track(slot, with_paths_, item);
+  }
+  item.details.film.keys = {};
+  if (!with_paths_) {  // An export describes files, by which an import finds them again.
+    describe_whole_film(items_, slot, item);
+  }
+}
+
+void ItemDescriber::describe_group(Slot slot, Item& item) {
+  const auto& group = items_.groups().at(slot);
+  item.context.child_count =
+      static_cast<std::uint32_t>(items_.groups().files(slot).size() + group.albums.size());
+  item.context.picture = id_or_zero(group.picture);
+  if (group.collection == Collection::album) {
+    music_.describe_album(slot, item);
+    if (!with_paths_) {  // An export has each play once, with its track.
+      add_plays_of_tracks(items_, slot, item.context.marks);
+    }
+  } else if (group.collection == Collection::artist) {
+    music_.describe_artist(slot, item);
+  } else if (group.collection == Collection::genre) {
+    std::size_t tracks = 0;
+    for (const auto& [album, link] : group.albums) {
+      tracks += link.tracks;
+    }
+    item.details.tags["tracktotal"] = std::to_string(tracks);
+  }
+  item.context.is_unavailable = items_.store().has_unavailable() && is_unavailable(slot);
+}
+
+void ItemDescriber::describe_list(Ref ref, Item& item) const {
+  const auto list = open_list(items_, {ref});
+  const auto& members = list.members();
+  item.context.child_count = static_cast<std::uint32_t>(members.size());
+  if (item.id == view_id(View::artists)) {
+    item.version = version_of_artists(items_, members);
+  }
+  if (!list.is_sequence) {
+    return;
+  }
+  item.duration_ms = 0;
+  for (const auto member : members) {
+    const auto& entry = items_.store().at(member.slot());
+    item.duration_ms += entry.duration_ms;
+    if (item.context.picture.is_zero() &&
+        has_picture(items_.store(), items_.view().scope(), entry)) {
+      item.context.picture = entry.id;
+    }
+  }
+  if (item.id == view_id(View::queue)) {
+    describe_queue(items_, item.context);
+  } else if (ref.table() != Ref::Table::views) {
+    item.context.playlist = playlist_facts(items_, ref, members);
+  }
+}
+
+/// A group is unavailable if all its files are.
+bool ItemDescriber::is_unavailable(Slot group) const {
+  const auto& store = items_.store();
+  return std::ranges::all_of(items_.groups().files(group),
+                             [&](Slot file) { return store.is_unavailable(file); }) &&
+         std::ranges::all_of(items_.groups().at(group).albums,
+                             [this](const auto& album) { return is_unavailable(album.first); });
+}
+
+ItemId ItemDescriber::id_or_zero(Slot file) const {
+  return file == no_slot ? ItemId{} : items_.store().at(file).id;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "actors/library/indexes/library_view.hpp"
+#include "actors/library/indexes/scope_index.hpp"
+#include "actors/library/indexes/sorted_list.hpp"
+
+#include <optional>
+#include <vector>
+
+namespace hearth::home {
+
+/// LibraryItems translates between ids, refs and items for one caller during one answer.
+class LibraryItems {
+ public:
+  /// `index` is that of the view's scope. Both outlive this object.
+  LibraryItems(const LibraryView& view, ScopeIndex& index) : view_(view), index_(index) {}
+
+  [[nodiscard]] const LibraryView& view() const { return view_; }
+  [[nodiscard]] const CatalogueStore& store() const { return view_.store(); }
+  [[nodiscard]] ScopeIndex& index() const { return index_; }
+  [[nodiscard]] const LibraryGroups& groups() const { return index_.groups(store()); }
+
+  /// Any file or container that the caller may see, except the root.
+  [[nodiscard]] std::optional<Ref> find(const ItemId& id) const;
+  /// Errors: as `LibraryView::look_up`.
+  [[nodiscard]] Result<Ref> look_up(const ItemId& id) const;
+  /// An item that personal data remembers, that is gone, and that the caller could see last.
+  [[nodiscard]] std::optional<Ref> find_missing(const ItemId& id) const;
+  /// The media files among `ids` that the caller may see, in order and with repeats. A film that
+  /// the caller does not see stands for its version that they do, unless it is listed as missing.
+  [[nodiscard]] Refs files_among(const std::vector<ItemId>& ids, bool with_missing = false) const;
+
+  [[nodiscard]] bool is_media(Ref ref) const {
+    return ref.is_entry() && store().at(ref.slot()).is_media();
+  }
+  [[nodiscard]] bool is_folder(Ref ref) const {
+    return ref.is_entry() && store().at(ref.slot()).is_folder();
+  }
+  [[nodiscard]] ItemId id(Ref ref) const;
+  /// The item without its context. Precondition: `ref` is not the root.
+  [[nodiscard]] Item item(Ref ref) const;
+  [[nodiscard]] PersonalMarks marks(Ref ref) const;
+  /// Precondition of both: `ref` is in the table `playlists`.
+  [[nodiscard]] const Playlist& playlist(Ref ref) const;
+  /// Null for one of the caller's own.
+  [[nodiscard]] const ForeignPlaylist* foreign(Ref ref) const;
+
+ private:
+  const LibraryView& view_;
+  ScopeIndex& index_;
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,51 @@
+#pragma once
+// What each container holds, and in which order.
+
+#include "actors/library/indexes/sorted_list.hpp"
+#include "actors/library/lists/library_items.hpp"
+#include "messages/home/list_options.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+/// Which personal lists have their missing items, as `ListOptions` says.
+enum class Missing : std::uint8_t { hidden, shown, exported };
+
+/// Selects a list and its order.
+struct ListChoice {
+  Ref container;
+  std::vector<SortKey> sort = {};
+  bool is_recursive = false;  ///< For a folder or the root: everything below it.
+  /// For a folder: whether it is in track order. Without a value, its content decides.
+  std::optional<bool> by_track = {};
+  Missing missing = Missing::hidden;
+  ItemId like = {};  ///< As in `ListOptions`.
+  std::uint32_t seed = 0;
+  FilmFilter filter = {};
+};
+
+/// A list with its cache entry. It refers to the `LibraryItems` that it was opened with.
+struct OpenList {
+  ListSource source;
+  std::shared_ptr<SortedList> cached;
+  std::string name;  ///< Unique in the scope. That of a personal list starts with the account.
+  bool is_sequence = false;  ///< It may have repeats, so a key does not identify a position.
+  bool by_track = false;
+
+  [[nodiscard]] const Refs& members() const { return cached->members(source); }
+  [[nodiscard]] const Refs& sorted() const { return cached->sorted(source); }
+  [[nodiscard]] bool advance(WorkBudget& budget) const { return cached->advance(source, budget); }
+};
+
+/// Precondition: `choice.container` is no media file.
+[[nodiscard]] OpenList open_list(const LibraryItems& items, const ListChoice& choice);
+
+/// Distinct for each sort order.
+[[nodiscard]] std::string sort_name(const std::vector<SortKey>& sort);
+
+}  // namespace hearth::home

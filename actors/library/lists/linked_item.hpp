@@ -1,0 +1,35 @@
+#pragma once
+
+#include "actors/library/indexes/library_view.hpp"
+#include "actors/library/lists/catalogue_index.hpp"
+#include "messages/home/library_question.hpp"
+
+namespace hearth::home {
+
+/// LinkedItem is the library as the holder of a share link sees it: one item of the owner's and
+/// what that contains, read-only, without its parents and without personal data.
+class LinkedItem {
+ public:
+  /// `owner` is the owner's whole view. `index` must outlive this object.
+  LinkedItem(const CatalogueIndex& index, const LibraryView& owner, const ItemId& root,
+             bool has_all_parts = false);
+
+  /// Answers `BrowseItems`, where the parent zero is the linked item, and `ShowItem`. Errors: those
+  /// of `CatalogueIndex`, and `not_allowed` for any other question.
+  [[nodiscard]] Result<ItemsPage> answer(const LibraryQuestion& question) const;
+  /// Returns the scope in which to open `item`. It is empty if the link does not contain the item.
+  [[nodiscard]] LibraryScope scope_for(const ItemId& item) const;
+  [[nodiscard]] bool knows_cards() const { return view_.knows_cards(); }
+
+ private:
+  [[nodiscard]] bool contains(const ItemId& item) const;
+  [[nodiscard]] Result<ItemsPage> redacted(Result<ItemsPage> page) const;
+
+  const CatalogueIndex& index_;
+  ItemId root_;
+  bool is_folder_;
+  bool has_all_parts_;  ///< See `Grant::has_all_parts`.
+  LibraryView view_;    ///< For a folder it is narrowed to that folder.
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "actors/library/indexes/search_index.hpp"
+#include "actors/library/indexes/untagged_tracks.hpp"
+#include "actors/library/lists/library_lists.hpp"
+
+#include <cstddef>
+#include <cstdint>
+
+namespace hearth::home {
+
+/// ListSearch finds the members of one list that match one query. It refers to its arguments.
+class ListSearch {
+ public:
+  struct Texts {
+    const SearchIndex& entries;
+    const UntaggedTracks& untagged;
+  };
+
+  ListSearch(const LibraryItems& items, const OpenList& list, const Texts& texts,
+             const SearchQuery& query)
+      : items_(items), list_(list), texts_(texts), query_(query) {}
+
+  /// In the order of the list.
+  [[nodiscard]] Refs matches() const { return ordered(false); }
+  /// The best first, and equals in the order of the list. If nothing in the whole scope matches,
+  /// these are the members that resemble the query.
+  [[nodiscard]] Refs ranked() const;
+  /// The first byte of the sort key of one of the `count` results of `ranked`.
+  [[nodiscard]] std::uint8_t place(Ref ref, std::size_t count) const;
+
+ private:
+  [[nodiscard]] Refs ordered(bool forgives) const;
+  [[nodiscard]] bool scope_has_match() const;
+
+  const LibraryItems& items_;
+  const OpenList& list_;
+  Texts texts_;
+  const SearchQuery& query_;
+};
+
+}  // namespace hearth::home

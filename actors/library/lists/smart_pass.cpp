@@ -1,0 +1,199 @@
+#include "actors/library/lists/smart_pass.hpp"
+
+#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/lists/library_items.hpp"
+#include "actors/library/names/text_folding.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <limits>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// SQL's LIKE: "%" stands for any text, and "_" for one character.
+bool is_like_pattern(std::string_view text, std::string_view pattern) {
+  std::size_t at = 0;
+  std::size_t next = 0;
+  std::optional<std::pair<std::size_t, std::size_t>> retry;  // Both places after the last "%".
+  while (at < text.size()) {
+    const char wanted = next < pattern.size() ? pattern[next++] : '\0';
+    if (wanted == '%') {
+      retry.emplace(at, next);
+    } else if (wanted == '_' || wanted == text[at]) {
+      ++at;
+      while (wanted == '_' && at < text.size() && is_utf8_tail(text[at])) {
+        ++at;
+      }
+    } else if (retry) {
+      at = ++retry->first;
+      next = retry->second;
+    } else {
+      return false;
+    }
+  }
+  return pattern.find_first_not_of('%', next) == std::string_view::npos;
+}
+
+bool fits_text_rule(const SmartRule& rule, std::string_view value) {
+  switch (rule.test) {
+    case SmartTest::contains: return value.find(rule.text) != std::string_view::npos;
+    case SmartTest::starts_with: return value.starts_with(rule.text);
+    case SmartTest::ends_with: return value.ends_with(rule.text);
+    case SmartTest::like: return is_like_pattern(value, rule.text);
+    case SmartTest::is_present:
+      return !value.empty() && value != "[unknown album]" && value != "[unknown artist]";
+    default: return value == rule.text;
+  }
+}
+
+std::uint64_t seed_of_day(WallTime time) {
+  return stable_hash(
+      std::to_string(std::chrono::floor<std::chrono::days>(time).time_since_epoch().count()));
+}
+
+}  // namespace
+
+SmartPass::SmartPass(const SmartRules& rules, const ItemId& playlist, WallTime now, Slot slot_count,
+                     IsNamed is_named)
+    : rules_(rules),
+      is_named_(std::move(is_named)),
+      now_ms_(static_cast<double>(now.time_since_epoch().count())),
+      seed_(id_hash(playlist.view()) ^ seed_of_day(now)),
+      kept_max_(rules.offset +
+                (share_of(0) == SIZE_MAX ? playlist_items_max : share_of(slot_count))),
+      folded_(rules.fields.size()) {}
+
+std::optional<SmartResult> SmartPass::advance(const LibraryItems& items, WorkBudget& budget) {
+  const auto& store = items.store();
+  const auto source = items.index().entries(
+      store, [&store](Slot slot) { return store.at(slot).kind == ItemKind::audio; });
+  result_.members.resize(store.slot_count());
+  for (; !has_read_all_ && next_ < store.slot_count() && budget.has_room(); ++next_) {
+    budget.spend(1 + rules_.fields.size() + rules_.conditions / 16);
+    if (const SmartSong song{items, next_, rules_.defaults, seed_, groups_};
+        source.contains({Ref::Table::entries, next_}) && passes(rules_.root, song)) {
+      budget.spend(1 + 2 * rules_.sort.size());
+      offer(song, source);
+    }
+  }
+  has_read_all_ = has_read_all_ || next_ >= store.slot_count();
+  for (; has_read_all_ && !first_.empty() && budget.has_room(); budget.spend(2)) {
+    take_last();
+  }
+  if (!has_read_all_ || !first_.empty()) {
+    return std::nullopt;
+  }
+  std::ranges::reverse(result_.songs);
+  return std::move(result_);
+}
+
+bool SmartPass::passes(const SmartRule& rule, const SmartSong& song) {
+  const auto part_passes = [&](const SmartRule& part) { return passes(part, song); };
+  switch (rule.test) {
+    case SmartTest::all: return std::ranges::all_of(rule.parts, part_passes);
+    case SmartTest::any: return std::ranges::any_of(rule.parts, part_passes);
+    case SmartTest::in_playlist: return is_named_(rule.index, song.slot) != rule.is_negated;
+    case SmartTest::between:
+    case SmartTest::in_last: return passes_number(rule, song);
+    default: break;
+  }
+  if (rule.test == SmartTest::is_present && rules_.fields[rule.index].type != SmartType::text) {
+    return passes_number(rule, song);
+  }
+  // A tag with several values passes if it does as a whole, or if one of its values does.
+  const auto fits = [&rule](const std::string& value) { return fits_text_rule(rule, value); };
+  return std::ranges::any_of(folded(rule.index, song), fits) != rule.is_negated;
+}
+
+bool SmartPass::passes_number(const SmartRule& rule, const SmartSong& song) const {
+  const auto& field = rules_.fields[rule.index];
+  const bool is_navidromes = rules_.defaults == SmartDefaults::navidrome;
+  auto value = song.number(field);
+  if (rule.test == SmartTest::is_present) {
+    return (value && (*value != 0 || field.tag.starts_with("replaygain"))) != rule.is_negated;
+  }
+  if (rule.test == SmartTest::in_last) {
+    const auto start = now_ms_ - rule.low;
+    const auto after_day = std::floor(start / smart_day_ms) * smart_day_ms + 3;
+    return (value && *value >= (is_navidromes ? after_day : start)) != rule.is_negated;
+  }
+  // In Navidrome, an absent date tag is an empty text, and any other absent value fails each test.
+  if (!value && is_navidromes && field.source == SmartSource::tag &&
+      field.type == SmartType::date) {
+    value = std::numeric_limits<double>::lowest();
+  }
+  if (!value) {
+    return rule.is_negated && !is_navidromes;
+  }
+  return (*value >= rule.low && *value <= rule.high) != rule.is_negated;
+}
+
+const std::vector<std::string>& SmartPass::folded(std::size_t field, const SmartSong& song) {
+  auto& last = folded_[field];
+  if (std::exchange(last.slot, song.slot) == song.slot) {
+    return last.values;
+  }
+  auto text = song.text(rules_.fields[field]);
+  if (const auto names = song.names(rules_.fields[field]);
+      last.values.empty() || last.text != text || last.names != names) {
+    last.text = std::move(text);
+    last.names = names;
+    last.values.assign(1, fold_letters(last.text));
+    for (const auto value : smart_values_in(rules_.fields[field], last.text, names)) {
+      if (value != last.text) {
+        last.values.push_back(fold_letters(value));
+      }
+    }
+  }
+  return last.values;
+}
+
+/// Paths break ties.
+void SmartPass::offer(const SmartSong& song, const ListSource& source) {
+  ++matches_;
+  result_.members[song.slot] = share_of(0) == SIZE_MAX;  // `take_last` decides on the others.
+  std::string key;
+  for (const auto& [field, is_descending] : rules_.sort) {
+    auto bytes = song.key(field);
+    if (is_descending) {
+      std::ranges::transform(bytes, bytes.begin(), [](char c) { return static_cast<char>(~c); });
+    }
+    key += bytes;
+  }
+  if (first_.size() == kept_max_ && key > first_.front().key) {
+    return;
+  }
+  first_.push_back({key + source.key({Ref::Table::entries, song.slot}),
+                    song.items.store().at(song.slot).id, song.slot});
+  std::ranges::push_heap(first_, {}, &Candidate::key);
+  if (first_.size() > kept_max_) {
+    std::ranges::pop_heap(first_, {}, &Candidate::key);
+    first_.pop_back();
+  }
+}
+
+/// How many of so many songs the playlist has, or `SIZE_MAX` without a limit.
+std::size_t SmartPass::share_of(std::size_t matches) const {
+  if (rules_.limit != 0) {
+    return rules_.limit;
+  }
+  return rules_.limit_percent == 0 ? SIZE_MAX
+                                   : std::max<std::size_t>(matches * rules_.limit_percent / 100, 1);
+}
+
+void SmartPass::take_last() {
+  std::ranges::pop_heap(first_, {}, &Candidate::key);
+  const auto place = first_.size() - 1;
+  const bool is_member = place >= rules_.offset && place - rules_.offset < share_of(matches_);
+  result_.members[first_.back().slot] = is_member;
+  if (is_member && place - rules_.offset < playlist_items_max) {
+    result_.songs.push_back(first_.back().id);
+  }
+  first_.pop_back();
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,76 @@
+#pragma once
+
+#include "actors/library/entries/work_budget.hpp"
+#include "actors/library/indexes/sorted_list.hpp"
+#include "actors/library/lists/smart_song.hpp"
+#include "actors/library/marks/smart_rules.hpp"
+#include "messages/base/types.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+struct SmartResult {
+  std::vector<ItemId> songs;  ///< The first `playlist_items_max`, in their order.
+  std::vector<bool> members;  ///< All of them, by slot, for the rules that name the playlist.
+
+  [[nodiscard]] bool has(Slot slot) const { return slot < members.size() && members[slot]; }
+};
+
+/// SmartPass applies rules to the songs of a library, in steps between which the library may
+/// change. `rules` outlives it.
+class SmartPass {
+ public:
+  /// Says whether the playlists of one of `SmartRules::references` have the song.
+  using IsNamed = std::function<bool(std::size_t reference, Slot song)>;
+
+  SmartPass(const SmartRules& rules, const ItemId& playlist, WallTime now, Slot slot_count,
+            IsNamed is_named);
+
+  /// Does a step in the library of the rules' author. Returns the result with the last step.
+  [[nodiscard]] std::optional<SmartResult> advance(const LibraryItems& items, WorkBudget& budget);
+
+ private:
+  /// The folded values that a text field had last. Folding is the main cost, and neighbouring files
+  /// mostly share their tags.
+  struct FoldedField {
+    Slot slot = no_slot;
+    std::string text;
+    std::string names;
+    std::vector<std::string> values;  ///< The whole text comes first.
+  };
+
+  struct Candidate {
+    std::string key;
+    ItemId id;
+    Slot slot = no_slot;
+  };
+
+  [[nodiscard]] bool passes(const SmartRule& rule, const SmartSong& song);
+  [[nodiscard]] bool passes_number(const SmartRule& rule, const SmartSong& song) const;
+  [[nodiscard]] const std::vector<std::string>& folded(std::size_t field, const SmartSong& song);
+  void offer(const SmartSong& song, const ListSource& source);
+  [[nodiscard]] std::size_t share_of(std::size_t matches) const;
+  void take_last();
+
+  const SmartRules& rules_;
+  IsNamed is_named_;
+  double now_ms_;
+  std::uint64_t seed_;  ///< A random order lasts for a day, so that pages and syncs agree.
+  std::size_t kept_max_;
+  Slot next_ = 0;
+  bool has_read_all_ = false;
+  std::size_t matches_ = 0;
+  std::vector<Candidate> first_;  ///< A heap whose top is the last of the first songs.
+  std::vector<FoldedField> folded_;
+  std::map<ItemId, SmartTotals> groups_;
+  SmartResult result_;
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,108 @@
+#include "actors/library/marks/personal_budget.hpp"
+
+#include "messages/base/limits.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr std::size_t budget_mark_bytes = 64;
+constexpr std::size_t budget_entry_bytes = ItemId::size;
+// The longest name and a full queue are paid in advance, so that renaming and playing always work.
+constexpr std::size_t budget_playlist_bytes = 64 + limits::name_bytes_max;
+constexpr std::size_t budget_queue_bytes = playlist_items_max * budget_entry_bytes;
+
+std::size_t stored_personal_bytes(const PersonalData& data, const CatalogueStore& known) {
+  auto bytes = budget_queue_bytes + data.marks().size() * budget_mark_bytes;
+  for (const auto& [id, playlist] : data.playlists()) {
+    bytes += budget_playlist_bytes + playlist.items.size() * budget_entry_bytes +
+             playlist.comment.size() + playlist.rules.size();
+  }
+  // Only an imported file has no media folder. The library has written the other descriptions.
+  std::vector<Slot> imported;
+  for (const auto& id : data.referenced()) {
+    if (const auto slot = known.find(id);
+        slot != no_slot && !known.at(slot).is_folder() && known.at(slot).folder == TextId::empty) {
+      imported.push_back(slot);
+    }
+  }
+  return bytes + description_bytes(known, imported);
+}
+
+}  // namespace
+
+Result<PersonalBudget::Count> PersonalBudget::charge(const AccountId& account, std::size_t bytes,
+                                                     const PersonalData& data,
+                                                     const CatalogueStore& known) {
+  if (bytes == 0) {
+    return Count::running;
+  }
+  const auto sum = sums_.find(account);
+  const bool is_running = sum != sums_.end() && sum->second + bytes <= personal_bytes_max;
+  if (is_running) {
+    sum->second += bytes;
+    return Count::running;
+  }
+  if (stored_personal_bytes(data, known) + bytes > personal_bytes_max) {
+    return Error{ErrorCode::value_invalid,
+                 "a person's data takes at most 64 MiB at a home: delete playlists or missing "
+                 "favourites, or ask the owner to erase it"};
+  }
+  return Count::stale;
+}
+
+void PersonalBudget::recount(const AccountId& account, const PersonalData& data,
+                             const CatalogueStore& known) {
+  sums_.insert_or_assign(account, stored_personal_bytes(data, known));
+}
+
+std::size_t added_bytes(const PersonalChanged& event, const PersonalData& data) {
+  const auto& change = event.change;
+  std::set<ItemId> marked;
+  for (const auto& [item, marks] : event.replaced.empty() ? event.imported : event.replaced) {
+    if (marks != PersonalMarks{}) {
+      marked.insert(item);
+    }
+  }
+  if (is_mark(change) && change.action != PersonalAction::unfavourite) {
+    marked.insert(change.item);
+  }
+  std::erase_if(marked, [&data](const ItemId& id) { return data.marks().contains(id); });
+  const auto bytes = marked.size() * budget_mark_bytes + change.edit.comment.value_or("").size() +
+                     change.edit.rules.value_or("").size();
+  const auto entries = change.items.size();
+  switch (change.action) {
+    case PersonalAction::create_playlist:
+      return bytes + budget_playlist_bytes + entries * budget_entry_bytes;
+    case PersonalAction::extend_playlist: return bytes + entries * budget_entry_bytes;
+    case PersonalAction::replace_playlist: {
+      const auto before = data.playlists().find(change.item);
+      const auto kept = before == data.playlists().end() ? 0 : before->second.items.size();
+      return bytes + (entries - std::min(entries, kept)) * budget_entry_bytes;
+    }
+    default: return bytes;
+  }
+}
+
+std::size_t description_bytes(const CatalogueStore& store, const std::vector<Slot>& slots) {
+  std::size_t bytes = 0;
+  for (const auto slot : slots) {
+    const auto& entry = store.at(slot);
+    bytes += entry.name().size() + entry.title().size() + entry.own_tags().size();
+    for (const auto text :
+         {entry.directory, entry.artist, entry.album, entry.album_artist, entry.genre, entry.mime,
+          entry.extension, entry.container, entry.audio_codec, entry.video_codec}) {
+      bytes += store.text(text).size();
+    }
+    const auto parts = store.tag_parts(entry);
+    for (std::size_t at = 0; at < parts.size(); ++at) {
+      bytes += store.text(parts[at]).size();
+    }
+  }
+  return bytes;
+}
+
+}  // namespace hearth::home

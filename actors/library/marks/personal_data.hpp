@@ -1,0 +1,75 @@
+#pragma once
+
+#include "actors/library/marks/change_stamps.hpp"
+#include "messages/base/result.hpp"
+#include "messages/home/personal_events.hpp"
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+namespace hearth::home {
+
+/// PersonalData holds one account's playlists, marks and queue. It stores ids and does not know
+/// which of them the account may see: that is decided when they are listed.
+class PersonalData {
+ public:
+  PersonalData() = default;
+  explicit PersonalData(PersonalAccount stored);
+
+  /// Whether `change` is one of the latest changes or plays that were applied.
+  [[nodiscard]] bool has_applied(const ChangePersonal& change) const;
+  /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
+  [[nodiscard]] Result<void> check(const ChangePersonal& change) const;
+  [[nodiscard]] Result<void> check(const PersonalChanged& event) const;
+  /// Precondition: `check` has passed. Relinks need none.
+  void apply(const ChangePersonal& change, std::int64_t at_ms);
+  void apply(const PersonalChanged& event);
+  [[nodiscard]] bool is_empty() const;
+  /// The ids that have marks or are in a playlist, sorted.
+  [[nodiscard]] std::vector<ItemId> referenced() const;
+  [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;
+
+  [[nodiscard]] const std::map<ItemId, PersonalMarks>& marks() const { return marks_; }
+  [[nodiscard]] const std::map<ItemId, Playlist>& playlists() const { return playlists_; }
+  [[nodiscard]] const PlayQueue& queue() const { return queue_; }
+  [[nodiscard]] const Languages& languages() const { return languages_; }
+  [[nodiscard]] const ChangeStamps& stamps() const { return stamps_; }
+  /// The number of changes so far, except positions, which change all the time during playback.
+  [[nodiscard]] std::uint64_t revision() const { return revision_; }
+  /// The `revision` after the last change of what the rules of smart playlists can read.
+  [[nodiscard]] std::uint64_t taste_revision() const { return taste_revision_; }
+
+ private:
+  [[nodiscard]] Result<void> check_playlist(const ChangePersonal& change) const;
+  void remember(const ChangeId& id);
+  void count_play(const ChangePersonal& change, std::int64_t at_ms);
+  void relink(const std::vector<Relink>& relinks);
+
+  std::map<ItemId, PersonalMarks> marks_;
+  std::map<ItemId, Playlist> playlists_;
+  PlayQueue queue_;
+  Languages languages_;
+  std::vector<ChangeId> recent_changes_;
+  ChangeStamps stamps_;
+  std::uint64_t revision_ = 0;
+  std::uint64_t taste_revision_ = 0;
+};
+
+/// The item, playlist or queue that `change` is about. A new playlist's id is a hash, so that a
+/// caller cannot choose the id of something else.
+[[nodiscard]] ItemId subject_of(const ChangePersonal& change);
+/// Whether `change` alters the marks of an item, and not a playlist or the queue.
+[[nodiscard]] bool is_mark(const ChangePersonal& change);
+[[nodiscard]] bool is_import(const ChangePersonal& change);
+
+/// The earlier favourite, the later position and the present rating count. The caller decides on
+/// the play count.
+void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t play_count);
+
+/// Error: `value_invalid`.
+[[nodiscard]] Result<void> check_edit(const PlaylistEdit& edit);
+[[nodiscard]] Result<void> check_rating(std::uint32_t stars);
+[[nodiscard]] Result<void> check_languages(const Languages& languages);
+
+}  // namespace hearth::home

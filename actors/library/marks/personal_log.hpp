@@ -1,0 +1,38 @@
+#pragma once
+
+#include "actors/library/marks/personal_data.hpp"
+#include "storage/event_log.hpp"
+
+#include <cstddef>
+#include <map>
+#include <vector>
+
+namespace hearth::home {
+
+/// PersonalLog keeps the `PersonalData` of every account in the stream "personal". The owner's
+/// account is zero, so its data carries over when a standalone home joins a cluster.
+class PersonalLog {
+ public:
+  static constexpr storage::StreamId stream{3};
+
+  /// Errors: those of the log and of the codecs.
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  [[nodiscard]] const PersonalData& of(const AccountId& account) const;
+  [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const { return accounts_; }
+  /// Applies a change. Precondition: as for `PersonalData::apply`.
+  void add(const PersonalChanged& event);
+  /// Returns what makes the changes since the last call durable.
+  [[nodiscard]] storage::Append take_append();
+
+ private:
+  void add_snapshot(storage::Append& append);
+
+  std::map<AccountId, PersonalData> accounts_;
+  std::vector<Bytes> unwritten_;
+  storage::Sequence sequence_ = 0;
+  storage::Sequence snapshot_at_ = 0;
+  std::size_t bytes_since_snapshot_ = 0;
+  bool holds_erased_ = false;  ///< The log has records of data that has been erased since.
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,202 @@
+#include "actors/library/names/episode_paths.hpp"
+
+#include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/stable_hash.hpp"
+
+#include <algorithm>
+#include <string>
+
+namespace hearth::home {
+
+namespace {
+
+struct SeasonFolder {
+  SeasonName name;
+  std::size_t above = 0;
+};
+
+/// In the folder of a series, a season's folder may be further up, and may have only a number.
+std::optional<SeasonFolder> season_folder_of(const VideoPath& path) {
+  static const NamePattern number(R"(^(?:\d\d?|(?:19|20)\d\d)$)");
+  for (auto above = path.discs; above <= std::max(path.discs, path.series.value_or(0)); ++above) {
+    const auto& folder = path.folder(above);
+    if (const auto season = read_season_name(folder.name)) {
+      return SeasonFolder{*season, above};
+    }
+    if (above + 1 == path.series) {
+      if (const auto found = number.find(folder.name)) {
+        return SeasonFolder{{{}, found->number(0)}, above};
+      }
+      if (folder.shelf == Shelf::films) {
+        return SeasonFolder{{}, above};
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+/// The title of a series such as "24" or "The 100" is not the episode's number.
+std::string_view without_series_title(std::string_view name, const NamedFolder& series) {
+  const auto title = read_series_name(series.name).title;
+  if (title.find_first_of("0123456789") == std::string::npos) {
+    return name;
+  }
+  const auto start = name.starts_with('[') ? name.find(']') + 1 : 0;
+  for (auto end = name.find_first_of(" ._", start); end != std::string_view::npos;
+       end = name.find_first_of(" ._", end + 1)) {
+    if (is_same_title(name.substr(start, end - start), title)) {
+      return name.substr(end);
+    }
+  }
+  return name;
+}
+
+/// Reads "Episode 2" and the like, where no folder says that the video belongs to a series.
+std::optional<EpisodeName> episode_outside_series(const VideoPath& path) {
+  const auto& folder = path.folder(path.discs);
+  if (path.film.year == 0 && folder.shelf == Shelf::none) {
+    const bool is_shelved = path.folder(path.discs + 1).shelf == Shelf::series;
+    auto read = read_episode_number(path.name, is_shelved);
+    if (read && (is_shelved || read->series.title.empty() ||
+                 is_same_title(read->series.title, read_series_name(folder.name).title))) {
+      return read;
+    }
+  }
+  const bool may_be_daily =
+      path.shelf() == Shelf::series || (path.shelf() == Shelf::none && path.film.is_release);
+  const auto daily = may_be_daily ? read_episode_day(path.name) : std::nullopt;
+  return daily && !daily->series.title.empty() && path.film.year == 0 ? daily : std::nullopt;
+}
+
+/// The folder that is named after the series, given what the video's own name calls the series.
+SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
+  const auto season = season_folder_of(path);
+  const auto above = season ? season->above + 1 : path.discs;
+  const auto described = [&path](std::size_t which) {
+    const auto name = read_series_name(path.folder(which).name);
+    return SeriesFolder{std::string(path.folder(which).path), name.title, name.year};
+  };
+  const auto& folder = path.folder(above);
+  const bool is_plain_season = season && season->name.series.title.empty();
+  const bool is_named_so = is_same_title(own.title, described(above).title) ||
+                           (is_plain_season && folder.shelf == Shelf::none && !folder.path.empty());
+  if (path.series && !read_season_name(path.folder(*path.series).name) &&
+      !read_episode_name(path.folder(*path.series).name)) {
+    // "TV/Kids/Show/Season 1" has its series further down, and "TV/Show/Show.720p" has not.
+    const bool is_further_down =
+        above < *path.series && is_named_so && folder.shelf == Shelf::none &&
+        !read_film_name(folder.name).is_release &&
+        !is_same_title(described(above).title, described(*path.series).title);
+    return described(is_further_down ? above : *path.series);
+  }
+  if ((!is_named_so && !own.title.empty()) || read_episode_name(folder.name) ||
+      (folder.shelf != Shelf::none && folder.shelf != Shelf::extras)) {
+    return {};
+  }
+  return described(above);
+}
+
+/// Two files with the same numbers are one episode, unless their names leave a doubt. A wrong
+/// merge would hide an episode.
+CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, const EpisodeName& read,
+                      const SeriesFolder& series) {
+  if (read.episode == 0 && read.variant.empty()) {
+    return {};
+  }
+  const bool states_season = read_episode_name(path.name).value_or(EpisodeName{}).season ||
+                             (read.episode == 0 && path.discs == 0);
+  const auto place = states_season ? std::string_view() : path.folder().path;
+  auto film = stable_hash(read.episode == 0 ? read.title : read.variant, stable_hash(place));
+  if (!states_season || !is_related_title(read.series.title, series.title)) {
+    film = title_hash(read.series.title, film);
+  }
+  return {film | 1U, stable_hash(without_part_numbers(evidence.path))};
+}
+
+}  // namespace
+
+std::optional<EpisodeName> episode_by_path(const VideoPath& path, const VideoEvidence& evidence) {
+  const auto& folder = path.folder(path.discs);
+  const auto season = season_folder_of(path);
+  const auto& above = path.folder(season ? season->above + 1 : path.series.value_or(path.discs));
+  const bool is_season =
+      season && (season->name.season != 0 || read_film_name(above.name).year != 0 ||
+                 path.shelf() == Shelf::series || folder.name.find('0') != std::string::npos);
+  const bool is_in_series = path.is_episode || (is_season && path.shelf() != Shelf::family);
+  auto read = read_episode_name(path.name);
+  if (!read && path.film.year == 0 && evidence.is_alone) {
+    read = read_episode_name(folder.name);  // Downloads often have a random name.
+  }
+  if (!read && !is_in_series) {
+    read = episode_outside_series(path);
+  } else if (!read) {
+    const auto name = without_series_title(path.name, above);
+    read = read_episode_number(name, true);
+    read = read ? read : read_episode_day(name);
+  }
+  if (!read && is_in_series) {
+    const bool is_tidied = path.film.is_understood() && !time_in_name(path.name);
+    read = EpisodeName{.title = is_tidied ? path.film.title : path.name};
+    if (path.film.year != 0 && !season) {
+      read->season = 0;  // A film among episodes is a special.
+    }
+  }
+  if (read && season && (!read->season || read->episode == 0)) {
+    const auto number = season->name.season;
+    read->season = read->season && read->variant.empty() ? read->season : number;
+    if (number != 0 && read->episode / 100 == number && read->episode % 100 != 0) {
+      read->episode %= 100;  // "102" is the second episode of season 1.
+      read->last_episode %= 100;
+    }
+  }
+  return read;
+}
+
+SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evidence,
+                                 const EpisodeName& read, Item& video) {
+  auto& facts = video.details.film;
+  const auto stated = evidence.nfo ? evidence.nfo->details.film : facts;
+  const bool takes_stated = read.episode == 0 && stated.episode != 0;
+  facts.season = takes_stated ? stated.season : read.season.value_or(1);
+  facts.episode = takes_stated ? stated.episode : read.episode;
+  facts.last_episode = std::max(read.last_episode, stated.last_episode);
+  facts.part = read.part;
+  if (facts.season == 0) {
+    facts.before_season = stated.before_season;
+    facts.before_episode = stated.before_episode;
+  }
+  // Tags often repeat the name of the release.
+  if (!read.title.empty() && (read.episode != 0 || !read.variant.empty() || video.title.empty())) {
+    video.title = read.title;
+  } else if (video.title.empty() || read_episode_name(video.title) ||
+             read_film_name(video.title).is_release) {
+    video.title =
+        facts.episode == 0 ? path.name : "Episode " + std::to_string(facts.episode) + read.variant;
+  }
+  const auto season = read_season_name(path.folder().name);
+  auto own = season && !season->series.title.empty() ? season->series : read.series;
+  if (const auto release =
+          own.title.empty() ? read_episode_name(path.folder().name) : std::nullopt) {
+    own = release->series;
+  }
+  auto folder = series_folder_of(path, own.title.empty() ? FilmName{stated.series} : own);
+  if (!stated.series.empty()) {
+    own.title = stated.series;
+  }
+  if (own.title.empty() && path.folder().shelf == Shelf::series) {
+    own = read.episode == 0 && read.variant.empty() ? read_series_name(path.name) : own;
+  }
+  facts.series = own.title.empty() ? read_series_name(path.folder().name).title : own.title;
+  facts.series_year = own.year;
+  facts.keys = episode_keys(path, evidence, read, folder);
+  if (const auto& nfo = evidence.series_nfo) {
+    const auto name = read_series_name(path.folder(path.series.value_or(0)).name);
+    folder = *nfo;
+    folder.title = nfo->title.empty() ? name.title : read_film_name(nfo->title).title;
+    folder.year = nfo->year == 0 ? name.year : nfo->year;
+  }
+  return folder;
+}
+
+}  // namespace hearth::home

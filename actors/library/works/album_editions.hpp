@@ -1,0 +1,23 @@
+#pragma once
+// Tells apart albums that have one title and one artist: releases, editions and copies.
+
+#include "actors/library/entries/catalogue_store.hpp"
+
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+struct AlbumEdition {
+  std::string label;  ///< It differs from those of the other editions, and is part of the id.
+  std::vector<Slot> tracks;
+};
+
+/// Divides the tracks of one album title and artist by the rules in docs/dev/formats/views.md. The
+/// edition that was added first comes first. The result is empty if they are all one album, and
+/// does not depend on the order of `tracks`. The years of a compilation's tracks decide nothing.
+[[nodiscard]] std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
+                                                       const std::vector<Slot>& tracks,
+                                                       bool is_compilation);
+
+}  // namespace hearth::home

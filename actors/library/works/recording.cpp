@@ -1,0 +1,216 @@
+#include "actors/library/works/recording.hpp"
+
+#include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "actors/library/works/import_limits.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <tuple>
+
+namespace hearth::home {
+
+namespace {
+
+/// Why two files are taken for one recording, the weakest reason first.
+enum class Evidence : std::uint8_t { none, place, tags, sound, id, file, bytes };
+
+/// Folds `text`, and drops its spaces and punctuation unless it has nothing else.
+std::string letters_of(std::string_view text) {
+  auto letters = first_letters(text, SIZE_MAX);
+  return letters.empty() ? fold_letters(text) : letters;
+}
+
+std::uint64_t gap_between(std::uint64_t one, std::uint64_t other) {
+  return std::max(one, other) - std::min(one, other);
+}
+
+bool agree_if_known(std::uint64_t one, std::uint64_t other) {
+  return one == other || one == 0 || other == 0;
+}
+
+/// Rips of a song differ by their gaps, and those of a film by up to 4 % in speed.
+bool have_like_lengths(const Recording& one, const Recording& other) {
+  const auto longer = std::max(one.duration_ms, other.duration_ms);
+  const auto slack =
+      one.kind == ItemKind::video ? longer / 20 : std::min<std::uint64_t>(longer / 10, 5000);
+  return agree_if_known(one.duration_ms, other.duration_ms) ||
+         gap_between(one.duration_ms, other.duration_ms) <= slack + 100;
+}
+
+/// Taggers add and drop articles and guests.
+bool have_like_artists(const Recording& one, const Recording& other) {
+  return one.artist.find(other.artist) != std::string::npos ||
+         other.artist.find(one.artist) != std::string::npos;
+}
+
+bool have_same_bytes(const Recording& one, const Recording& other) {
+  if (one.fingerprint != 0 && other.fingerprint != 0) {
+    return one.fingerprint == other.fingerprint;
+  }
+  return std::tie(one.size, one.duration_ms, one.taken_at_s, one.title, one.artist) ==
+             std::tie(other.size, other.duration_ms, other.taken_at_s, other.title, other.artist) &&
+         one.size != 0;
+}
+
+/// Silent and generated tracks share their sound, so two more things have to agree.
+bool have_same_sound(const Recording& lost, const Recording& found) {
+  const std::array agreements{
+      have_like_artists(lost, found), lost.title == found.title || !lost.is_tagged(),
+      lost.album == found.album && lost.track == found.track && lost.track != 0};
+  return lost.sound != 0 && lost.sound == found.sound && std::ranges::count(agreements, true) >= 2;
+}
+
+Evidence evidence_for(const Recording& lost, const Recording& found) {
+  if (lost.kind != found.kind) {
+    return Evidence::none;
+  }
+  if (have_same_bytes(lost, found)) {
+    return Evidence::bytes;
+  }
+  if (lost.disk_key % 2 == 1 && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
+    return Evidence::file;
+  }
+  if (lost.has_card && found.has_card) {  // Only `work_of` says whether they are one film.
+    return Evidence::none;
+  }
+  const bool have_ids = !lost.id.empty() && !found.id.empty();
+  if (have_ids && lost.id == found.id) {
+    return Evidence::id;
+  }
+  if (have_same_sound(lost, found)) {  // A tagger may have corrected the id.
+    return Evidence::sound;
+  }
+  if (have_ids) {
+    return Evidence::none;
+  }
+  if (!have_like_lengths(lost, found) ||
+      (lost.kind == ItemKind::image && (!lost.taken_at_s || lost.taken_at_s != found.taken_at_s))) {
+    return Evidence::none;
+  }
+  if (lost.is_tagged() && found.is_tagged()) {
+    const bool agree = lost.title == found.title && lost.artist == found.artist &&
+                       lost.album == found.album && agree_if_known(lost.disc, found.disc) &&
+                       agree_if_known(lost.track, found.track) &&
+                       agree_if_known(lost.year, found.year);
+    return agree ? Evidence::tags : Evidence::none;
+  }
+  return lost.stem == found.stem && lost.directory == found.directory && !lost.folder.empty()
+             ? Evidence::place
+             : Evidence::none;
+}
+
+using Rank = std::tuple<bool, bool, Evidence, bool, std::ptrdiff_t, std::uint64_t, ItemId>;
+
+/// Among the copies of a recording, the one on the same album wins, and then the nearest.
+std::optional<Rank> rank_of(const Recording& lost, const Recording& found,
+                            const StoredEntry& entry) {
+  const auto evidence = evidence_for(lost, found);
+  if (evidence == Evidence::none) {
+    return std::nullopt;
+  }
+  const auto common =
+      std::ranges::mismatch(lost.directory, found.directory).in1 - lost.directory.begin();
+  return Rank{!entry.is_unavailable,
+              lost.album == found.album,
+              evidence,
+              lost.folder == found.folder,
+              common,
+              found.size,
+              entry.id};
+}
+
+}  // namespace
+
+std::array<std::uint64_t, 7> lookup_keys(const Recording& file) {
+  return {file.fingerprint,
+          file.disk_key,
+          file.sound,
+          file.size == 0 ? 0 : stable_hash(file.title, file.size),
+          file.id.empty() ? 0 : stable_hash(file.id),
+          file.is_tagged()
+              ? stable_hash(file.title, stable_hash(file.album, stable_hash(file.artist)))
+              : 0,
+          file.folder.empty() ? 0 : stable_hash(file.stem, stable_hash(file.directory))};
+}
+
+Recording::Recording(const CatalogueStore& store, Slot slot)
+    : kind(store.at(slot).kind),
+      has_card(film_facts(store.at(slot)).keys.film != 0),
+      fingerprint(store.at(slot).fingerprint),
+      disk_key(store.at(slot).disk.key),
+      sound(store.at(slot).sound),
+      size(store.at(slot).size),
+      duration_ms(store.at(slot).duration_ms),
+      disc(store.at(slot).disc),
+      track(store.at(slot).track),
+      year(store.at(slot).year),
+      id(letters_of(store.tag(slot, recording_id_tag))),
+      title(letters_of(store.at(slot).title())),
+      artist(letters_of(main_artist(store.text(store.at(slot).artist)))),
+      album(letters_of(album_title(store.text(store.at(slot).album)))),
+      stem(letters_of(name_stem(store.at(slot).name()))),
+      folder(store.text(store.at(slot).folder)),
+      directory(store.text(store.at(slot).directory)) {
+  if (store.at(slot).has_taken_at) {
+    taken_at_s = store.at(slot).taken_at_s;
+  }
+}
+
+bool is_replaced(const Recording& before, const Recording& after) {
+  if (before.kind != after.kind) {
+    return true;
+  }
+  if (before.kind == ItemKind::image) {  // A corrected date hardly changes the size.
+    return before.taken_at_s && after.taken_at_s && before.taken_at_s != after.taken_at_s &&
+           gap_between(before.size, after.size) > 4096;
+  }
+  if (have_same_bytes(before, after) || (before.sound != 0 && before.sound == after.sound)) {
+    return false;
+  }
+  if (!before.id.empty() && !after.id.empty()) {
+    return before.id != after.id;
+  }
+  if (!before.is_tagged() || !after.is_tagged()) {
+    return !have_like_lengths(before, after);
+  }
+  if (before.title == after.title && have_like_artists(before, after)) {
+    return before.album != after.album && !have_like_lengths(before, after);
+  }
+  return (before.sound != 0 && after.sound != 0) || before.duration_ms != after.duration_ms;
+}
+
+std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const CatalogueStore& store,
+                                  const LibraryScope& scope, const std::vector<Slot>& candidates) {
+  std::multimap<std::uint64_t, std::size_t> by_key;
+  std::map<std::uint64_t, std::size_t> imports_by_key;
+  for (std::size_t i = 0; i < wanted.size(); ++i) {
+    for (const auto key : lookup_keys(wanted[i])) {
+      if (key != 0 && (!wanted[i].folder.empty() || ++imports_by_key[key] <= alike_imports_max)) {
+        by_key.emplace(key, i);
+      }
+    }
+  }
+  std::vector<std::optional<Rank>> ranks(wanted.size());
+  std::vector<Slot> best(wanted.size(), no_slot);
+  for (const auto slot : candidates) {
+    if (by_key.empty() || !store.is_used(slot) || store.at(slot).is_folder() ||
+        !store.is_in(scope, slot)) {
+      continue;
+    }
+    const Recording found(store, slot);
+    for (const auto key : lookup_keys(found)) {
+      for (auto [at, end] = by_key.equal_range(key); at != end; ++at) {
+        const auto rank = rank_of(wanted[at->second], found, store.at(slot));
+        best[at->second] = rank > ranks[at->second] ? slot : best[at->second];
+        ranks[at->second] = std::max(ranks[at->second], rank);
+      }
+    }
+  }
+  return best;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "actors/library/entries/work_budget.hpp"
+#include "actors/library/works/recording.hpp"
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+/// RecordingIndex finds the files that may hold a recording without a walk through the library. It
+/// is empty until the first `catch_up`, and valid whenever that has returned true. The keys of a
+/// changed file stay behind, until there are so many that the index starts anew.
+class RecordingIndex {
+ public:
+  void touch(const std::vector<Slot>& slots);
+  /// Does a step of reading the store, and returns whether nothing is left.
+  [[nodiscard]] bool catch_up(const CatalogueStore& store, WorkBudget& budget);
+
+  /// All files that `find_recordings` could choose for `wanted`, and perhaps other slots.
+  [[nodiscard]] std::vector<Slot> candidates(const std::vector<Recording>& wanted) const;
+  /// Returns `no_slot` unless the scope has exactly one folder with this title.
+  [[nodiscard]] Slot only_folder(std::string_view title, const CatalogueStore& store,
+                                 const LibraryScope& scope) const;
+
+ private:
+  struct Entry {
+    std::uint32_t hash;
+    Slot slot;
+  };
+
+  void add(std::uint64_t key, Slot slot);
+  /// Sorted, and without repeats.
+  [[nodiscard]] std::vector<Slot> having(std::vector<std::uint64_t> keys) const;
+
+  std::vector<std::vector<Entry>> buckets_;
+  std::vector<Slot> unread_;
+  std::size_t touches_left_ = 0;  ///< Before it starts anew.
+};
+
+}  // namespace hearth::home
