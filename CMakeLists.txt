@@ -1,5 +1,13 @@
 cmake_minimum_required(VERSION 3.25)
-project(hearth VERSION 0.1.0 LANGUAGES C CXX)  # C too: CapnProtoConfig needs it
+
+# The version stands in the chart, because Helm can read it from nowhere else.
+set_property(DIRECTORY PROPERTY CMAKE_CONFIGURE_DEPENDS deploy/helm/hearth/Chart.yaml)
+file(STRINGS deploy/helm/hearth/Chart.yaml release REGEX "^version:")
+string(REGEX MATCH "[0-9.]+" release "${release}")
+
+set(CMAKE_BUILD_TYPE_INIT Release)
+set(CMAKE_CXX_FLAGS_RELEASE -O2 CACHE STRING "Options of a release build, which keeps assertions")
+project(hearth VERSION ${release} LANGUAGES C CXX)  # C too: CapnProtoConfig needs it
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/.ci/cmake")
 set(CMAKE_CXX_STANDARD 20)

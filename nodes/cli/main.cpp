@@ -90,7 +90,7 @@ int run(int argc, char** argv) {
   cli::Invocation invocation;
   CLI::App app("Hearth: your music, films and photos at home, from anywhere.", "hearth");
   app.require_subcommand(1);
-  app.set_version_flag("--version", "hearth " + std::string(cli::version));
+  app.set_version_flag("--version", "hearth " + std::string(cli::build_name));
   add_commands(app, invocation);
   try {
     app.parse(argc, argv);

@@ -18,10 +18,11 @@ void add_version_command(CLI::App& app, Invocation& /*invocation*/) {
   command->callback([json] {
     if (*json) {
       fmt::print("{}\n", json_object({{"version", json_text(version)},
+                                      {"commit", json_text(commit)},
                                       {"protocol", std::to_string(limits::protocol_version)},
                                       {"compiler", json_text(compiler)}}));
     } else {
-      fmt::print("hearth {}\n", version);
+      fmt::print("hearth {}\n", build_name);
     }
   });
 }

@@ -14,7 +14,6 @@ hearth_layer(sim_program FOLDER sim
     program/worker.hpp program/workers.hpp program/check_command.hpp program/seed_budget.hpp
   PUBLIC hearth::sim_run
   PRIVATE hearth::input hearth::sim_swarm fmt::fmt nlohmann_json::nlohmann_json)
-target_compile_definitions(hearth_sim_program PUBLIC "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
 set_property(SOURCE places.cpp PROPERTY COMPILE_DEFINITIONS
   "HEARTH_DRILLS=\"${CMAKE_SOURCE_DIR}/sim/drills\"")
 hearth_alone(places.cpp)

@@ -2,6 +2,7 @@ apiVersion: v2
 name: hearth
 description: One region of a Hearth service, with directories, super-peers and edges
 type: application
-version: 0.1.0
-appVersion: "0.1.0"
+# This is the version of all of Hearth. It stands here because Helm can read it from nowhere else.
+version: &release "0.6.0"
+appVersion: *release
 kubeVersion: ">=1.27.0-0"

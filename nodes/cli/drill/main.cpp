@@ -1,6 +1,7 @@
 // hearth-drill: rehearses disasters on virtual time. docs/drills/README.md teaches it.
 
 #include "nodes/cli/drill/live.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "sim/program/check_command.hpp"
 #include "sim/program/drill_commands.hpp"
 #include "sim/program/worker.hpp"
@@ -218,7 +219,7 @@ void add_work(CLI::App& app, Chosen& chosen) {
 int run(int argc, char** argv) {
   CLI::App app{"Rehearse disasters, on virtual time or on a running cluster", "hearth drill"};
   app.require_subcommand(1);
-  app.set_version_flag("--version", "hearth " HEARTH_VERSION);
+  app.set_version_flag("--version", std::string("hearth ") + hearth::cli::build_name);
   app.footer(
       "Exit codes: 0 held, 1 an objective or promise failed, 2 a wrong drill, file or "
       "option, 3 a control failed for the wrong reason, 130 interrupted.");

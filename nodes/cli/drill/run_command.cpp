@@ -1,5 +1,6 @@
 #include "messages/base/probe.hpp"
 #include "nodes/cli/drill/live.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "sim/drill/control.hpp"
 #include "sim/drill/report.hpp"
 #include "sim/drill/warnings.hpp"
@@ -95,7 +96,7 @@ class Rehearsal final {
       input.source += " --profile " + drill::quoted(settings_.profile);
     }
     input.source += settings_.control ? " --control" : "";
-    input.build = HEARTH_VERSION;
+    input.build = cli::build_name;
     input.profile = profile_.name;
     input.checked = checked_promises(drill_);
     for (const auto& probe : probe_counts()) {

@@ -2,6 +2,7 @@
 
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/version.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -95,7 +96,7 @@ Result<std::shared_ptr<EventDump>> EventDump::open(NodeProcess& process, const N
                                std::initializer_list<logs::Field> fields) {
     self.tally(event_of_log(level, name, fields));
   });
-  dump->emit({"server", {{"action", "start"}, {"version", HEARTH_VERSION}}});
+  dump->emit({"server", {{"action", "start"}, {"version", cli::version}}});
   return dump;
 }
 
@@ -219,7 +220,7 @@ std::string EventDump::obey(std::string_view order) {
 void EventDump::finish(const Result<void>& outcome) {
   logs::listen({});
   if (outcome) {
-    emit({"server", {{"action", "stop"}, {"version", HEARTH_VERSION}}});
+    emit({"server", {{"action", "stop"}, {"version", cli::version}}});
     if (!flush(stop_flush_patience)) {
       logs::warning("events.left_in_spool",
                     "the store has not taken all events: keep the data folder, and start this "

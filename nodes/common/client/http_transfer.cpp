@@ -2,6 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/support/network/trusted_roots.hpp"
+#include "nodes/common/support/program/version.hpp"
 
 #include <algorithm>
 #include <array>
@@ -221,7 +222,7 @@ Result<TransferHead> transfer(const TransferRequest& request) {
   set(CURLOPT_CAINFO, trusted_roots_file());
   set(CURLOPT_PROTOCOLS_STR, "http,https");
   if (request.is_outside) {
-    set(CURLOPT_USERAGENT, "Hearth/" HEARTH_VERSION);
+    set(CURLOPT_USERAGENT, (std::string("Hearth/") + cli::version).c_str());
     set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
     set(CURLOPT_QUICK_EXIT, 1L);  // A name lookup that hangs must not outlast the budget.
   } else {

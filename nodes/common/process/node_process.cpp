@@ -27,6 +27,7 @@
 #include "nodes/common/support/network/tunnel_routes.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
 #include "nodes/common/support/program/ready_pipe.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "storage/rocks_event_log.hpp"
 
@@ -375,7 +376,7 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   admin.hosts = state.options.admin_hosts;
   admin.role = state.role_name;
   admin.region = state.region;
-  admin.version = HEARTH_VERSION;
+  admin.version = cli::version;
   admin.data = state.options.data;
   admin.checks = [&state] {
     HealthCheck node{"node", {}, true};

@@ -32,7 +32,13 @@ hearth_layer(node_support FOLDER nodes/common/support
   PUBLIC hearth::input_bounds hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)
-target_compile_definitions(hearth_node_support PUBLIC "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
+
+set(version_source "${CMAKE_CURRENT_BINARY_DIR}/version.cpp")
+add_custom_target(hearth_version_source BYPRODUCTS "${version_source}" COMMENT "Reading the commit"
+  COMMAND "${CMAKE_COMMAND}" "-DSOURCE=${CMAKE_SOURCE_DIR}" "-DVERSION=${PROJECT_VERSION}"
+    "-DOUT=${version_source}" -P "${CMAKE_SOURCE_DIR}/.ci/cmake/write_version.cmake" VERBATIM)
+add_library(hearth_version STATIC "${version_source}")
+target_link_libraries(hearth_node_support PRIVATE hearth_version)
 
 # Apart, because it is the one part that speaks HTTP.
 hearth_layer(node_admin FOLDER nodes/common/support

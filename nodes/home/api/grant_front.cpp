@@ -5,6 +5,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/page_routes.hpp"
 #include "nodes/home/api/receiver_urls.hpp"
@@ -114,7 +115,7 @@ GrantFront::GrantFront(http::EventLoop& loop, ApiContext context, bool is_home)
       context_(std::move(context)),
       check_(loop, context_.library, is_home),
       subsonic_(subsonic::make_handler(loop, app_authenticator(loop, context_.library, check_),
-                                       HEARTH_VERSION)),
+                                       cli::version)),
       open_routes_(audience_guard({})) {
   add_app_routes(open_routes_);
   add_sign_in_routes(open_routes_, check_, [this](const Verified& login) {

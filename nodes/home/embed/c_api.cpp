@@ -1,6 +1,7 @@
 // The functions of hearth/home.h. They check pointers, convert types and let no exception out.
 
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/home/embed/embedded_home.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
 
@@ -126,7 +127,7 @@ uint32_t hearth_api_version() {
 }
 
 const char* hearth_version() {
-  return HEARTH_VERSION;
+  return hearth::cli::version;
 }
 
 const char* hearth_last_error() {

@@ -5,6 +5,7 @@
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <cerrno>
@@ -33,7 +34,7 @@ std::vector<std::string> musicbrainz_ids(const std::string& tag) {
 }
 
 Json additional_info(const home::Item& song) {
-  Json info{{"submission_client", "Hearth"}, {"submission_client_version", HEARTH_VERSION}};
+  Json info{{"submission_client", "Hearth"}, {"submission_client_version", cli::version}};
   // Maloja does not read "duration_ms", and ListenBrainz refuses a listen that has both.
   if (const auto seconds = (song.duration_ms + 500) / 1000; seconds != 0) {
     info["duration"] = seconds;

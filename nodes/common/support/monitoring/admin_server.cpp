@@ -5,6 +5,7 @@
 #include "nodes/common/http/server.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/process_metrics.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 
@@ -31,9 +32,12 @@ class AdminServer::Impl {
  public:
   Impl(AdminOptions options, Metrics& metrics) : options_(std::move(options)), metrics_(metrics) {
     metrics_.describe("hearth_build_info", "Version of the program; always 1.");
-    metrics_.set_gauge(
-        "hearth_build_info",
-        {{"version", options_.version}, {"role", options_.role}, {"region", options_.region}}, 1);
+    metrics_.set_gauge("hearth_build_info",
+                       {{"version", options_.version},
+                        {"commit", cli::commit},
+                        {"role", options_.role},
+                        {"region", options_.region}},
+                       1);
     metrics_.describe("hearth_http_refused_total", "Requests and connections turned away.");
     observe_process(metrics_);
     router_.add({"GET", "/healthz"}, [](const http::ExchangePtr& exchange, const auto&) {

@@ -36,7 +36,7 @@ extern "C" {
 /* HEARTH_API_VERSION of the library that is loaded. */
 uint32_t hearth_api_version(void);
 
-/* The release of Hearth, such as "0.1.0". */
+/* The release of Hearth, as "MAJOR.MINOR.PATCH". */
 const char* hearth_version(void);
 
 enum hearth_error {
