@@ -11,6 +11,7 @@ from cluster import PROGRAM
 from home.backup_site import read_entries
 from releases.compat_collector import CollectorSite
 from releases.compat_family import HOME_PATH, FamilySite
+from releases.compat_heirs import REPLACED, HeirsSite
 from releases.compat_served import ServedSite
 from releases.compat_site import DAY, HOUSEHOLDS, SERVERS, Site
 
@@ -55,6 +56,15 @@ def record_family(site):
     return record_served(site, write_files)
 
 
+def record_heirs(site):
+    site.populate()
+    content = {"report": site.report(), "credentials": site.credentials,
+               "links": {name: site.linked_files(name) for name in (*REPLACED, "Quay")}}
+    site.run("home", "backup", "create", "home.hearth-backup", "--data", HOME_PATH)
+    site.stop("home")
+    return {"writtenAt": round(time.time()), **content}
+
+
 def uncompressed(file):
     if file.suffix != ".hearth-backup":
         return file.read_bytes()
@@ -62,7 +72,8 @@ def uncompressed(file):
 
 
 LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_served),
-           "family": (FamilySite, record_family), "collector": (CollectorSite, record_family)}
+           "family": (FamilySite, record_family), "collector": (CollectorSite, record_family),
+           "heirs": (HeirsSite, record_heirs)}
 
 
 def write(layout, stem):
