@@ -24,7 +24,8 @@ std::size_t line_of(Role role) {
 
 }  // namespace
 
-/// Those who wait are strangers to the link, so they get half of the room for strangers.
+/// Queued callers are not authenticated yet, so they may take half of the limit on such
+/// connections.
 std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
   const auto rank = line_of(caller.role);
   auto& line = lines_.at(rank);

@@ -14,7 +14,8 @@
 
 namespace hearth::link {
 
-/// HandshakeQueue decides whose hello a server answers next, and who is to come back later.
+/// HandshakeQueue is a server's admission control. It decides whose hello is answered next, and
+/// does the load shedding: a refused caller is told to retry after some time.
 ///
 /// Only a few hellos are worked on at a time, so the server begins handshakes as fast as it ends
 /// them, and has time for those who are connected. Servers go first, then clients, then homes. A

@@ -118,8 +118,10 @@ bool SmartPass::passes_number(const SmartRule& rule, const SmartSong& song) cons
   }
   if (rule.test == SmartTest::in_last) {
     const auto start = now_ms_ - rule.low;
-    const auto after_day = std::floor(start / smart_day_ms) * smart_day_ms + 3;
-    return (value && *value >= (is_navidromes ? after_day : start)) != rule.is_negated;
+    // Navidrome takes any time of the first day, but not a tag that names only that day.
+    const SmartDate first{std::floor(start / smart_day_ms) * smart_day_ms,
+                          SmartDate::Precision::time};
+    return (value && *value >= (is_navidromes ? first.rank() : start)) != rule.is_negated;
   }
   // In Navidrome, an absent date tag is an empty text, and any other absent value fails each test.
   if (!value && is_navidromes && field.source == SmartSource::tag &&

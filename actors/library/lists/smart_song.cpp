@@ -41,7 +41,8 @@ std::string tag_text_of(const SmartSong& song, std::string_view name) {
 std::optional<double> tag_number_of(const SmartSong& song, const SmartField& field) {
   const auto text = tag_text_of(song, field.tag);
   if (field.type == SmartType::date) {
-    return smart_date_ms(text);
+    const auto date = SmartDate::parse(text);
+    return date ? std::optional(date->rank()) : std::nullopt;
   }
   const bool is_gain = field.tag.starts_with("replaygain");
   double value = 0;
@@ -134,7 +135,7 @@ SmartTotals totals_of(const SmartSong& song, const SmartField& field) {
     return field.subject == SmartSubject::album ? album_totals(song) : artist_totals(song);
   }
   const auto& entry = song.items.store().at(song.slot);
-  auto totals = field.source >= SmartSource::loved
+  auto totals = field.basis == SmartBasis::marks
                     ? marked_totals(song.items.view().personal(), entry.id)
                     : SmartTotals{};
   totals.marks.rating = totals.marks.is_rated ? totals.marks.rating : entry.rating;

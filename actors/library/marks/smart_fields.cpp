@@ -34,9 +34,9 @@ constexpr NamedSmartField smart_fields[] = {
     {"year", {SmartSource::year, SmartType::number}},
     {"tracknumber", {SmartSource::track, SmartType::number}},
     {"discnumber", {SmartSource::disc, SmartType::number}},
-    {"duration", {SmartSource::duration, SmartType::number}},
-    {"size", {SmartSource::size, SmartType::number}},
-    {"songcount", {SmartSource::song_count, SmartType::number}},
+    {"duration", {SmartSource::duration, SmartType::number, {}, SmartBasis::files}},
+    {"size", {SmartSource::size, SmartType::number, {}, SmartBasis::files}},
+    {"songcount", {SmartSource::song_count, SmartType::number, {}, SmartBasis::files}},
     {"bitrate", {SmartSource::bitrate, SmartType::number}},
     {"bitdepth", {SmartSource::bit_depth, SmartType::number}},
     {"samplerate", {SmartSource::sample_rate, SmartType::number}},
@@ -45,16 +45,16 @@ constexpr NamedSmartField smart_fields[] = {
     {"hascoverart", {SmartSource::has_cover, SmartType::number}},
     {"missing", {SmartSource::missing, SmartType::number}},
     {"library_id", {SmartSource::media_folder, SmartType::number}},
-    {"dateadded", {SmartSource::added, SmartType::date}},
-    {"datemodified", {SmartSource::modified, SmartType::date}},
+    {"dateadded", {SmartSource::added, SmartType::date, {}, SmartBasis::files}},
+    {"datemodified", {SmartSource::modified, SmartType::date, {}, SmartBasis::files}},
     {"random", {SmartSource::random, SmartType::number}},
-    {"loved", {SmartSource::loved, SmartType::number}},
-    {"dateloved", {SmartSource::loved_at, SmartType::date}},
-    {"lastplayed", {SmartSource::played_at, SmartType::date}},
-    {"playcount", {SmartSource::play_count, SmartType::number}},
-    {"rating", {SmartSource::rating, SmartType::number}},
-    {"averagerating", {SmartSource::rating, SmartType::number}},
-    {"daterated", {SmartSource::rated_at, SmartType::date}},
+    {"loved", {SmartSource::loved, SmartType::number, {}, SmartBasis::marks}},
+    {"dateloved", {SmartSource::loved_at, SmartType::date, {}, SmartBasis::marks}},
+    {"lastplayed", {SmartSource::played_at, SmartType::date, {}, SmartBasis::marks}},
+    {"playcount", {SmartSource::play_count, SmartType::number, {}, SmartBasis::marks}},
+    {"rating", {SmartSource::rating, SmartType::number, {}, SmartBasis::marks}},
+    {"averagerating", {SmartSource::rating, SmartType::number, {}, SmartBasis::marks}},
+    {"daterated", {SmartSource::rated_at, SmartType::date, {}, SmartBasis::marks}},
     {"bpm", {SmartSource::tag, SmartType::number, "bpm"}},
     {"tracktotal", {SmartSource::tag, SmartType::number, "totaltracks"}},
     {"disctotal", {SmartSource::tag, SmartType::number, "totaldiscs"}},
@@ -117,21 +117,21 @@ std::optional<SmartField> smart_field_named(std::string_view name, SmartDefaults
   const std::string_view subject = name.starts_with("album") ? "album" : "artist";
   auto field = name.starts_with(subject) ? field_among(smart_fields, name.substr(subject.size()))
                                          : std::nullopt;
-  if (!field || field->source < SmartSource::duration) {
+  if (!field || field->basis == SmartBasis::song) {
     return std::nullopt;
   }
   field->subject = subject == "album" ? SmartSubject::album : SmartSubject::artist;
   return field;
 }
 
-std::optional<double> smart_date_ms(std::string_view text) {
+std::optional<SmartDate> SmartDate::parse(std::string_view text) {
   std::array<unsigned, 3> parts{0, 1, 1};
   const auto* at = text.data();
   const auto* end = at + text.size();
-  double precision = -1;
+  int parts_read = 0;
   for (auto& part : parts) {
     at = std::from_chars(at, end, part).ptr;
-    ++precision;
+    ++parts_read;
     if (at == end || *at++ != '-') {
       break;
     }
@@ -143,7 +143,8 @@ std::optional<double> smart_date_ms(std::string_view text) {
   const std::chrono::year_month_day date{std::chrono::year(static_cast<int>(year)),
                                          std::chrono::month(month), std::chrono::day(day)};
   const auto days = std::chrono::sys_days(date).time_since_epoch().count();
-  return date.ok() ? std::optional(static_cast<double>(days) * smart_day_ms + precision)
+  return date.ok() ? std::optional(SmartDate{static_cast<double>(days) * smart_day_ms,
+                                             static_cast<Precision>(parts_read - 1)})
                    : std::nullopt;
 }
 

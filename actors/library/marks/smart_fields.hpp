@@ -37,13 +37,11 @@ enum class SmartSource : std::uint8_t {
   missing,
   media_folder,
   random,
-  // An album and an artist have the rest too.
   duration,
   size,
   song_count,
   added,
   modified,
-  // The rest depends on a person's marks.
   loved,
   loved_at,
   played_at,
@@ -58,10 +56,14 @@ enum class SmartType : std::uint8_t { text, number, date };
 /// What a field describes: the song, its album or its first artist.
 enum class SmartSubject : std::uint8_t { song, album, artist };
 
+/// What a field's value is made of. Albums and artists have all but those of the first kind.
+enum class SmartBasis : std::uint8_t { song, files, marks };
+
 struct SmartField {
   SmartSource source = SmartSource::tag;
   SmartType type = SmartType::text;
   std::string_view tag = {};  ///< A name in `text_tags`.
+  SmartBasis basis = SmartBasis::song;
   SmartSubject subject = SmartSubject::song;
   friend bool operator==(const SmartField&, const SmartField&) = default;
 };
@@ -72,9 +74,19 @@ struct SmartField {
 
 inline constexpr double smart_day_ms = 86'400'000;
 
-/// The start of a date such as "2020", "2020-09" or "2020-09-13" in UTC. A time is ignored. A
-/// millisecond is added for the month and one for the day, so that dates compare as their texts do.
-[[nodiscard]] std::optional<double> smart_date_ms(std::string_view text);
+/// SmartDate is a date such as "2020", "2020-09" or "2020-09-13" in UTC.
+struct SmartDate {
+  /// In the order of their texts, which is how Navidrome compares dates that start together.
+  enum class Precision : std::uint8_t { year, month, day, time };
+
+  double start_ms = 0;
+  Precision precision = Precision::day;
+
+  /// A time is ignored.
+  [[nodiscard]] static std::optional<SmartDate> parse(std::string_view text);
+  /// The number that rules compare: its start, with a millisecond more for each step of precision.
+  [[nodiscard]] double rank() const { return start_ms + static_cast<int>(precision); }
+};
 
 /// The single values of a text field. `names` is what `SmartSong::names` gives.
 [[nodiscard]] std::vector<std::string_view> smart_values_in(const SmartField& field,

@@ -161,7 +161,7 @@ class SmartRuleReader {
     const auto name = ascii_lower(given);
     const auto field = smart_field_named(name, rules_.defaults);
     if (field) {
-      rules_.is_personal = rules_.is_personal || field->source >= SmartSource::loved;
+      rules_.is_personal = rules_.is_personal || field->basis == SmartBasis::marks;
       rules_.is_timed = rules_.is_timed || field->source == SmartSource::random;
       rules_.reads_groups = rules_.reads_groups || field->subject != SmartSubject::song;
     }
@@ -190,16 +190,16 @@ class SmartRuleReader {
   std::pair<double, double> read_span(const SmartField& field, SmartBound bound,
                                       const RuleJson& value) {
     const bool is_date = field.type == SmartType::date;
-    const auto read = is_date ? smart_date_ms(smart_text_of(value)) : smart_number_of(value);
-    expect(read.has_value(),
+    const auto date = is_date ? SmartDate::parse(smart_text_of(value)) : std::nullopt;
+    const auto read = is_date ? std::nullopt : smart_number_of(value);
+    expect(date || read,
            smart_quoted(value) + (is_date ? " is no date such as 2026-01-31" : " is no number"));
-    const auto number = read.value_or(0);
-    if (!is_date ||
+    const auto number = date ? date->rank() : read.value_or(0);
+    if (!date ||
         (is_navidromes() && (field.source == SmartSource::tag || bound != SmartBound::none))) {
       return {number, number};
     }
-    const auto start = std::floor(number / smart_day_ms) * smart_day_ms;
-    return {start, start + smart_day_ms - 1};
+    return {date->start_ms, date->start_ms + smart_day_ms - 1};
   }
 
   void read_range(SmartRule& rule, const SmartField& field, SmartBound bound,
