@@ -152,7 +152,7 @@ class SubsonicPart {
     base.resize(std::min(base.find_first_of("?#"), base.size()));
     // People copy the address of the server's web app.
     for (const std::string_view end : {"/", "/app", "/rest"}) {
-      base.resize(base.size() - (base.ends_with(end) ? end.size() : 0));
+      base.erase(base.size() - (base.ends_with(end) ? end.size() : 0));
     }
     const auto salt = fmt::format("{:016x}", seal::random_u64());
     const auto proof =
