@@ -115,13 +115,15 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
     }
     job.task = rendition.format == RenditionFormat::srt ? ProbeTask::srt : ProbeTask::webvtt;
     job.parameters.stream = tracks[rendition.subtitle].stream;
+    job.parameters.frame_rate_mhz = source.item.details.picture.frame_rate_mhz;
     job.reads_whole_film = !source.subtitle_file;
   }
   const auto version = job.task <= ProbeTask::jpeg ? picture_decoder_version : decoder_version;
   // The ctime shows an edit by a tool that keeps the size and restores the mtime.
   const auto name =
       fmt::format("{} {} {}x{} {} {} {} {} {}/{}", version, static_cast<int>(job.task),
-                  job.parameters.width_max, job.parameters.height_max, job.parameters.stream,
+                  job.parameters.width_max, job.parameters.height_max,
+                  source.subtitle_file ? job.parameters.frame_rate_mhz : job.parameters.stream,
                   file->identity().size, file->identity().mtime_ns, file->ctime_ns(), source.folder,
                   source.path);
   job.key = seal::digest_as<RenditionCache::Key>(Bytes(name.begin(), name.end()));

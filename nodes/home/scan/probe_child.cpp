@@ -98,15 +98,16 @@ Bytes carry_out(const Order& order) {
         parse_description(order.extension, file.read(0, description_bytes_max)));
   }
   const auto stream = order.parameters.stream;
+  const auto rate = order.parameters.frame_rate_mhz;
   switch (order.task) {
     case ProbeTask::describe: return encode_probe_answer(probe(file, known));
     case ProbeTask::art: return embedded_art(file, known);
     case ProbeTask::lyrics: return read_lyrics(file, type);
     case ProbeTask::jpeg:
       return make_jpeg(file, known, {order.parameters.width_max, order.parameters.height_max});
-    case ProbeTask::webvtt: return convert_subtitles(file, known, stream, CueFormat::webvtt);
+    case ProbeTask::webvtt: return convert_subtitles(file, known, stream, CueFormat::webvtt, rate);
     case ProbeTask::key_frames: return key_frames_text(file);
-    case ProbeTask::srt: return convert_subtitles(file, known, stream, CueFormat::srt);
+    case ProbeTask::srt: return convert_subtitles(file, known, stream, CueFormat::srt, rate);
   }
   return {};
 }

@@ -9,7 +9,8 @@ namespace hearth::home {
 struct ProbeParameters {
   std::uint32_t width_max = 0;  ///< Pixels of a JPEG. Zero means the limit, 4096.
   std::uint32_t height_max = 0;
-  std::uint32_t stream = 0;  ///< `Subtitle::stream` of a film. A subtitle file ignores it.
+  std::uint32_t stream = 0;          ///< `Subtitle::stream` of a film. A subtitle file ignores it.
+  std::uint32_t frame_rate_mhz = 0;  ///< Of the film of a subtitle file. Zero: unknown.
 };
 
 /// Comes with the descriptor of the file.

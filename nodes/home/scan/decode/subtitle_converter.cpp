@@ -153,9 +153,15 @@ DecodedCues cues_in_text(std::string_view text) {
 }  // namespace
 
 Bytes convert_subtitles(const ByteSource& file, const MediaType& type, std::uint32_t stream,
-                        CueFormat format) {
+                        CueFormat format, std::uint32_t frame_rate_mhz) {
   const bool is_external = type.prober == Prober::subtitle;
   auto text = is_external ? subtitle_file_text(file) : "";
+  // MicroDVD states its rate as a cue at frame 1. FFmpeg lets the file's own override this one.
+  if (const auto end = text.find_first_not_of("0123456789", 1);
+      frame_rate_mhz > 3000 && frame_rate_mhz < 100'000 && text.starts_with('{') &&
+      text.compare(end, 2, "}{") == 0) {
+    text.insert(0, "{1}{1}" + std::to_string(frame_rate_mhz / 1000.0) + '\n');
+  }
   if (format != CueFormat::webvtt || !text.starts_with("WEBVTT")) {  // That keeps its layout.
     auto [cues, ass_head] = is_external ? cues_in_text(text) : decode_cues(file, nullptr, stream);
     text = cues.empty() ? "" : decode_any_text(write_cues(std::move(cues), format, ass_head));

@@ -57,7 +57,7 @@ class Prober:
 
     def ask(self, task, path, box=(0, 0), stream=0):
         extension = path.suffix[1:].lower().encode()
-        request = struct.pack("=BB14sIII", task, len(extension), extension, *box, stream)
+        request = struct.pack("=BB14sIIII", task, len(extension), extension, *box, stream, 0)
         with path.open("rb") as file:
             socket.send_fds(self.socket, [request], [file.fileno()])
         return self.answers.read(*struct.unpack("<I", self.answers.read(4)))
