@@ -30,6 +30,20 @@ std::uint32_t leading_disc_number(std::string_view text) {
   return number < 100 && (after == end || *after < 'a' || *after > 'z') ? number : 0;
 }
 
+/// The 2 of "2-01 Title" or "2.01 Title", if the tags have that track but no disc. Otherwise zero.
+std::uint32_t disc_in_name(const StoredEntry& track) {
+  const auto name = track.name();
+  const auto digits = name.find_first_not_of("0123456789");
+  if (track.disc != 0 || digits > 2 || (name[digits] != '-' && name[digits] != '.')) {
+    return 0;
+  }
+  std::uint32_t disc = 0;
+  std::uint32_t number = 0;
+  std::from_chars(name.data(), name.data() + digits, disc);
+  std::from_chars(name.data() + digits + 1, name.data() + name.size(), number);
+  return number != 0 && number == track.track ? disc : 0;
+}
+
 }  // namespace
 
 std::vector<std::string_view> split_tag(std::string_view tag,
@@ -153,7 +167,7 @@ std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track) {
   if (track.disc > 1) {
     return track.disc;
   }
-  return std::max({1U, split_disc(store.text(track.album)).disc,
+  return std::max({1U, disc_in_name(track), split_disc(store.text(track.album)).disc,
                    split_disc(split_path(store.text(track.directory)).second).disc});
 }
 
