@@ -34,10 +34,11 @@ hearth_layer(machines FOLDER actors
     library/catalogue/folder_ids.cpp library/catalogue/library_scan.cpp
     library/catalogue/missing_places.cpp library/catalogue/move_tracker.cpp
     library/catalogue/moved_files.cpp library/catalogue/next_version.cpp
+    library/changes/change_records.cpp library/changes/earlier_relinks.cpp
     library/changes/import_index.cpp library/changes/inheritance.cpp
     library/changes/late_changes.cpp library/changes/personal_import.cpp
     library/changes/personal_library.cpp library/changes/playlist_copies.cpp
-    library/changes/recording_tracker.cpp library/changes/relinker.cpp
+    library/changes/recording_tracker.cpp library/changes/relinker.cpp library/changes/witnesses.cpp
     library/entries/artwork.cpp library/entries/catalogue_store.cpp library/entries/cue_tracks.cpp
     library/entries/film_files.cpp library/entries/item_id.cpp library/entries/item_trace.cpp
     library/entries/kept_pictures.cpp library/entries/library_scope.cpp library/entries/list_key.cpp
@@ -59,13 +60,14 @@ hearth_layer(machines FOLDER actors
     library/lists/music_lists.cpp library/lists/playlist_lists.cpp library/lists/playlist_names.cpp
     library/lists/series_progress.cpp library/lists/smart_lists.cpp library/lists/smart_pass.cpp
     library/lists/smart_song.cpp library/lists/song_choices.cpp library/lists/whole_film.cpp
-    library/marks/change_stamps.cpp library/marks/known_items.cpp library/marks/personal_budget.cpp
-    library/marks/personal_data.cpp library/marks/personal_log.cpp library/marks/smart_fields.cpp
-    library/marks/smart_rules.cpp
+    library/marks/change_stamps.cpp library/marks/entry_origins.cpp library/marks/known_items.cpp
+    library/marks/personal_budget.cpp library/marks/personal_data.cpp library/marks/personal_log.cpp
+    library/marks/smart_fields.cpp library/marks/smart_rules.cpp library/marks/succession_table.cpp
     library/names/audiobook_names.cpp library/names/capture_dates.cpp
     library/names/catalogue_order.cpp library/names/episode_paths.cpp library/names/film_names.cpp
-    library/names/name_pattern.cpp library/names/stable_hash.cpp library/names/text_folding.cpp
-    library/names/track_labels.cpp library/names/video_path.cpp library/names/video_roles.cpp
+    library/names/name_pattern.cpp library/names/release_words.cpp library/names/stable_hash.cpp
+    library/names/text_folding.cpp library/names/track_labels.cpp library/names/video_path.cpp
+    library/names/video_roles.cpp
     library/works/album_credits.cpp library/works/album_editions.cpp library/works/film_cards.cpp
     library/works/film_work.cpp library/works/photo_copies.cpp library/works/recording.cpp
     library/works/recording_index.cpp library/works/split_images.cpp
@@ -128,10 +130,11 @@ hearth_layer(machines FOLDER actors
     library/catalogue/library_scan.hpp library/catalogue/missing_places.hpp
     library/catalogue/move_tracker.hpp library/catalogue/moved_files.hpp
     library/catalogue/next_version.hpp
+    library/changes/change_records.hpp library/changes/earlier_relinks.hpp
     library/changes/import_index.hpp library/changes/inheritance.hpp
     library/changes/late_changes.hpp library/changes/personal_library.hpp
     library/changes/playlist_copies.hpp library/changes/recording_tracker.hpp
-    library/changes/relinker.hpp
+    library/changes/relinker.hpp library/changes/witnesses.hpp
     library/entries/artwork.hpp library/entries/catalogue_store.hpp library/entries/cue_tracks.hpp
     library/entries/film_files.hpp library/entries/item_trace.hpp library/entries/kept_pictures.hpp
     library/entries/library_scope.hpp library/entries/list_key.hpp library/entries/motion_photos.hpp
@@ -153,15 +156,15 @@ hearth_layer(machines FOLDER actors
     library/lists/music_lists.hpp library/lists/playlist_lists.hpp library/lists/playlist_names.hpp
     library/lists/series_progress.hpp library/lists/smart_lists.hpp library/lists/smart_pass.hpp
     library/lists/smart_song.hpp library/lists/song_choices.hpp library/lists/whole_film.hpp
-    library/marks/change_stamps.hpp library/marks/known_items.hpp library/marks/personal_budget.hpp
-    library/marks/personal_data.hpp library/marks/personal_log.hpp library/marks/smart_fields.hpp
-    library/marks/smart_rules.hpp
+    library/marks/change_stamps.hpp library/marks/entry_origins.hpp library/marks/known_items.hpp
+    library/marks/personal_budget.hpp library/marks/personal_data.hpp library/marks/personal_log.hpp
+    library/marks/smart_fields.hpp library/marks/smart_rules.hpp library/marks/succession_table.hpp
     library/names/audiobook_names.hpp library/names/capture_dates.hpp
     library/names/catalogue_order.hpp library/names/episode_paths.hpp library/names/film_names.hpp
     library/names/name_pattern.hpp library/names/packed_credits.hpp library/names/packed_tags.hpp
-    library/names/plain_flac.hpp library/names/stable_hash.hpp library/names/text_folding.hpp
-    library/names/text_tags.hpp library/names/track_labels.hpp library/names/video_path.hpp
-    library/names/video_roles.hpp
+    library/names/plain_flac.hpp library/names/release_words.hpp library/names/stable_hash.hpp
+    library/names/text_folding.hpp library/names/text_tags.hpp library/names/track_labels.hpp
+    library/names/video_path.hpp library/names/video_roles.hpp
     library/works/album_credits.hpp library/works/album_editions.hpp library/works/film_cards.hpp
     library/works/film_work.hpp library/works/import_limits.hpp library/works/photo_copies.hpp
     library/works/recording.hpp library/works/recording_index.hpp library/works/split_images.hpp

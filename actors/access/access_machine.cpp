@@ -55,34 +55,31 @@ class AccessMachine::Impl {
       return grants.error();
     }
     for (auto& grant : grants.value()) {
-      if (step.question.action == AccessAction::list || is_change(step.question)) {
-        grant.lost = step.context.lost_by(grant);
-      }
-      grant.contents.clear();
+      prepare_for_answer(grant, step.question, step.context);
     }
     return AccessShown{std::move(grants.value()), public_url_};
   }
 
  private:
   [[nodiscard]] bool may_ask(const AccessStep& step) const {
-    const auto action = step.question.action;
+    const auto& question = step.question;
+    const auto action = question.action;
     if (action == AccessAction::redeem || action == AccessAction::request ||
         action == AccessAction::collect) {
       return step.caller.is_home();
     }
-    const auto& question = step.question;
     const auto& rights = step.caller.rights;
     const bool signs_out = action == AccessAction::revoke && question.grant == step.caller.grant &&
                            rights.kind == UserKind::person;
-    if (!rights.manages_grants() && !signs_out &&
-        !continues_on_wifi(log_.find(step.caller.grant), question)) {
+    const auto* asking = log_.find(step.caller.grant);
+    if (!rights.manages_grants() && !signs_out && !continues_on_wifi(asking, question)) {
       return false;
     }
     if (!rights.is_owner() && action != AccessAction::list &&
         (question.grant_kind == GrantKind::person || !question.person.empty())) {
       return false;
     }
-    const bool has_ended = !step.caller.grant.is_zero() && log_.find(step.caller.grant) == nullptr;
+    const bool has_ended = !step.caller.grant.is_zero() && asking == nullptr;
     return !has_ended && (!rights.is_app || manages_links(question));
   }
 
@@ -106,6 +103,7 @@ class AccessMachine::Impl {
       case AccessAction::redeem: return only(redeem(step));
       case AccessAction::request: return only(request(step));
       case AccessAction::approve: return only(approve(step));
+      case AccessAction::confirm:
       case AccessAction::amend: return only(amend(step));
       case AccessAction::erase: return person_to_erase(step);
       case AccessAction::collect: break;
@@ -246,7 +244,7 @@ class AccessMachine::Impl {
     }
     const auto item = step.context.find_item(question.item);
     auto pointed = item ? point_at(item.value(), grant) : item.error();
-    grant.contents = step.context.contents_for(grant);
+    grant = step.context.updated(grant, true);
     return pointed;
   }
 
@@ -290,7 +288,7 @@ class AccessMachine::Impl {
     if (found == links.end() || found->kind != GrantKind::link) {
       return Error{ErrorCode::not_found, ""};
     }
-    const auto link = put(amended(*found, step.question), step);
+    const auto link = put(amended(*found, step.question, step.context), step);
     return link ? with_secret(link.value()) : link;
   }
 
@@ -477,8 +475,7 @@ GivenFolders<ItemId> AccessMachine::folders_of(const std::string& person) const 
 }
 
 void AccessMachine::note_contents(const AccessContext& context, Appends& appends) {
-  if (const auto change =
-          with_new_contents(impl_->log().of({}, GrantKind::link), context.contents_for);
+  if (const auto change = with_new_contents(impl_->log().of({}, GrantKind::link), context);
       !change.put.empty()) {
     appends.push_back(impl_->log().record(change));
   }

@@ -47,9 +47,9 @@ struct AccessContext {
   std::function<Standing(const Grant&)> standing;
   std::function<Result<Item>(const ItemId&)> find_item;  ///< In the owner's library.
   bool is_disk_full = false;
-  /// The `Grant::contents` that a link should store now.
-  std::function<std::vector<ContentMark>(const Grant&)> contents_for = {};
-  std::function<std::vector<ItemId>(const Grant&)> lost_by = {};  ///< Gives `Grant::lost`.
+  /// A link as it should be stored now. An approved one is given all that its item has.
+  std::function<Grant(const Grant&, bool is_approved)> updated = {};
+  std::function<void(Grant&)> add_findings = {};  ///< Sets `Grant::lost` and `doubts`.
 };
 
 /// AccessMachine decides on a home's logins, share links, app passwords and persons, and keeps them

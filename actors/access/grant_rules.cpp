@@ -77,14 +77,19 @@ Result<void> point_at(const Item& item, Grant& link) {
   return {};
 }
 
-AccessChanged with_new_contents(
-    std::vector<Grant> links,
-    const std::function<std::vector<ContentMark>(const Grant&)>& contents_for) {
+void prepare_for_answer(Grant& grant, const ManageAccess& question, const AccessContext& context) {
+  if (question.action == AccessAction::list || is_change(question)) {
+    context.add_findings(grant);
+  }
+  grant.contents.clear();
+  grant.reach = {};
+}
+
+AccessChanged with_new_contents(const std::vector<Grant>& links, const AccessContext& context) {
   AccessChanged change;
-  for (auto& link : links) {
-    if (auto contents = contents_for(link); contents != link.contents) {
-      link.contents = std::move(contents);
-      change.put.push_back(std::move(link));
+  for (const auto& link : links) {
+    if (auto updated = context.updated(link, false); updated != link) {
+      change.put.push_back(std::move(updated));
     }
   }
   return change;
@@ -143,7 +148,8 @@ Result<void> make_screen(const ManageAccess& question, const std::vector<Grant>&
 bool is_change(const ManageAccess& question) {
   return question.action == AccessAction::create || question.action == AccessAction::revoke ||
          question.action == AccessAction::redeem || question.action == AccessAction::approve ||
-         question.action == AccessAction::amend || question.action == AccessAction::erase;
+         question.action == AccessAction::amend || question.action == AccessAction::erase ||
+         question.action == AccessAction::confirm;
 }
 
 bool manages_links(const ManageAccess& question) {
@@ -152,7 +158,11 @@ bool manages_links(const ManageAccess& question) {
           question.action == AccessAction::amend || question.action == AccessAction::revoke);
 }
 
-Result<Grant> amended(Grant link, const ManageAccess& question) {
+Result<Grant> amended(Grant link, const ManageAccess& question, const AccessContext& context) {
+  link.secret.clear();
+  if (question.action == AccessAction::confirm) {
+    return context.updated(link, true);
+  }
   if (!question.name.empty()) {
     link.name = trimmed_name(question.name);
     if (const auto named = check_new_name(link.name); !named) {
@@ -161,7 +171,6 @@ Result<Grant> amended(Grant link, const ManageAccess& question) {
   }
   const auto lifetime_ms = std::int64_t{question.lifetime_s} * 1000;
   link.expires_at_ms = lifetime_ms == 0 ? 0 : link.created_at_ms + lifetime_ms;
-  link.secret.clear();
   return link;
 }
 

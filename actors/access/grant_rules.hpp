@@ -30,10 +30,12 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
 /// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
-/// Puts those of `links` for which `contents_for` gives other contents than they have.
-[[nodiscard]] AccessChanged with_new_contents(
-    std::vector<Grant> links,
-    const std::function<std::vector<ContentMark>(const Grant&)>& contents_for);
+/// Adds the fields that only answers have, and clears those that none has.
+void prepare_for_answer(Grant& grant, const ManageAccess& question, const AccessContext& context);
+
+/// Puts those of `links` that `AccessContext::updated` changes.
+[[nodiscard]] AccessChanged with_new_contents(const std::vector<Grant>& links,
+                                              const AccessContext& context);
 [[nodiscard]] GivenFolders<ItemId> folders_given(const Grant& person);
 /// Each id must be a folder, or one that `person` has already, since it may come back. `person` is
 /// null if they are new. Error: `folder_unknown`.
@@ -51,7 +53,8 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 /// Whether the question concerns only links. An app password may ask nothing else.
 [[nodiscard]] bool manages_links(const ManageAccess& question);
 /// The link with the name and the lifetime that the question gives it, and without its secret.
-[[nodiscard]] Result<Grant> amended(Grant link, const ManageAccess& question);
+[[nodiscard]] Result<Grant> amended(Grant link, const ManageAccess& question,
+                                    const AccessContext& context);
 /// Whether a person's login asks to sign its browser in at the LAN address too. The login that
 /// comes of this is its twin. It has one at most, so that it cannot use up the account's logins.
 [[nodiscard]] bool continues_on_wifi(const Grant* asking, const ManageAccess& question);

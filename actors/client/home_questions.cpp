@@ -69,6 +69,9 @@ std::uint64_t features_for(const Question& question) {
       manage != nullptr && manage->action == home::AccessAction::erase) {
     return link::feature_erase;
   }
+  if (home::needs_heirs(ask->question)) {
+    return link::feature_heirs;
+  }
   if (home::needs_playlists(ask->question)) {
     return link::feature_playlists;
   }

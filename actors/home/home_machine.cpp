@@ -147,10 +147,12 @@ void HomeMachine::pass_to_library(const HomeExternal& input, Instant now, HomeEf
   const auto* disk = std::get_if<SetDiskFull>(&input);
   const bool has_room = disk != nullptr ? !disk->is_full : !library_.is_disk_full();
   // A link of an earlier version gets its contents before a run, or one that was put off, begins.
+  // One to a playlist, which has no folders, must learn of a restore by then.
   if (has_room && (disk != nullptr || std::holds_alternative<ScanWalked>(input))) {
     auto context = access_context(now);
-    context.contents_for = [this](const Grant& link) {
-      return link.contents.empty() ? library_.contents_for(link) : link.contents;
+    context.updated = [this](const Grant& link, bool /*is_approved*/) {
+      return link.reach.folders.empty() && link.reach.work == Work{} ? library_.updated(link, false)
+                                                                     : link;
     };
     access_.note_contents(context, effects.appends);
   }

@@ -318,13 +318,17 @@ AccessContext HomeMachine::access_context(Instant now) const {
     const auto page = library_.linked(id).answer(ShowItem{id});
     return page ? Result<Item>(page.value().items.front()) : page.error();
   };
-  return {now,
-          time_.at(now).value_or(clock_.now()),
-          [this, now](const Grant& grant) { return standing_of(grant, now); },
-          find_item,
-          library_.is_disk_full(),
-          [this](const Grant& link) { return library_.contents_for(link); },
-          [this](const Grant& grant) { return library_.lost_by(grant); }};
+  return {
+      now,
+      time_.at(now).value_or(clock_.now()),
+      [this, now](const Grant& grant) { return standing_of(grant, now); },
+      find_item,
+      library_.is_disk_full(),
+      [this](const Grant& link, bool is_approved) { return library_.updated(link, is_approved); },
+      [this](Grant& grant) {
+        grant.lost = library_.lost_by(grant);
+        grant.doubts = library_.doubts(grant, family_scopes());
+      }};
 }
 
 /// A grant made at the home itself depends on no directory, so the offline grace does not apply.

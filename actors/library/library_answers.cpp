@@ -157,6 +157,13 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   if (!is_disk_full_ && subject_asked(question) == view_id(View::playlists)) {
     personal_.drop_copies_of_files(caller, step);
   }
+  if (const auto* query = std::get_if<ShowItem>(&question);
+      query != nullptr && query->follows_heirs && !is_disk_full_) {
+    if (const auto moved = personal_.find_heirs({query->item}, caller, step); !moved.empty()) {
+      return answer(ShowItem{moved.at(query->item).heirs.front().id, query->within}, caller,
+                    effects);
+    }
+  }
   const auto view = personal_.view_for(caller, catalogue_);
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
     return as_answer(index_.browse(*query, view));
@@ -217,28 +224,44 @@ LinkedItem LibraryMachine::linked(const ItemId& root) const {
 Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards,
                                              const FamilyScopes& family) const {
   auto view = view_for_links(family);
-  if (names_another_item(link, index_.items(view)) ||
-      std::ranges::count(scan_.unsettled_folders(), link.item) != 0) {
+  const auto files = files_of_link(link, index_.items(view));
+  if (files.is_another_item || std::ranges::count(scan_.unsettled_folders(), link.item) != 0) {
     return Error{ErrorCode::item_gone, "what this link was made for is gone"};
+  }
+  if (!files.withheld.empty()) {
+    const auto known = followed_link(link, index_.items(view));
+    auto narrowed = view.of_account({}, scope_of_given(files, view.store()));
+    narrowed.set_knows_cards(knows_cards);
+    return LinkedItem(index_, narrowed,
+                      linked_group(known, files.given.front(), index_.items(narrowed)), false,
+                      link.item);
   }
   // A link that was made for one file must not come to give the later parts of its film.
   const auto file = view.store().find(link.item);
   const bool is_one_file =
       file != no_slot && view.store().at(file).is_media() && !link.has_all_parts;
   view.set_knows_cards(knows_cards && !is_one_file);
+  if (file == no_slot || !view.store().at(file).is_folder()) {
+    view.set_approved({link.reach.personal_revision, link.reach.files_revision});
+  }
   return LinkedItem(index_, view, link.item, link.has_all_parts);
 }
 
-std::vector<ContentMark> LibraryMachine::contents_for(const Grant& link) const {
+Grant LibraryMachine::updated(const Grant& link, bool is_approved) const {
   const auto view = view_for_links();
-  return contents_to_store(link, index_.items(view));
+  return (is_approved ? approved_link : followed_link)(link, index_.items(view));
+}
+
+LinkDoubts LibraryMachine::doubts(const Grant& grant, const FamilyScopes& family) const {
+  const auto view = view_for_links(family);
+  return grant.kind == GrantKind::link ? doubts_about(grant, index_.items(view)) : LinkDoubts{};
 }
 
 std::vector<ItemId> LibraryMachine::lost_by(const Grant& grant) const {
   if (grant.kind == GrantKind::link) {
     const auto view = view_for_links();
     const auto items = index_.items(view);
-    const bool is_lost = !items.find(grant.item) || names_another_item(grant, items);
+    const bool is_lost = !items.find(grant.item) || files_of_link(grant, items).is_another_item;
     return is_lost ? std::vector{grant.item} : std::vector<ItemId>();
   }
   auto lost = grant.folders;

@@ -18,7 +18,7 @@ Result<void> LibraryMachine::recover(const storage::LogReader& log) {
     return recovered;
   }
   folders_.restore(catalogue_);
-  return personal_.recover(log);
+  return personal_.recover(log, catalogue_.store());
 }
 
 void LibraryMachine::start_scan(HomeEffects& effects) {

@@ -100,7 +100,8 @@ class LibraryMachine {
   [[nodiscard]] Result<LinkedItem> open_link(const Grant& link, bool knows_cards = true,
                                              const FamilyScopes& family = {}) const;
   /// See link_contents.hpp.
-  [[nodiscard]] std::vector<ContentMark> contents_for(const Grant& link) const;
+  [[nodiscard]] Grant updated(const Grant& link, bool is_approved) const;
+  [[nodiscard]] LinkDoubts doubts(const Grant& grant, const FamilyScopes& family = {}) const;
   /// The item of a link, or the folders of a person, if they are gone. A missing drive loses none.
   [[nodiscard]] std::vector<ItemId> lost_by(const Grant& grant) const;
   [[nodiscard]] bool has_folder(const FolderId& id) const { return folders_.find(id) != nullptr; }

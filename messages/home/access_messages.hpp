@@ -29,12 +29,36 @@ enum class GrantKind : std::uint8_t {
 inline constexpr std::size_t person_folders_max = 64;
 inline constexpr std::size_t shown_grants_max = 2000;
 inline constexpr std::size_t link_contents_max = 32;
+inline constexpr std::size_t link_folders_max = 1000;
+inline constexpr std::size_t withheld_examples_max = 3;
 
 /// ContentMark recognises the content of a file. A value of zero is unknown, and matches nothing.
 struct ContentMark {
   std::uint64_t fingerprint = 0;
   std::uint32_t sound = 0;  ///< Retagging keeps it.
   friend auto operator<=>(const ContentMark&, const ContentMark&) = default;
+};
+
+/// LinkReach is what the owner gave when they made or confirmed a link.
+struct LinkReach {
+  bool is_known = false;             ///< False for a link that a release before 0.6 stored.
+  std::vector<ItemId> folders = {};  ///< Those of its file, album, series or season, sorted.
+  Work work = {};                    ///< Of its file, by which a better copy is recognised.
+  /// The revisions of the owner's personal data and of the playlist files. The link does not follow
+  /// later guesses: see `EntryOrigin`.
+  std::uint64_t personal_revision = 0;
+  std::uint64_t files_revision = 0;
+  bool is_approved = false;  ///< False if the home has inferred all this for an older link.
+  bool is_series = false;
+  friend bool operator==(const LinkReach&, const LinkReach&) = default;
+};
+
+/// LinkDoubts are the reasons why the owner should check a link.
+struct LinkDoubts {
+  std::uint32_t withheld_count = 0;   ///< The files of its item that the link was not given.
+  std::vector<ItemId> withheld = {};  ///< The first `withheld_examples_max` of them.
+  bool is_untraced = false;           ///< An earlier release may have added files without a record.
+  friend bool operator==(const LinkDoubts&, const LinkDoubts&) = default;
 };
 
 /// GivenFolders is how much of a library somebody was given. The default value is nothing.
@@ -68,6 +92,8 @@ struct Grant {
   std::vector<ItemId> lost = {};
   /// Of a link to the first part of a film. Without it, the link gives that file alone.
   bool has_all_parts = false;
+  LinkReach reach = {};    ///< Of a link, and never in answers.
+  LinkDoubts doubts = {};  ///< Of a link, and only in answers.
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 
@@ -84,7 +110,8 @@ enum class AccessAction : std::uint8_t {
   collect = 8,  ///< `grant` and `secret` of a request. No grant comes back while it waits.
   /// `grant` of a link, its `name` unless that is empty, and `lifetime_s` since it was created.
   amend = 9,
-  erase = 10,  ///< The personal data of `person`, who may have been removed.
+  erase = 10,    ///< The personal data of `person`, who may have been removed.
+  confirm = 11,  ///< `grant` of a link, which is given all that its item has now.
 };
 
 /// Manages the grants of the caller's account. Answer: `AccessShown`. Errors: `login_needed` for a

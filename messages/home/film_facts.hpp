@@ -27,6 +27,14 @@ enum class VideoRole : std::uint8_t {
   motion = 5,  ///< The video of a Live Photo. It is stored as a clip.
 };
 
+/// The numbers of a film or a series in public databases. Zero: unknown.
+struct WorkIds {
+  std::uint32_t tvdb = 0;
+  std::uint32_t tmdb = 0;
+  std::uint32_t imdb = 0;
+  friend bool operator==(const WorkIds&, const WorkIds&) = default;
+};
+
 /// CardKeys tell which videos are one film or one episode. They are stored, and are in no answer.
 struct CardKeys {
   std::uint64_t film = 0;     ///< A hash that all its files share. Zero: the video stands alone.
@@ -34,7 +42,34 @@ struct CardKeys {
   /// The ids of the series and the season in which an earlier release listed an episode.
   ItemId former_series = {};
   ItemId former_season = {};
+  WorkIds ids = {};  ///< Of a film, or of an episode's series. A lookup is a guess, and gives none.
+  /// A hash of an episode's title, or of the words after a film's year that name no copy or cut.
+  std::uint32_t label = 0;
+  std::uint32_t cut = 0;  ///< A hash of a name such as "Final Cut".
+  /// How far up the folder lies that is named after the film. One: it holds the file. Zero: none.
+  std::uint8_t own_folder_depth = 0;
+  bool are_ids_in_path = false;  ///< They are not from an NFO file.
+  bool is_episode_zero = false;  ///< It is named like "S01E00", and does not lack a number.
+  bool is_complete =
+      false;  ///< False if a release before 0.6 read it, which left out `ids` and on.
   friend bool operator==(const CardKeys&, const CardKeys&) = default;
+};
+
+/// Work is the evidence of what a file shows. Its hashes are zero where nothing is known.
+/// actors/library/works/film_work.hpp weighs it.
+struct Work {
+  std::uint64_t name = 0;    ///< Of a film's title and year, of a season, or of a song's tags.
+  std::uint64_t season = 0;  ///< Of an episode: the part of `name` that is not its series.
+  WorkIds ids = {};
+  std::uint32_t first = 0;  ///< This and `last` are the episodes in the file, or zero.
+  std::uint32_t last = 0;
+  std::uint32_t label = 0;  ///< This and `cut` are those of `CardKeys`.
+  std::uint32_t cut = 0;
+  std::uint32_t part = 0;
+  std::uint64_t own_folder = 0;  ///< The path of the film's or the series' own folder.
+  std::uint64_t place = 0;       ///< The path of the folder in which a better copy would be filed.
+  std::uint64_t length_ms = 0;   ///< Of the film, or of each episode. A part does not tell it.
+  friend bool operator==(const Work&, const Work&) = default;
 };
 
 struct CastMember {

@@ -147,6 +147,8 @@ struct ShowItem {
   static constexpr MessageKind kind = MessageKind::show_item;
   ItemId item;
   std::vector<ItemId> within = {};  ///< As in `BrowseItems`.
+  /// The former id of a replaced file is answered with its heir. Who serves media leaves it off.
+  bool follows_heirs = false;
   friend bool operator==(const ShowItem&, const ShowItem&) = default;
 };
 

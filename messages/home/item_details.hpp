@@ -133,6 +133,7 @@ struct PersonalMarks {
   /// Stars, or zero for none. Callers are shown the rating in the file's tags unless `is_rated`.
   std::uint8_t rating = 0;
   bool is_rated = false;
+  bool is_hidden = false;  ///< Of a series: "Next up" leaves it out.
   friend bool operator==(const PersonalMarks&, const PersonalMarks&) = default;
 };
 

@@ -120,6 +120,7 @@ void Codec<PersonalMarks>::write(Wire::Builder to, const PersonalMarks& from) {
   to.setPositionMs(from.position_ms);
   to.setRating(from.rating);
   to.setIsRated(from.is_rated);
+  to.setIsHidden(from.is_hidden);
 }
 
 PersonalMarks Codec<PersonalMarks>::read(Wire::Reader from, FieldReader& /*in*/) {
@@ -130,6 +131,7 @@ PersonalMarks Codec<PersonalMarks>::read(Wire::Reader from, FieldReader& /*in*/)
       .position_ms = from.getPositionMs(),
       .rating = std::min(from.getRating(), rating_max),
       .is_rated = from.getIsRated(),
+      .is_hidden = from.getIsHidden(),
   };
 }
 

@@ -55,6 +55,13 @@ bool needs_views(const StreamRequest& request) {
   return request.rendition != Rendition{} || !request.within.empty();
 }
 
+bool needs_heirs(const LibraryQuestion& question) {
+  const auto* change = std::get_if<ChangePersonal>(&question);
+  const auto* manage = std::get_if<ManageAccess>(&question);
+  return (change != nullptr && change->action >= PersonalAction::hide_series) ||
+         (manage != nullptr && manage->action == AccessAction::confirm);
+}
+
 bool needs_playlists(const LibraryQuestion& question) {
   const auto* change = std::get_if<ChangePersonal>(&question);
   return change != nullptr &&

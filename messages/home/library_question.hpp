@@ -27,6 +27,8 @@ using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound, AccessShow
 [[nodiscard]] bool needs_views(const StreamRequest& request);
 /// Likewise for `link::feature_playlists`.
 [[nodiscard]] bool needs_playlists(const LibraryQuestion& question);
+/// Likewise for `link::feature_heirs`.
+[[nodiscard]] bool needs_heirs(const LibraryQuestion& question);
 /// Likewise for `link::feature_persons`.
 [[nodiscard]] bool needs_persons(const LibraryQuestion& question);
 /// Likewise for `link::feature_films`: series, ratings, mixes, and the renditions that came with

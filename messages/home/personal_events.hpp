@@ -21,14 +21,61 @@ struct MarkedItem {
   friend bool operator==(const MarkedItem&, const MarkedItem&) = default;
 };
 
+/// Why an id takes the place of another. Numbers are stored: append only.
+enum class RelinkKind : std::uint8_t {
+  unstated = 0,  ///< A release before 0.6 recorded it.
+  renamed = 1,   ///< The same item has another id now.
+  upgrade = 2,   ///< Another copy has replaced the file in its place.
+  guess = 3,     ///< Another file resembles it. No share link follows.
+};
+
 /// All that an account has recorded about the item `from` now belongs to the item `to`.
 struct Relink {
   ItemId from = {};
   ItemId to = {};
+  RelinkKind kind = RelinkKind::renamed;
   friend bool operator==(const Relink&, const Relink&) = default;
 };
 
 inline constexpr std::size_t relinks_max = 10'000;  ///< In one record.
+
+/// Heir is a file that holds a former file's content, or a piece of it.
+struct Heir {
+  ItemId id = {};
+  /// Where the former file begins in this one. It is negative for a later piece.
+  std::int64_t start_ms = 0;
+  std::uint64_t cut_at_ms = 0;  ///< Its length, if the former file went on after its end.
+  bool goes_on = false;    ///< It has further episodes or chapters after the former file's end.
+  bool is_merged = false;  ///< It also holds other former files.
+  PersonalMarks own_marks = {};     ///< Those that it had before it inherited.
+  std::int64_t favoured_at_ms = 0;  ///< The time of its stamp for `MarkAspect::favourite` then.
+  friend bool operator==(const Heir&, const Heir&) = default;
+};
+
+/// Succession is a move of one account's marks from an item to its heirs, with all that is needed
+/// to take the move back.
+struct Succession {
+  ItemId former = {};
+  std::uint64_t length_ms = 0;   ///< Of the former file.
+  std::vector<Heir> heirs = {};  ///< In their order.
+  bool is_book = false;          ///< The heirs are no works of their own, as episodes are.
+  bool adds_plays = false;  ///< Copies of a song count their own plays, unlike a film's versions.
+  bool is_guess = false;    ///< See `RelinkKind`.
+  bool is_on_other_album = false;
+  PersonalMarks marks = {};    ///< Those that the former item had.
+  std::uint64_t revision = 0;  ///< That of the account after the move.
+  friend bool operator==(const Succession&, const Succession&) = default;
+};
+
+/// Of one account. Beyond so many, the older half becomes final.
+inline constexpr std::size_t successions_max = 50'000;
+
+/// How an entry of a playlist came to its file. The default value: its owner chose that file.
+struct EntryOrigin {
+  ItemId former = {};            ///< The file that its owner chose, to which it returns.
+  std::uint64_t guessed_at = 0;  ///< The account's revision after its last `RelinkKind::guess`.
+  friend bool operator==(const EntryOrigin&, const EntryOrigin&) = default;
+};
 
 struct Playlist {
   ItemId id = {};
@@ -41,6 +88,7 @@ struct Playlist {
   std::int64_t changed_at_ms = 0;  ///< Zero: not since its creation, or before version 5.
   /// Of a followed playlist file: a hash of each location, beside the item that it means.
   std::vector<ItemId> locations = {};
+  std::vector<EntryOrigin> origins = {};  ///< Beside `items`, but it may end earlier.
   friend bool operator==(const Playlist&, const Playlist&) = default;
 };
 
@@ -82,6 +130,8 @@ struct PersonalChanged {
   bool erases = false;                    ///< All that the account has stored.
   Playlist followed = {};  ///< Replaces the playlist with its id, or without items removes it.
   std::vector<ChangeStamp> stamps = {};
+  /// Replaces that of its former item, or without heirs removes it. It comes with `replaced`.
+  Succession succession = {};
   friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
 };
 
@@ -103,6 +153,9 @@ struct PersonalAccount {
   std::uint64_t revision = 0;
   Languages languages = {};
   std::vector<ChangeStamp> stamps = {};
+  std::vector<Succession> successions = {};
+  /// False if a release before 0.6 has written a snapshot, which left no trace of its relinks.
+  bool has_all_origins = false;
   friend bool operator==(const PersonalAccount&, const PersonalAccount&) = default;
 };
 

@@ -39,6 +39,9 @@ enum class PersonalAction : std::uint8_t {
   set_languages = 16,  ///< `languages`. The answer has the view `films`.
   /// Imports the marks that NFO files state. The answer's `total` counts the videos that have any.
   import_watched = 17,
+  // These are stored as the marks of the series.
+  hide_series = 18,  ///< `item`: a series, which "Next up" leaves out until an episode is watched.
+  unhide_series = 19,  ///< `item`
 };
 
 /// What the `at_ms` of a play is. Without one, it is counted now.

@@ -63,6 +63,8 @@ inline constexpr std::uint64_t feature_wind_down = 16'777'216;
 /// Super-peers report short addresses with their presence.
 inline constexpr std::uint64_t feature_names = 1'048'576;
 inline constexpr std::uint64_t feature_agreement = 2'097'152;  ///< `directory::CompareService`.
+/// `home::PersonalAction::hide_series` and `unhide_series`, and `home::AccessAction::confirm`.
+inline constexpr std::uint64_t feature_heirs = 33'554'432;
 /// This bit names no frames. The server is sending callers away.
 inline constexpr std::uint64_t sign_of_overload = std::uint64_t{1} << 63U;
 

@@ -22,6 +22,38 @@ struct ContentMark {
   sound @1 :UInt32;
 }
 
+struct Work {
+  name @0 :UInt64;
+  season @1 :UInt64;
+  tvdb @2 :UInt32 $Codec.member("ids.tvdb");
+  tmdb @3 :UInt32 $Codec.member("ids.tmdb");
+  imdb @4 :UInt32 $Codec.member("ids.imdb");
+  first @5 :UInt32;
+  last @6 :UInt32;
+  label @7 :UInt32;
+  cut @8 :UInt32;
+  part @9 :UInt32;
+  ownFolder @10 :UInt64;
+  place @11 :UInt64;
+  lengthMs @12 :UInt64;
+}
+
+struct LinkReach {
+  isKnown @0 :Bool;
+  folders @1 :List(Data) $Codec.id("ItemId") $Codec.max("home::link_folders_max") $Codec.omitEmpty;
+  work @2 :Work $Codec.omitEmpty;
+  personalRevision @3 :UInt64;
+  filesRevision @4 :UInt64;
+  isApproved @5 :Bool;
+  isSeries @6 :Bool;
+}
+
+struct LinkDoubts {
+  withheldCount @0 :UInt32;
+  withheld @1 :List(Data) $Codec.id("ItemId") $Codec.max("home::withheld_examples_max");
+  isUntraced @2 :Bool;
+}
+
 struct Grant {
   id @0 :Data $Codec.idOrEmpty("home::GrantId");
   kind @1 :GrantKind;
@@ -41,6 +73,8 @@ struct Grant {
   contents @15 :List(ContentMark) $Codec.max("home::link_contents_max") $Codec.omitEmpty;
   lost @16 :List(Data) $Codec.id("ItemId") $Codec.max("home::person_folders_max") $Codec.omitEmpty;
   hasAllParts @17 :Bool;
+  reach @18 :LinkReach $Codec.omitEmpty;
+  doubts @19 :LinkDoubts $Codec.omitEmpty;
 }
 
 enum AccessAction {
@@ -55,6 +89,7 @@ enum AccessAction {
   collect @8;
   amend @9;
   erase @10;
+  confirm @11;
 }
 
 struct ManageAccess $Codec.message {

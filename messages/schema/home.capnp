@@ -113,6 +113,7 @@ struct SearchItems $Codec.message {
 struct ShowItem $Codec.message {
   item @0 :Data $Codec.id("ItemId");
   within @1 :List(Data) $Codec.id("ItemId") $Codec.max("home::within_max");
+  followsHeirs @2 :Bool;
 }
 
 struct ItemsPage $Codec.message {

@@ -172,6 +172,15 @@ struct CardKeys {
   version @1 :UInt64;
   formerSeries @2 :Data $Codec.idOrEmpty("ItemId");
   formerSeason @3 :Data $Codec.idOrEmpty("ItemId");
+  tvdb @4 :UInt32 $Codec.member("ids.tvdb");
+  tmdb @5 :UInt32 $Codec.member("ids.tmdb");
+  imdb @6 :UInt32 $Codec.member("ids.imdb");
+  label @7 :UInt32;
+  cut @8 :UInt32;
+  ownFolderDepth @9 :UInt8;
+  areIdsInPath @10 :Bool;
+  isEpisodeZero @11 :Bool;
+  isComplete @12 :Bool;
 }
 
 struct CueTrack $Codec.handWritten {
@@ -237,6 +246,7 @@ struct PersonalMarks $Codec.handWritten {
   positionMs @3 :UInt64;
   rating @4 :UInt8;
   isRated @5 :Bool;
+  isHidden @6 :Bool;
 }
 
 struct Languages {

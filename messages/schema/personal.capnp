@@ -28,6 +28,8 @@ enum PersonalAction {
   setUnwatched @15;
   setLanguages @16;
   importWatched @17;
+  hideSeries @18;
+  unhideSeries @19;
 }
 
 struct PlaylistEdit {
@@ -60,6 +62,34 @@ struct ChangePersonal $Codec.message {
 struct Relink {
   from @0 :Data $Codec.id("ItemId");
   to @1 :Data $Codec.id("ItemId");
+  kind @2 :UInt8 $Codec.type("home::RelinkKind");
+}
+
+struct Heir {
+  id @0 :Data $Codec.id("ItemId");
+  startMs @1 :Int64;
+  cutAtMs @2 :UInt64;
+  goesOn @3 :Bool;
+  isMerged @4 :Bool;
+  ownMarks @5 :Library.PersonalMarks $Codec.omitEmpty;
+  favouredAtMs @6 :Int64;
+}
+
+struct Succession {
+  former @0 :Data $Codec.idOrEmpty("ItemId");
+  lengthMs @1 :UInt64;
+  heirs @2 :List(Heir) $Codec.max("home::playlist_items_max");
+  isBook @3 :Bool;
+  addsPlays @4 :Bool;
+  isGuess @5 :Bool;
+  isOnOtherAlbum @6 :Bool;
+  marks @7 :Library.PersonalMarks $Codec.omitEmpty;
+  revision @8 :UInt64;
+}
+
+struct EntryOrigin {
+  former @0 :Data $Codec.idOrEmpty("ItemId");
+  guessedAt @1 :UInt64;
 }
 
 struct ChangeStamp {
@@ -80,6 +110,7 @@ struct PersonalChanged $Codec.record {
   erases @7 :Bool;
   followed @8 :Playlist $Codec.omitEmpty;
   stamps @9 :List(ChangeStamp) $Codec.max("home::change_stamps_max") $Codec.omitEmpty;
+  succession @10 :Succession $Codec.omitEmpty;
 }
 
 struct Playlist {
@@ -92,6 +123,7 @@ struct Playlist {
   isShared @6 :Bool;
   changedAtMs @7 :Int64;
   locations @8 :List(Data) $Codec.id("ItemId") $Codec.max("home::playlist_items_max");
+  origins @9 :List(EntryOrigin) $Codec.max("home::playlist_items_max") $Codec.omitEmpty;
 }
 
 struct PlayQueue {
@@ -116,6 +148,8 @@ struct PersonalAccount {
   revision @5 :UInt64;
   languages @6 :Library.Languages;
   stamps @7 :List(ChangeStamp) $Codec.max("home::change_stamps_max") $Codec.omitEmpty;
+  successions @8 :List(Succession) $Codec.max("home::successions_max") $Codec.omitEmpty;
+  hasAllOrigins @9 :Bool;
 }
 
 struct PersonalSnapshot $Codec.record {

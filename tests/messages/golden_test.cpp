@@ -1,6 +1,7 @@
 // Bytes of the formats, kept: what was written by a released version stays readable, and no change
 // of a schema or a codec goes unnoticed. HEARTH_WRITE_GOLDEN=1 writes the files.
 
+#include "messages/home/access_messages.hpp"
 #include "messages/home/personal_events.hpp"
 #include "tests/support/message_samples.hpp"
 
@@ -174,6 +175,28 @@ TEST(Golden, VersionSixOfPersonalDataHasTheBytesItAlwaysHad) {
       {home::MarkAspect::play, ItemId{{3}}, 2}};
   expect_golden("personal_stamped", home::PersonalChanged{.stamps = stamps});
   expect_golden("personal_stamps_snapshot", home::PersonalSnapshot{{{.stamps = stamps}}});
+}
+
+TEST(Golden, VersionSevenOfPersonalDataHasTheBytesItAlwaysHad) {
+  const home::Heir heir{ItemId{{1}}, -2, 3, true, true, {.play_count = 4}, 5};
+  const home::Succession moved{ItemId{{6}},         7, {heir}, true, true, true, true,
+                               {.is_hidden = true}, 8};
+  const home::Playlist playlist{.items = {heir.id}, .origins = {{moved.former, 9}}};
+  expect_golden("personal_moved",
+                home::PersonalChanged{.relinks = {{moved.former, heir.id, home::RelinkKind::guess}},
+                                      .followed = playlist,
+                                      .succession = moved});
+  expect_golden("personal_moves_snapshot",
+                home::PersonalSnapshot{{{.successions = {moved}, .has_all_origins = true}}});
+}
+
+TEST(Golden, VersionFourOfGrantsHasTheBytesItAlwaysHad) {
+  const home::Work work{1, 2, {3, 4, 5}, 6, 7, 8, 9, 10, 11, 12, 13};
+  const home::Grant link{.kind = home::GrantKind::link,
+                         .contents = {{14, 15}},
+                         .reach = {true, {ItemId{{16}}}, work, 17, 18, true, true}};
+  const home::Grant screen{.kind = home::GrantKind::screen, .person = "Ben"};
+  expect_golden("access_reach", home::AccessChanged{{link, {.person = "Ben"}, screen}});
 }
 
 TEST(Golden, AnErasureOfPersonalDataHasTheBytesItAlwaysHad) {

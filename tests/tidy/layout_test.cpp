@@ -6,11 +6,13 @@
 #include <gtest/gtest.h>
 
 #include "checkout_paths.hpp"
+#include <algorithm>
 #include <filesystem>
 #include <map>
 #include <regex>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth::tidy {
 namespace {
@@ -92,8 +94,6 @@ TEST(Layout, AStageOfTheLibraryIncludesOnlyEarlierOnes) {
   for (const auto& file : read_sources()) {
     for (const auto& line : file.code) {
       if (file.path.starts_with(library) && line.starts_with("#include \"" + library)) {
-#include <algorithm>
-#include <vector>
         ASSERT_LT(stage_of(file.path), std::ssize(stages)) << file.path << " is in no stage";
         EXPECT_GE(stage_of(file.path), stage_of(line)) << file.path << ": " << line;
         ++checked;

@@ -22,13 +22,17 @@ std::uint64_t recording_hash(const CatalogueStore& store, Slot slot) {
   if (!store.is_used(slot) || !has_copies(store.at(slot))) {
     return 0;
   }
-  if (const auto work = work_of(store, LibraryScope::all(), store.at(slot)); work.key != 0) {
-    return stable_hash(stable_hash(work.key, work.first), work.last);
+  const auto& entry = store.at(slot);
+  // Only in the same folder does whoever sees the copy know of the older file too.
+  const auto place =
+      stable_hash(store.text(entry.directory), stable_hash(store.text(entry.folder)));
+  if (const auto work = work_of(store, LibraryScope::all(), entry); work.name != 0) {
+    return stable_hash(stable_hash(work.name ^ place, work.first), work.last);
   }
   const Recording file(store, slot);
-  const auto kind = static_cast<std::uint64_t>(file.kind);
-  return file.is_tagged() ? stable_hash(file.title + '\n' + file.artist + '\n' + file.album, kind)
-                          : stable_hash(file.stem, stable_hash(file.directory, kind));
+  return stable_hash(
+      file.is_tagged() ? file.title + '\n' + file.artist + '\n' + file.album : file.stem,
+      place + static_cast<std::uint64_t>(file.kind));
 }
 
 std::vector<Slot> later_copies(const CatalogueStore& store, const std::vector<Slot>& deleted) {

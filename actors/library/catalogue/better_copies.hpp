@@ -1,5 +1,5 @@
 #pragma once
-// A file that replaces another copy of its song or film is not new to the library.
+// A file that replaces another copy of its song or film in its folder is not new to the library.
 
 #include "actors/library/entries/catalogue_store.hpp"
 

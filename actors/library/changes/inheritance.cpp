@@ -1,6 +1,11 @@
 #include "actors/library/changes/inheritance.hpp"
 
+#include "actors/library/marks/entry_origins.hpp"
+
+#include <range/v3/view/reverse.hpp>
+
 #include <algorithm>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -8,7 +13,230 @@ namespace hearth::home {
 
 namespace {
 
-/// What the `marks` of the former file say about one heir.
+/// The marks of an heir directly after the succession. Marks that were set together have one time,
+/// and the furthest of them counts.
+PersonalMarks marks_after(const Succession& succession, const Heir& heir) {
+  const auto& own = heir.own_marks;
+  const auto inherited = marks_for_heir(succession.marks, succession, heir);
+  auto marks = own;
+  merge_marks(marks, inherited,
+              succession.adds_plays ? std::uint64_t{own.play_count} + inherited.play_count
+                                    : std::max(own.play_count, inherited.play_count));
+  marks.position_ms =
+      std::ranges::max(own, inherited, {}, [](const PersonalMarks& each) {
+        return std::tuple(each.played_at_ms, each.play_count != 0, each.position_ms);
+      }).position_ms;
+  return marks;
+}
+
+std::int64_t stamped_at_ms(const PersonalData& data, MarkAspect aspect, const ItemId& id) {
+  const auto* stamp = data.stamps().find(aspect, id);
+  return stamp == nullptr ? 0 : stamp->at_ms;
+}
+
+/// A change that arrives late must still give way to those made since, under whichever id.
+void pass_stamps(const PersonalData& data, const ItemId& from, const ItemId& to,
+                 PersonalChanged& event) {
+  for (const auto aspect :
+       {MarkAspect::favourite, MarkAspect::rating, MarkAspect::position, MarkAspect::watched}) {
+    if (stamped_at_ms(data, aspect, from) > stamped_at_ms(data, aspect, to) &&
+        event.stamps.size() < change_stamps_max) {
+      event.stamps.emplace_back(*data.stamps().find(aspect, from)).subject = to;
+    }
+  }
+}
+
+PersonalChanged passing_of_marks(const AccountId& account, Succession succession,
+                                 const PersonalData& data) {
+  PersonalChanged event{.account = account, .change = neutral_change()};
+  event.replaced.push_back({succession.former, {}});
+  succession.marks = data.marks_of(succession.former);
+  succession.heirs.resize(std::min(succession.heirs.size(), playlist_items_max - 1));
+  for (auto& heir : succession.heirs) {
+    heir.own_marks = data.marks_of(heir.id);
+    heir.favoured_at_ms = std::max(stamped_at_ms(data, MarkAspect::favourite, heir.id),
+                                   stamped_at_ms(data, MarkAspect::favourite, succession.former));
+    pass_stamps(data, succession.former, heir.id, event);
+    // The first heir takes the former file's room, and the others need some of their own.
+    const auto added = event.replaced.size() - 1;
+    if (const auto marks = marks_after(succession, heir);
+        marks != PersonalMarks{} &&
+        (added == 0 || data.marks().size() + added <= personal_items_max)) {
+      event.replaced.push_back({heir.id, marks});
+    }
+  }
+  event.succession = std::move(succession);
+  return event;
+}
+
+/// Divides the marks of an heir into its own, which it returns, and those of the `former` item. A
+/// choice that was made meanwhile holds for both. The plays of a song go with the former item
+/// alone.
+PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const PersonalData& data,
+                           PersonalMarks& former) {
+  const auto then = marks_after(succession, heir);
+  const auto now = data.marks_of(heir.id);
+  auto own = heir.own_marks;
+  if (now.favourite_at_ms != then.favourite_at_ms ||
+      stamped_at_ms(data, MarkAspect::favourite, heir.id) > heir.favoured_at_ms) {
+    former.favourite_at_ms = own.favourite_at_ms = now.favourite_at_ms;
+  }
+  if (now.rating != then.rating || now.is_rated != then.is_rated) {
+    former.rating = own.rating = now.rating;
+    former.is_rated = own.is_rated = now.is_rated;
+  }
+  if (now.is_hidden != then.is_hidden) {
+    former.is_hidden = own.is_hidden = now.is_hidden;
+  }
+  if (std::tie(now.play_count, now.played_at_ms, now.position_ms) ==
+      std::tie(then.play_count, then.played_at_ms, then.position_ms)) {
+    return own;
+  }
+  if (succession.adds_plays) {
+    own.play_count = std::min(own.play_count, now.play_count);
+    former.play_count = now.play_count - own.play_count;
+  } else {
+    // A file that was split is watched as often as its last piece, or no longer.
+    if (now.play_count < then.play_count ||
+        (now.play_count > then.play_count && heir.cut_at_ms == 0)) {
+      former.play_count = now.play_count;
+    }
+    std::tie(own.play_count, own.played_at_ms, own.position_ms) =
+        std::tie(now.play_count, now.played_at_ms, now.position_ms);
+  }
+  if (succession.heirs.size() == 1 || now.played_at_ms >= former.played_at_ms) {
+    const auto reached_ms = now.position_ms == 0 && now.play_count > former.play_count
+                                ? heir.cut_at_ms
+                                : now.position_ms;
+    const auto at_ms = reached_ms == 0 ? 0 : static_cast<std::int64_t>(reached_ms) - heir.start_ms;
+    const bool is_outside =
+        at_ms < 0 || (heir.goes_on && std::cmp_greater_equal(at_ms, succession.length_ms));
+    former.position_ms = is_outside ? 0 : static_cast<std::uint64_t>(at_ms);
+    former.played_at_ms = now.played_at_ms;
+  }
+  return own;
+}
+
+PersonalChanged return_of_marks(const AccountId& account, const Succession& succession,
+                                const PersonalData& data) {
+  PersonalChanged event{
+      .account = account, .change = neutral_change(), .succession = {succession.former}};
+  auto returned = succession.marks;
+  for (const auto& heir : succession.heirs) {
+    event.replaced.push_back({heir.id, divide_marks(succession, heir, data, returned)});
+    pass_stamps(data, heir.id, succession.former, event);
+  }
+  // It may have been played before the scan that brought it back had ended.
+  auto marks = data.marks_of(succession.former);
+  merge_marks(marks, returned,
+              succession.adds_plays ? std::uint64_t{marks.play_count} + returned.play_count
+                                    : std::max(marks.play_count, returned.play_count));
+  event.replaced.push_back({succession.former, marks});
+  return event;
+}
+
+/// `first`, and the later successions that have mixed its marks with others or carried them on.
+std::map<std::uint64_t, Succession> with_later_ones(const Succession& first,
+                                                    const SuccessionTable& table) {
+  std::map<std::uint64_t, Succession> by_revision{{first.revision, first}};
+  for (const auto& [revision, each] : by_revision) {  // It also visits those that it adds.
+    for (const auto& heir : each.heirs) {
+      auto others = table.to(heir.id);
+      others.push_back(table.find(heir.id));
+      for (const auto* other : others) {
+        if (other != nullptr && other->revision > revision) {
+          by_revision.try_emplace(other->revision, *other);
+        }
+      }
+    }
+  }
+  return by_revision;
+}
+
+Playlist without_entries(Playlist playlist) {
+  playlist.items.clear();
+  playlist.origins.clear();
+  return playlist;
+}
+
+void append_entry(Playlist& playlist, const ItemId& id, const EntryOrigin& origin) {
+  playlist.items.push_back(id);
+  set_origin(playlist, playlist.items.size() - 1, origin);
+}
+
+/// Replaces each playlist for which `edited` returns another one that keeps the limits.
+void edit_playlists(const AccountId& account, PersonalLog& log, const auto& edited) {
+  const auto& data = log.of(account);
+  for (auto at = data.playlists().begin(); at != data.playlists().end();) {
+    const auto& before = at++->second;
+    const std::optional<Playlist> after = edited(before);
+    if (after && (after->items.size() <= before.items.size() ||
+                  data.check(ChangePersonal{.action = PersonalAction::replace_playlist,
+                                            .item = before.id,
+                                            .items = after->items,
+                                            .id = {before.id.bytes}}))) {
+      log.add({.account = account, .change = neutral_change(), .followed = *after});
+    }
+  }
+}
+
+/// Nothing if a relink can say it. A playlist file keeps one entry for each of its lines.
+std::optional<Playlist> with_reshaped_entries(const Playlist& before,
+                                              const Successions& successions,
+                                              std::uint64_t revision) {
+  const auto is_reshaped = [&successions](const ItemId& id) {
+    const auto found = successions.find(id);
+    return found != successions.end() &&
+           (found->second.heirs.size() > 1 || found->second.heirs.front().is_merged);
+  };
+  if (!before.locations.empty() || std::ranges::none_of(before.items, is_reshaped)) {
+    return std::nullopt;
+  }
+  auto after = without_entries(before);
+  for (const auto& [id, at] : with_heirs(before.items, successions)) {
+    auto origin = origin_at(before, at);
+    if (const auto found = successions.find(before.items[at]); found != successions.end()) {
+      origin = origin_after(origin, {found->first, id, kind_of_relink(found->second)}, revision);
+      // An entry that stands for several files cannot return to one of them.
+      origin.former = found->second.heirs.front().is_merged ? ItemId{} : origin.former;
+    }
+    append_entry(after, id, origin);
+  }
+  return after;
+}
+
+std::optional<Playlist> with_returned_entries(const Playlist& before,
+                                              const std::set<ItemId>& formers,
+                                              const SuccessionTable& table) {
+  // The first of `formers` through which an entry has come, or zero.
+  const auto way_back = [&](const EntryOrigin& origin) {
+    const auto* step = table.find(origin.former);
+    while (step != nullptr && !formers.contains(step->former)) {
+      step = step->heirs.size() == 1 ? table.find(step->heirs.front().id, step->revision) : nullptr;
+    }
+    return step == nullptr ? ItemId{} : step->former;
+  };
+  if (std::ranges::all_of(before.origins, &ItemId::is_zero, way_back)) {
+    return std::nullopt;
+  }
+  auto after = without_entries(before);
+  for (std::size_t at = 0; at < before.items.size(); ++at) {
+    const auto origin = origin_at(before, at);
+    const auto id = way_back(origin);
+    const bool is_later_piece = at != 0 && before.locations.empty() &&
+                                origin.former == origin_at(before, at - 1).former &&
+                                before.items[at] != before.items[at - 1];
+    if (id.is_zero()) {
+      append_entry(after, before.items[at], origin);
+    } else if (!is_later_piece) {
+      append_entry(after, id, id == origin.former ? EntryOrigin{} : origin);
+    }
+  }
+  return after;
+}
+
+}  // namespace
+
 PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession, const Heir& heir) {
   auto reached_ms = marks.position_ms;
   if (heir.goes_on && marks.play_count != 0) {  // Its end is only a place in the heir.
@@ -16,7 +244,7 @@ PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession, 
     marks.play_count = 0;
   }
   const auto at_ms = reached_ms == 0 ? 0 : static_cast<std::int64_t>(reached_ms) + heir.start_ms;
-  const bool is_passed = heir.cut_at_ms && std::cmp_greater_equal(at_ms, *heir.cut_at_ms);
+  const bool is_passed = heir.cut_at_ms != 0 && std::cmp_greater_equal(at_ms, heir.cut_at_ms);
   marks.position_ms = is_passed || at_ms < 0 ? 0 : static_cast<std::uint64_t>(at_ms);
   if (succession.is_book && heir.start_ms < 0) {  // One favourite must not become a hundred.
     marks = {.played_at_ms = marks.played_at_ms, .position_ms = marks.position_ms};
@@ -29,70 +257,62 @@ PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession, 
   return marks;
 }
 
-/// The versions of a film count the same plays. Marks that were set together have one time, and
-/// the furthest of them counts.
-void take_inherited(PersonalMarks& own, const PersonalMarks& inherited) {
-  const auto position_ms =
-      std::ranges::max(own, inherited, {}, [](const PersonalMarks& marks) {
-        return std::tuple(marks.played_at_ms, marks.play_count != 0, marks.position_ms);
-      }).position_ms;
-  merge_marks(own, inherited, std::max(own.play_count, inherited.play_count));
-  own.position_ms = position_ms;
-}
-
-void pass_marks(const AccountId& account, const ItemId& former, const Succession& succession,
-                PersonalLog& log) {
-  const auto& all = log.of(account).marks();
-  const auto left = all.find(former);
-  if (left == all.end()) {
-    return;
-  }
-  PersonalChanged event{.account = account, .change = {PersonalAction::unfavourite}};
-  event.replaced.push_back({former, {}});
-  for (const auto& heir : succession.heirs) {
-    const auto found = all.find(heir.id);
-    auto marks = found == all.end() ? PersonalMarks{} : found->second;
-    take_inherited(marks, marks_for_heir(left->second, succession, heir));
-    // The first heir takes the former file's room, and the others need some of their own.
-    const auto added = event.replaced.size() - 1;
-    if (marks != PersonalMarks{} && event.replaced.size() < playlist_items_max &&
-        (added == 0 || all.size() + added <= personal_items_max)) {
-      event.replaced.push_back({heir.id, marks});
+void pass_to_heirs(const LibraryView& view, const Successions& successions, PersonalLog& log) {
+  const auto& account = view.account();
+  PersonalChanged relinks{.account = account, .change = neutral_change()};
+  for (const auto& [former, succession] : successions) {
+    auto event = passing_of_marks(account, succession, log.of(account));
+    event.succession.revision = log.of(account).revision() + 1;
+    if (const auto& described = view.known()->at(view.known()->find(former));
+        described.is_media() && described.folder == TextId::empty) {
+      event.succession = {};  // It was imported, so no file can return under its id.
     }
+    log.add(event);
+    const auto is_awaited = [&view](const Heir& heir) {
+      return view.store().find(heir.id) == no_slot;
+    };
+    relinks.relinks.push_back({former, std::ranges::min(succession.heirs, {}, is_awaited).id,
+                               kind_of_relink(succession)});
   }
-  log.add(event);
+  if (!successions.empty()) {
+    edit_playlists(account, log, [&](const Playlist& each) {
+      return with_reshaped_entries(each, successions, log.of(account).revision());
+    });
+    log.add(relinks);
+  }
 }
 
-/// A playlist that would grow beyond a limit keeps its entries, which then lead to one heir each.
-void pass_entries(const AccountId& account, const Successions& successions, PersonalLog& log) {
-  const auto is_reshaped = [&successions](const ItemId& id) {
-    const auto found = successions.find(id);
-    return found != successions.end() &&
-           (found->second.heirs.size() > 1 || found->second.heirs.front().is_merged);
-  };
-  for (const auto& [id, playlist] : log.of(account).playlists()) {
-    if (std::ranges::none_of(playlist.items, is_reshaped)) {
+std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& formers,
+                              PersonalLog& log) {
+  const auto& data = log.of(account);
+  if (!formers.empty()) {
+    edit_playlists(account, log, [&](const Playlist& each) {
+      return with_returned_entries(each, formers, data.successions());
+    });
+  }
+  std::vector<ItemId> changed;
+  for (const auto& former : formers) {
+    const auto* first = data.successions().find(former);
+    if (first == nullptr) {
       continue;
     }
-    ChangePersonal change{
-        PersonalAction::replace_playlist, id, {}, with_heirs(playlist.items, successions)};
-    change.id = {id.bytes};  // A change needs one, and no client repeats this one.
-    if (log.of(account).check(change)) {
-      log.add({.account = account, .change = std::move(change)});
+    // Moves are undone from the last to the first, and the others are then made again.
+    const auto undone = with_later_ones(*first, data.successions());
+    if (data.marks().size() + undone.size() > personal_items_max) {
+      continue;  // The marks stay with their heirs, where they need no further room.
+    }
+    for (const auto& [revision, each] : undone | ranges::views::reverse) {
+      const auto event = return_of_marks(account, each, data);
+      std::ranges::transform(event.replaced, std::back_inserter(changed), &MarkedItem::item);
+      log.add(event);
+    }
+    for (const auto& [revision, each] : undone) {
+      if (each.former != former) {
+        log.add(passing_of_marks(account, each, data));
+      }
     }
   }
-}
-
-}  // namespace
-
-void pass_to_heirs(const AccountId& account, const Successions& successions, PersonalLog& log) {
-  for (const auto& [former, succession] : successions) {
-    pass_marks(account, former, succession, log);
-  }
-  // A playlist file has one entry for each of its lines.
-  if (!successions.empty() && account != playlist_files_account) {
-    pass_entries(account, successions, log);
-  }
+  return changed;
 }
 
 }  // namespace hearth::home

@@ -1,13 +1,30 @@
 #pragma once
+// Moves an account's marks and playlist entries to heirs, and back.
 
 #include "actors/library/lists/heirs.hpp"
 #include "actors/library/marks/personal_log.hpp"
 
+#include <set>
+#include <vector>
+
 namespace hearth::home {
 
-/// Records what a `Relink` cannot say. The heirs get the account's marks, with positions on their
-/// own timelines and without counting a play twice. Entries of its playlists are split or merged as
-/// their files were. A relink of each former file must follow in the same append, for the rest.
-void pass_to_heirs(const AccountId& account, const Successions& successions, PersonalLog& log);
+[[nodiscard]] inline RelinkKind kind_of_relink(const Succession& succession) {
+  return succession.is_guess ? RelinkKind::guess : RelinkKind::upgrade;
+}
+
+/// What the `marks` of the former file say about one heir.
+[[nodiscard]] PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession,
+                                           const Heir& heir);
+
+/// The heirs get the account's marks, with positions on their own timelines. Entries of its
+/// playlists follow, and are split or merged as their files were. The view's `known` items
+/// describe the former ones.
+void pass_to_heirs(const LibraryView& view, const Successions& successions, PersonalLog& log);
+
+/// Gives each of `formers` its marks and entries again, with what was added to its heirs meanwhile.
+/// Returns the items whose marks may have changed.
+std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& formers,
+                              PersonalLog& log);
 
 }  // namespace hearth::home

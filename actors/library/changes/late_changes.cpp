@@ -71,6 +71,8 @@ bool ChangeOrder::admit() {
     case PersonalAction::set_rating: return claim(MarkAspect::rating, wanted_.item);
     case PersonalAction::set_position:
     case PersonalAction::set_queue: return claim(MarkAspect::position, subject_of(wanted_));
+    case PersonalAction::hide_series:
+    case PersonalAction::unhide_series: return claim(MarkAspect::watched, wanted_.item);
     case PersonalAction::count_play: return admit_play();
     default: return true;
   }

@@ -357,8 +357,8 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
     return std::move(imported.unmatched);
   }
   if (!imported.found.empty()) {
-    for (const auto& [from, to] : imported.found) {
-      tracker_.track(to, items);
+    for (const auto& each : imported.found) {
+      tracker_.track(each.to, items);
     }
     relinker_.relink(caller.account, {imported.found}, relinking(step));
     write(step);
@@ -380,9 +380,8 @@ Result<ItemsPage> PersonalLibrary::import_watched(const ChangePersonal& wanted,
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
   const auto& store = items.store();
-  const PersonalChanged empty{caller.account,
-                              caller.now.time_since_epoch().count(),
-                              {.action = PersonalAction::unfavourite, .id = wanted.id}};
+  const PersonalChanged empty{caller.account, caller.now.time_since_epoch().count(),
+                              neutral_change(wanted.id)};
   std::vector<PersonalChanged> events{empty};
   ItemsPage page;
   for (Slot slot = 0; slot < store.slot_count(); ++slot) {

@@ -1,9 +1,10 @@
 #include "actors/library/changes/personal_library.hpp"
 
+#include "actors/library/changes/change_records.hpp"
+#include "actors/library/changes/earlier_relinks.hpp"
 #include "actors/library/changes/import_index.hpp"
-#include "actors/library/changes/late_changes.hpp"
+#include "actors/library/changes/inheritance.hpp"
 #include "actors/library/lists/container_files.hpp"
-#include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/followed_files.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/smart_lists.hpp"
@@ -35,118 +36,6 @@ bool is_stale_edit(const ChangePersonal& change, const CatalogueIndex& index,
          revision_of(shown.value().items.front().context.playlist) != change.revision;
 }
 
-/// Puts the entries that the caller was not shown back at their places in the new list.
-void keep_unseen_entries(ChangePersonal& change, const LibraryItems& items) {
-  const auto& playlists = items.view().personal().playlists();
-  const auto playlist = playlists.find(change.item);
-  if (change.action != PersonalAction::replace_playlist || playlist == playlists.end()) {
-    return;
-  }
-  const std::set<ItemId> given(change.items.begin(), change.items.end());
-  std::ptrdiff_t place = 0;
-  for (const auto& id : playlist->second.items) {
-    if (!items.find(id) && !given.contains(id) &&
-        !(change.with_missing && items.find_missing(id))) {
-      change.items.insert(change.items.begin() + std::min(place, std::ssize(change.items)), id);
-    }
-    ++place;
-  }
-}
-
-/// An audiobook has one place, so a position in one of its files ends those in the others.
-void leave_other_files(PersonalChanged& event, const LibraryItems& items) {
-  const auto& store = items.store();
-  const auto file = store.find(event.change.item);
-  const auto book = book_of(items, event.change.item);
-  const auto& all = items.view().personal().marks();
-  for (const auto other : book == no_slot ? std::vector<Slot>() : items.groups().files(book)) {
-    if (const auto found = all.find(store.at(other).id);
-        other != file && found != all.end() && found->second.position_ms != 0) {
-      event.replaced.push_back({found->first, found->second});
-      event.replaced.back().marks.position_ms = 0;
-    }
-  }
-  if (!event.replaced.empty()) {
-    const auto found = all.find(event.change.item);
-    auto marks = found == all.end() ? PersonalMarks{} : found->second;
-    marks.position_ms = event.change.position_ms;
-    marks.played_at_ms = event.at_ms;
-    event.replaced.push_back({event.change.item, marks});
-    event.change = {.action = PersonalAction::unfavourite, .id = event.change.id};
-  }
-}
-
-/// Completes an edit of a playlist, so that earlier releases read its record as a renaming.
-Result<void> complete_edit(ChangePersonal& change, const LibraryCaller& caller,
-                           const LibraryItems& items) {
-  change.edit.is_shared = change.edit.is_shared && caller.family;  // A guest has no family here.
-  const auto ref =
-      is_mark(change) || change.item.is_zero() ? std::nullopt : items.find(change.item);
-  if (!ref || ref->table() != Ref::Table::playlists) {
-    return {};
-  }
-  if (items.foreign(*ref) != nullptr) {
-    return Error{ErrorCode::not_allowed, "only its owner can change this playlist: make a copy"};
-  }
-  if (change.action == PersonalAction::rename_playlist && change.name.empty() &&
-      change.edit != PlaylistEdit{}) {
-    change.name = items.playlist(*ref).name;
-  }
-  return {};
-}
-
-/// Rewrites an action that earlier releases do not know as a record that they pass over.
-Result<void> rewrite_later_action(PersonalChanged& event, ChangeOrder& order,
-                                  const LibraryItems& items) {
-  const auto wanted = event.change;
-  if (wanted.action == PersonalAction::set_position && wanted.position_ms != 0 &&
-      !wanted.keeps_position) {
-    leave_other_files(event, items);
-  }
-  if (wanted.action < PersonalAction::set_rating) {
-    return {};
-  }
-  event.change = {.action = PersonalAction::unfavourite, .id = wanted.id};
-  if (wanted.action == PersonalAction::set_languages) {
-    event.sets_languages = true;
-    event.change.languages = wanted.languages;
-    return check_languages(wanted.languages);
-  }
-  const auto& all = items.view().personal().marks();
-  const auto add = [&](const ItemId& id) -> PersonalMarks& {
-    const auto found = all.find(id);
-    const auto own = found == all.end() ? PersonalMarks{} : found->second;
-    const auto ref = items.find(id);
-    event.replaced.push_back({id, ref ? items.marks(*ref) : own});
-    return event.replaced.back().marks;
-  };
-  if (wanted.action == PersonalAction::set_rating) {
-    auto& marks = add(wanted.item);
-    marks.rating = static_cast<std::uint8_t>(wanted.index);
-    marks.is_rated = true;
-    return check_rating(wanted.index);
-  }
-  const auto files = expand_containers(items, {wanted.item});
-  if (!files) {
-    return files.error();
-  }
-  for (const auto& id : files.value()) {
-    if (!order.claim(MarkAspect::watched, id)) {
-      continue;
-    }
-    auto& marks = add(id);
-    const bool is_unwatched = wanted.action == PersonalAction::set_unwatched;
-    if (order.claim(MarkAspect::position, id)) {
-      marks.position_ms = 0;
-      if (is_unwatched || marks.play_count == 0) {
-        marks.played_at_ms = is_unwatched ? 0 : event.at_ms;
-      }
-    }
-    marks.play_count = is_unwatched ? 0 : std::max(marks.play_count, 1U);
-  }
-  return {};
-}
-
 /// The slots in `missing` of the items that `event` marks or puts into a playlist, unless they are
 /// known. No other description is kept, because no budget would pay for it.
 std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
@@ -166,9 +55,21 @@ std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStor
 
 }  // namespace
 
-Result<void> PersonalLibrary::recover(const storage::LogReader& log) {
-  const auto recovered = log_.recover(log);
-  return recovered ? tracker_.known().recover(log, PersonalLog::stream) : recovered;
+Result<void> PersonalLibrary::recover(const storage::LogReader& log, const CatalogueStore& store) {
+  auto& known = tracker_.known();
+  EarlierRelinks earlier(log, store, known);
+  const auto migrate = [&](PersonalChanged& event) {
+    return earlier.migrate(event, log_.of(event.account));
+  };
+  const auto described = known.recover(log, PersonalLog::stream);
+  auto recovered = described ? log_.recover(log, migrate) : described;
+  for (const auto& [id, gone] : store.gone()) {
+    if (const auto slot = known.store().find(id);
+        slot != no_slot && known.store().at(slot).is_media()) {
+      relinker_.keep_departed(id);
+    }
+  }
+  return recovered;
 }
 
 LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
@@ -186,13 +87,75 @@ Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const Li
   if (is_import(wanted)) {
     return take_import(wanted, caller, step);
   }
+  const auto moved =
+      find_heirs(is_mark(wanted) ? std::vector{wanted.item} : wanted.items, caller, step);
+  if (moved.empty()) {
+    return make_change(wanted, caller, step);
+  }
+  const auto view = view_for(caller, step.catalogue);
+  if (is_mark(wanted)) {
+    const auto& succession = moved.at(wanted.item);
+    for (const auto& each : view.personal().has_applied(wanted)
+                                ? std::vector<ChangePersonal>()
+                                : changes_for_heirs(wanted, succession)) {
+      if (auto made = make_change(each, caller, step); !made) {
+        return made;
+      }
+    }
+    return step.index.show({succession.heirs.front().id}, view);
+  }
+  // The entries are stored with their former ids first, so that links know how they came about.
+  if (auto made = make_change(wanted, caller, step); !made) {
+    return made;
+  }
+  PersonalChanged event{.account = caller.account, .change = neutral_change()};
+  for (const auto& [former, succession] : moved) {
+    event.relinks.push_back({former, succession.heirs.front().id, kind_of_relink(succession)});
+  }
+  add_to_log(event, step.index.items(view), step);
+  write(step);
+  return step.index.show({subject_of(wanted)}, view);
+}
+
+Successions PersonalLibrary::find_heirs(std::vector<ItemId> ids, const LibraryCaller& caller,
+                                        const PersonalStep& step) {
+  const auto& store = step.catalogue.store();
+  const auto& recorded = log_.of(caller.account).successions();
+  std::erase_if(ids, [&](const ItemId& id) {
+    return !store.gone().contains(id) && recorded.find(id) == nullptr;
+  });
+  if (ids.empty() || ids.size() > relinks_max) {
+    return {};
+  }
+  auto view = view_for(caller, step.catalogue);
+  const auto items = step.index.items(view);
+  auto unsought = ids;
+  std::erase_if(unsought, [&](const ItemId& id) {
+    return recorded.find(id) != nullptr || !items.find_missing(id);
+  });
+  relinker_.relink(caller.account, tracker_.follow(unsought, items, nullptr), relinking(step),
+                   true);
+  write(step);
+  view.set_account(caller.account, log_.of(caller.account));  // It may have had no data before.
+  Successions found;
+  for (const auto& id : ids) {
+    if (auto succession = present_heirs(items, id); !succession.heirs.empty()) {
+      found.emplace(id, std::move(succession));
+    }
+  }
+  return found;
+}
+
+Result<ItemsPage> PersonalLibrary::make_change(const ChangePersonal& wanted,
+                                               const LibraryCaller& caller,
+                                               const PersonalStep& step) {
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
   if (const auto ref = is_mark(wanted) ? items.find(wanted.item) : std::nullopt;
       ref && items.id(*ref) != wanted.item) {  // An album was named by its other id.
     auto renamed = wanted;
     renamed.item = items.id(*ref);
-    return change(renamed, caller, step);
+    return make_change(renamed, caller, step);
   }
   const bool drops_missing =
       wanted.action == PersonalAction::unfavourite && items.find_missing(wanted.item);
@@ -221,12 +184,12 @@ Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const Li
     if (!order.admit()) {
       return step.index.show({subject_of(wanted)}, view);
     }
-    keep_unseen_entries(event.change, items);
-    const auto completed = complete_edit(event.change, caller, items);
-    const auto rewritten = completed ? rewrite_later_action(event, order, items) : completed;
-    spread_marks(event, items);
-    if (const auto recorded = rewritten ? record(event, items, step) : rewritten; !recorded) {
+    const auto completed = complete_record(event, order, bool(caller.family), items);
+    if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
       return recorded.error();
+    }
+    if (const auto unhiding = unhiding_by(wanted, items)) {
+      static_cast<void>(make_change(*unhiding, caller, step));
     }
   }
   return wanted.action == PersonalAction::delete_playlist || drops_missing
@@ -320,7 +283,7 @@ bool PersonalLibrary::erase(const AccountId& account, const PersonalStep& step) 
   }
   // Even data that its person has deleted is still in the log's records.
   const bool had_data = !log_.of(account).is_empty();
-  log_.add({.account = account, .change = {PersonalAction::unfavourite}, .erases = true});
+  log_.add({.account = account, .change = neutral_change(), .erases = true});
   step.index.forget_personal(account);
   forget_unreferenced(step);
   write(step);
@@ -390,9 +353,7 @@ bool PersonalLibrary::follow_playlist_files(const PersonalStep& step, WorkBudget
     if (const auto replaced = before.find(playlist.id); replaced != before.end()) {
       relinker_.release(replaced->second.items);
     }
-    log_.add({.account = playlist_files_account,
-              .change = {PersonalAction::unfavourite},
-              .followed = playlist});
+    log_.add({.account = playlist_files_account, .change = neutral_change(), .followed = playlist});
     for (auto& entry : unknown) {
       tracker_.known().put(std::move(entry));
     }

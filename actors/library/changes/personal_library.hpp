@@ -35,13 +35,18 @@ struct PersonalStep {
 class PersonalLibrary {
  public:
   /// Errors: those of the log and of the codecs.
-  [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log, const CatalogueStore& store);
   [[nodiscard]] LibraryView view_for(const LibraryCaller& caller,
                                      const CatalogueMachine& catalogue) const;
 
   /// Errors: see `ChangePersonal`.
   [[nodiscard]] Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,
                                          const PersonalStep& step);
+
+  /// Returns those of `ids` that are former ones, with the heirs that the caller sees. It records
+  /// the successions that the account had no use for so far.
+  [[nodiscard]] Successions find_heirs(std::vector<ItemId> ids, const LibraryCaller& caller,
+                                       const PersonalStep& step);
 
   /// Deletes the imported playlists whose files have arrived since. See playlist_copies.hpp.
   void drop_copies_of_files(const LibraryCaller& caller, const PersonalStep& step);
@@ -55,7 +60,7 @@ class PersonalLibrary {
   /// Takes each event of a scan before it is applied.
   void note(const CatalogueEvent& event, const CatalogueStore& store) {
     tracker_.note(event, store);
-    relinker_.note(event, tracker_.known().store());
+    relinker_.note(event, store, tracker_.known());
   }
   /// Takes the slots that a scan has changed.
   void touch(const std::vector<Slot>& slots);
@@ -80,6 +85,9 @@ class PersonalLibrary {
   [[nodiscard]] bool warm(const PersonalStep& step, WorkBudget& budget);
 
  private:
+  [[nodiscard]] Result<ItemsPage> make_change(const ChangePersonal& wanted,
+                                              const LibraryCaller& caller,
+                                              const PersonalStep& step);
   [[nodiscard]] Result<ItemsPage> take_import(const ChangePersonal& wanted,
                                               const LibraryCaller& caller,
                                               const PersonalStep& step);

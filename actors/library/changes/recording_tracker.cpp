@@ -1,9 +1,8 @@
 #include "actors/library/changes/recording_tracker.hpp"
 
+#include "actors/library/changes/witnesses.hpp"
 #include "actors/library/entries/cue_tracks.hpp"
 #include "actors/library/entries/scan_scope.hpp"
-#include "actors/library/entries/tag_values.hpp"
-#include "actors/library/lists/container_files.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"
 #include "actors/library/works/recording.hpp"
@@ -17,42 +16,14 @@ namespace hearth::home {
 
 namespace {
 
-/// The containers of one kind that hold the file, in an order that retagging and moving keep.
-std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryItems& items) {
-  const auto& store = items.store();
-  const auto& entry = store.at(file);
-  std::vector<ItemId> holders;
-  const auto add = [&](const std::vector<std::string_view>& names) {
-    for (const auto name : names) {
-      holders.push_back(group_id(collection, name));
-    }
-  };
-  if (collection == Collection::artist) {
-    add(artists_in(store.text(entry.artist)));
-    add(artists_in(store.text(entry.album_artist)));
-    for (const auto& credit : items.groups().credits(store, file)) {
-      holders.push_back(items.groups().artist_id(credit));
-    }
-  } else if (collection == Collection::genre) {
-    add(genres_in(store.text(entry.genre)));
-  } else if (collection == Collection::folder) {
-    for (auto at = store.find(entry.parent); at != no_slot; at = store.find(store.at(at).parent)) {
-      holders.push_back(store.at(at).id);
-    }
-  } else if (const auto group = items.groups().group_of(file); group != no_slot) {
-    holders.push_back(items.groups().at(group).id);
-  }
-  return holders;
-}
-
 /// The id under which lists hold the item. It differs for a group's former id, and for a track of a
 /// disc image that is also a file.
 ItemId listed_id_of(const ItemId& id, const LibraryItems& items) {
   if (const auto slot = items.store().find(id); slot != no_slot) {
     return items.store().at(items.index().folders().splits().listed_as(slot)).id;
   }
-  const auto group = items.groups().find(id);
-  return group == no_slot ? id : items.groups().at(group).id;
+  const auto group = items.find(id);
+  return group ? items.id(*group) : id;
 }
 
 /// Scanners and cameras reuse names. A picture that follows a deleted one is no edit of it.
@@ -71,6 +42,28 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          known.text(one.directory) == store.text(other.directory) &&
          known.text(one.folder) == store.text(other.folder) &&
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
+}
+
+/// Whether an episode has the bytes of a known one of its series, but another number.
+bool is_renumbered(const CatalogueEntry& episode, const CatalogueStore& known) {
+  const auto& facts = episode.item.details.film;
+  const auto folder = episode.series.title.empty() ? split_path(episode.path).first
+                                                   : std::string_view(episode.series.path);
+  return facts.episode != 0 && episode.fingerprint != 0 &&
+         std::ranges::any_of(known.below(folder), [&](Slot slot) {
+           const auto& other = film_facts(known.at(slot));
+           return known.at(slot).fingerprint == episode.fingerprint &&
+                  known.at(slot).id != episode.item.id &&
+                  (other.season != facts.season || other.episode != facts.episode);
+         });
+}
+
+/// The file that has all of an exported film or episode and nothing else, or `no_slot`.
+Slot other_release(const ItemId& id, const CatalogueStore& described, const LibraryItems& items) {
+  const auto found = find_succession(items, &described, id, true);
+  return found && found->heirs.size() == 1 && !found->heirs.front().is_merged
+             ? items.store().find(found->heirs.front().id)
+             : no_slot;
 }
 
 /// An imported file has no media folder, and an id that only its account can arrive at.
@@ -119,43 +112,16 @@ std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const Catalogue
 void RecordingTracker::track(const ItemId& id, const LibraryItems& items) {
   const auto ref = known_.store().find(id) == no_slot ? items.find(id) : std::nullopt;
   if (ref && (ref->is_group() || items.is_folder(*ref))) {
-    choose_witness(*ref, items);
+    choose_witness(*ref, items, known_);
   } else if (ref && ref->is_entry()) {
     known_.put(items.store().entry(ref->slot()));
   }
 }
 
-void RecordingTracker::choose_witness(Ref container, const LibraryItems& items) {
-  auto entry = container.is_entry() ? items.store().entry(container.slot()) : CatalogueEntry();
-  entry.item = items.item(container);
-  entry.item.parent = {};
-  const auto files = expand_containers(items, {entry.item.id});
-  for (const auto& file : files ? files.value() : std::vector<ItemId>()) {
-    const auto holders = holders_of(items.store().find(file), entry.item.collection, items);
-    if (const auto at = std::ranges::find(holders, entry.item.id); at != holders.end()) {
-      entry.item.parent = file;
-      entry.item.track = static_cast<std::uint32_t>(at - holders.begin());
-      track(file, items);
-      break;
-    }
-  }
-  known_.put(std::move(entry));
-}
-
-void RecordingTracker::relink_witnesses(const std::vector<Relink>& relinks) {
-  for (const auto& [from, to] : relinks) {
-    for (const auto slot : known_.store().children(from)) {
-      auto entry = known_.store().entry(slot);
-      entry.item.parent = to;
-      known_.put(std::move(entry));
-    }
-  }
-}
-
 void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
   // `review` must learn that the file was missing, even if that was before the last start.
-  if (const auto* added = std::get_if<ItemAdded>(&event);
-      added != nullptr && known_.store().find(added->entry.item.id) != no_slot) {
+  const auto* added = std::get_if<ItemAdded>(&event);
+  if (added != nullptr && known_.store().find(added->entry.item.id) != no_slot) {
     returned_.insert(added->entry.item.id);
   }
   const auto* changed = std::get_if<ItemChanged>(&event);
@@ -164,6 +130,21 @@ void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& s
     changed_folders_.try_emplace({store.text(store.at(slot).folder), store.path(slot)},
                                  store.at(slot).id);
   }
+  const bool has_new_bytes =
+      slot != no_slot && store.at(slot).fingerprint != changed->entry.fingerprint;
+  if (added != nullptr || has_new_bytes) {
+    if (const auto& entry = added != nullptr ? added->entry : changed->entry;
+        is_renumbered(entry, known_.store())) {
+      renumbered_[entry.fingerprint] = entry.item.id;
+    }
+  }
+}
+
+Slot RecordingTracker::renumbered_copy(const StoredEntry& former,
+                                       const CatalogueStore& store) const {
+  const auto found = renumbered_.find(former.fingerprint);
+  const auto slot = found == renumbered_.end() ? no_slot : store.find(found->second);
+  return slot != no_slot && store.at(slot).fingerprint == former.fingerprint ? slot : no_slot;
 }
 
 void RecordingTracker::move_missing(const CatalogueStore& store) {
@@ -186,6 +167,15 @@ void RecordingTracker::move_missing(const CatalogueStore& store) {
         const auto below = entry.path.substr(above.path.empty() ? 0 : above.path.size() + 1);
         entry.folder = store.text(store.at(now).folder);
         entry.path = join_path(store.path(now), below);
+        if (auto& series = entry.series.path; !entry.series.title.empty()) {
+          // The folder of its series is as far above it as before.
+          const auto within =
+              known.path(slot).size() - std::min(known.path(slot).size(), series.size());
+          series =
+              series.size() < above.path.size() && entry.path.starts_with(series + '/')
+                  ? series
+                  : entry.path.substr(0, entry.path.size() - std::min(entry.path.size(), within));
+        }
         known_.put(std::move(entry));
         break;
       }
@@ -208,15 +198,17 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
     if (known.at(slot).version != store.at(now).version &&
         !is_corrected_cue_track(known, slot, store, now) &&
         (is_replaced({known, slot}, {store, now}) ||
+         (known.at(slot).fingerprint != store.at(now).fingerprint &&
+          renumbered_copy(known.at(slot), store) != no_slot) ||
          (was_missing && is_next_picture({known, slot}, {store, now})))) {
       auto former = known.entry(slot);
-      former.item.id = item_id_of(to_text(id), to_text(former.item.version));
+      former.item.id = overwritten_id(former.item);
       detached.push_back({id, former.item.id});
       known_.put(std::move(former));
+      relink_witness(detached.back(), known_);
     }
     known_.put(store.entry(now));
   }
-  relink_witnesses(detached);
   return detached;
 }
 
@@ -227,13 +219,18 @@ void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems&
   const auto& store = items.store();
   std::erase_if(missing, [&](const ItemId& id) {
     const auto& former = known.at(known.find(id));
+    if (const auto copy = renumbered_copy(former, store);
+        copy != no_slot && items.index().has({Ref::Table::entries, copy})) {
+      add_copy(known.find(id), copy, items, found);
+      return true;
+    }
     const bool is_hopeless = former.kind == ItemKind::video && changed != nullptr &&
                              std::ranges::none_of(*changed, [&](Slot slot) {
                                return may_succeed(former, store.at(slot));
                              });
     auto succession = is_hopeless ? std::nullopt : find_succession(items, &known, id, true);
     if (!succession) {
-      return false;
+      return store.find(id) != no_slot;  // Its own file keeps the marks, outside of the scope.
     }
     for (auto& entry : std::exchange(succession->awaited, {})) {
       known_.put(std::move(entry));
@@ -242,7 +239,10 @@ void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems&
       track(heir.id, items);
     }
     const auto is_file = [&store](const Heir& heir) { return store.find(heir.id) != no_slot; };
-    found.relinks.push_back({id, std::ranges::find_if(succession->heirs, is_file)->id});
+    if (store.find(id) == no_slot) {
+      relink_witness({id, std::ranges::find_if(succession->heirs, is_file)->id, RelinkKind::guess},
+                     known_);
+    }
     found.successions.emplace(id, std::move(*succession));
     return true;
   });
@@ -271,10 +271,33 @@ void RecordingTracker::find_files(std::set<ItemId> missing, const LibraryItems& 
   const auto candidates =
       changed != nullptr ? *changed : index_of(items.store()).candidates(wanted);
   for (const auto slot : find_recordings(wanted, items.store(), items.view().scope(), candidates)) {
-    if (const auto from = known.at(*lost++).id; slot != no_slot) {
-      found.relinks.push_back({from, listed_id_of(items.store().at(slot).id, items)});
+    if (const auto former = *lost++; slot != no_slot) {
+      add_copy(former, slot, items, found);
     }
   }
+}
+
+void RecordingTracker::add_copy(Slot former, Slot copy, const LibraryItems& items,
+                                Relinking& found) {
+  const auto& known = known_.store();
+  const auto& store = items.store();
+  const auto& entry = known.at(former);
+  const auto heir = listed_id_of(store.at(copy).id, items);
+  const Recording before(known, former);
+  const Recording after(store, copy);
+  found.successions[entry.id] = {.former = entry.id,
+                                 .length_ms = entry.duration_ms,
+                                 .heirs = {{heir}},
+                                 .adds_plays = entry.kind != ItemKind::video,
+                                 .is_guess = !is_upgrade(known.entry(former), store.entry(copy)),
+                                 .is_on_other_album = before.album != after.album};
+  // An album follows its song into a corrected copy of itself, but not onto another album.
+  if (before.album == after.album ||
+      (have_same_content(before, after) && before.track == after.track &&
+       entry.is_compilation == store.at(copy).is_compilation)) {
+    relink_witness({entry.id, heir, RelinkKind::guess}, known_);
+  }
+  track(heir, items);
 }
 
 bool RecordingTracker::is_lost(const ItemId& id, const LibraryView& view) const {
@@ -296,15 +319,23 @@ bool RecordingTracker::is_lost(const ItemId& id, const LibraryView& view) const 
 Relinking RecordingTracker::follow(const std::vector<ItemId>& ids, const LibraryItems& items,
                                    const std::vector<Slot>* changed) {
   const auto& known = known_.store();
-  const auto& store = items.store();
   auto& sought = sought_[items.view().account()];
   std::set<ItemId> missing;
   std::set<ItemId> still_missing;
   std::vector<ItemId> containers;
-  std::vector<Relink> renamed;
+  Relinking found;
   for (auto id : ids) {
-    if (const auto listed = listed_id_of(id, items); listed != id) {
-      renamed.push_back({id, listed});
+    const auto& personal = items.view().personal();
+    if (const auto row = personal.successions().find(id) == nullptr ? no_slot : known.find(id);
+        row != no_slot) {
+      if (known.at(row).is_folder() ? has_returned(known.at(row), items)
+                                    : items.find(id).has_value()) {
+        found.returned.insert(id);
+      } else if (known.at(row).is_folder() && !personal.marks().contains(id)) {
+        continue;
+      }
+    } else if (const auto listed = listed_id_of(id, items); listed != id) {
+      found.renamed.push_back({id, listed});
       track(listed, items);
       continue;
     }
@@ -320,32 +351,23 @@ Relinking RecordingTracker::follow(const std::vector<ItemId>& ids, const Library
       sought.erase(id);
     }
   }
-  Relinking found;
-  auto& relinks = found.relinks;
   find_files(std::move(missing), items, nullptr, found);
   find_files(std::move(still_missing), items, changed, found);
-  for (const auto& relink : relinks) {
-    if (store.find(relink.from) == no_slot) {
-      relink_witnesses({relink});
-    }
-    track(relink.to, items);
-  }
-  for (const auto& id : containers) {
-    const auto& described = known.at(known.find(id));
-    const auto witness = items.find(described.parent);
-    const auto holders = witness && witness->is_entry()
-                             ? holders_of(witness->slot(), described.collection, items)
-                             : std::vector<ItemId>();
-    const auto heir = described.track < holders.size() ? holders[described.track] : ItemId{};
+  follow_containers(containers, items, found);
+  return found;
+}
+
+void RecordingTracker::follow_containers(const std::vector<ItemId>& ids, const LibraryItems& items,
+                                         Relinking& found) {
+  for (const auto& id : ids) {
+    const auto heir = holder_of_witness(known_.store().at(known_.store().find(id)), items);
     if (const auto ref = items.find(id); ref && heir != id) {
-      choose_witness(*ref, items);
-    } else if (!ref && !heir.is_zero() && store.find(id) == no_slot && items.find(heir)) {
-      relinks.push_back({id, heir});
+      choose_witness(*ref, items, known_);
+    } else if (!ref && !heir.is_zero() && items.store().find(id) == no_slot && items.find(heir)) {
+      found.successions[id] = {.former = id, .heirs = {{heir}}};
       track(heir, items);
     }
   }
-  relinks.insert(relinks.end(), renamed.begin(), renamed.end());
-  return found;
 }
 
 const RecordingIndex& RecordingTracker::index_of(const CatalogueStore& store) {
@@ -392,8 +414,13 @@ std::vector<ItemId> RecordingTracker::adopt(const std::vector<Item>& imported,
                                                       index_of(store).candidates(wanted));
   for (std::size_t each = 0; each < places.size(); ++each) {
     const auto i = places[each];
-    if (found[each] != no_slot) {
-      ids[i] = listed_id_of(store.at(found[each]).id, items);
+    const auto file = found[each] != no_slot
+                          ? found[each]
+                          : other_release(described.at(slots[i]).id, described, items);
+    if (file != no_slot) {
+      ids[i] = listed_id_of(store.at(file).id, items);
+    } else if (const auto moved = present_heirs(items, imported[i].id); !moved.heirs.empty()) {
+      ids[i] = moved.heirs.front().id;
     } else if (items.find_missing(imported[i].id)) {
       ids[i] = imported[i].id;
     } else {

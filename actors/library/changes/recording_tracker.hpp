@@ -12,18 +12,15 @@
 
 namespace hearth::home {
 
-/// Where an account's data belongs now. Each former file of a succession has a relink too.
+/// Where an account's data belongs now.
 struct Relinking {
-  std::vector<Relink> relinks;
+  std::vector<Relink> renamed = {};
   Successions successions = {};
+  std::set<ItemId> returned = {};  ///< Former items whose successions are to be taken back.
 };
 
 /// RecordingTracker decides to which item personal data belongs after files have changed. After a
 /// scan call `move_missing`, `review` for what changed, `follow` for each account, and `forget`.
-///
-/// An album, artist, genre, month or folder is followed by one of its files, its witness. In its
-/// description, `Item::parent` is the witness, and `Item::track` says which of the witness's
-/// artists, genres or folders it is.
 class RecordingTracker {
  public:
   [[nodiscard]] KnownItems& known() { return known_; }
@@ -55,8 +52,10 @@ class RecordingTracker {
  private:
   const RecordingIndex& index_of(const CatalogueStore& store);
   [[nodiscard]] ItemId container_like(const Item& imported, const LibraryItems& items);
-  void choose_witness(Ref container, const LibraryItems& items);
-  void relink_witnesses(const std::vector<Relink>& relinks);
+  [[nodiscard]] Slot renumbered_copy(const StoredEntry& former, const CatalogueStore& store) const;
+  void follow_containers(const std::vector<ItemId>& ids, const LibraryItems& items,
+                         Relinking& found);
+  void add_copy(Slot former, Slot copy, const LibraryItems& items, Relinking& found);
   void find_heirs(std::set<ItemId>& missing, const LibraryItems& items,
                   const std::vector<Slot>* changed, Relinking& found);
   void find_files(std::set<ItemId> missing, const LibraryItems& items,
@@ -64,6 +63,8 @@ class RecordingTracker {
 
   KnownItems known_;
   RecordingIndex index_;
+  /// By their fingerprint, the files that have brought a known episode under another number.
+  std::map<std::uint64_t, ItemId> renumbered_;
   std::set<ItemId> returned_;  ///< The files that were missing since their last `review`.
   std::map<LibraryPlace, ItemId> changed_folders_;  ///< By where they were at `move_missing`.
   std::map<AccountId, std::set<ItemId>> sought_;    ///< The files that `follow` did not find.

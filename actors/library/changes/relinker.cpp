@@ -22,6 +22,13 @@ constexpr std::size_t touched_max = 10'000;
 constexpr std::size_t compared_changes_max = 64;
 constexpr std::size_t ids_at_once = 128;
 constexpr std::size_t seeking_units = 20;
+/// A few megabytes, and more files than a phone keeps. One scan describes no more than that either.
+constexpr std::size_t departed_max = 5000;
+
+/// While it is not zero, a nearer heir is sought, such as a new rip of the former file's own album.
+int remoteness(const Succession& succession) {
+  return (succession.is_on_other_album ? 2 : 0) + (succession.is_guess ? 1 : 0);
+}
 
 void append_ids(std::vector<ItemId>& to, const auto& ids) {
   to.insert(to.end(), ids.begin(), ids.end());
@@ -45,11 +52,13 @@ std::vector<ItemId> all_ids_in(const CatalogueStore& store) {
   return ids;
 }
 
-/// Moves those of `ids` that have marks or are in a playlist to the result.
+/// Moves those of `ids` that have marks, or are in a playlist or a succession, to the result.
 std::set<ItemId> take_referenced(const PersonalData& data, std::set<ItemId>& ids) {
   std::set<ItemId> referenced;
   for (auto id = ids.begin(); id != ids.end();) {
-    if (const auto each = id++; data.marks().contains(*each)) {
+    if (const auto each = id++; data.marks().contains(*each) ||
+                                data.successions().find(*each) != nullptr ||
+                                !data.successions().to(*each).empty()) {
       referenced.insert(referenced.end(), ids.extract(each));
     }
   }
@@ -92,10 +101,32 @@ LibraryView view_of(const AccountId& account, const LibraryScope& scope, const R
 
 }  // namespace
 
-void Relinker::note(const CatalogueEvent& event, const CatalogueStore& known) {
-  if (const auto* removed = std::get_if<ItemRemoved>(&event);
-      removed != nullptr && touched_ && known.find(removed->item) != no_slot) {
+void Relinker::note(const CatalogueEvent& event, const CatalogueStore& store, KnownItems& known) {
+  const auto* removed = std::get_if<ItemRemoved>(&event);
+  if (removed == nullptr) {
+    return;
+  }
+  const bool is_known = known.store().find(removed->item) != no_slot;
+  if (is_known && touched_) {
     removed_.push_back(removed->item);
+  }
+  if (const auto slot = store.find(removed->item); slot != no_slot && store.at(slot).is_media() &&
+                                                   store.at(slot).kind != ItemKind::image &&
+                                                   recent_departures_++ < departed_max) {
+    keep_departed(removed->item);
+    if (!is_known) {
+      known.put(store.entry(slot));
+    }
+  }
+}
+
+void Relinker::keep_departed(const ItemId& id) {
+  if (departed_.insert(id).second) {
+    departures_.push_back(id);
+  }
+  if (departures_.size() > departed_max) {
+    departed_.erase(maybe_unused_.emplace_back(departures_.front()));
+    departures_.pop_front();
   }
 }
 
@@ -132,15 +163,20 @@ void Relinker::settle(const RelinkStep& step) {
   for (auto& [account, follower] : followers_) {
     follower.due = std::max(follower.due, touched ? Due::watched : Due::all);
     follower.watched.insert(removed_.begin(), removed_.end());
-    for (const auto slot : follower.scope.is_all() ? std::vector<Slot>() : changed_) {
-      if (store.is_used(slot) && !store.is_in(follower.scope, slot) &&
-          known.find(store.at(slot).id) != no_slot) {  // It may have moved out of the scope.
-        follower.watched.insert(store.at(slot).id);
+    const auto& successions = step.log.of(account).successions();
+    for (const auto slot : changed_) {
+      // It may have returned, or have moved out of the scope.
+      if (const auto& id = store.at(slot).id;
+          store.is_used(slot) &&
+          (successions.find(id) != nullptr ||
+           (!store.is_in(follower.scope, slot) && known.find(id) != no_slot))) {
+        follower.watched.insert(id);
       }
     }
   }
   released_ = {};
   removed_ = {};
+  recent_departures_ = 0;
 }
 
 void Relinker::meet(const AccountId& account, const LibraryScope& scope) {
@@ -212,6 +248,11 @@ bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudg
     }
     follower.watched.clear();
     budget.spend(queue.size() / 2);
+    // A file that was replaced in its place needs no watching. A scan tells of its return.
+    std::erase_if(queue, [&, &successions = step.log.of(account).successions()](const ItemId& id) {
+      const auto* moved = successions.find(id);
+      return moved != nullptr && remoteness(*moved) == 0 && store.gone().contains(id);
+    });
     watch(account, take_surplus_imports(queue, step.tracker.known().store()), store);
   }
   const auto view = view_of(account, follower.scope, step);
@@ -234,31 +275,50 @@ bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudg
   return queue.empty();
 }
 
-void Relinker::relink(const AccountId& account, Relinking relinking, const RelinkStep& step) {
-  auto& relinks = relinking.relinks;
-  std::vector<ItemId> ids;
-  for (const auto& [from, succession] : relinking.successions) {
-    std::ranges::transform(succession.heirs, std::back_inserter(ids), &Heir::id);
-  }
-  append_ids(maybe_unused_, ids);
-  std::set<ItemId> former;
-  for (const auto& each : relinks) {
-    former.insert(each.from);
+void Relinker::relink(const AccountId& account, Relinking relinking, const RelinkStep& step,
+                      bool takes_all) {
+  auto& successions = relinking.successions;
+  std::set<ItemId> formers;
+  for (const auto& each : relinking.renamed) {
+    formers.insert(each.from);
     append_ids(maybe_unused_, std::array{each.from, each.to});
   }
-  const auto referenced = take_referenced(step.log.of(account), former);
-  std::erase_if(relinks, [&](const Relink& each) { return !referenced.contains(each.from); });
-  if (relinks.empty()) {
+  const auto& recorded = step.log.of(account).successions();
+  for (const auto& [former, succession] : successions) {
+    maybe_unused_.push_back(former);
+    std::ranges::transform(succession.heirs, std::back_inserter(maybe_unused_), &Heir::id);
+    if (const auto* before = recorded.find(former);
+        before == nullptr || remoteness(succession) < remoteness(*before)) {
+      formers.insert(former);
+      // Neither may have left its marks to a third.
+      for (const auto& heir : succession.heirs) {
+        relinking.returned.insert({former, heir.id});
+      }
+    }
+  }
+  std::erase_if(relinking.returned, [&](const ItemId& id) { return recorded.find(id) == nullptr; });
+  auto ids = take_back(account, relinking.returned, step.log);
+  append_ids(maybe_unused_, ids);
+  const auto referenced = takes_all ? formers : take_referenced(step.log.of(account), formers);
+  std::erase_if(successions, [&](const auto& each) { return !referenced.contains(each.first); });
+  std::erase_if(relinking.renamed,
+                [&](const Relink& each) { return !referenced.contains(each.from); });
+  append_ids(ids, referenced);
+  if (ids.empty()) {
     return;
   }
-  for (const auto& [from, to] : relinks) {
-    append_ids(ids, std::array{from, to});
+  for (const auto& [former, succession] : successions) {
+    std::ranges::transform(succession.heirs, std::back_inserter(ids), &Heir::id);
   }
-  pass_to_heirs(account, relinking.successions, step.log);
-  step.log.add(
-      {.account = account, .change = {PersonalAction::unfavourite}, .relinks = std::move(relinks)});
+  std::ranges::transform(relinking.renamed, std::back_inserter(ids), &Relink::to);
+  const auto view = view_of(account, LibraryScope::all(), step);
+  pass_to_heirs(view, successions, step.log);
+  if (!relinking.renamed.empty()) {
+    step.log.add(
+        {.account = account, .change = neutral_change(), .relinks = std::move(relinking.renamed)});
+  }
   watch(account, ids, step.catalogue.store());
-  step.index.touch_personal(view_of(account, LibraryScope::all(), step), ids);
+  step.index.touch_personal(view, ids);
 }
 
 bool Relinker::forget_unused(const RelinkStep& step, WorkBudget& budget) {
@@ -278,7 +338,7 @@ bool Relinker::forget_unused(const RelinkStep& step, WorkBudget& budget) {
     }
     const auto is_unused = [&](Slot slot) { return unused.contains(known.at(slot).id); };
     for (const auto& id : ids) {
-      const auto slot = unused.contains(id) ? known.find(id) : no_slot;
+      const auto slot = unused.contains(id) && !departed_.contains(id) ? known.find(id) : no_slot;
       if (slot != no_slot && std::ranges::all_of(known.children(id), is_unused)) {
         maybe_unused_.push_back(known.at(slot).parent);
         step.tracker.forget(id);

@@ -3,6 +3,7 @@
 #include "actors/library/changes/recording_tracker.hpp"
 #include "actors/library/marks/personal_log.hpp"
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -26,7 +27,9 @@ struct RelinkStep {
 class Relinker {
  public:
   /// Takes each event of a scan before it is applied.
-  void note(const CatalogueEvent& event, const CatalogueStore& known);
+  void note(const CatalogueEvent& event, const CatalogueStore& store, KnownItems& known);
+  /// Keeps the description of a deleted file for a while, even if nobody refers to it.
+  void keep_departed(const ItemId& id);
   /// Takes the slots that a scan has changed.
   void touch(const std::vector<Slot>& slots);
   /// Makes all those changes due. Call it when no scan is half done.
@@ -39,8 +42,9 @@ class Relinker {
   void release(const std::vector<ItemId>& ids);
   /// Has `forget_unused` look at all known items.
   void release_all(const CatalogueStore& known);
-  /// Records what concerns the former ids that the account refers to.
-  void relink(const AccountId& account, Relinking relinking, const RelinkStep& step);
+  /// Records what concerns the former ids that the account refers to, or with `takes_all` any.
+  void relink(const AccountId& account, Relinking relinking, const RelinkStep& step,
+              bool takes_all = false);
   [[nodiscard]] bool has_unused() const { return !maybe_unused_.empty(); }
 
   // Each of these does a step, and returns whether nothing is left.
@@ -71,6 +75,11 @@ class Relinker {
   std::vector<Slot> changed_;  ///< The touched slots whose work is due.
   std::vector<ItemId> unreviewed_;
   std::vector<ItemId> maybe_unused_;
+  /// The songs and videos that were deleted last. A phone may have played one that has no marks
+  /// yet.
+  std::set<ItemId> departed_;
+  std::deque<ItemId> departures_;      ///< The same, the oldest first.
+  std::size_t recent_departures_ = 0;  ///< Since `settle`.
 };
 
 }  // namespace hearth::home

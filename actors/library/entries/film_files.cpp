@@ -48,7 +48,23 @@ bool is_live_photo(const StoredEntry& still, const StoredEntry& video) {
 
 /// Zero minus one is the highest number.
 std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& episode) {
-  return {film_facts(episode).season - 1U, film_facts(episode).episode - 1U};
+  return {film_facts(episode).season - 1U, episode_rank(film_facts(episode))};
+}
+
+/// What the id of a series is made of. An id in its folder's name tells it from its namesakes.
+std::pair<std::string_view, std::string> series_name(const SeenSeries& series) {
+  const auto& ids = series.ids;
+  for (const auto& [database, id] :
+       {std::pair("{tvdb}", ids.tvdb), {"{tmdb}", ids.tmdb}, {"{imdb}", ids.imdb}}) {
+    if (id != 0) {
+      return {database, std::to_string(id)};
+    }
+  }
+  return {series.title, std::to_string(series.year)};
+}
+
+WorkIds ids_in_path(const FilmFacts& facts) {
+  return facts.keys.are_ids_in_path ? facts.keys.ids : WorkIds{};
 }
 
 }  // namespace
@@ -121,11 +137,13 @@ Slot find_image(const CatalogueStore& store, const StoredEntry& neighbour,
 }
 
 ItemId SeenSeries::id() const {
-  return group_id(Collection::series, title, std::to_string(year));
+  const auto [name, detail] = series_name(*this);
+  return group_id(Collection::series, name, detail);
 }
 
 ItemId SeenSeries::season_id(std::uint32_t season) const {
-  return group_id(Collection::season, title, std::to_string(year) + ' ' + std::to_string(season));
+  const auto [name, detail] = series_name(*this);
+  return group_id(Collection::season, name, detail + ' ' + std::to_string(season));
 }
 
 SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,
@@ -133,9 +151,31 @@ SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,
   const auto* folder = &episode.lists->film->series;
   if (folder->title != TextId::empty &&
       scope.contains(store.text(episode.folder), store.text(folder->path))) {
-    return {store.text(folder->title), folder->year, folder};
+    return {store.text(folder->title), folder->year, folder, ids_in_path(film_facts(episode))};
   }
   return {film_facts(episode).series, film_facts(episode).series_year};
+}
+
+Slot episode_in(const CatalogueStore& store, const LibraryPlace& series) {
+  for (const auto slot : store.below(series.path)) {
+    const auto& entry = store.at(slot);
+    if (film_facts(entry).role == VideoRole::episode && store.text(entry.folder) == series.folder &&
+        entry.lists->film->series.title != TextId::empty &&
+        store.text(entry.lists->film->series.path) == series.path) {
+      return slot;
+    }
+  }
+  return no_slot;
+}
+
+std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& file) {
+  const std::string_view directory = store.text(file.directory);
+  if (film_facts(file).role != VideoRole::episode ||
+      file.lists->film->series.title == TextId::empty) {
+    return directory;
+  }
+  // After a lookup, the path of a series without a folder is that of the episode.
+  return directory.substr(0, store.text(file.lists->film->series.path).size());
 }
 
 // The title that a lookup brings counts like the reading of a new release.
@@ -147,11 +187,13 @@ void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after) {
   }
   const auto series = [](const CatalogueEntry& entry) {
     const auto& own = entry.item.details.film;
-    return entry.series.title.empty() ? SeenSeries{own.series, own.series_year}
-                                      : SeenSeries{entry.series.title, entry.series.year};
+    return entry.series.title.empty()
+               ? SeenSeries{own.series, own.series_year}
+               : SeenSeries{entry.series.title, entry.series.year, nullptr, ids_in_path(own)};
   };
   const auto season = series(before).season_id(old.season);
-  if (season == series(after).season_id(facts.season) || !old.keys.former_series.is_zero()) {
+  if (season == series(after).season_id(facts.season) ||
+      (!old.keys.former_series.is_zero() && ids_in_path(old) == ids_in_path(facts))) {
     if (series(before).id() == series(after).id() || before.path == after.path) {
       facts.keys.former_series = old.keys.former_series;
       facts.keys.former_season = old.keys.former_season;
@@ -164,6 +206,10 @@ void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after) {
   }
 }
 
+std::uint32_t episode_rank(const FilmFacts& facts) {
+  return facts.episode != 0 || facts.keys.is_episode_zero ? facts.episode : UINT32_MAX;
+}
+
 bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other) {
   return episode_numbers(one) != episode_numbers(other)
              ? episode_numbers(one) < episode_numbers(other)
@@ -173,7 +219,7 @@ bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other) {
 std::string episode_key(const StoredEntry& episode) {
   constexpr std::size_t name_key_bytes_max = 320;
   const auto& facts = film_facts(episode);
-  auto key = ListKey().ordinal(facts.season).ordinal(facts.episode).then("");
+  auto key = ListKey().ordinal(facts.season).number(episode_rank(facts)).then("");
   // An episode of a day has that day at the start of its title, however its name spells it.
   const auto name = facts.episode == 0 && facts.keys.film != 0 ? episode.title() : episode.name();
   key.append(natural_key(name, name_key_bytes_max)).push_back('\0');

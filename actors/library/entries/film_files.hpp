@@ -35,6 +35,7 @@ struct SeenSeries {
   std::string_view title;
   std::uint32_t year = 0;
   const StoredSeries* folder = nullptr;  ///< Null if there is none, or it is outside of the scope.
+  WorkIds ids = {};                      ///< Those in the name of that folder.
 
   [[nodiscard]] ItemId id() const;
   [[nodiscard]] ItemId season_id(std::uint32_t season) const;
@@ -43,10 +44,17 @@ struct SeenSeries {
 [[nodiscard]] SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,
                                    const StoredEntry& episode);
 
+/// Any episode whose series has this folder, or `no_slot`.
+[[nodiscard]] Slot episode_in(const CatalogueStore& store, const LibraryPlace& series);
+/// The path of the folder of an episode's series, and otherwise that of the file's own folder.
+[[nodiscard]] std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& file);
+
 /// If a new release reads an episode into another series or season, `after` remembers the ids of
 /// the old ones, which marks and links may name. Moving the episode elsewhere ends that.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after);
 
+/// The number of an episode, or the highest one if it has none.
+[[nodiscard]] std::uint32_t episode_rank(const FilmFacts& facts);
 /// Whether `one` is listed before `other`. Specials come last, and so do unnumbered episodes.
 [[nodiscard]] bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other);
 /// A sort key for the same order. It is unique.

@@ -38,6 +38,12 @@ struct ForeignPlaylist {
   AccountId account = {};
 };
 
+/// Playlists leave out the entries that were guessed after these revisions. See `LinkReach`.
+struct ApprovedRevisions {
+  std::uint64_t personal = UINT64_MAX;
+  std::uint64_t files = UINT64_MAX;
+};
+
 /// `machine` outlives it. For one answer: nothing changes meanwhile.
 class LibraryView {
  public:
@@ -49,6 +55,7 @@ class LibraryView {
                    const CatalogueStore* known = nullptr);
   void set_household(Household household) { household_ = std::move(household); }
   void set_knows_cards(bool knows_cards) { knows_cards_ = knows_cards; }
+  void set_approved(const ApprovedRevisions& approved) { approved_ = approved; }
   /// The view of only those of `folders` that are in this one. No folders, or the root among them,
   /// leave it as it is.
   [[nodiscard]] LibraryView within(const std::vector<ItemId>& folders) const;
@@ -75,6 +82,7 @@ class LibraryView {
   [[nodiscard]] const std::vector<ForeignPlaylist>& foreign_playlists() const;
   /// The data of `playlist_files_account`.
   [[nodiscard]] const PersonalData& followed_files() const;
+  [[nodiscard]] const ApprovedRevisions& approved() const { return approved_; }
   [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
   /// False for a gateway of an earlier release. It gets each file of a film as an item by itself,
   /// and each part leads to the next. Cached lists and stored marks must not depend on this.
@@ -98,6 +106,7 @@ class LibraryView {
   const CatalogueStore* known_ = nullptr;
   Household household_;
   mutable std::optional<std::vector<ForeignPlaylist>> foreign_playlists_;
+  ApprovedRevisions approved_;
   bool is_narrowed_ = false;
   bool knows_cards_ = true;
 };

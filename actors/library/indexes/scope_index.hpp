@@ -31,7 +31,7 @@ struct ScopeLists {
   ListCache views{32};
   ListCache marked{160};  ///< Those of marked_lists.hpp, for all accounts.
   /// Those that also have missing items. No touch tells of these, so any scan drops them.
-  ListCache with_missing{8};
+  ListCache with_missing{24};
   ListCache containers{32};
   ListCache searches{4};
   std::shared_ptr<SmartLists> smart = {};  ///< All scopes have the same.

@@ -157,7 +157,7 @@ ListSource extras_source(const LibraryItems& items, const ItemId& like) {
 ListSource next_up_source(const LibraryItems& items) {
   auto source = derived_source(watched_episodes(items), [&items](const Refs& watched) {
     const auto& groups = items.groups();
-    std::set<Slot> begun;
+    auto begun = series_with_deleted_episodes(items);
     for (const auto episode : watched) {
       const auto group = groups.group_of(episode.slot());
       if (group != no_slot && groups.at(group).collection == Collection::season) {
@@ -166,7 +166,8 @@ ListSource next_up_source(const LibraryItems& items) {
     }
     Refs next;
     for (const auto series : begun) {
-      if (const auto progress = progress_in(items, series); progress.continues) {
+      if (const auto progress = progress_in(items, series);
+          progress.continues && !items.marks({Ref::Table::groups, series}).is_hidden) {
         next.emplace_back(Ref::Table::entries, progress.up_next);
       }
     }

@@ -84,6 +84,7 @@ PersonalMarks merged_marks(const PersonalData& data, const std::vector<MarkHolde
     sum.play_count = std::max(sum.play_count, own.play_count);
     sum.rating = std::max(sum.rating, own.rating);
     sum.is_rated = sum.is_rated || own.is_rated;
+    sum.is_hidden = sum.is_hidden || own.is_hidden;
   }
   return sum;
 }
@@ -99,8 +100,8 @@ void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   const auto id = event.change.item;
   PersonalData data(PersonalAccount{.marks = {{id, before}}});
   data.apply(event.change, event.at_ms);
-  event.replaced = {{id, data.marks().contains(id) ? data.marks().at(id) : PersonalMarks{}}};
-  event.change = {.action = PersonalAction::unfavourite, .id = event.change.id};
+  event.replaced = {{id, data.marks_of(id)}};
+  event.change = neutral_change(event.change.id);
 }
 
 }  // namespace
@@ -112,8 +113,9 @@ Slot group_formerly(const LibraryItems& items, const ItemId& id) {
     return no_slot;
   }
   const auto& store = items.store();
-  const auto episode =
-      std::ranges::min(found->second, {}, [&store](Slot slot) { return store.at(slot).id; });
+  const auto episode = std::ranges::min(found->second, {}, [&store](Slot slot) {
+    return std::pair(store.at(slot).added_at_ms, store.at(slot).id);
+  });
   const auto season = items.groups().group_of(cards.lead_of(episode));
   return season == no_slot || store.at(episode).lists->film->facts.keys.former_season == id
              ? season

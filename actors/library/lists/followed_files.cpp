@@ -1,7 +1,9 @@
 #include "actors/library/lists/followed_files.hpp"
 
 #include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/marks/entry_origins.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "actors/library/works/recording.hpp"
 #include "messages/base/limits.hpp"
 
 #include <map>
@@ -34,17 +36,18 @@ bool describes_version(const Playlist* stored, const StoredEntry& playlist) {
 /// that has never had an item has the hash of its location in place of one.
 Playlist read_anew(const CatalogueStore& store, Slot slot, const Playlist* before) {
   const auto& file = store.at(slot);
-  std::map<ItemId, ItemId> meant;
+  std::map<ItemId, std::pair<ItemId, EntryOrigin>> meant;
   for (std::size_t i = 0; before != nullptr && i < before->locations.size(); ++i) {
-    meant.emplace(before->locations[i], before->items.at(i));
+    meant.emplace(before->locations[i], std::pair(before->items.at(i), origin_at(*before, i)));
   }
   Playlist playlist{file.id, to_text(file.version)};
   for (const auto& location : locations_in(file)) {
     const auto hash = item_id_of(to_text(file.id), location);
     const auto exact = PlaylistFiles::locate_exactly(store, slot, location);
     playlist.locations.push_back(hash);
-    playlist.items.push_back(exact != no_slot ? store.at(exact).id
-                                              : meant.try_emplace(hash, hash).first->second);
+    const auto& [item, origin] = meant.try_emplace(hash, hash, EntryOrigin{}).first->second;
+    set_origin(playlist, playlist.items.size(), exact != no_slot ? EntryOrigin{} : origin);
+    playlist.items.push_back(exact != no_slot ? store.at(exact).id : item);
   }
   return playlist;
 }
@@ -67,12 +70,27 @@ FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* s
                                                                   : read_anew(store, slot, stored)};
   for (std::size_t i = 0; i < locations.size(); ++i) {
     auto& id = followed.playlist.items[i];
+    const auto origin = origin_at(followed.playlist, i);
+    // A guess ends as soon as the line names a file again.
+    if (const auto exact = origin.guessed_at == 0 && store.find(id) != no_slot
+                               ? no_slot
+                               : PlaylistFiles::locate_exactly(store, slot, locations[i]);
+        exact != no_slot) {
+      id = store.at(exact).id;
+      set_origin(followed.playlist, i, {});
+    }
     if (store.find(id) != no_slot) {
       continue;
     }
     const auto file =
         items.index().playlist_files().locate(store, items.view().scope(), slot, locations[i]);
     if (file != no_slot) {
+      // Only the first reading of a line may go by a likeness of paths without being a guess.
+      if (const auto former = items.find_missing(id);
+          former && !is_upgrade(items.view().known()->entry(former->slot()), store.entry(file))) {
+        set_origin(followed.playlist, i,
+                   {origin.former, items.view().followed_files().revision() + 1});
+      }
       id = store.at(file).id;
     } else if (!items.find_missing(id)) {
       id = followed.playlist.locations[i];
@@ -132,6 +150,9 @@ Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing
   const bool is_followed = describes_version(stored, store.at(playlist));
   Refs entries;
   for (std::size_t i = 0; i < locations.size(); ++i) {
+    if (is_followed && origin_at(*stored, i).guessed_at > items.view().approved().files) {
+      continue;
+    }
     auto file = is_followed ? store.find(stored->items[i]) : no_slot;
     if (file != no_slot && !items.index().has({Ref::Table::entries, file})) {
       file = no_slot;

@@ -3,12 +3,14 @@
 #include "actors/home/home_ports.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/library_lists.hpp"
-#include "actors/library/names/film_names.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "actors/library/names/video_roles.hpp"
 #include "actors/library/works/film_work.hpp"
+#include "actors/library/works/recording.hpp"
+
+#include <range/v3/view/reverse.hpp>
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -24,32 +26,18 @@ struct FormerFile {
   [[nodiscard]] const StoredEntry& entry() const { return store.at(slot); }
 };
 
-/// The work that a scan would make of a missing video today. Earlier releases did not keep an
-/// episode's series and read some names differently, and a series may have been renamed since.
-Work work_read_anew(const FormerFile& former, const CatalogueStore& store,
-                    const LibraryScope& scope) {
-  auto entry = former.store.entry(former.slot);
-  auto facts = entry.item.details.film;
-  const auto folder = identify_video({entry.folder, entry.path}, entry.item);
-  const auto& read = entry.item.details.film;
-  if (read.role != facts.role) {
-    return {};
+/// What a scan would make of a missing video today. Its series may have been renamed since, and the
+/// episodes that are there know what the folder's NFO file or a lookup calls it.
+CatalogueEntry described_anew(const FormerFile& former, const LibraryItems& items) {
+  auto entry = with_complete_keys(former.store.entry(former.slot));
+  const bool sees_series =
+      !entry.series.title.empty() && items.view().scope().contains(entry.folder, entry.series.path);
+  if (const auto other =
+          sees_series ? episode_in(items.store(), {entry.folder, entry.series.path}) : no_slot;
+      other != no_slot) {
+    entry.series = items.store().entry(other).series;
   }
-  if (facts.role == VideoRole::film || facts.keys.film == 0) {
-    facts.keys = read.keys;
-  }
-  if (folder.title.empty() || !scope.contains(entry.folder, folder.path)) {
-    return work_of(facts, {facts.series, facts.series_year});
-  }
-  // The episodes that are there know what the folder's NFO file or a lookup calls the series.
-  for (const auto slot : store.below(folder.path)) {
-    const auto& other = store.at(slot);
-    if (film_facts(other).role == VideoRole::episode && store.text(other.folder) == entry.folder &&
-        store.text(other.lists->film->series.path) == folder.path) {
-      return work_of(facts, series_of(store, scope, other));
-    }
-  }
-  return work_of(facts, {folder.title, folder.year});
+  return entry;
 }
 
 /// The other parts may be unknown. They are about as long as this one, and the last ends the film.
@@ -62,18 +50,15 @@ std::uint64_t start_of_part(const StoredEntry& part, std::uint64_t film_ms) {
   return is_last ? film_ms - std::min(film_ms, part.duration_ms) : (number - 1) * part.duration_ms;
 }
 
-/// The heir among the versions of one card, and the length of its version. The same cut comes
-/// first. What is left of the former file's own version does not stand in for a part.
+/// The heir among the versions of one card, and the length of its version. The first that can is
+/// taken. What is left of the former file's own version does not stand in for a part.
 std::optional<std::pair<Heir, std::uint64_t>> heir_among(const CatalogueStore& store,
-                                                         std::vector<FilmVersion> versions,
+                                                         const FilmCard& versions,
                                                          const StoredEntry& former) {
   const auto& facts = film_facts(former);
   const auto facts_of = [&store](Slot slot) -> const FilmFacts& {
     return film_facts(store.at(slot));
   };
-  std::ranges::stable_sort(versions, {}, [&, cut = cut_of(facts.edition)](const auto& each) {
-    return cut_of(facts_of(each.front()).edition) != cut;
-  });
   for (const auto& version : versions) {
     std::uint64_t length_ms = 0;
     for (const auto part : version) {
@@ -129,54 +114,70 @@ CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, con
   return entry;
 }
 
-std::optional<Succession> succession_of_work(const LibraryItems& items, const FormerFile& former,
-                                             const Work& work) {
-  const auto& cards = items.index().cards();
-  auto works = cards.overlapping(work);
-  std::ranges::stable_sort(works, {}, [&work](const Work& each) {
-    return std::pair(each != work, episode_count(each));
+std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
+                                                  const FormerFile& former) {
+  // The caller's scope says how its own cards are named, but nothing about a file outside of it.
+  const auto& own = items.view().scope();
+  const auto work =
+      work_of(former.store, former.store.is_in(own, former.slot) ? own : LibraryScope::all(),
+              former.entry());
+  const auto& index = items.index().cards();
+  const auto work_on = [&index](const FilmCard& card) {
+    return index.work_at(card.front().front());
+  };
+  auto cards = index.cards_of(work);
+  // A file that is still to be read again may turn out to be another work.
+  std::erase_if(cards, [&](const FilmCard& card) {
+    return !film_facts(items.store().at(card.front().front())).keys.is_complete;
   });
-  Succession succession{former.entry().duration_ms};
+  for (auto& card : cards) {
+    std::ranges::stable_sort(card, {}, [&](const FilmVersion& version) {
+      const auto& each = index.work_at(version.front());
+      return std::pair(!is_upgrade(work, each), each.cut != work.cut);
+    });
+  }
+  std::ranges::stable_sort(cards, {}, [&](const FilmCard& card) {
+    const auto each = work_on(card);
+    return std::pair(each.first != work.first || each.last != work.last, episode_count(each));
+  });
+  FoundSuccession succession{{former.entry().id, former.entry().duration_ms}};
   const auto add = [&](const Heir& heir, const Work& held, std::uint64_t length_ms) {
     succession.heirs.push_back(placed_heir(heir, held, length_ms, work, succession.length_ms));
   };
-  for (std::uint64_t next = work.first; next <= work.last && !works.empty();) {
-    Work rest{work.key, static_cast<std::uint32_t>(next), work.last};
+  for (std::uint64_t next = work.first; next <= work.last && !cards.empty();) {
+    Work rest{.first = static_cast<std::uint32_t>(next), .last = work.last};
     const auto held = std::ranges::find_if(
-        works, [next](const Work& each) { return each.first <= next && next <= each.last; });
-    if (held == works.end()) {
-      for (const auto& later : works) {
-        rest.last = later.first > next ? std::min(rest.last, later.first - 1) : rest.last;
+        cards, [next](const Work& each) { return each.first <= next && next <= each.last; },
+        work_on);
+    if (held == cards.end()) {
+      for (const auto& card : cards) {
+        const auto later = work_on(card).first;
+        rest.last = later > next ? std::min(rest.last, later - 1) : rest.last;
       }
       const auto& item = succession.awaited.emplace_back(awaited_episodes(former, work, rest)).item;
       add({item.id}, rest, item.duration_ms);
-    } else if (const auto heir = heir_among(items.store(), cards.files_of(*held), former.entry())) {
-      add(heir->first, *held, heir->second);
-      rest = *held;
+    } else if (const auto heir = heir_among(items.store(), *held, former.entry())) {
+      rest = index.work_at(items.store().find(heir->first.id));
+      add(heir->first, rest, heir->second);
+      succession.is_guess = succession.is_guess || !is_upgrade(work, rest);
     } else {
       return std::nullopt;
     }
     next = std::uint64_t{rest.last} + 1;
   }
-  return works.empty() ? std::nullopt : std::optional(std::move(succession));
+  return cards.empty() ? std::nullopt : std::optional(std::move(succession));
 }
 
-std::optional<Succession> succession_of_video(const LibraryItems& items, const FormerFile& former,
-                                              bool is_thorough) {
-  // The caller's scope says how its own cards are named, but nothing about a file outside of it.
-  const auto& own = items.view().scope();
-  const auto scope = former.store.is_in(own, former.slot) ? own : LibraryScope::all();
-  const auto& entry = former.entry();
-  const bool is_present = &former.store == &items.store();
-  const bool may_lack_series = film_facts(entry).role == VideoRole::episode &&
-                               entry.lists->film->series.title == TextId::empty;
-  auto succession = is_present || !may_lack_series
-                        ? succession_of_work(items, former, work_of(former.store, scope, entry))
-                        : std::nullopt;
-  if (succession || is_present || !is_thorough) {
+std::optional<FoundSuccession> succession_of_video(const LibraryItems& items,
+                                                   const FormerFile& former, bool is_thorough) {
+  const auto& facts = film_facts(former.entry());
+  auto succession = facts.keys.is_complete ? succession_of_work(items, former) : std::nullopt;
+  if (succession || &former.store == &items.store() || !is_thorough ||
+      (facts.keys.is_complete && facts.role == VideoRole::film)) {
     return succession;
   }
-  return succession_of_work(items, former, work_read_anew(former, items.store(), scope));
+  CatalogueStore anew;
+  return succession_of_work(items, {anew, anew.put(described_anew(former, items))});
 }
 
 /// Encoders pad each file, so the sum of many differs by more than one file does.
@@ -205,7 +206,8 @@ std::optional<Heir> heir_with_chapter(const StoredEntry& book, const StoredEntry
   return heir;
 }
 
-std::optional<Succession> succession_of_book(const LibraryItems& items, const FormerFile& former) {
+std::optional<FoundSuccession> succession_of_book(const LibraryItems& items,
+                                                  const FormerFile& former) {
   const auto& entry = former.entry();
   const auto& author =
       former.store.text(entry.album_artist == TextId::empty ? entry.artist : entry.album_artist);
@@ -217,17 +219,20 @@ std::optional<Succession> succession_of_book(const LibraryItems& items, const Fo
   }
   const auto list = open_list(items, {Ref(Ref::Table::groups, book)});
   const auto& files = list.sorted();
+  FoundSuccession succession{{.former = entry.id, .length_ms = entry.duration_ms, .is_book = true}};
   if (files.size() == 1) {
     const auto heir = heir_with_chapter(items.store().at(files.front().slot()), entry);
-    return heir ? std::optional(Succession{entry.duration_ms, {*heir}, true}) : std::nullopt;
+    succession.heirs = {heir.value_or(Heir{})};
+    succession.is_guess = true;  // The whole book is more than a link was given.
+    return heir ? std::optional(std::move(succession)) : std::nullopt;
   }
-  Succession succession{.length_ms = entry.duration_ms, .is_book = true};
   std::uint64_t start_ms = 0;
   for (const auto file : files) {
     const auto& piece = items.store().at(file.slot());
-    succession.heirs.push_back(
-        {piece.id, -static_cast<std::int64_t>(start_ms),
-         file == files.back() ? std::nullopt : std::optional(piece.duration_ms)});
+    succession.heirs.push_back({piece.id, -static_cast<std::int64_t>(start_ms),
+                                file == files.back() ? 0 : piece.duration_ms});
+    succession.is_guess = succession.is_guess || !is_upgrade(former.store.entry(former.slot),
+                                                             items.store().entry(file.slot()));
     start_ms += piece.duration_ms;
   }
   return is_like_book_length(start_ms, entry.duration_ms) ? std::optional(std::move(succession))
@@ -236,16 +241,18 @@ std::optional<Succession> succession_of_book(const LibraryItems& items, const Fo
 
 }  // namespace
 
-std::optional<Succession> find_succession(const LibraryItems& items, const CatalogueStore* known,
-                                          const ItemId& former, bool is_thorough) {
+std::optional<FoundSuccession> find_succession(const LibraryItems& items,
+                                               const CatalogueStore* known, const ItemId& former,
+                                               bool is_thorough) {
   const bool is_gone = known != nullptr && items.store().find(former) == no_slot;
   const auto& store = is_gone ? *known : items.store();
   const auto slot = store.find(former);
   if (slot == no_slot) {
     return std::nullopt;
   }
-  const auto role = film_facts(store.at(slot)).role;
-  if (role == VideoRole::film || role == VideoRole::episode) {
+  // An import does not tell the role of a video.
+  if (store.at(slot).kind == ItemKind::video &&
+      film_facts(store.at(slot)).role <= VideoRole::episode) {
     return succession_of_video(items, {store, slot}, is_thorough);
   }
   return store.at(slot).is_audiobook ? succession_of_book(items, {store, slot}) : std::nullopt;
@@ -254,25 +261,61 @@ std::optional<Succession> find_succession(const LibraryItems& items, const Catal
 bool may_succeed(const StoredEntry& former, const StoredEntry& changed) {
   const auto& one = film_facts(former);
   const auto& other = film_facts(changed);
+  if (!one.keys.is_complete) {
+    return other.keys.is_complete;
+  }
   return one.role == other.role && one.season == other.season &&
          one.episode <= std::max(other.episode, other.last_episode) &&
          other.episode <= std::max(one.episode, one.last_episode);
 }
 
-std::vector<ItemId> with_heirs(const std::vector<ItemId>& entries, const Successions& successions) {
-  std::vector<ItemId> result;
-  bool follows_merged = false;
-  const auto add = [&](const Heir& heir) {
-    if (result.empty() || result.back() != heir.id || !(heir.is_merged || follows_merged)) {
-      result.push_back(heir.id);
+Succession present_heirs(const LibraryItems& items, const ItemId& former) {
+  const auto& table = items.view().personal().successions();
+  const auto* first = table.find(former);
+  if (first == nullptr || items.find(former)) {
+    return {};
+  }
+  auto joined = *first;
+  joined.heirs.clear();
+  std::set<ItemId> reached;
+  // Each heir waits with the revision at which it inherited.
+  for (std::vector<std::pair<Heir, std::uint64_t>> waiting{{{former}, 0}}; !waiting.empty();) {
+    const auto [heir, since] = waiting.back();
+    waiting.pop_back();
+    if (!reached.insert(heir.id).second) {
+      continue;
     }
-    follows_merged = heir.is_merged;
-  };
-  for (const auto& id : entries) {
-    if (const auto found = successions.find(id); found != successions.end()) {
+    if (items.find(heir.id)) {
+      joined.heirs.push_back(heir);
+    } else if (const auto* next = table.find(heir.id, since)) {
+      joined.is_guess = joined.is_guess || next->is_guess;
+      for (auto later : next->heirs | ranges::views::reverse) {
+        later.start_ms += heir.start_ms;
+        later.cut_at_ms =
+            later.cut_at_ms != 0 || later.is_merged ? later.cut_at_ms : heir.cut_at_ms;
+        later.goes_on = heir.goes_on || (later.goes_on && heir.cut_at_ms == 0);
+        waiting.emplace_back(later, next->revision);
+      }
+    }
+  }
+  return joined;
+}
+
+std::vector<std::pair<ItemId, std::size_t>> with_heirs(const std::vector<ItemId>& entries,
+                                                       const Successions& successions) {
+  std::vector<std::pair<ItemId, std::size_t>> result;
+  bool follows_merged = false;
+  for (std::size_t at = 0; at < entries.size(); ++at) {
+    const auto add = [&](const Heir& heir) {
+      if (result.empty() || result.back().first != heir.id || !(heir.is_merged || follows_merged)) {
+        result.emplace_back(heir.id, at);
+      }
+      follows_merged = heir.is_merged;
+    };
+    if (const auto found = successions.find(entries[at]); found != successions.end()) {
       std::ranges::for_each(found->second.heirs, add);
     } else {
-      add({id});
+      add({entries[at]});
     }
   }
   return result;

@@ -7,25 +7,13 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace hearth::home {
 
-/// Heir is a file that holds the former file's content, or a piece of it.
-struct Heir {
-  ItemId id;
-  /// Where the former file begins in this one. It is negative for a later piece.
-  std::int64_t start_ms = 0;
-  /// Its length, if the former file went on after its end.
-  std::optional<std::uint64_t> cut_at_ms = {};
-  bool goes_on = false;    ///< It has further episodes or chapters after the former file's end.
-  bool is_merged = false;  ///< It also holds other former files.
-};
-
-struct Succession {
-  std::uint64_t length_ms = 0;   ///< Of the former file.
-  std::vector<Heir> heirs = {};  ///< In their order. At least one is a file.
-  bool is_book = false;          ///< The heirs are no works of their own, as episodes are.
+/// A succession that is not recorded yet. At least one of its heirs is a file.
+struct FoundSuccession : Succession {
   /// Describes the heirs that are no files: episodes that have yet to arrive.
   std::vector<CatalogueEntry> awaited = {};
 };
@@ -35,16 +23,22 @@ using Successions = std::map<ItemId, Succession>;
 
 /// Looks in the caller's scope for the heirs of a file outside of it. `known` describes the file
 /// if it is gone. Nothing: there are none, or it is neither a film, an episode nor a book.
-/// `is_thorough` also reads the path of a missing video anew, which is too slow for an answer.
-[[nodiscard]] std::optional<Succession> find_succession(const LibraryItems& items,
-                                                        const CatalogueStore* known,
-                                                        const ItemId& former, bool is_thorough);
+/// `is_thorough` also completes the description of a missing video, which is too slow for an
+/// answer.
+[[nodiscard]] std::optional<FoundSuccession> find_succession(const LibraryItems& items,
+                                                             const CatalogueStore* known,
+                                                             const ItemId& former,
+                                                             bool is_thorough);
 /// A quick test: whether a change of the entry `changed` may have given the video `former` an heir.
 [[nodiscard]] bool may_succeed(const StoredEntry& former, const StoredEntry& changed);
 
-/// The entries of a list, with heirs in place of their former files. Neighbours that were merged
-/// into one file become one entry.
-[[nodiscard]] std::vector<ItemId> with_heirs(const std::vector<ItemId>& entries,
-                                             const Successions& successions);
+/// Joins the caller's recorded successions from `former` to the items that they see now. The result
+/// has no heirs if there are none, or if they see `former` itself.
+[[nodiscard]] Succession present_heirs(const LibraryItems& items, const ItemId& former);
+
+/// The entries of a list, with heirs in place of their former files, and each with its former
+/// place. Neighbours that were merged into one file become one entry.
+[[nodiscard]] std::vector<std::pair<ItemId, std::size_t>> with_heirs(
+    const std::vector<ItemId>& entries, const Successions& successions);
 
 }  // namespace hearth::home

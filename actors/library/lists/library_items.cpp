@@ -105,7 +105,7 @@ std::optional<Ref> LibraryItems::find_missing(const ItemId& id) const {
 
 Refs LibraryItems::files_among(const std::vector<ItemId>& ids, bool with_missing) const {
   Refs files;
-  for (const auto& each : with_heirs(ids, seen_versions(*this, ids, with_missing))) {
+  for (const auto& [each, place] : with_heirs(ids, seen_versions(*this, ids, with_missing))) {
     const auto slot = store().find(each);
     if (slot != no_slot && index_.has({Ref::Table::entries, slot}) && store().at(slot).is_media()) {
       files.emplace_back(Ref::Table::entries, slot);
@@ -169,9 +169,7 @@ PersonalMarks LibraryItems::marks(Ref ref) const {
   if (const auto shared = shared_marks(*this, ref)) {
     return *shared;
   }
-  const auto& all = view_.personal().marks();
-  const auto found = all.find(id(ref));
-  return found == all.end() ? PersonalMarks{} : found->second;
+  return view_.personal().marks_of(id(ref));
 }
 
 }  // namespace hearth::home

@@ -1,6 +1,7 @@
 #pragma once
 // The id of a file follows its path, and that of an album or a series follows its tags, so either
-// can come to name something else. A link therefore also needs one of the files that it was for.
+// can come to name something else, or more. A link therefore stores what it was given.
+// docs/dev/formats/access.md has the rules.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/access_messages.hpp"
@@ -9,12 +10,27 @@
 
 namespace hearth::home {
 
-/// Whether the id of the link's item names something with none of the link's `contents`.
-[[nodiscard]] bool names_another_item(const Grant& link, const LibraryItems& items);
+/// The files of a linked album, series or season. Both lists are empty for any other item.
+struct LinkedFiles {
+  bool is_another_item = false;  ///< The id names something of which the link was given nothing.
+  std::vector<Slot> given = {};
+  std::vector<Slot> withheld = {};
+};
 
-/// The `contents` that the link should store now. They follow an item that changes step by step,
-/// and stay as they are while it is gone.
-[[nodiscard]] std::vector<ContentMark> contents_to_store(const Grant& link,
-                                                         const LibraryItems& items);
+// `items` are the owner's in all of these.
+
+[[nodiscard]] LinkedFiles files_of_link(const Grant& link, const LibraryItems& items);
+/// A scope with the given files and their pictures, and without the withheld ones.
+[[nodiscard]] LibraryScope scope_of_given(const LinkedFiles& files, const CatalogueStore& store);
+/// The album, series or season that the link means by one of its files.
+[[nodiscard]] ItemId linked_group(const Grant& link, Slot file, const LibraryItems& items);
+
+/// The link with all that its item has now, as its owner gives it.
+[[nodiscard]] Grant approved_link(Grant link, const LibraryItems& items);
+/// The link as it should be stored after a scan. It follows an item that changes step by step, is
+/// renamed or is upgraded in its place, and stays as it is while that is gone.
+[[nodiscard]] Grant followed_link(Grant link, const LibraryItems& items);
+
+[[nodiscard]] LinkDoubts doubts_about(const Grant& link, const LibraryItems& items);
 
 }  // namespace hearth::home

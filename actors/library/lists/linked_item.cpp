@@ -25,9 +25,10 @@ Error outside_the_link() {
 }  // namespace
 
 LinkedItem::LinkedItem(const CatalogueIndex& index, const LibraryView& owner, const ItemId& root,
-                       bool has_all_parts)
+                       bool has_all_parts, const ItemId& alias)
     : index_(index),
       root_(root),
+      alias_(alias.is_zero() ? root : alias),
       is_folder_(names_a_folder(owner.store(), root)),
       has_all_parts_(has_all_parts),
       view_(is_folder_ ? owner.within({root}) : owner) {}
@@ -64,7 +65,8 @@ bool LinkedItem::contains(const ItemId& item) const {
 
 Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
   if (const auto* show = std::get_if<ShowItem>(&question)) {
-    auto page = contains(show->item) ? index_.show({show->item}, view_) : outside_the_link();
+    const auto& item = show->item == alias_ ? root_ : show->item;
+    auto page = contains(item) ? index_.show({item}, view_) : outside_the_link();
     if (page) {
       page.value().items.front().id = show->item;  // An album may have several.
     }
@@ -75,7 +77,7 @@ Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
     return Error{ErrorCode::not_allowed, "a link can only be browsed and played"};
   }
   auto query = *browse;
-  query.parent = query.parent.is_zero() ? root_ : query.parent;
+  query.parent = query.parent.is_zero() || query.parent == alias_ ? root_ : query.parent;
   query.within.clear();
   query.options.for_export = false;
   return contains(query.parent) ? redacted(index_.browse(query, view_)) : outside_the_link();
@@ -91,10 +93,10 @@ Result<ItemsPage> LinkedItem::redacted(Result<ItemsPage> page) const {
   }
   page.value().revision = 0;
   for (auto& item : page.value().items) {
-    if (item.id == root_) {
+    if (item.id == root_ || item.id == alias_) {
       item.parent = {};
     } else if (!is_folder_) {
-      item.parent = root_;
+      item.parent = alias_;
     }
     item.context.album = {};
     item.context.artist = {};

@@ -10,9 +10,10 @@ namespace hearth::home {
 /// what that contains, read-only, without its parents and without personal data.
 class LinkedItem {
  public:
-  /// `owner` is the owner's whole view. `index` must outlive this object.
+  /// `owner` is the owner's whole view. `index` must outlive this object. Its holder may
+  /// know `root` as `alias`, if the view is narrower.
   LinkedItem(const CatalogueIndex& index, const LibraryView& owner, const ItemId& root,
-             bool has_all_parts = false);
+             bool has_all_parts = false, const ItemId& alias = {});
 
   /// Answers `BrowseItems`, where the parent zero is the linked item, and `ShowItem`. Errors: those
   /// of `CatalogueIndex`, and `not_allowed` for any other question.
@@ -27,6 +28,7 @@ class LinkedItem {
 
   const CatalogueIndex& index_;
   ItemId root_;
+  ItemId alias_;
   bool is_folder_;
   bool has_all_parts_;  ///< See `Grant::has_all_parts`.
   LibraryView view_;    ///< For a folder it is narrowed to that folder.

@@ -6,6 +6,8 @@
 #include "actors/library/lists/followed_files.hpp"
 #include "actors/library/lists/marked_lists.hpp"
 #include "actors/library/lists/smart_lists.hpp"
+#include "actors/library/marks/entry_origins.hpp"
+#include "actors/library/marks/smart_rules.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>
@@ -40,16 +42,43 @@ std::optional<SmartQuery> smart_query_of(const LibraryItems& items, Ref playlist
   return SmartQuery{stored.id, stored.rules, foreign != nullptr ? foreign->account : caller};
 }
 
+/// Rules that read marks or other playlists would bring a guessed heir into a link.
+std::vector<ItemId> approved_songs(const LibraryItems& items, const SmartQuery& query) {
+  const auto& view = items.view();
+  auto songs = SmartLists::of(items).songs(view, query);
+  const auto is_guessed = [&view](const ItemId& id) {
+    return view.personal().successions().has_guessed(id, view.approved().personal) ||
+           view.followed_files().successions().has_guessed(id, view.approved().files);
+  };
+  if (view.approved().personal != ApprovedRevisions{}.personal &&
+      std::ranges::any_of(songs, is_guessed)) {
+    if (const auto rules = parse_smart_rules(query.rules);
+        !rules || rules.value().is_personal || !rules.value().references.empty()) {
+      std::erase_if(songs, is_guessed);
+    }
+  }
+  return songs;
+}
+
+std::vector<ItemId> approved_entries(const Playlist& playlist, std::uint64_t revision) {
+  auto entries = playlist.items;
+  for (std::size_t at = 0; at < entries.size(); ++at) {
+    entries[at] = origin_at(playlist, at).guessed_at > revision ? ItemId{} : entries[at];
+  }
+  return entries;
+}
+
 Refs playlist_entries(const LibraryItems& items, Ref playlist, bool with_missing) {
   if (const auto query = smart_query_of(items, playlist)) {
-    return items.files_among(SmartLists::of(items).songs(items.view(), *query));
+    return items.files_among(approved_songs(items, *query));
   }
   if (playlist.is_entry()) {
     return entries_of_file(items, playlist.slot(), with_missing);
   }
   // What somebody else lacks, or has imported, is their own affair.
-  return items.files_among(items.playlist(playlist).items,
-                           with_missing && items.foreign(playlist) == nullptr);
+  return items.files_among(
+      approved_entries(items.playlist(playlist), items.view().approved().personal),
+      with_missing && items.foreign(playlist) == nullptr);
 }
 
 /// A narrowed view is shown to other people, who should not see unrelated playlists.
@@ -156,7 +185,7 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
   } else if (!is_playlist_ref(items, container)) {
     return {};
   } else if (const auto query = smart_query_of(items, container)) {
-    const auto& songs = SmartLists::of(items).songs(items.view(), *query);
+    const auto songs = approved_songs(items, *query);
     stamp = std::accumulate(songs.begin(), songs.end(), stamp, with_id_in);
   } else if (container.is_entry()) {
     const bool lists_missing = missing != Missing::hidden && items.view().known() != nullptr;
@@ -164,7 +193,9 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
   } else if (const auto* foreign = items.foreign(container)) {
     stamp = foreign->personal->revision();
   }
-  return '#' + std::to_string(stamp);
+  const auto& approved = items.view().approved();
+  return '#' + std::to_string(stamp) + '#' + std::to_string(approved.personal) + '#' +
+         std::to_string(approved.files);
 }
 
 PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs& members) {

@@ -1,6 +1,7 @@
 #include "actors/library/lists/series_progress.hpp"
 
 #include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/list_key.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -20,9 +21,9 @@ bool is_watched_before(const StoredEntry& one, const StoredEntry& other) {
   const auto place = [](const StoredEntry& episode) {
     const auto& facts = film_facts(episode);
     const bool is_placed = facts.before_season != 0;
-    const auto number = is_placed ? std::max(facts.before_episode, 1U) : facts.episode;
+    const auto number = is_placed ? std::max(facts.before_episode, 1U) : episode_rank(facts);
     // Zero minus one is the highest number.
-    return std::tuple(watched_season(episode) - 1U, number - 1U, !is_placed);
+    return std::tuple(watched_season(episode) - 1U, number, !is_placed);
   };
   return place(one) != place(other) ? place(one) < place(other) : is_earlier_episode(one, other);
 }
@@ -38,12 +39,12 @@ bool follows_episode(const StoredEntry& later, const StoredEntry& episode) {
   return !is_repeat && is_watched_before(episode, later);
 }
 
-/// The earliest of `episodes` that follows `after`, which may be `no_slot`.
+/// The earliest of `episodes` that follows `after`, which may be null.
 Slot first_episode_after(const CatalogueStore& store, const std::vector<Slot>& episodes,
-                         Slot after) {
+                         const StoredEntry* after) {
   auto first = no_slot;
   for (const auto slot : episodes) {
-    if ((after == no_slot || follows_episode(store.at(slot), store.at(after))) &&
+    if ((after == nullptr || follows_episode(store.at(slot), *after)) &&
         (first == no_slot || is_watched_before(store.at(slot), store.at(first)))) {
       first = slot;
     }
@@ -51,7 +52,87 @@ Slot first_episode_after(const CatalogueStore& store, const std::vector<Slot>& e
   return first;
 }
 
+/// The series of an episode that is gone, or `no_slot`. Its folder may have been renamed since.
+Slot series_of_deleted(const LibraryItems& items, Ref deleted) {
+  const auto& known = *items.view().known();
+  const auto& episode = known.at(deleted.slot());
+  const auto named = series_of(known, items.view().scope(), episode);
+  const auto series = items.groups().find(named.id());
+  const auto other =
+      series != no_slot || named.folder == nullptr
+          ? no_slot
+          : episode_in(items.store(), {known.text(episode.folder), known.text(named.folder->path)});
+  return other == no_slot
+             ? series
+             : items.groups().find(
+                   series_of(items.store(), items.view().scope(), items.store().at(other)).id());
+}
+
+/// The watched episodes that are gone, in the order of the slots of their series.
+const Refs& deleted_episodes(const LibraryItems& items) {
+  static const Refs none;
+  const auto* known = items.view().known();
+  if (known == nullptr) {
+    return none;
+  }
+  const auto contains = [&items, known](Ref ref) {
+    return ref.is_missing() && film_facts(known->at(ref.slot())).role == VideoRole::episode &&
+           items.find_missing(items.id(ref)) && items.marks(ref).play_count != 0 &&
+           series_of_deleted(items, ref) != no_slot;
+  };
+  const auto key = [&items](Ref ref) {
+    return ListKey().number(series_of_deleted(items, ref)).then(items.id(ref));
+  };
+  static_cast<void>(items.groups());  // Summarising drops such lists, so it comes first.
+  return items.index()
+      .lists()
+      .with_missing.get(to_text(items.view().account()) + "deleted episodes")
+      ->sorted({[known] { return refs_below(Ref::Table::missing, known->slot_count()); }, contains,
+                key});
+}
+
+/// Of the episodes that it is given, the one that was played last.
+struct LastPlayed {
+  const StoredEntry* episode = nullptr;
+  PersonalMarks marks = {};
+
+  void take(const StoredEntry& other, const PersonalMarks& its) {
+    if ((its.play_count != 0 || its.position_ms != 0) &&
+        (episode == nullptr || its.played_at_ms > marks.played_at_ms ||
+         (its.played_at_ms == marks.played_at_ms && is_watched_before(*episode, other)))) {
+      *this = {&other, its};
+    }
+  }
+};
+
+LastPlayed last_deleted_in(const LibraryItems& items, Slot group) {
+  const auto& own = items.groups().at(group);
+  const bool is_season = own.collection == Collection::season;
+  const auto series = is_season ? series_holding(items.groups(), group) : group;
+  const auto holder = [&items](Ref ref) { return series_of_deleted(items, ref); };
+  const auto& deleted = deleted_episodes(items);
+  LastPlayed last;
+  const auto end = std::ranges::upper_bound(deleted, series, {}, holder);
+  for (auto at = std::ranges::lower_bound(deleted, series, {}, holder); at < end; ++at) {
+    const auto& episode = items.view().known()->at(at->slot());
+    if (is_season ? film_facts(episode).season == film_facts(items.store().at(own.picture)).season
+                  : watched_season(episode) != 0) {
+      last.take(episode, items.marks(*at));
+    }
+  }
+  last.marks.position_ms = 0;  // It cannot be continued.
+  return last;
+}
+
 }  // namespace
+
+std::set<Slot> series_with_deleted_episodes(const LibraryItems& items) {
+  std::set<Slot> series;
+  for (const auto episode : deleted_episodes(items)) {
+    series.insert(series_of_deleted(items, episode));
+  }
+  return series;
+}
 
 std::vector<Slot> episodes_in(const LibraryGroups& groups, Slot group) {
   const auto collection = groups.at(group).collection;
@@ -75,7 +156,7 @@ Slot episode_after(const LibraryItems& items, Slot episode) {
   const auto season = groups.group_of(episode);
   const auto number = watched_season(store.at(episode));
   if (number == 0) {
-    return first_episode_after(store, groups.files(season), episode);
+    return first_episode_after(store, groups.files(season), &store.at(episode));
   }
   // Later seasons are read only at the end of this one.
   const auto next_within = [&](std::uint32_t last_season) {
@@ -85,7 +166,7 @@ Slot episode_after(const LibraryItems& items, Slot episode) {
       if (own != 0 && (own < number || own > last_season)) {
         continue;
       }
-      const auto first = first_episode_after(store, groups.files(each.first), episode);
+      const auto first = first_episode_after(store, groups.files(each.first), &store.at(episode));
       if (first != no_slot && watched_season(store.at(first)) - 1U < last_season &&
           (next == no_slot || is_watched_before(store.at(first), store.at(next)))) {
         next = first;
@@ -104,8 +185,8 @@ SeriesProgress progress_in(const LibraryItems& items, Slot group) {
   const bool has_only_specials = std::ranges::all_of(episodes, is_special);
   SeriesProgress progress{static_cast<std::uint32_t>(episodes.size())};
   std::vector<Slot> unwatched;
-  auto last = no_slot;
-  bool is_unfinished = false;
+  std::vector<Slot> regular;
+  auto last = last_deleted_in(items, group);
   for (const auto slot : episodes) {
     const auto marks = items.marks({Ref::Table::entries, slot});
     progress.watched_count += marks.play_count == 0 ? 0U : 1U;
@@ -115,19 +196,19 @@ SeriesProgress progress_in(const LibraryItems& items, Slot group) {
     if (marks.play_count == 0) {
       unwatched.push_back(slot);
     }
-    const bool is_begun = marks.play_count != 0 || marks.position_ms != 0;
-    if (is_begun && (last == no_slot || marks.played_at_ms > progress.played_at_ms ||
-                     (marks.played_at_ms == progress.played_at_ms &&
-                      is_watched_before(store.at(last), store.at(slot))))) {
-      last = slot;
-      is_unfinished = marks.position_ms != 0;
-      progress.played_at_ms = marks.played_at_ms;
-    }
+    regular.push_back(slot);
+    last.take(store.at(slot), marks);
   }
-  progress.up_next = is_unfinished ? last : first_episode_after(store, unwatched, last);
-  progress.continues = last != no_slot && !is_unfinished && progress.up_next != no_slot;
+  progress.played_at_ms = last.marks.played_at_ms;
+  if (last.marks.position_ms != 0) {
+    progress.up_next = store.find(last.episode->id);
+    return progress;
+  }
+  progress.up_next =
+      first_episode_after(store, last.marks.play_count > 1 ? regular : unwatched, last.episode);
+  progress.continues = last.episode != nullptr && progress.up_next != no_slot;
   if (progress.up_next == no_slot) {
-    progress.up_next = first_episode_after(store, unwatched, no_slot);
+    progress.up_next = first_episode_after(store, unwatched, nullptr);
   }
   return progress;
 }

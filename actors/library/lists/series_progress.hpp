@@ -4,6 +4,7 @@
 #include "actors/library/lists/library_items.hpp"
 
 #include <cstdint>
+#include <set>
 #include <vector>
 
 namespace hearth::home {
@@ -21,11 +22,15 @@ struct SeriesProgress {
   std::uint32_t episode_count = 0;
   std::uint32_t watched_count = 0;
   /// The one that was played last if it is unfinished, else the first unwatched one after it, else
-  /// the first unwatched one. Specials without a place count only where there is nothing else.
+  /// the first unwatched one. After a second viewing it is the next one, watched or not. The last
+  /// one may have been deleted. Specials without a place count only where there is nothing else.
   Slot up_next = no_slot;
   bool continues = false;  ///< `up_next` follows the one that was played last.
   std::int64_t played_at_ms = 0;
 };
+
+/// The series of which the caller has watched an episode that is gone.
+[[nodiscard]] std::set<Slot> series_with_deleted_episodes(const LibraryItems& items);
 
 /// `group` is a series or a season.
 [[nodiscard]] SeriesProgress progress_in(const LibraryItems& items, Slot group);

@@ -1,5 +1,6 @@
 #include "actors/library/marks/known_items.hpp"
 
+#include "actors/home/home_ports.hpp"
 #include "actors/library/works/recording.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -72,6 +73,10 @@ std::vector<storage::Row> KnownItems::take_rows() {
     }
   }
   return rows;
+}
+
+ItemId overwritten_id(const Item& item) {
+  return item_id_of(to_text(item.id), to_text(item.version));
 }
 
 }  // namespace hearth::home

@@ -28,4 +28,7 @@ class KnownItems {
   std::vector<ItemId> changed_;
 };
 
+/// The id that an item gets when its file is overwritten with something else.
+[[nodiscard]] ItemId overwritten_id(const Item& item);
+
 }  // namespace hearth::home

@@ -1,5 +1,6 @@
 #include "actors/library/marks/personal_data.hpp"
 
+#include "actors/library/marks/entry_origins.hpp"
 #include "actors/library/marks/smart_rules.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
@@ -27,6 +28,8 @@ Target target_of(PersonalAction action) {
     case PersonalAction::set_rating:
     case PersonalAction::set_watched:
     case PersonalAction::set_unwatched:
+    case PersonalAction::hide_series:
+    case PersonalAction::unhide_series:
     case PersonalAction::set_position: return Target::marks;
     case PersonalAction::create_playlist:
     case PersonalAction::rename_playlist:
@@ -48,7 +51,7 @@ void edit_playlist(Playlist& playlist, const ChangePersonal& change, std::int64_
   if (change.action == PersonalAction::rename_playlist) {
     playlist.name = trimmed_name(change.name);
   } else if (change.action == PersonalAction::replace_playlist) {
-    playlist.items = change.items;
+    replace_entries(playlist, change.items);
   } else if (change.action == PersonalAction::extend_playlist) {
     playlist.items.insert(playlist.items.end(), change.items.begin(), change.items.end());
   }
@@ -86,6 +89,7 @@ void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t
     marks.rating = other.rating;
     marks.is_rated = true;
   }
+  marks.is_hidden = marks.is_hidden || other.is_hidden;
   marks.play_count = static_cast<std::uint32_t>(std::min<std::uint64_t>(play_count, UINT32_MAX));
 }
 
@@ -143,7 +147,11 @@ PersonalData::PersonalData(PersonalAccount stored)
       languages_(std::move(stored.languages)),
       recent_changes_(std::move(stored.recent_changes)),
       revision_(stored.revision),
-      taste_revision_(stored.revision) {
+      taste_revision_(stored.revision),
+      has_all_origins_(stored.has_all_origins) {
+  for (const auto& each : stored.successions) {
+    successions_.put(each);
+  }
   stamps_.add(stored.stamps);
   for (const auto& [item, marked] : stored.marks) {
     marks_.emplace(item, marked);
@@ -157,6 +165,8 @@ PersonalData::PersonalData(PersonalAccount stored)
 PersonalAccount PersonalData::snapshot(const AccountId& account) const {
   PersonalAccount stored{account, {}, {}, queue_, recent_changes_, revision_, languages_};
   stored.stamps = stamps_.all();
+  stored.successions = successions_.all() | ranges::views::values | ranges::to<std::vector>();
+  stored.has_all_origins = has_all_origins_;
   for (const auto& [item, marked] : marks_) {
     stored.marks.push_back({item, marked});
   }
@@ -301,6 +311,8 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
     case PersonalAction::set_rating:
     case PersonalAction::set_watched:
     case PersonalAction::set_unwatched:
+    case PersonalAction::hide_series:
+    case PersonalAction::unhide_series:
     case PersonalAction::set_languages: break;
   }
   if (const auto playlist = playlists_.find(id);
@@ -315,7 +327,7 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
 
 void PersonalData::apply(const PersonalChanged& event) {
   if (event.erases) {
-    *this = PersonalData(PersonalAccount{.revision = revision_ + 1});
+    *this = PersonalData(PersonalAccount{.revision = revision_ + 1, .has_all_origins = true});
     return;
   }
   stamps_.add(event.stamps);
@@ -346,29 +358,38 @@ void PersonalData::apply(const PersonalChanged& event) {
   for (const auto& [item, marks] : event.imported) {
     merge_marks(marks_[item], marks, std::max(marks_[item].play_count, marks.play_count));
   }
-  relink(event.relinks);
+  successions_.put(event.succession);
+  if (!event.relinks.empty()) {
+    relink(event.relinks);
+  }
 }
 
 void PersonalData::relink(const std::vector<Relink>& relinks) {
-  std::map<ItemId, ItemId> heirs;
-  for (const auto& [from, to] : relinks) {
-    heirs.emplace(from, to);
+  std::map<ItemId, Relink> by_former;
+  for (const auto& each : relinks) {
+    const auto& [from, to, kind] = each;
+    by_former.emplace(from, each);
+    if (kind == RelinkKind::renamed) {
+      successions_.rename(from, to);
+    }
     if (const auto taken = marks_.extract(from)) {
       auto& marks = marks_[to];
       merge_marks(marks, taken.mapped(),
                   std::uint64_t{marks.play_count} + taken.mapped().play_count);
     }
   }
-  const auto replace_in = [&heirs](std::vector<ItemId>& ids) {
-    for (auto& id : ids) {
-      const auto heir = heirs.find(id);
-      id = heir == heirs.end() ? id : heir->second;
-    }
-  };
   for (auto& [id, playlist] : playlists_) {
-    replace_in(playlist.items);
+    relink_entries(playlist, by_former, revision_);
   }
-  replace_in(queue_.items);
+  for (auto& id : queue_.items) {
+    const auto found = by_former.find(id);
+    id = found == by_former.end() ? id : found->second.to;
+  }
+}
+
+PersonalMarks PersonalData::marks_of(const ItemId& id) const {
+  const auto found = marks_.find(id);
+  return found == marks_.end() ? PersonalMarks{} : found->second;
 }
 
 bool PersonalData::is_empty() const {
@@ -379,6 +400,10 @@ std::vector<ItemId> PersonalData::referenced() const {
   auto ids = marks_ | ranges::views::keys | ranges::to<std::vector>();
   for (const auto& [id, playlist] : playlists_) {
     ids.insert(ids.end(), playlist.items.begin(), playlist.items.end());
+  }
+  for (const auto& [former, succession] : successions_.all()) {
+    ids.push_back(former);
+    std::ranges::transform(succession.heirs, std::back_inserter(ids), &Heir::id);
   }
   std::ranges::sort(ids);
   ids.erase(std::unique(ids.begin(), ids.end()), ids.end());

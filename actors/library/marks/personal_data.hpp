@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/marks/change_stamps.hpp"
+#include "actors/library/marks/succession_table.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/personal_events.hpp"
 
@@ -26,7 +27,7 @@ class PersonalData {
   void apply(const ChangePersonal& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
-  /// The ids that have marks or are in a playlist, sorted.
+  /// The ids that have marks, or are in a playlist or a succession, sorted.
   [[nodiscard]] std::vector<ItemId> referenced() const;
   [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;
 
@@ -35,6 +36,11 @@ class PersonalData {
   [[nodiscard]] const PlayQueue& queue() const { return queue_; }
   [[nodiscard]] const Languages& languages() const { return languages_; }
   [[nodiscard]] const ChangeStamps& stamps() const { return stamps_; }
+  [[nodiscard]] const SuccessionTable& successions() const { return successions_; }
+  /// Empty for an item without any.
+  [[nodiscard]] PersonalMarks marks_of(const ItemId& id) const;
+  /// See `PersonalAccount`.
+  [[nodiscard]] bool has_all_origins() const { return has_all_origins_; }
   /// The number of changes so far, except positions, which change all the time during playback.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
   /// The `revision` after the last change of what the rules of smart playlists can read.
@@ -54,7 +60,15 @@ class PersonalData {
   ChangeStamps stamps_;
   std::uint64_t revision_ = 0;
   std::uint64_t taste_revision_ = 0;
+  SuccessionTable successions_;
+  bool has_all_origins_ = true;
 };
+
+/// The `change` of a record whose meaning is in its other fields. Every release can read it, and it
+/// does nothing, because it unmarks the id zero. `id` is that of the caller's change, if any.
+[[nodiscard]] inline ChangePersonal neutral_change(const ChangeId& id = {}) {
+  return {.action = PersonalAction::unfavourite, .id = id};
+}
 
 /// The item, playlist or queue that `change` is about. A new playlist's id is a hash, so that a
 /// caller cannot choose the id of something else.

@@ -12,7 +12,7 @@ constexpr std::size_t personal_snapshot_after_bytes = std::size_t{4} << 20U;
 
 }  // namespace
 
-Result<void> PersonalLog::recover(const storage::LogReader& log) {
+Result<void> PersonalLog::recover(const storage::LogReader& log, const Migration& migrate) {
   const auto snapshot = log.snapshot(stream);
   if (!snapshot) {
     return snapshot.error();
@@ -28,11 +28,12 @@ Result<void> PersonalLog::recover(const storage::LogReader& log) {
     }
     sequence_ = snapshot_at_ = snapshot.value()->sequence;
   }
-  return log.replay(stream, sequence_, [this](auto number, BytesView bytes) -> Result<void> {
-    const auto event = decode<PersonalChanged>(bytes);
+  return log.replay(stream, sequence_, [&](auto number, BytesView bytes) -> Result<void> {
+    auto event = decode<PersonalChanged>(bytes);
     if (!event) {
       return event.error();
     }
+    holds_migrated_ = (migrate && migrate(event.value())) || holds_migrated_;
     accounts_[event.value().account].apply(event.value());
     sequence_ = number;
     bytes_since_snapshot_ += bytes.size();
@@ -54,6 +55,10 @@ void PersonalLog::add(const PersonalChanged& event) {
 }
 
 storage::Append PersonalLog::take_append() {
+  if (std::exchange(holds_migrated_, false)) {
+    add({.change = neutral_change(), .replaced = {MarkedItem{}}});  // A snapshot needs a record.
+    bytes_since_snapshot_ = personal_snapshot_after_bytes;
+  }
   storage::Append append{stream, 0, std::exchange(unwritten_, {}), {}, {}, 0};
   if (!append.records.empty() &&
       (holds_erased_ || bytes_since_snapshot_ >= personal_snapshot_after_bytes)) {

@@ -4,6 +4,7 @@
 #include "storage/event_log.hpp"
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -15,8 +16,11 @@ class PersonalLog {
  public:
   static constexpr storage::StreamId stream{3};
 
+  /// Rewrites a record of an earlier release before it is applied, and returns whether it did.
+  using Migration = std::function<bool(PersonalChanged&)>;
+
   /// Errors: those of the log and of the codecs.
-  [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log, const Migration& migrate = {});
   [[nodiscard]] const PersonalData& of(const AccountId& account) const;
   [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const { return accounts_; }
   /// Applies a change. Precondition: as for `PersonalData::apply`.
@@ -32,7 +36,8 @@ class PersonalLog {
   storage::Sequence sequence_ = 0;
   storage::Sequence snapshot_at_ = 0;
   std::size_t bytes_since_snapshot_ = 0;
-  bool holds_erased_ = false;  ///< The log has records of data that has been erased since.
+  bool holds_migrated_ = false;  ///< Only a snapshot keeps the result of a `Migration`.
+  bool holds_erased_ = false;    ///< The log has records of data that has been erased since.
 };
 
 }  // namespace hearth::home

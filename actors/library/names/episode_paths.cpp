@@ -2,7 +2,9 @@
 
 #include "actors/library/names/capture_dates.hpp"
 #include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/release_words.hpp"
 #include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/text_folding.hpp"
 
 #include <algorithm>
 #include <string>
@@ -55,7 +57,7 @@ std::string_view without_series_title(std::string_view name, const NamedFolder& 
 /// Reads "Episode 2" and the like, where no folder says that the video belongs to a series.
 std::optional<EpisodeName> episode_outside_series(const VideoPath& path) {
   const auto& folder = path.folder(path.discs);
-  if (path.film.year == 0 && folder.shelf == Shelf::none) {
+  if (path.film.year == 0 && folder.shelf == Shelf::none && path.shelf() != Shelf::films) {
     const bool is_shelved = path.folder(path.discs + 1).shelf == Shelf::series;
     auto read = read_episode_number(path.name, is_shelved);
     if (read && (is_shelved || read->series.title.empty() ||
@@ -101,17 +103,31 @@ SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
 /// merge would hide an episode.
 CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, const EpisodeName& read,
                       const SeriesFolder& series) {
-  if (read.episode == 0 && read.variant.empty()) {
+  if (read.episode == 0 && read.variant.empty() && !read.is_zero) {
     return {};
   }
+  const bool is_daily = read.episode == 0 && !read.is_zero;
+  const bool is_in_season =
+      (read.series.title.empty() || is_same_title(read.series.title, series.title)) &&
+      !series.title.empty() &&
+      (path.folder().path == series.path ||
+       read_season_name(path.folder().name).value_or(SeasonName{}).season != 0);
   const bool states_season = read_episode_name(path.name).value_or(EpisodeName{}).season ||
-                             (read.episode == 0 && path.discs == 0);
+                             (is_daily && path.discs == 0) || is_in_season;
   const auto place = states_season ? std::string_view() : path.folder().path;
-  auto film = stable_hash(read.episode == 0 ? read.title : read.variant, stable_hash(place));
+  auto film = stable_hash(read.variant, stable_hash(place));
   if (!states_season || !is_related_title(read.series.title, series.title)) {
     film = title_hash(read.series.title, film);
   }
-  return {film | 1U, stable_hash(without_part_numbers(evidence.path))};
+  static const NamePattern placeholder(R"(^episode[ .#\d]+$)");
+  const auto words = read_trailing_words(read.title.substr(is_daily ? read.variant.size() : 0));
+  // A day may have a "Morning Edition" and an "Evening Edition".
+  const auto title = is_daily ? words.label + words.cut : words.label;
+  return {.film = film | 1U,
+          .version = stable_hash(without_part_numbers(evidence.path)),
+          .label = placeholder.find(title) ? 0 : words_hash(title),
+          .cut = words_hash(words.cut),
+          .is_episode_zero = read.is_zero};
 }
 
 }  // namespace
@@ -167,12 +183,14 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
     facts.before_episode = stated.before_episode;
   }
   // Tags often repeat the name of the release.
-  if (!read.title.empty() && (read.episode != 0 || !read.variant.empty() || video.title.empty())) {
+  if (!read.title.empty() &&
+      (read.episode != 0 || read.is_zero || !read.variant.empty() || video.title.empty())) {
     video.title = read.title;
   } else if (video.title.empty() || read_episode_name(video.title) ||
              read_film_name(video.title).is_release) {
-    video.title =
-        facts.episode == 0 ? path.name : "Episode " + std::to_string(facts.episode) + read.variant;
+    video.title = facts.episode == 0 && !read.is_zero
+                      ? path.name
+                      : "Episode " + std::to_string(facts.episode) + read.variant;
   }
   const auto season = read_season_name(path.folder().name);
   auto own = season && !season->series.title.empty() ? season->series : read.series;
@@ -195,6 +213,14 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
     folder = *nfo;
     folder.title = nfo->title.empty() ? name.title : read_film_name(nfo->title).title;
     folder.year = nfo->year == 0 ? name.year : nfo->year;
+  }
+  auto& keys = facts.keys;
+  if (!folder.title.empty()) {
+    add_ids(split_path(folder.path.empty() ? evidence.folder : folder.path).second, keys.ids);
+  }
+  keys.are_ids_in_path = keys.ids != WorkIds{};
+  if (!keys.are_ids_in_path) {
+    add_ids(folder.credits, keys.ids);
   }
   return folder;
 }

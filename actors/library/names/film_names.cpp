@@ -1,13 +1,16 @@
 #include "actors/library/names/film_names.hpp"
 
 #include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/release_words.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 
 #include <algorithm>
 #include <array>
+#include <numeric>
 #include <utility>
+#include <vector>
 
 namespace hearth::home {
 
@@ -29,30 +32,6 @@ std::string tidy_words(std::string_view part) {
   return words;
 }
 
-/// Finds the first word that describes the copy, and not the film.
-std::optional<NameMatch> find_release_word(std::string_view name) {
-  static const NamePattern word(
-      R"([ ._\[(-](?:(?:480|576|720|1080|2160)[pi]|4k|uhd|blu-?ray|(?:b[dr]|dvd|hd|tv|web)-?rip|)"
-      R"(dvd(?:scr|[59])|web-?dl|[hps]dtv|remux|)"
-      R"([xh]\.?26[45]|xvid|divx|hevc|ultrahd|)"
-      R"(hdr(?:10)?|10-?bit|vostfr|\d{3,4}x(?:480|576|720|1080)|ddp?[257]\.[01]|)"
-      R"((?<=\[)(?:(?!\d{8})[\da-f]{8}|bd|dvd|dual[ ._-]audio)(?=\])|)"  // A fansub's, with its
-                                                                         // checksum.
-      R"((?-i:AMZN|NF|DSNP|HMAX|ATVP|HULU|PCOK|PMTP|CRAV|AAC|AC3|DTS|)"
-      R"((?:MAX|STAN|CR|iP|iT)(?=[ .]WEB)|)"
-      R"(PROPER|REPACK|[Ii]NTERNAL|WEB|MULT[Ii]|GERMAN|FRENCH|German\.DL)))"
-      R"((?![\p{L}\d]))");
-  return word.find(name);
-}
-
-/// `text` stands before a release word, which may not be the first in its brackets.
-std::string_view without_open_bracket(std::string_view text) {
-  const auto last = text.find_last_of("()[]");
-  const bool is_open =
-      last != std::string_view::npos && last != 0 && (text[last] == '(' || text[last] == '[');
-  return is_open ? text.substr(0, last) : text;
-}
-
 /// Takes out the tags of Plex and Jellyfin, and the name of a group or a site at the start.
 std::string without_name_tags(std::string_view name, FilmName& read) {
   static const NamePattern tag(
@@ -63,6 +42,7 @@ std::string without_name_tags(std::string_view name, FilmName& read) {
     read.is_release = true;
     if (!found->groups[1].empty()) {
       read.edition = found->groups[2];
+      read.is_edition_tagged = true;
     }
     rest = std::string(found->before).append(found->after);
   }
@@ -96,14 +76,6 @@ const NamePattern& any_part() {
   static const NamePattern pattern(
       R"([ ._-]*[(\[]?(?<![\p{L}\d])(?:(?:cd|dvd(?![59])|dis[ck]|part|pt)[ ._-]?|(?=\d ?of ?\d)))"
       R"(0?([1-9]\d?)(?: ?of ?\d\d?)?(?![\p{L}\d])[)\]]?)");
-  return pattern;
-}
-
-const NamePattern& any_cut() {
-  static const NamePattern pattern(
-      R"((?<![\p{L}\d])((?:director['’]?s|final|extended|theatrical|special|ultimate))"
-      R"([ ._](?:cut|edition)|extended|theatrical|unrated|uncut|remastered|imax|3d))"
-      R"((?![\p{L}\d]))");
   return pattern;
 }
 
@@ -155,6 +127,7 @@ EpisodeName episode_around(const NameMatch& found) {
   static const NamePattern last_number(R"((\d+)$)");
   static const NamePattern half(R"(^(?:[a-d]|\.5)(?![\p{L}\d]))");
   EpisodeName read{.series = series_before_numbers(found.before), .episode = found.number(2)};
+  read.is_zero = read.episode == 0;
   if (const auto more = half.find(found.after)) {
     read.variant = more->groups[0];
   }
@@ -219,12 +192,34 @@ std::optional<NameMatch> find_bare_number(std::string_view name, std::string_vie
   return found;
 }
 
+/// Folded, and without "and", for which other names have "&" or nothing.
+std::vector<std::string> title_words(std::string_view title) {
+  std::vector<std::string> words(1);
+  for (const char c : fold_letters(title)) {
+    if (static_cast<unsigned char>(c) >= 0x80 || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z')) {
+      words.back() += c;
+    } else if (c != '\'') {
+      words.emplace_back();
+    }
+  }
+  std::erase_if(words, [](const std::string& word) { return word.empty() || word == "and"; });
+  return words;
+}
+
 std::string title_letters(std::string_view title) {
-  auto folded = fold_letters(title);
-  std::erase_if(folded, [](char c) {
-    return static_cast<unsigned char>(c) < 0x80 && (c < '0' || c > '9') && (c < 'a' || c > 'z');
-  });
-  return folded;
+  const auto words = title_words(title);
+  return std::accumulate(words.begin(), words.end(), std::string());
+}
+
+/// Whether `letters` are the words of `title`, each whole or as its initial.
+bool abbreviates(std::string_view letters, std::string_view title) {
+  for (const auto& word : title_words(title)) {
+    if (!letters.starts_with(word.front())) {
+      return false;
+    }
+    letters.remove_prefix(letters.starts_with(word) ? word.size() : 1);
+  }
+  return letters.empty();
 }
 
 }  // namespace
@@ -262,6 +257,7 @@ FilmName read_film_name(std::string_view name) {
   if (read.edition.empty()) {
     read.edition = edition_in(rest);
   }
+  read.rest = std::move(rest);
   read.title = read.is_understood() ? tidy_words(title) : std::string();
   return read.title.empty() ? FilmName{std::string(name)} : read;
 }
@@ -429,13 +425,19 @@ bool is_related_title(std::string_view one, std::string_view other) {
   auto longer = title_letters(other);
   if (shorter.size() > longer.size()) {
     std::swap(shorter, longer);
+    std::swap(one, other);
   }
-  return shorter.empty() || (longer.starts_with(shorter) && longer.size() <= shorter.size() + 4);
+  return shorter.empty() || abbreviates(shorter, other) ||
+         (longer.starts_with(shorter) && longer.size() <= shorter.size() + 4);
 }
 
 std::uint64_t title_hash(std::string_view title, std::uint64_t seed) {
   const auto letters = title_letters(title);
   return stable_hash(letters.empty() ? title : std::string_view(letters), seed) | 1U;
+}
+
+std::uint32_t words_hash(std::string_view words) {
+  return words.empty() ? 0 : static_cast<std::uint32_t>(title_hash(words, 0));
 }
 
 std::string without_part_numbers(std::string_view path) {

@@ -18,6 +18,8 @@ struct FilmName {
   std::string edition = {};
   std::uint32_t part = 0;
   bool is_release = false;  ///< It has a word such as "BluRay", or the id of a film database.
+  bool is_edition_tagged = false;  ///< It is from a tag such as "{edition-Redux}".
+  std::string rest = {};  ///< What follows the title and the year, without the number of a part.
 
   [[nodiscard]] bool is_understood() const { return year != 0 || part != 0 || is_release; }
 };
@@ -31,6 +33,7 @@ struct EpisodeName {
   std::string title = {};
   /// What else tells it from other episodes: its day, the "b" of "S01E02b", or the ".5" of "12.5".
   std::string variant = {};
+  bool is_zero = false;  ///< `episode` is zero because the name says so.
 };
 
 /// The name of a folder such as "Season 01", "Specials" or "Harbour.Lights.S01.720p".
@@ -56,12 +59,16 @@ struct SeasonName {
 
 /// Whether a camera, a phone or a messenger has named the file.
 [[nodiscard]] bool is_camera_name(std::string_view name);
-/// Whether two titles are equal, apart from case, accents, spaces and punctuation.
+/// Whether two titles are equal, apart from case, accents, spaces, punctuation and "and".
 [[nodiscard]] bool is_same_title(std::string_view one, std::string_view other);
-/// Likewise, whether one is empty, or adds at most a year or a country to the other.
+/// Likewise, whether one is empty, adds at most a year or a country to the other, or has initials
+/// for some of its words.
 [[nodiscard]] bool is_related_title(std::string_view one, std::string_view other);
-/// It is equal for the same titles, and never zero. It is stored, so it must not change.
+/// It is equal for the same titles, and never zero. It is stored, so a change needs all videos to
+/// be read again.
 [[nodiscard]] std::uint64_t title_hash(std::string_view title, std::uint64_t seed);
+/// A shorter one, which is zero for no words.
+[[nodiscard]] std::uint32_t words_hash(std::string_view words);
 
 [[nodiscard]] std::string without_part_numbers(std::string_view path);
 /// What in an edition changes the film itself, as "Final Cut" does and "2160p" does not.

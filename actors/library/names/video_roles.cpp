@@ -4,6 +4,7 @@
 #include "actors/library/names/episode_paths.hpp"
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/release_words.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
@@ -179,6 +180,51 @@ PathName film_name_of(const VideoPath& path, const VideoEvidence& evidence) {
   return read;
 }
 
+/// Completes the keys of the film `name` with what tells it from others of its title and year.
+void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, const FilmName& name,
+                       FilmFacts& facts) {
+  static const NamePattern numbered(
+      R"((?:19|20)\d\d[)\]]?(?: - |[ ._-]+(?:e|ep|episode|vol|volume|chapter|day|night|round|)"
+      R"(stage|week|game|lesson|tape)[ ._]*))"
+      R"((?!480|576|720|\d\d\b[ .]?(?:bit|fps))(\d{1,3})(?![\p{L}\d]|\.\d\b))");
+  static const NamePattern plain_title(R"(^(?!(?:movie|film|video|main)$)[\p{L}' ]+$)");
+  const auto& folder = path.folder(path.discs);
+  const auto outer = folder.shelf == Shelf::none ? read_film_name(folder.name) : FilmName{};
+  const bool has_title = is_same_title(outer.title, name.title);
+  const bool has_year = outer.year == name.year;
+  auto words = read_trailing_words(name.rest);
+  const auto outer_words = read_trailing_words(has_title ? outer.rest : "");
+  auto& keys = facts.keys;
+  if (has_title && has_year && outer_words.label.empty()) {
+    keys.own_folder_depth = static_cast<std::uint8_t>(path.discs + 1);
+    if (name.part == 0 && plain_title.find(path.name) && !is_same_title(path.name, name.title)) {
+      words.label = path.name;  // "Wedding (2019)/Party.mkv" has taken its folder's title.
+    }
+  } else if (words.label = words.label.empty() ? outer_words.label : words.label;
+             !words.label.empty()) {
+    keys.film = title_hash(words.label, keys.film);
+    facts.edition = facts.edition.empty() ? read_series_name(words.label).title : facts.edition;
+  }
+  keys.label = words_hash(words.label);
+  const auto& stated = evidence.nfo ? evidence.nfo->details.film : FilmFacts{};
+  const bool is_tagged = name.is_edition_tagged || (has_title && outer.is_edition_tagged);
+  for (const auto& cut : {is_tagged ? name.edition + outer.edition : cut_of(name.edition),
+                          words.cut, outer_words.cut, stated.edition}) {
+    keys.cut = keys.cut == 0 ? words_hash(cut) : keys.cut;
+  }
+  add_ids(path.name, keys.ids);
+  // "Course (2020) - 02 Basics" and "Vol. 2" are other films than number 1, and no versions of it,
+  // even if they share a folder or an NFO file.
+  if (const auto found = numbered.find(path.name); found && name.part == 0) {
+    keys.film = stable_hash(keys.film, found->number(1)) | 1U;
+    return;
+  }
+  if (evidence.is_alone ? has_title || has_year : has_title && (has_year || outer.year == 0)) {
+    add_ids(folder.name, keys.ids);
+  }
+  add_ids(stated.credits, keys.ids);
+}
+
 /// Returns whether the title is to name the part.
 bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item& video) {
   auto [name, version, shows_part] = film_name_of(path, evidence);
@@ -207,13 +253,7 @@ bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item
     const auto place = stable_hash(path.folder(path.discs).path, stable_hash(evidence.folder));
     facts.keys.film = title_hash(name.title, name.year != 0 ? name.year : place);
   }
-  // "Course (2020) - 02 Basics" and "Vol. 2" are other films than number 1, and no versions of it.
-  static const NamePattern numbered(
-      R"((?:19|20)\d\d[)\]]?(?: - |[ ._-]+(?:e|ep|episode|vol|volume|chapter|day|night)[ ._]*))"
-      R"((?!480|576|720|\d\d\b[ .]?(?:bit|fps))(\d{1,3})(?![\p{L}\d]|\.\d\b))");
-  if (const auto found = numbered.find(path.name); found && name.part == 0) {
-    facts.keys.film = stable_hash(facts.keys.film, found->number(1)) | 1U;
-  }
+  add_film_evidence(path, evidence, name, facts);
   facts.keys.version = stable_hash(version);
   return shows_part;
 }
@@ -285,6 +325,7 @@ SeriesFolder identify_video(const VideoEvidence& evidence, Item& video) {
     facts = {.role = VideoRole::film, .plot = facts.plot};
     shows_part = describe_as_film(path, evidence, video);
   }
+  facts.keys.is_complete = facts.role == VideoRole::film || facts.role == VideoRole::episode;
   if (evidence.nfo) {
     take_nfo(*evidence.nfo, video);
   }

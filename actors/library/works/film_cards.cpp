@@ -5,6 +5,9 @@
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 
+#include <range/v3/view/join.hpp>
+#include <range/v3/view/map.hpp>
+
 #include <algorithm>
 #include <string>
 #include <tuple>
@@ -115,8 +118,8 @@ std::vector<Slot> FilmCards::update(const CatalogueStore& store, const LibrarySc
     erase(slot, stale);
     add(store, scope, slot, stale);
   }
-  for (const auto& card : stale.cards) {
-    arrange(store, card, stale);
+  while (!stale.keys.empty()) {
+    arrange(store, scope, stale);
   }
   for (const auto& folder : stale.folders) {
     assign_sounds(store, folder, stale);
@@ -158,9 +161,11 @@ void FilmCards::add(const CatalogueStore& store, const LibraryScope& scope, Slot
   for (const auto& id : video.former_ids) {
     former_ids_[id].insert(slot);
   }
-  if (video.work.key != 0) {
-    cards_[video.work].videos.push_back(slot);
-    stale.cards.insert(video.work);
+  for (const auto key : lookup_keys(video.work)) {
+    if (key != 0) {
+      by_key_.insert({{key, video.work.first}, slot});
+      stale.keys.emplace(key, video.work.first);
+    }
   }
   ++folders_[entry.parent];
   stale.folders.insert(entry.parent);
@@ -185,9 +190,10 @@ void FilmCards::erase(Slot slot, Stale& stale) {
       former_ids_.erase(id);
     }
   }
-  if (video.work.key != 0) {
-    std::erase(cards_[video.work].videos, slot);
-    stale.cards.insert(video.work);
+  for (const auto key : lookup_keys(video.work)) {
+    if (by_key_.erase({{key, video.work.first}, slot}) != 0) {
+      stale.keys.emplace(key, video.work.first);
+    }
   }
   if (--folders_[video.folder] == 0) {
     folders_.erase(video.folder);
@@ -195,20 +201,79 @@ void FilmCards::erase(Slot slot, Stale& stale) {
   stale.folders.insert(video.folder);
 }
 
-void FilmCards::arrange(const CatalogueStore& store, const Work& card, Stale& stale) {
-  auto& [videos, versions] = cards_[card];
-  if (videos.size() > 1 || !versions.empty()) {
-    versions = versions_among(store, videos);
-    put_lead_first(store, versions);
-    for (const auto slot : videos) {
-      hidden_[slot] = slot == versions.front().front() ? 0 : 1;
-      stale.files.push_back(slot);
+/// Returns the videos that have the first of `keys`, or that share any key with one of those, and
+/// takes all their keys out of `keys`.
+std::vector<Slot> FilmCards::take_lookalikes(std::set<Key>& keys) const {
+  std::vector<Key> reached{*keys.begin()};
+  std::set<Slot> videos;
+  for (std::size_t next = 0; next < reached.size(); ++next) {
+    const auto key = reached[next];
+    keys.erase(key);
+    for (auto at = by_key_.lower_bound({key, 0}); at != by_key_.end() && at->first == key; ++at) {
+      videos.insert(at->second);
+      for (const auto other : lookup_keys(work_at(at->second))) {
+        if (other != 0 && std::ranges::count(reached, other, &Key::first) == 0) {
+          reached.emplace_back(other, key.second);
+        }
+      }
     }
   }
-  if (videos.size() == 1) {
-    versions.clear();
-  } else if (videos.empty()) {
-    cards_.erase(card);
+  return {videos.begin(), videos.end()};
+}
+
+/// Which of `cards` is of that work. Of several that fit, only a neighbour is beyond doubt.
+std::optional<std::size_t> FilmCards::card_for(const Work& work,
+                                               const std::vector<FilmCard>& cards) const {
+  std::vector<std::size_t> fitting;
+  std::vector<std::size_t> near;
+  for (std::size_t at = 0; at < cards.size(); ++at) {
+    auto verdict = WorkVerdict::unrelated;
+    bool is_near = false;
+    for (const auto& version : cards[at]) {
+      const auto& other = work_at(version.front());
+      verdict = std::max(verdict, weigh(work, other));
+      is_near = is_near || (work.place == other.place && work.own_folder == other.own_folder);
+    }
+    if (verdict == WorkVerdict::same) {
+      (is_near ? near : fitting).push_back(at);
+    }
+  }
+  const auto& best = near.empty() ? fitting : near;
+  return best.size() == 1 ? std::optional(best.front()) : std::nullopt;
+}
+
+/// Divides the videos of one stale key into cards.
+void FilmCards::arrange(const CatalogueStore& store, const LibraryScope& scope, Stale& stale) {
+  const auto videos = take_lookalikes(stale.keys);
+  if (videos.size() == 1 && !videos_.at(videos.front()).card) {
+    return;
+  }
+  auto versions = versions_among(store, videos);
+  // Those with the most evidence found the cards, so that a doubtful one meets all that it fits.
+  std::ranges::sort(versions, {}, [&](const FilmVersion& version) {
+    const auto& work = work_at(version.front());
+    return std::tuple(work.ids == WorkIds{}, work.length_ms == 0 || work.cut != 0, work.label == 0,
+                      work.length_ms, store.at(version.front()).id);
+  });
+  // A card stands in one series, and all its files have the same episodes.
+  std::map<std::pair<ItemId, std::uint32_t>, std::vector<FilmCard>> divided;
+  for (auto& version : versions) {
+    const auto& work = work_at(version.front());
+    const auto series =
+        work.season == 0 ? ItemId{} : series_of(store, scope, store.at(version.front())).id();
+    auto& cards = divided[{series, work.last}];
+    const auto at = card_for(work, cards);
+    (at ? cards[*at] : cards.emplace_back()).push_back(std::move(version));
+  }
+  for (auto& card : divided | ranges::views::values | ranges::views::join) {
+    put_lead_first(store, card);
+    const bool is_alone = card.size() == 1 && card.front().size() == 1;
+    const auto shared = is_alone ? nullptr : std::make_shared<const FilmCard>(card);
+    for (const auto slot : card | ranges::views::join) {
+      videos_.at(slot).card = shared;
+      hidden_[slot] = slot == card.front().front() ? 0 : 1;
+      stale.files.push_back(slot);
+    }
   }
 }
 
@@ -272,25 +337,29 @@ Slot FilmCards::lead_of(Slot file) const {
 const std::vector<FilmVersion>& FilmCards::versions(Slot file) const {
   static const std::vector<FilmVersion> none;
   const auto video = videos_.find(file);
-  return video == videos_.end() || video->second.work.key == 0
-             ? none
-             : cards_.at(video->second.work).versions;
+  return video == videos_.end() || !video->second.card ? none : *video->second.card;
 }
 
-std::vector<Work> FilmCards::overlapping(const Work& work) const {
-  std::vector<Work> found;
-  for (auto at = cards_.lower_bound({work.key}); at != cards_.end() && at->first.key == work.key;
-       ++at) {
-    if (at->first.first <= work.last && work.first <= at->first.last) {
-      found.push_back(at->first);
+std::vector<FilmCard> FilmCards::cards_of(const Work& work) const {
+  std::set<Slot> leads;
+  std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<FilmCard>> by_episodes;
+  for (const auto key : lookup_keys(work)) {
+    for (auto at = by_key_.lower_bound({{key, 0}, 0});
+         at != by_key_.end() && at->first <= Key(key, work.last); ++at) {
+      const auto& video = videos_.at(at->second);
+      if (video.work.last >= work.first && leads.insert(lead_of(at->second)).second) {
+        by_episodes[{video.work.first, video.work.last}].push_back(
+            video.card ? *video.card : FilmCard{FilmVersion{at->second}});
+      }
+    }
+  }
+  std::vector<FilmCard> found;
+  for (auto& [episodes, cards] : by_episodes) {
+    if (const auto at = card_for(work, cards)) {
+      found.push_back(std::move(cards[*at]));
     }
   }
   return found;
-}
-
-std::vector<FilmVersion> FilmCards::files_of(const Work& work) const {
-  const auto& card = cards_.at(work);
-  return card.versions.empty() ? std::vector<FilmVersion>{card.videos} : card.versions;
 }
 
 const std::vector<Slot>& FilmCards::sounds_of(Slot video) const {

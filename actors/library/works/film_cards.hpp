@@ -6,6 +6,8 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
+#include <optional>
 #include <set>
 #include <unordered_map>
 #include <utility>
@@ -15,6 +17,7 @@ namespace hearth::home {
 
 /// The parts of one version of a film, in their order. Most versions have one.
 using FilmVersion = std::vector<Slot>;
+using FilmCard = std::vector<FilmVersion>;
 
 /// FilmCards finds the files of one scope that are one film or one episode: its versions, their
 /// parts, and the sound files beside them. The first part of the first version is the lead, which
@@ -33,10 +36,11 @@ class FilmCards {
   [[nodiscard]] Slot lead_of(Slot file) const;
   /// Empty unless the film of `file` has several videos.
   [[nodiscard]] const std::vector<FilmVersion>& versions(Slot file) const;
-  /// The works with a card that are `work`, or that have an episode in common with it.
-  [[nodiscard]] std::vector<Work> overlapping(const Work& work) const;
-  /// The versions of one of those, even if it has only one video.
-  [[nodiscard]] std::vector<FilmVersion> files_of(const Work& work) const;
+  /// The cards of `work`, and those that have an episode in common with it, each with its versions
+  /// even if it has only one. There is at most one for the same episodes.
+  [[nodiscard]] std::vector<FilmCard> cards_of(const Work& work) const;
+  /// Precondition: `video` is a film or an episode of the scope.
+  [[nodiscard]] const Work& work_at(Slot video) const { return videos_.at(video).work; }
   /// In the order of their names.
   [[nodiscard]] const std::vector<Slot>& sounds_of(Slot video) const;
   /// The episodes by the ids of the series and seasons in which an earlier release listed them.
@@ -48,27 +52,29 @@ class FilmCards {
     ItemId folder;
     std::vector<ItemId> former_ids;
     std::vector<Slot> sounds = {};
+    std::shared_ptr<const FilmCard> card = {};  ///< Null if it is its card's only video.
   };
-  struct Card {
-    std::vector<Slot> videos;
-    std::vector<FilmVersion> versions;
-  };
+  /// One of the `lookup_keys` of a work, and its first episode.
+  using Key = std::pair<std::uint64_t, std::uint32_t>;
   /// What one `update` has to look at again.
   struct Stale {
-    std::set<Work> cards;
+    std::set<Key> keys;
     std::set<ItemId> folders;
     std::vector<Slot> files;
   };
 
   void add(const CatalogueStore& store, const LibraryScope& scope, Slot slot, Stale& stale);
   void erase(Slot slot, Stale& stale);
-  void arrange(const CatalogueStore& store, const Work& card, Stale& stale);
+  [[nodiscard]] std::vector<Slot> take_lookalikes(std::set<Key>& keys) const;
+  [[nodiscard]] std::optional<std::size_t> card_for(const Work& work,
+                                                    const std::vector<FilmCard>& cards) const;
+  void arrange(const CatalogueStore& store, const LibraryScope& scope, Stale& stale);
   void assign_sounds(const CatalogueStore& store, const ItemId& folder, Stale& stale);
   [[nodiscard]] bool has_video(const CatalogueStore& store, const ItemId& folder, int depth) const;
   void set_hidden(Slot file, bool is_hidden, Stale& stale);
 
   std::unordered_map<Slot, Video> videos_;  ///< Films and episodes.
-  std::map<Work, Card> cards_;
+  std::set<std::pair<Key, Slot>> by_key_;
   std::map<ItemId, std::uint32_t> folders_;  ///< How many of `videos_` each has.
   std::map<Slot, ItemId> sounds_;            ///< The folder of each sound file.
   std::set<Slot> themes_;                    ///< The files that are named like theme music.

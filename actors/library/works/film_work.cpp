@@ -1,25 +1,132 @@
 #include "actors/library/works/film_work.hpp"
 
-#include "actors/library/entries/item_trace.hpp"
+#include "actors/library/names/film_names.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "actors/library/names/video_roles.hpp"
+#include "messages/base/legacy_text.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace hearth::home {
 
-Work work_of(const FilmFacts& facts, const SeenSeries& series) {
-  if (facts.role != VideoRole::episode || facts.keys.film == 0) {
-    return {facts.role == VideoRole::film ? facts.keys.film : 0};
-  }
-  const auto season = stable_hash(stable_hash(facts.keys.film, series.year), facts.season);
-  return {stable_hash(caseless(series.title), season) | 1U, facts.episode,
-          std::max(facts.episode, facts.last_episode)};
+namespace {
+
+// By how many percent of the longer one two lengths may differ. PAL is 4 % faster, broadcasts lose
+// their credits, and some cuts are twice as long as the film.
+constexpr std::uint64_t upgrade_gap_percent = 10;
+constexpr std::uint64_t version_gap_percent = 16;
+constexpr std::uint64_t cut_gap_percent = 66;
+/// A studio's logo takes so long, however short the film is.
+constexpr std::uint64_t logo_ms = 10'000;
+
+bool differ_if_known(std::uint64_t one, std::uint64_t other) {
+  return one != other && one != 0 && other != 0;
 }
+
+bool differ_in_length(const Work& one, const Work& other, std::uint64_t gap_percent) {
+  const auto [shorter, longer] = std::minmax(one.length_ms, other.length_ms);
+  return shorter != 0 && longer - shorter > std::max(longer / 100 * gap_percent, logo_ms);
+}
+
+/// The title of a double episode is not that of either half.
+bool differ_in_label(const Work& one, const Work& other) {
+  return one.first == other.first && one.last == other.last &&
+         differ_if_known(one.label, other.label);
+}
+
+}  // namespace
 
 Work work_of(const CatalogueStore& store, const LibraryScope& scope, const StoredEntry& entry) {
   const auto& facts = film_facts(entry);
-  return work_of(facts,
-                 facts.role == VideoRole::episode ? series_of(store, scope, entry) : SeenSeries{});
+  const auto& keys = facts.keys;
+  const auto hash_of = [top = stable_hash(store.text(entry.folder))](std::string_view path) {
+    return stable_hash(path, top);
+  };
+  Work work{.name = keys.film,
+            .ids = keys.ids,
+            .label = keys.label,
+            .cut = keys.cut,
+            .part = facts.part,
+            .length_ms = facts.part == 0 ? entry.duration_ms : 0};
+  auto folder = filing_folder(store, entry);
+  for (auto depth = keys.own_folder_depth; depth != 0; --depth) {
+    work.own_folder = hash_of(std::exchange(folder, split_path(folder).first));
+  }
+  work.place = hash_of(folder);
+  if (facts.role == VideoRole::episode && keys.film != 0) {
+    const auto series = series_of(store, scope, entry);
+    work.season = stable_hash(keys.film, facts.season) | 1U;
+    work.name = title_hash(series.title, stable_hash(work.season, series.year));
+    work.first = facts.episode;
+    work.last = std::max(facts.episode, facts.last_episode);
+    work.length_ms /= std::uint64_t{work.last} - work.first + 1;
+    work.own_folder = entry.lists->film->series.title == TextId::empty ? 0 : work.place;
+  }
+  return work;
+}
+
+std::array<std::uint64_t, 4> lookup_keys(const Work& work) {
+  const auto key = [&work](std::string_view database, std::uint32_t id) {
+    return id == 0 || work.name == 0 ? 0 : stable_hash(stable_hash(database, work.season), id);
+  };
+  return {work.name, key("tvdb", work.ids.tvdb), key("tmdb", work.ids.tmdb),
+          key("imdb", work.ids.imdb)};
+}
+
+WorkVerdict weigh(const Work& one, const Work& other) {
+  bool have_same_id = false;
+  for (const auto id : {&WorkIds::tvdb, &WorkIds::tmdb, &WorkIds::imdb}) {
+    if (differ_if_known(one.ids.*id, other.ids.*id)) {
+      return WorkVerdict::different;
+    }
+    have_same_id = have_same_id || (one.ids.*id != 0 && other.ids.*id != 0);
+  }
+  if (one.name == 0 || other.name == 0 || (one.name != other.name && !have_same_id) ||
+      one.season != other.season || one.last < other.first || other.last < one.first) {
+    return WorkVerdict::unrelated;
+  }
+  const bool lengths_differ =
+      differ_in_length(one, other, one.cut == other.cut ? version_gap_percent : cut_gap_percent);
+  // An id or a common folder of their own outweighs one doubt, but not two. A day is no number of
+  // an episode, so there they name only the series.
+  const bool is_vouched_for =
+      (have_same_id || (one.own_folder != 0 && one.own_folder == other.own_folder)) &&
+      (one.season == 0 || one.last != 0);
+  const bool differ = is_vouched_for ? lengths_differ && one.label != other.label
+                                     : lengths_differ || differ_in_label(one, other);
+  return differ ? WorkVerdict::different : WorkVerdict::same;
+}
+
+bool is_upgrade(const Work& former, const Work& heir) {
+  const bool labels_agree =
+      former.season == 0 ? former.label == heir.label : !differ_in_label(former, heir);
+  return weigh(former, heir) == WorkVerdict::same && former.place == heir.place && labels_agree &&
+         former.cut == heir.cut && former.first <= heir.first && heir.last <= former.last &&
+         !differ_in_length(former, heir, upgrade_gap_percent);
+}
+
+CatalogueEntry with_complete_keys(CatalogueEntry video) {
+  auto& item = video.item;
+  const auto role = item.details.film.role;
+  if (item.kind != ItemKind::video || item.details.film.keys.is_complete ||
+      role > VideoRole::episode) {
+    return video;
+  }
+  // Its title and year tell what its folder and its NFO file had added to its name.
+  const auto folder = display_name(split_path(split_path(video.path).first).second);
+  VideoEvidence evidence{video.folder, video.path,
+                         item.title.starts_with(read_film_name(folder).title)};
+  if (role == VideoRole::film) {
+    evidence.nfo = item;
+    evidence.nfo->details.film = {.role = role};
+  }
+  if (!video.series.title.empty()) {
+    evidence.series_nfo = video.series;
+  }
+  video.series = identify_video(evidence, item);
+  return video;
 }
 
 }  // namespace hearth::home

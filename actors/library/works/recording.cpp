@@ -4,6 +4,7 @@
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "actors/library/works/film_work.hpp"
 #include "actors/library/works/import_limits.hpp"
 
 #include <algorithm>
@@ -74,7 +75,7 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
   if (lost.disk_key % 2 == 1 && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
     return Evidence::file;
   }
-  if (lost.has_card && found.has_card) {  // Only `work_of` says whether they are one film.
+  if (lost.has_card && found.has_card) {  // Only `weigh` says whether they are one film.
     return Evidence::none;
   }
   const bool have_ids = !lost.id.empty() && !found.id.empty();
@@ -181,6 +182,44 @@ bool is_replaced(const Recording& before, const Recording& after) {
     return before.album != after.album && !have_like_lengths(before, after);
   }
   return (before.sound != 0 && after.sound != 0) || before.duration_ms != after.duration_ms;
+}
+
+bool have_same_content(const Recording& one, const Recording& other) {
+  return have_same_bytes(one, other) || have_same_sound(one, other);
+}
+
+bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir) {
+  const bool is_neighbour =
+      former.folder == heir.folder && split_path(former.path).first == split_path(heir.path).first;
+  const bool has_bytes = former.fingerprint != 0 && former.fingerprint == heir.fingerprint;
+  if (former.item.kind != ItemKind::video) {
+    return is_neighbour || has_bytes ||
+           (former.sound != 0 && former.sound == heir.sound &&
+            former.item.title == heir.item.title && former.item.track == heir.item.track);
+  }
+  // Even a true copy of a video would bring the subtitles and sound files of its own folder.
+  if (has_bytes && (is_neighbour || former.disk.key == heir.disk.key)) {
+    return true;
+  }
+  const auto work = [](const CatalogueEntry& video) {
+    CatalogueStore store;
+    return work_of(store, LibraryScope::all(), store.at(store.put(with_complete_keys(video))));
+  };
+  const auto before = work(former);
+  return before.name == 0 ? is_neighbour && name_stem(former.path) == name_stem(heir.path)
+                          : is_upgrade(before, work(heir));
+}
+
+Work linked_work(const CatalogueStore& store, Slot file) {
+  const auto& entry = store.at(file);
+  auto work = work_of(store, LibraryScope::all(), entry);
+  if (const Recording song(store, file); song.kind == ItemKind::audio && !song.artist.empty() &&
+                                         (song.track != 0 || song.title != song.stem)) {
+    work.name = stable_hash(song.title + '\n' + song.artist + '\n' + song.album, song.track);
+    return work;
+  }
+  const bool is_named = work.season != 0 || entry.year != 0 || work.ids != WorkIds{};
+  return is_named && film_facts(entry).keys.is_complete ? work : Work{};
 }
 
 std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const CatalogueStore& store,

@@ -44,6 +44,16 @@ struct Recording {
 /// Whether an item that kept its id holds another recording now.
 [[nodiscard]] bool is_replaced(const Recording& before, const Recording& after);
 
+/// Whether the two have the same bytes or the same sound.
+[[nodiscard]] bool have_same_content(const Recording& one, const Recording& other);
+
+/// Whether a share link may follow from a file to the heir that has been found for it.
+[[nodiscard]] bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir);
+
+/// What a link to a single file recognises a better copy by. It has no `name` if that is only the
+/// file's, without a year, a number or tags.
+[[nodiscard]] Work linked_work(const CatalogueStore& store, Slot file);
+
 /// Returns for each of `wanted` the best file among those `candidates` that are in the scope, or
 /// `no_slot`. `candidates` may hold any slots.
 [[nodiscard]] std::vector<Slot> find_recordings(const std::vector<Recording>& wanted,

@@ -104,7 +104,12 @@ void add_link_commands(CLI::App& app, Invocation& invocation) {
       ->required();
   create->add_option("--expires", links.flags().expires, "How long it works, such as 12h, 7d or 2w")
       ->capture_default_str();
-  links.add_ls_and_revoke("List the links, and say which have lost their item",
+  links
+      .add({"confirm", "Give a link that needs a check all the files that its item has now"},
+           confirm_link, confirmed_text)
+      ->add_option("id", links.flags().words, "Its id, title or URL")
+      ->required();
+  links.add_ls_and_revoke("List the links, and say which have lost their item or need a check",
                           "End a link and whatever plays through it", "Its id, title or URL");
 }
 

@@ -416,7 +416,9 @@ Result<Json> list_grants(const GrantCall& call) {
   return grants;
 }
 
-Result<Json> revoke_grant(const GrantCall& call) {
+namespace {
+
+Result<Json> typed_grant(const GrantCall& call) {
   auto all = list_grants(call);
   if (!all) {
     return all;
@@ -425,7 +427,7 @@ Result<Json> revoke_grant(const GrantCall& call) {
   auto found = grants_named(all.value().get<std::vector<Json>>(), typed);
   if (found.empty() && call.flags.with_created && ItemId::parse(typed)) {  // It has ended before.
     const auto home = choose_home(call.api, call.options.home);
-    return home ? revoke(call, {{"id", typed}, {"name", typed}, {"home", home.value()}})
+    return home ? Result<Json>(Json{{"id", typed}, {"name", typed}, {"home", home.value()}})
                 : home.error();
   }
   if (found.empty()) {
@@ -439,7 +441,23 @@ Result<Json> revoke_grant(const GrantCall& call) {
                  fmt::format("\"{}\" matches {} {}s: give one of these ids:{}", typed, found.size(),
                              call.noun.word, id_lines(found))};
   }
-  return revoke(call, std::move(found.front()));
+  return std::move(found.front());
+}
+
+}  // namespace
+
+Result<Json> revoke_grant(const GrantCall& call) {
+  const auto grant = typed_grant(call);
+  return grant ? revoke(call, grant.value()) : grant;
+}
+
+Result<Json> confirm_link(const GrantCall& call) {
+  const auto link = typed_grant(call);
+  return link ? call.api.send("POST",
+                              grants_path(call, text_at(link.value(), "home")) + '/' +
+                                  text_at(link.value(), "id") + "/confirm",
+                              Json::object())
+              : link;
 }
 
 }  // namespace hearth::cli

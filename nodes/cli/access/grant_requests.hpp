@@ -59,5 +59,6 @@ struct GrantCall {
 // Without --home, these cover every home that is online.
 [[nodiscard]] Result<Json> list_grants(const GrantCall& call);
 [[nodiscard]] Result<Json> revoke_grant(const GrantCall& call);
+[[nodiscard]] Result<Json> confirm_link(const GrantCall& call);
 
 }  // namespace hearth::cli

@@ -81,12 +81,25 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
                           time_at(grant, "expiresAt"), label_of(grant),
                           flag_at(grant, "lost") ? " (shows nothing: its item is gone)" : "",
                           shown_at(grant, "url"));
+      if (flag_at(grant, "needsCheck")) {
+        text += number_at(grant, "withheldCount") == 0
+                    ? "  An earlier release may have added files to it.\n"
+                    : "  It leaves out files that only resemble those that you shared.\n";
+        text += "  Check its item, and then revoke it, or share all of that: hearth link confirm " +
+                shown_at(grant, "id") + '\n';
+      }
     } else {
       text += fmt::format("{}  last used {:<20}  {}{}\n", shown_at(grant, "id"),
                           time_at(grant, "lastUsedAt"), label_of(grant), user_note(grant));
     }
   }
   return text;
+}
+
+std::string confirmed_text(const GrantNoun& /*noun*/, const Json& link) {
+  return fmt::format("The link {} {}.\n", label_of(link),
+                     flag_at(link, "lost") ? "still shows nothing, because its item is gone"
+                                           : "now shows all that its item has");
 }
 
 std::string revoked_text(const GrantNoun& noun, const Json& grant) {

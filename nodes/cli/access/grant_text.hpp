@@ -13,6 +13,7 @@ namespace hearth::cli {
 [[nodiscard]] std::string invitation_text(const GrantNoun& noun, const Json& invitation);
 [[nodiscard]] std::string approved_text(const GrantNoun& noun, const Json& login);
 [[nodiscard]] std::string list_text(const GrantNoun& noun, const Json& grants);
+[[nodiscard]] std::string confirmed_text(const GrantNoun& noun, const Json& link);
 [[nodiscard]] std::string revoked_text(const GrantNoun& noun, const Json& grant);
 [[nodiscard]] std::string person_text(const GrantNoun& noun, const Json& person);
 [[nodiscard]] std::string persons_text(const GrantNoun& noun, const Json& persons);

@@ -72,7 +72,7 @@ void show_item(const ApiContext& context, const ExchangePtr& exchange, const Pat
   }
   const auto show = [urls = urls_for(context, exchange->request(), home.value())](
                         const home::Item& found) { return ok(item_json(found, urls)); };
-  context.library.show(home.value(), item.value(), answering<home::Item>(exchange, show));
+  context.library.show(home.value(), item.value(), answering<home::Item>(exchange, show), true);
 }
 
 http::RouteHandler view_route(const ApiContext& context, home::View view) {

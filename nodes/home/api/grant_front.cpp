@@ -207,7 +207,8 @@ GrantApi& GrantFront::api_for(const Verified& verified, const std::string& capab
   if (apis_.size() >= cached_apis_max) {
     apis_.clear();
   }
-  auto& api = apis_[{verified.home, capability}];
+  // A link gets another item when its file is upgraded.
+  auto& api = apis_[{verified.home, capability + to_text(verified.shown.grants.front().item)}];
   if (!api) {
     api = std::make_shared<GrantApi>(loop_, context_, verified.home, verified.shown.grants.front(),
                                      capability);

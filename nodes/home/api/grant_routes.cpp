@@ -38,6 +38,7 @@ constexpr std::array grant_routes{
     GrantRoute{"GET", "links", AccessAction::list, GrantKind::link},
     GrantRoute{"POST", "links", AccessAction::create, GrantKind::link},
     GrantRoute{"DELETE", "links/{id}", AccessAction::revoke, GrantKind::link},
+    GrantRoute{"POST", "links/{id}/confirm", AccessAction::confirm, GrantKind::link},
     GrantRoute{"GET", "app-passwords", AccessAction::list, GrantKind::app_password},
     GrantRoute{"POST", "app-passwords", AccessAction::create, GrantKind::app_password},
     GrantRoute{"DELETE", "app-passwords/{id}", AccessAction::revoke, GrantKind::app_password},
@@ -185,7 +186,7 @@ Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Requ
                                        const http::PathValues& values) {
   home::ManageAccess question{.action = route.action, .grant_kind = route.kind};
   Result<void> read;
-  if (route.action == AccessAction::revoke) {
+  if (values.contains("id")) {
     question.grant = home::GrantId::parse(values.at("id")).value_or(home::GrantId{});
     read = read_revocation(request, question);
   } else if (route.action == AccessAction::erase) {
@@ -239,6 +240,11 @@ struct GrantWriter {
     json["title"] = link.name;
     if (!link.lost.empty()) {
       json["lost"] = true;
+    }
+    if (link.doubts != home::LinkDoubts{}) {
+      json.update({{"needsCheck", true},
+                   {"withheldCount", link.doubts.withheld_count},
+                   {"withheld", ids_json(link.doubts.withheld)}});
     }
     return json;
   }
@@ -320,7 +326,7 @@ struct GrantWriter {
       json["lanUrl"] = lan_url;
     }
     auto response = ok(json);
-    response.status = is_list ? 200 : 201;
+    response.status = is_list || route.action == AccessAction::confirm ? 200 : 201;
     return response;
   }
 };

@@ -110,6 +110,9 @@ void add_context(Json& json, const home::Item& item) {
   add_number(json, "playedFromMs",
              static_cast<std::uint64_t>(rule.played_from.value_or(Millis{}).count()));
   add_number(json, "rating", context.marks.rating);
+  if (context.marks.is_hidden) {
+    json["hiddenFromNextUp"] = true;
+  }
   if (context.languages != home::Languages{}) {
     json["languages"] = languages_json(context.languages);
   }

@@ -36,6 +36,8 @@ std::vector<PersonalRoute> personal_routes() {
       {"PUT", "items/{item}/rating", PersonalAction::set_rating, {{"rating", Type::number, true}}},
       {"PUT", "items/{item}/watched", PersonalAction::set_watched, {}},
       {"DELETE", "items/{item}/watched", PersonalAction::set_unwatched, {}},
+      {"PUT", "items/{item}/hidden", PersonalAction::hide_series, {}},
+      {"DELETE", "items/{item}/hidden", PersonalAction::unhide_series, {}},
       {"PUT", "languages", PersonalAction::set_languages, {{"sound"}, {"subtitles"}}},
       {"PUT",
        "items/{item}/position",

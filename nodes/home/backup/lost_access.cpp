@@ -85,6 +85,9 @@ Result<std::vector<std::string>> lost_access(const std::filesystem::path& data) 
   for (const auto& grant : grants.value()) {
     if (const auto lost = library.lost_by(grant); !lost.empty()) {
       clauses.push_back(lost_grant_text(grant, lost.size()));
+    } else if (library.doubts(grant) != home::LinkDoubts{}) {
+      clauses.push_back(fmt::format("the link \"{}\" ({}) needs a check of its files", grant.name,
+                                    to_text(grant.id)));
     }
   }
   for (const auto& share : shares.value()) {

@@ -14,7 +14,8 @@ namespace hearth::backup {
 
 /// What the owner can do about those.
 inline constexpr const char* lost_access_remedy =
-    "bring the items back, or give access anew and end the old one: see `hearth link ls`, "
+    "bring the items back, confirm a link that you have checked, or give access anew and end the "
+    "old one: see `hearth link ls`, "
     "`hearth person ls` and `hearth share ls`";
 
 }  // namespace hearth::backup

@@ -84,7 +84,8 @@ void MediaSource::show_scan(const NodeId& home, Reply<home::ScanShown> reply) {
   ask(home, home::ShowScan{}, expecting(std::move(reply)));
 }
 
-void MediaSource::show(const NodeId& home, const ItemId& item, Reply<home::Item> reply) {
+void MediaSource::show(const NodeId& home, const ItemId& item, Reply<home::Item> reply,
+                       bool follows_heirs) {
   const auto only_item = [done = std::move(reply)](const Result<home::ItemsPage>& page) {
     if (page && page.value().items.size() == 1) {
       done(page.value().items.front());
@@ -92,7 +93,7 @@ void MediaSource::show(const NodeId& home, const ItemId& item, Reply<home::Item>
       done(page ? Error{ErrorCode::item_unknown, "no item has this id"} : page.error());
     }
   };
-  ask(home, home::ShowItem{item}, expecting<home::ItemsPage>(only_item));
+  ask(home, home::ShowItem{item, {}, follows_heirs}, expecting<home::ItemsPage>(only_item));
 }
 
 std::optional<home::Item> MediaSource::recall(const NodeId& /*home*/, const ItemId& /*item*/,

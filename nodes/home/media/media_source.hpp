@@ -115,7 +115,9 @@ class MediaSource {
   // These call `ask`, and check the type of the answer.
   void browse(const NodeId& home, const home::BrowseItems& query, Reply<home::ItemsPage> reply);
   void search(const NodeId& home, const home::SearchItems& query, Reply<home::ItemsPage> reply);
-  void show(const NodeId& home, const ItemId& item, Reply<home::Item> reply);
+  /// See `ShowItem::follows_heirs`.
+  void show(const NodeId& home, const ItemId& item, Reply<home::Item> reply,
+            bool follows_heirs = false);
   void find_folder(const NodeId& home, const home::FindFolder& query,
                    Reply<home::FolderFound> reply);
   /// Replies when the scan is scheduled. `show_scan` tells when that run has finished.

@@ -137,8 +137,9 @@ void identify_with_lookup(const Descriptions& descriptions, const ReadDescriptio
     probed.keywords = clean_text(probed.item.title + " " + probed.keywords, keywords_bytes_max);
     auto with_kept = own;
     with_kept.nfo = kept.nfo;
-    probed.item = as_probed;
+    const auto own_ids = std::exchange(probed.item, as_probed).details.film.keys.ids;
     identify(descriptions, with_kept, probed);
+    probed.item.details.film.keys.ids = own_ids;
   }
   if (kept.series && !kept.series->title.empty()) {
     // An episode outside of a series' folder stands in for one, so whoever sees it sees its series.

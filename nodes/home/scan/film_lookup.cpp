@@ -2,7 +2,7 @@
 
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/names/film_names.hpp"
-#include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/release_words.hpp"
 #include "actors/library/names/video_roles.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
@@ -10,6 +10,7 @@
 #include "nodes/home/scan/descriptions.hpp"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <optional>
 #include <utility>
 
@@ -19,11 +20,12 @@ namespace {
 
 /// Plex, Jellyfin, Radarr and Sonarr write such ids into names.
 std::string database_id_in(std::string_view name) {
-  static const NamePattern id(
-      R"([\[{(](?:tmdb(?:id)?[-=](\d{1,9})|imdb(?:id)?[-=](tt\d{1,9}))[\]})])");
-  const auto shown = display_name(name);
-  const auto found = id.find(shown);
-  return found ? ascii_lower(found->groups[found->groups[1].empty() ? 2 : 1]) : "";
+  WorkIds ids;
+  add_ids(display_name(name), ids);
+  if (ids.tmdb != 0) {
+    return std::to_string(ids.tmdb);
+  }
+  return ids.imdb == 0 ? "" : fmt::format("tt{:07}", ids.imdb);
 }
 
 /// The id in the name of a film's own folder, which may be above "CD1" or "BDMV/STREAM".

@@ -64,7 +64,7 @@ void set_stars(const CallPtr& call, PersonalAction action) {
   std::vector<home::LibraryQuestion> changes;
   for (const auto* name : {"id", "albumId", "artistId"}) {
     for (const auto& id : call->parameters().ids(name)) {
-      lookups.emplace_back(home::ShowItem{id});
+      lookups.emplace_back(home::ShowItem{.item = id, .follows_heirs = true});
       changes.emplace_back(ChangePersonal{.action = action, .item = id, .keeps_position = true});
     }
   }

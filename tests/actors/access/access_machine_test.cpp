@@ -97,10 +97,11 @@ class Access : public ::testing::Test {
                           return Result<Item>(item);
                         },
                         false,
-                        [](const Grant&) {
-                          return std::vector<ContentMark>{{1, 2}};
+                        [](Grant link, bool) {
+                          link.contents = {{1, 2}};
+                          return link;
                         },
-                        [](const Grant&) { return std::vector<ItemId>(); }};
+                        [](Grant&) {}};
   test::Disk disk;
   AccessMachine machine{self};
   unsigned nonces = 0;
@@ -455,7 +456,7 @@ TEST(AccessFormat, IdsAndSecretsAreDerivedAsDocumented) {
   EXPECT_FALSE(key.proves(password, "18d57b9f9ea397f939da96fb0824ac21", "c19b2e"));
 }
 
-TEST(AccessFormat, ARecordHasTheBytesItAlwaysHad) {
+TEST(AccessFormat, TheRecordsOfEarlierVersionsStayReadable) {
   const AccessChanged record{{{GrantId{{1}}, GrantKind::link, AccountId{{2}}, NodeId{{3}}, "Title",
                                ItemId{{4}}, "mp3", 5, 6, 7}},
                              {GrantId{{8}}}};
@@ -471,11 +472,9 @@ TEST(AccessFormat, ARecordHasTheBytesItAlwaysHad) {
   EXPECT_EQ(decode<AccessChanged>(golden("access_changed.2.bin")).value(), with_person);
   auto with_contents = with_person;
   with_contents.put.front().contents = {{10, 11}};
-  ASSERT_EQ(to_hex(encode(with_contents)), to_hex(golden("access_changed.3.bin")));
   EXPECT_EQ(decode<AccessChanged>(golden("access_changed.3.bin")).value(), with_contents);
   auto with_screen = with_contents;
   with_screen.put.back().kind = GrantKind::screen;
-  ASSERT_EQ(to_hex(encode(with_screen)), to_hex(golden("access_screen.bin")));
   EXPECT_EQ(decode<AccessChanged>(golden("access_screen.bin")).value(), with_screen);
 }
 

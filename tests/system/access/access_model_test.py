@@ -5,6 +5,7 @@ first case fail if a link does not check its file's content, or if a rebuilt cat
 folder's id again. The quick run has one seed, and finds those two faults with lost_access_test.
 """
 
+import dataclasses
 import json
 import os
 import pathlib
@@ -15,8 +16,8 @@ import unittest
 
 from access.model_household import PERSONS, Household
 from access.model_media import BALLAST
-from access.model_releases import FIRST_SIZE
-from access.model_users import App, Screen
+from access.model_releases import FIRST_SIZE, HITS, SHORE
+from access.model_users import App, Guest, Screen
 from access.model_works import ManagedHousehold, Marks, playlist_name
 from suite import sweep
 
@@ -40,7 +41,7 @@ class AccessModelTest(unittest.TestCase):
                 tempfile.TemporaryDirectory(prefix="hearth-") as work,
                 household(pathlib.Path(work), seed) as self.home,
             ):
-                self.chance, story = random.Random(seed), []
+                self.chance, self.browsed, story = random.Random(seed), {}, []
                 try:
                     for _ in range(steps):
                         story.append(self.home.step())
@@ -59,6 +60,8 @@ class AccessModelTest(unittest.TestCase):
                 seen = self.home.seen_releases(user) if self.home.now.marks else {}
                 for releases in filter(None, seen.values()):
                     self.check_history(user, person, releases)
+        if SHORE in self.home.now.marks:
+            self.check_compilation()
 
     def check_library(self):
         """The owner sees the disk as it is. That tells which node each id stands for now."""
@@ -100,7 +103,13 @@ class AccessModelTest(unittest.TestCase):
             status, body = user.send(url)
             if status == 200 and (node := self.files.get(len(body))) and node.content == body:
                 self.assertIn(node, allowed, f"{user} fetches it")
-        if not isinstance(user, Screen):
+        if isinstance(user, Guest) and isinstance(self.home, ManagedHousehold):
+            kept = {*self.home.ids, *self.home.upgraded} & self.browsed.get(user, set())
+            self.browsed[user] = browsed
+            if kept and allowed and not browsed:
+                self.assertFalse(self.home.upgraded, f"{user} is lost by an upgrade in its place")
+                self.assertTrue(self.home.reported_lost(user.grant), f"{user} is lost unreported")
+        elif not isinstance(user, Screen):
             self.check_nothing_is_withheld(user, browsed)
 
     def check_nothing_is_withheld(self, user, browsed):
@@ -146,10 +155,21 @@ class AccessModelTest(unittest.TestCase):
             playable = self.nodes_in([item for item in items if not item.get("missing")])
             self.assertEqual(playable, songs & visible & set(self.home.ids), f"{name} of {user}")
 
+    def check_compilation(self):
+        home = self.home
+        present = [each for each in (home.shore, home.hits) if each not in home.away]
+        shown = [Marks.of(home.owner.call(f"items/{home.ids[each.files[0]]}")) for each in present]
+        plays = [home.now.marks[SHORE], home.now.marks[HITS]]
+        self.assertEqual(
+            [each.plays for each in shown],
+            plays if len(present) == 2 else [sum(plays)],
+            "the album has lost the history of its song to the compilation",
+        )
+
     def check_history(self, user, person, releases):
         """`releases` are those of one work that the user sees."""
         work = releases[0].work
-        ids, lost = self.home.ids, f"{user} has lost the history of {work.folder}"
+        ids, lost = self.home.ids, f"{user} has lost the history of {work}"
         cards = [[ids[file] for file in each.cards] for each in releases]
         shown = [{Marks.of(user.call(f"items/{card}")) for card in each} for each in cards]
         wanted = {self.home.now.marks.get((person, work), Marks.of({}))}
@@ -157,7 +177,14 @@ class AccessModelTest(unittest.TestCase):
             self.assertEqual(shown, [wanted] * len(releases), lost)
         else:  # A second copy of a song, or a double episode beside single ones, has its own marks.
             self.assertIn(wanted, shown, lost)
-            self.assertLessEqual(set().union(*shown), wanted | {Marks.of({})}, user)
+            # A file that has stood in for another keeps what was set on it meanwhile.
+            given = [Marks.of({}), *self.home.given_marks.get((person, work), ())]
+            for field in dataclasses.fields(Marks):
+                self.assertLessEqual(
+                    {getattr(each, field.name) for each in set().union(*shown)},
+                    {getattr(each, field.name) for each in given},
+                    f"{work} has gained the {field.name} of another work for {user}",
+                )
         playlists = {each["title"]: each["id"] for each in user.page("views/playlists")}
         for author in {person} if work.kind == "song" else {person, None}:
             if (author, work) in self.home.now.marks:

@@ -109,7 +109,7 @@ class Household:
                 if not self.owner.call(f"folder?id={self.share_folders[share.id]}")
             }
         (link,) = (each for each in self.pc.call("GET", "links")["links"] if each["id"] == grant.id)
-        return set(grant.roots if link.get("lost") else ())
+        return set(grant.roots if link.get("lost") or link.get("withheld") else ())
 
     def pick(self, options, recent=()):
         """Faults are where steps meet, so it prefers what the last ones have touched."""

@@ -2,6 +2,7 @@
 
 import dataclasses
 import random
+import re
 import struct
 
 from ffmpeg_tools import make
@@ -17,13 +18,33 @@ class Work:
     kind: str
     folder: str
     recording: str = ""
+    label: str = ""  # What follows the year of a home video.
+    seconds: int = 4
+    shapes: tuple = ()  # Empty: all of its kind.
+
+    def __repr__(self):
+        return f"{self.folder}{self.label}"
 
 
 WORKS = (
     Work("film", "Fox (2015)"),
-    Work("episodes", "Quay (2019)"),
+    Work("episodes", "Quay (2019) {tvdb-11}"),
     Work("song", "Tide"),
     Work("song", "Reef", "0b7e2c1a-5d34-4e0f-9a61-3c8d7f2e4b90"),
+)
+# Each is another work than those with which it shares its title.
+NAMESAKES = (
+    [Work("film", "Fox (1975)"), Work("episodes", "Quay (2019) {tvdb-22}")],
+    [Work("film", "Leo (2023) {tmdb-101}"), Work("film", "Leo (2023) {tmdb-202}")],
+    [Work("film", "Ours", label=" - Ceremony"), Work("film", "Ours", label=" - Hotel")],
+    [
+        Work("film", "Cartoons", shapes=("whole",)),
+        Work("film", "Nature", seconds=40, shapes=("whole",)),
+    ],
+)
+# One recording on an album and on a compilation.
+SHORE, HITS = (
+    Work("song", album, "7c1d9e52-80aa-4b36-b2f4-6e05a3c9d718") for album in ("Shore", "Hits")
 )
 
 
@@ -53,16 +74,20 @@ def names(release, chance):
     quality, folder = chance.choice(QUALITIES), release.work.folder
     if release.work.kind == "song":
         return [chance.choice(["01 ", "1-01 - ", ""]) + folder + release.shape]
+    title = (folder.partition(" {")[0] if "(" in folder else "Wedding (2019)") + release.work.label
     if release.work.kind == "film":
-        name = chance.choice([f"Fox.2015.{quality}-ABC", f"{folder} - {quality.split('.')[0]}"])
+        dotted = ".".join(re.findall(r"\w+", title))
+        name = chance.choice([f"{dotted}.{quality}-ABC", f"{title} - {quality.split('.')[0]}"])
         parts = [" - cd1", " - cd2"] if release.shape == "parts" else [""]
         return [f"{name}{part}.mkv" for part in parts]
-    style = chance.choice([f"Quay.%s.{quality}.x264-ABC", f"{folder} - %s - Tide [{quality}]-XYZ"])
+    style = chance.choice([f"Quay.%s.{quality}.x264-ABC", f"{title} - %s - Tide [{quality}]-XYZ"])
     numbers = ["S01E01-E02"] if release.shape == "double" else ["S01E01", "S01E02"]
     return [f"{style % each}.mkv" for each in numbers]
 
 
 def tags(work, chance):
+    if work in (SHORE, HITS):
+        return {"TITLE": "Anchor", "ARTIST": "Cy", "ALBUM": work.folder}
     if work.recording:
         title, artist, album = (f"{word} {chance.randrange(3)}" for word in ("Reef", "Bo", "Live"))
         return {"TITLE": title, "ARTIST": artist, "ALBUM": album}
@@ -107,7 +132,7 @@ def content(release, node_number, scratch, chance):
     """Each node has a size of its own, and each release of a song another sound."""
     size, work = FIRST_SIZE + node_number, release.work
     if work.kind != "song":
-        seconds = 2 if release.shape in ("parts", "single") else 4
+        seconds = work.seconds // (2 if release.shape in ("parts", "single") else 1)
         video = encoded(scratch / "made.mkv", f"color=s=32x32:r=2:d={seconds}")
         filling = random.Random(node_number).randbytes(size - len(video) - 9)
         return video + b"\xec\x01" + len(filling).to_bytes(7, "big") + filling  # EBML's "Void".

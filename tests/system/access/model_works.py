@@ -3,7 +3,7 @@
 import dataclasses
 
 from access.model_household import PERSONS, Household
-from access.model_releases import SHAPES, WORKS, Release, content, names
+from access.model_releases import HITS, NAMESAKES, SHAPES, SHORE, WORKS, Release, content, names
 
 
 @dataclasses.dataclass(frozen=True)
@@ -28,12 +28,19 @@ class ManagedHousehold(Household):
         super().__init__(work, seed)
         media = self.media
         self.shelves = [media.make(media.root, name) for name in ("Upstairs", "Downstairs")]
+        self.works = [*WORKS, *NAMESAKES[seed % len(NAMESAKES)]]
         for shelf in self.shelves:
-            for each in WORKS:
-                media.make(shelf, each.folder)
+            for folder in dict.fromkeys(each.folder for each in (*self.works, SHORE, HITS)):
+                media.make(shelf, folder)
             media.make(shelf, "scan.png")  # A folder without media is no item.
         media.fixed = set(media.nodes)
         self.releases, self.made = [], 0
+        self.away = {}  # The folder and the names of each release that may return.
+        self.work_of = {}  # Of each file that there has ever been.
+        # The files that each link may give, and their folders. Likewise for each work's playlist.
+        self.reaches = {}
+        self.given_marks = {}  # All that each (person, work) has ever had.
+        self.upgraded = []  # The files that the last step has replaced in their place.
         self.opening = [self.stock, lambda: self.limit(counts=[1]), self.mark_all]
 
     def seen_releases(self, user):
@@ -41,7 +48,7 @@ class ManagedHousehold(Household):
         lost = self.reported_lost(user.grant) if user.grant.person else set()
         allowed = self.allowed(user.grant, without=lost)
         seen = [each for each in self.releases if each.files[0] in allowed]
-        return {work: [each for each in seen if each.work == work] for work in WORKS}
+        return {work: [each for each in seen if each.work == work] for work in self.works}
 
     def readers(self):
         logins = {person: self.login_of(person) for person in PERSONS}
@@ -53,17 +60,22 @@ class ManagedHousehold(Household):
         if self.pc.process.poll() is None and self.chance.random() < 0.3:
             self.pc.rescan()
 
-    def free_place(self, release):
+    def free_place(self, release, shelf=None):
         """A folder of the release's work, and names that no other file has there."""
         while True:
-            folder = self.media.child(self.chance.choice(self.shelves), release.work.folder)
+            folder = self.media.child(
+                shelf or self.chance.choice(self.shelves), release.work.folder
+            )
             wanted = names(release, self.chance)
             if not any(self.media.child(folder, name) for name in wanted):
                 return folder, wanted
 
+    def any_shape(self, work):
+        return self.chance.choice(work.shapes or SHAPES[work.kind])
+
     def add_release(self, work, shape=None, place=None):
         self.made += 1
-        release = Release(work, shape or self.chance.choice(SHAPES[work.kind]), self.made)
+        release = Release(work, shape or self.any_shape(work), self.made)
         folder, wanted = place or self.free_place(release)
         for name in self.chance.sample(wanted, len(wanted)):
             data = content(release, len(self.media.nodes), self.work, self.chance)
@@ -71,7 +83,9 @@ class ManagedHousehold(Household):
             self.scan_at_times()
         release.files.sort(key=lambda file: file.name)
         self.media.fixed.update(release.files)
+        self.work_of |= dict.fromkeys(release.files, work)
         self.releases.append(release)
+        self.widen_reaches()
         return release
 
     def remove_release(self, release):
@@ -86,11 +100,13 @@ class ManagedHousehold(Household):
         return told
 
     def stock(self):
-        return self.scanned(f"add {[self.add_release(work) for work in (*WORKS, WORKS[0])]}")
+        self.shore, self.hits = self.add_release(SHORE), self.add_release(HITS)
+        self.releases.clear()  # Only `toggle_shore` changes those two.
+        return self.scanned(f"add {[self.add_release(work) for work in (*self.works, WORKS[0])]}")
 
     def add(self):
         """With `remove`, this is an upgrade, a split or a merge with other steps in between."""
-        work = self.chance.choice(WORKS)
+        work = self.chance.choice(self.works)
         if sum(each.work == work for each in self.releases) >= 3:
             return None
         return self.scanned(f"add {self.add_release(work)}")
@@ -106,7 +122,7 @@ class ManagedHousehold(Household):
         """Another shape splits or merges. The same one may also take the same names."""
         if not (old := self.pick(self.releases)):
             return None
-        told, shape = f"replace {old}", self.chance.choice(SHAPES[old.work.kind])
+        told, shape = f"replace {old}", self.any_shape(old.work)
         place = old.files[0].parent, [file.name for file in old.files]
         if self.chance.random() < 0.5:
             new = self.add_release(old.work, shape)
@@ -116,6 +132,55 @@ class ManagedHousehold(Household):
             keeps_names = shape == old.shape and self.chance.random() < 0.5
             new = self.add_release(old.work, shape, place if keeps_names else None)
         return self.scanned(f"{told} by {new}")
+
+    def upgrade(self):
+        """Replaces a film or episodes in their place, which must keep their links working."""
+        old = self.pick([each for each in self.releases if each.work.kind != "song"])
+        if not old or sum(each.work == old.work for each in self.releases) > 1:
+            return None
+        told, place = f"upgrade {old}", self.free_place(old, old.files[0].parent.parent)
+        self.remove_release(old)
+        self.upgraded = old.files
+        return self.scanned(f"{told} to {self.add_release(old.work, old.shape, place)}")
+
+    def take_away(self, release):
+        told = f"take away {release}"
+        self.away[release] = release.files[0].parent
+        for file in release.files:
+            self.media.trash(file)
+        return self.scanned(told)
+
+    def bring_back(self, release):
+        folder = self.away.pop(release)
+        for file in release.files:
+            self.media.move(file, folder, file.name)
+        return self.scanned(f"bring back {release}")
+
+    def leave(self):
+        if not (release := self.pick(self.releases)):
+            return None
+        self.releases.remove(release)
+        return self.take_away(release)
+
+    def come_back(self):
+        release = self.pick([each for each in self.away if each is not self.shore])
+        if not release or any(
+            self.media.child(self.away[release], file.name) for file in release.files
+        ):
+            return None
+        self.releases.append(release)
+        return self.bring_back(release)
+
+    def toggle_shore(self):
+        """The album leaves, returns or is ripped again, while the compilation stays."""
+        if self.shore not in self.away:
+            return self.take_away(self.shore)
+        if self.chance.random() < 0.5:
+            return self.bring_back(self.shore)
+        del self.away[self.shore]
+        self.shore = self.add_release(SHORE)
+        self.releases.remove(self.shore)
+        return self.scanned(f"rip {self.shore}")
 
     def rename(self):
         if not (release := self.pick(self.releases)):
@@ -137,17 +202,50 @@ class ManagedHousehold(Household):
         return self.scanned(f"retag {release}")
 
     def changes_on_disk(self):
-        return [self.add, self.remove, self.replace, self.rename, self.retag]
+        comings_and_goings = [self.add, self.remove, self.leave, self.come_back, self.toggle_shore]
+        return [*comings_and_goings, self.replace, self.rename, self.retag]
 
     # What gives access.
 
     def folder(self):
         return self.chance.choice(self.shelves)
 
+    def link_to(self, item, roots):
+        told = super().link_to(item, roots)
+        self.reaches[self.users[-1].grant] = set(roots)
+        return told
+
     def link(self):
-        """A link to a first part also gives the second, which the model does not know."""
-        release = self.pick([each for each in self.releases if each.shape != "parts"])
+        release = self.pick(self.releases)
         return release and self.link_to(self.ids[release.files[0]], (release.files[0],))
+
+    def link_playlist(self, work=None):
+        work = work or self.chance.choice(self.works)
+        playlists = {each["title"]: each["id"] for each in self.pc.view("playlists")}
+        playlist = playlists[playlist_name(None, work)]
+        entries = self.owner.page(f"items?parent={playlist}")
+        if any(each.get("missing") for each in entries):
+            return None
+        # An entry that has passed to an heir may return to the file that the owner chose.
+        told = self.link_to(playlist, tuple(self.nodes[each["id"]] for each in entries))
+        self.reaches[self.users[-1].grant] |= self.reaches[work]
+        return told
+
+    def widen_reaches(self):
+        """A link may follow its work to other files only in a folder where it has had one."""
+        for reach in self.reaches.values():
+            works = {self.work_of.get(each) for each in reach}
+            reach |= {each.parent for each in reach if each.content and each.parent}
+            reach |= {
+                file
+                for file, work in self.work_of.items()
+                if work in works and file.parent in reach
+            }
+
+    def allowed(self, grant, without=frozenset()):
+        if grant in self.reaches and grant in self.now.credentials:
+            return {node for node in self.reaches[grant] if node.content}
+        return super().allowed(grant, without)
 
     # Personal data.
 
@@ -170,17 +268,36 @@ class ManagedHousehold(Household):
         if (person, work) not in self.now.marks:
             playlist = {"name": playlist_name(person, work), "items": ids, "shared": not person}
             assert user.call("playlists", "POST", playlist)
+            self.reaches.setdefault(work, {self.nodes[each] for each in ids})
         self.now.marks[person, work] = marks
-        return f"{user} marks {work.folder}"
+        self.given_marks.setdefault((person, work), []).append(marks)
+        return f"{user} marks {work}"
 
     def mark_all(self):
-        told = [self.mark(person, work) for person in self.readers() for work in WORKS]
+        told = [self.mark(person, work) for person in self.readers() for work in self.works]
+        told += [self.play_anchor(each) for each in (self.shore, self.hits)]
+        told += [self.link_playlist(work) for work in (WORKS[0], *self.works[len(WORKS) :])]
         return ", ".join(filter(None, told))
 
     def mark_one(self):
-        return self.mark(self.chance.choice(list(self.readers())), self.chance.choice(WORKS))
+        return self.mark(self.chance.choice(list(self.readers())), self.chance.choice(self.works))
+
+    def play_anchor(self, release=None):
+        """While the album is away, the compilation stands in for it."""
+        is_away = self.shore in self.away
+        release = release or self.chance.choice([self.hits, self.hits if is_away else self.shore])
+        assert self.owner.call(f"items/{self.ids[release.files[0]]}/plays", "POST")
+        counted = SHORE if is_away else release.work
+        self.now.marks[counted] = self.now.marks.get(counted, 0) + 1
+        return f"play {release}"
 
     STEPS = {
+        upgrade: 2,
+        leave: 3,
+        come_back: 4,
+        toggle_shore: 5,
+        play_anchor: 2,
+        link_playlist: 1,
         add: 4,
         remove: 3,
         replace: 8,
@@ -196,8 +313,11 @@ class ManagedHousehold(Household):
     }
 
     def step(self):
-        return self.opening.pop(0)() if self.opening else super().step()
+        self.upgraded = []
+        told = self.opening.pop(0)() if self.opening else super().step()
+        self.widen_reaches()
+        return told
 
 
 def playlist_name(person, work):
-    return f"Work {work.folder} of {person or 'the family'}"
+    return f"Work {work} of {person or 'the family'}"

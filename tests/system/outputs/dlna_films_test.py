@@ -156,8 +156,8 @@ class OneFilm(unittest.TestCase):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         quick = "-preset ultrafast -pix_fmt yuv420p"
         for name, size, pitch, options in (
-                ("Up (2009) - A.mkv", "160x90", 400, f"{quick} -c:a dts -strict -2"),
-                ("Up (2009) - B.mkv", "320x180", 400, "-c:v ffv1 -c:a aac"),
+                ("Up (2009) - DVD.mkv", "160x90", 400, f"{quick} -c:a dts -strict -2"),
+                ("Up (2009) - HD.mkv", "320x180", 400, "-c:v ffv1 -c:a aac"),
                 ("Day (2004) cd1.mkv", "64x36", 600, f"{quick} -c:a aac"),
                 ("Day (2004) cd2.mkv", "64x36", 800, f"{quick} -c:a aac")):
             make(work / "Media" / name,

@@ -12,6 +12,7 @@ import unittest
 from cluster import PROGRAM, sha256, wait_for
 from releases.compat_collector import CAN_MOUNT, DISK, CollectorSite
 from releases.compat_family import HOME_PORT, FamilySite
+from releases.compat_heirs import LATE_PLAY, REPLACED, HeirsSite
 from releases.compat_served import REFUSALS, ServedSite
 from releases.compat_site import GOLDEN, HOUSEHOLDS, SERVERS, Site, corrected, known_part
 from suite import long_only
@@ -323,6 +324,59 @@ class CollectorFoldersTest(FoldersTest):
 
 
 class CollectorBackupTest(CollectorFoldersTest):
+    @classmethod
+    def prepare(cls):
+        restore(cls.site)
+
+
+class HeirsFolderTest(FoldersTest):
+    """What 221f6e1e stores beyond the earlier releases."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.site, cls.recorded = cls.enterClassContext(unpacked("221f6e1e", HeirsSite))
+        cls.prepare()
+        cls.site.start_home()
+        cls.site.stop("home")  # What the first start has migrated must last.
+        cls.site.start_home()
+
+    @classmethod
+    def prepare(cls):
+        pass
+
+    def test_it_reports_what_the_release_reported(self):
+        self.assert_recorded("report", self.site.report())
+
+    def test_a_late_play_that_comes_again_counts_once(self):
+        song = self.site.files()["Tide.mp3"]["id"]
+        self.assertEqual(self.site.ask(f"items/{song}/{LATE_PLAY}", "POST")["playCount"], 1)
+
+    def test_an_older_change_gives_way_to_a_stored_one(self):
+        song = self.site.files()["Reef.mp3"]["id"]
+        answer = self.site.ask(f"items/{song}/favourite?ageMs=9000000", "DELETE")
+        self.assertIn("favouriteAt", answer)
+
+    def test_links_keep_upgrades_and_lose_what_the_release_had_guessed(self):
+        self.assertEqual({name: self.site.linked_files(name) for name in self.recorded["links"]},
+                         self.recorded["links"] | {"Leaked": [], "Split away": [],
+                                                   "Quay": ["Quay S01E01.mkv"]})
+
+    def test_the_owner_is_asked_about_the_links_that_withhold_files(self):
+        links = self.site.ask("links")["links"]
+        self.assertCountEqual([each["title"] for each in links if each.get("needsCheck")],
+                              ["Leaked", "Split away"])
+
+    def test_a_former_id_leads_to_its_heir(self):
+        former = self.site.credentials[REPLACED["Upgraded"][0]]
+        self.assertEqual(self.site.ask(f"items/{former}")["fileName"], "Fox (2015) - 4K.mkv")
+
+    def test_the_older_of_two_namesakes_keeps_the_id_and_the_marks_of_their_series(self):
+        series = self.site.ask(f"items/{self.site.credentials['series']}")
+        self.assertEqual((series["id"], series["episodeCount"], "favouriteAt" in series),
+                         (self.site.files()["Quay S01E01.mkv"]["seriesId"], 1, True))
+
+
+class HeirsBackupTest(HeirsFolderTest):
     @classmethod
     def prepare(cls):
         restore(cls.site)

@@ -47,7 +47,7 @@ class HeirsTest : public ::testing::Test {
   }
   void restart() {
     std::ranges::for_each(std::exchange(appends_, {}), [this](auto& each) { log_.write(each); });
-    ASSERT_TRUE(personal.emplace().recover(log_.log));
+    ASSERT_TRUE(personal.emplace().recover(log_.log, library.machine.store()));
     follow({});
   }
 
@@ -83,6 +83,19 @@ class HeirsTest : public ::testing::Test {
     const auto& own = page.value().items.at(0).context.marks;
     return std::to_string(own.play_count) + '@' + std::to_string(own.position_ms / minute_ms) +
            (own.favourite_at_ms == 0 ? "" : "*");
+  }
+  std::size_t count_of(View which) {
+    return library.index.browse({view_id(which), "", 99}, view()).value().items.size();
+  }
+  /// Adds a watched file and another one, and deletes the first. Returns how many cards the two
+  /// were, and the marks of the second.
+  std::string replace(const CatalogueEntry& first, const CatalogueEntry& second) {
+    add(first);
+    mark(PersonalAction::set_watched, first.path);
+    add(second);
+    const auto cards = count_of(View::films) + count_of(View::episodes);
+    remove(first.path);
+    return std::to_string(cards) + ' ' + marks(second.path);
   }
   void become_child() {
     caller.scope = LibraryScope({{testing::media_root, "Kids"}});
@@ -168,6 +181,7 @@ TEST_F(HeirsTest, AnotherYearEpisodeOrSeriesInheritsNothing) {
 TEST_F(HeirsTest, AnEpisodeThatWasDescribedWithoutItsSeriesIsFoundByItsPath) {
   auto old = video("TV/Quay (2019)/Quay.S01E01.720p.mkv");
   old.series = {};
+  old.item.details.film.keys.is_complete = false;
   add(old);
   mark(PersonalAction::set_watched, old.path);
   remove(old.path);
@@ -265,6 +279,129 @@ TEST_F(HeirsTest, AnEntryOfTheFamilyStandsForTheVersionThatTheReaderSees) {
   make_playlist(listed);
   become_child();
   EXPECT_EQ(entries(), "Fox (2015) - 720p.mkv|Quay.S01E01.mkv");
+}
+
+struct FilePair {
+  std::string first;
+  std::string second;
+  std::uint64_t first_minutes = 60;
+  friend void PrintTo(const FilePair& pair, std::ostream* to) { *to << pair.first; }
+};
+
+class OneWorkTest : public HeirsTest, public ::testing::WithParamInterface<FilePair> {};
+class TwoWorksTest : public OneWorkTest {};
+
+TEST_P(OneWorkTest, IsOneCardAndKeepsItsMarks) {
+  const auto& [first, second, minutes] = GetParam();
+  EXPECT_EQ(replace(video(first, minutes), video(second)), "1 1@0");
+}
+
+TEST_P(TwoWorksTest, AreTwoCardsAndInheritNothing) {
+  const auto& [first, second, minutes] = GetParam();
+  EXPECT_EQ(replace(video(first, minutes), video(second)), "2 0@0");
+}
+
+const std::vector<FilePair> pairs_of_one_work{
+    {"Fox (2014) {tmdb-101}/Fox (2014) WEBDL-720p.mkv",
+     "Fox (2015) {tmdb-101}/Fox (2015) Bluray-1080p.mkv"},
+    {"Films/Fox (2015) [imdbid-tt0101].mkv", "Films/Der Fuchs (2015) {imdb-tt0101}.mkv", 90},
+    {"Films/Fox (2015) {tmdb-101}.mkv", "4K/Fox (2015).mkv"},
+    {"Salt & Stone (2015).mkv", "Salt.and.Stone.2015.1080p.BluRay.mkv"},
+    {"Fox.2015.LIMITED.German.DL.1080p.BluRay.x264-ABC.mkv", "Fox (2015) [720p] [YTS.MX].mp4"},
+    {"Fox (2015) (1080p BluRay x265 10bit Tigole).mkv", "Fox (2015) - DVD - Copy.mkv"},
+    {"Fox.2015.Directors.Cut.1080p.mkv", "Fox (2015).mkv", 100},
+    {"Fox (2015) {edition-For Grandma}.mkv", "Fox (2015).mkv", 30},
+    {"Fox (2015)/Fox (2015) - For the car.mkv", "Fox (2015)/Fox (2015) - Cinema.mkv"},
+    {"Rally.2023.Round01.Sweden.720p.mkv", "Sport/Rally.2023.Round01.Sweden.1080p.WEB.mkv"},
+    {"Iron Kite/Season 1/[Grp] Iron Kite - 01 [720p].mkv",
+     "Iron Kite/Season 1/Iron Kite - S01E01 [1080p].mkv"},
+    {"Harbour Watch Special Unit/Season 1/Harbour.Watch.SU.S01E01.720p.HDTV.mkv",
+     "Harbour Watch Special Unit/Season 1/Harbour.Watch.Special.Unit.S01E01.1080p.mkv"},
+    {"TV/Late Talk/Late Talk - 2024-03-05 - TBA HDTV-720p.mkv",
+     "TV/Late Talk/Late Talk - 2024-03-05 - Ann Archer WEBDL-1080p.mkv"},
+    {"TV/Quay {tvdb-11}/S01E01.mkv", "Shows/The Quay (2019) {tvdb-11}/S01E01.mkv"},
+    {"TV/Quay/Quay.S01E00.720p.mkv", "TV/Quay/Quay.S01E00.Pilot.1080p.mkv"}};
+INSTANTIATE_TEST_SUITE_P(Names, OneWorkTest, ::testing::ValuesIn(pairs_of_one_work));
+
+const std::vector<FilePair> pairs_of_two_works{
+    {"Kids/Leo (2023) {tmdb-101}/Leo (2023).mkv", "Films/Leo (2023) {tmdb-202}/Leo (2023).mkv"},
+    {"Kids/Leo (2023)/Leo (2023).mkv", "Films/Leo (2023)/Leo (2023).mkv", 100},
+    {"Anime/Quay {tvdb-11}/Season 1/S01E01.mkv", "TV/Quay {tvdb-22}/Season 1/S01E01.mkv"},
+    {"Anime/Quay/Quay - S01E01.mkv", "TV/Quay/Quay - S01E01.mkv", 24},
+    {"Anime/Quay/Quay - S01E01 - Tide.mkv", "TV/Quay/Quay - S01E01 - Dawn.mkv"},
+    {"Videos/Wedding (2019) - Ceremony.mkv", "Videos/Wedding (2019) - Party.mkv"},
+    {"Videos/Wedding (2019) 4K Drone.mkv", "Videos/Wedding (2019).mkv"},
+    {"Videos/Wedding (2019) (1).mkv", "Videos/Wedding (2019) (2).mkv"},
+    {"Videos/Wedding (2019)/Ceremony.mkv", "Private/Wedding (2019)/Hotel.mkv"},
+    {"Wedding (2019) - Ceremony/video.mkv", "Wedding (2019) - Hotel/video.mkv"},
+    {"Fox (2015)/Fox (2015) - Making of.mkv", "Fox (2015)/Fox (2015).mkv", 10},
+    {"Sport/Rally.2023.Round01.Sweden.1080p.WEB.mkv",
+     "Sport/Rally.2023.Round02.Mexico.1080p.WEB.mkv"},
+    {"Rally (2023)/Rally.2023.Round01.1080p.mkv", "Rally (2023)/Rally.2023.Round02.1080p.mkv"},
+    {"F1.2023.Italian.Grand.Prix.1080p.mkv", "F1.2023.Spanish.Grand.Prix.1080p.mkv"},
+    {"TV/News/News - 2024-03-05 - Morning Edition.mkv",
+     "TV/News/News - 2024-03-05 - Evening Edition.mkv"}};
+INSTANTIATE_TEST_SUITE_P(Names, TwoWorksTest, ::testing::ValuesIn(pairs_of_two_works));
+
+TEST_F(HeirsTest, AFileThatFitsTwoNamesakesIsNeither) {
+  add("Kids/Leo (2023) {tmdb-101}.mkv");
+  add("Films/Leo (2023) {tmdb-202}.mkv");
+  EXPECT_EQ(replace(video("Leo (2023).mkv"), video("Kids/Leo (2023) {tmdb-101}.mkv")), "3 0@0");
+}
+
+TEST_F(HeirsTest, AnEpisodeInTheTitleOfAFilmMakesNoSeries) {
+  EXPECT_EQ(video("Movies/Comet Road/Comet Road Episode 2.mkv").item.details.film.role,
+            VideoRole::film);
+  EXPECT_EQ(video("Comet Road/Comet Road Episode 2.mkv").item.details.film.role,
+            VideoRole::episode);
+}
+
+TEST_F(HeirsTest, EpisodeZeroComesFirstAndOneWithoutANumberLast) {
+  for (const auto* path : {"TV/Sea/Aside.mkv", "TV/Sea/S01E01.mkv", "TV/Sea/S01E00.mkv"}) {
+    add(path);
+  }
+  playlist = view_id(View::episodes);
+  EXPECT_EQ(entries(), "S01E00.mkv|S01E01.mkv|Aside.mkv");
+}
+
+TEST_F(HeirsTest, AFileReturnsThroughAChainOfHeirsWithWhatWasAddedMeanwhile) {
+  const std::vector<std::string> files{"A/Up (2009).mkv", "B/Up (2009).mp4", "C/Up (2009).avi"};
+  add(files[0]);
+  mark(PersonalAction::favourite, files[0]);
+  make_playlist({files[0]});
+  for (const auto at : {1U, 2U}) {
+    remove(files[at - 1]);
+    add(files[at]);
+    mark(PersonalAction::count_play, files[0]);
+  }
+  mark(PersonalAction::unfavourite, files[2]);
+  restart();
+  add(files[0]);
+  EXPECT_EQ(entries() + marks(files[0]), "Up (2009).mkv2@0");
+}
+
+TEST_F(HeirsTest, ALatePositionInADoubleEpisodeReachesItsHalvesAndReturnsWithIt) {
+  const std::string both = "TV/Sea/S01E01-E02.mkv";
+  add(both, 120);
+  make_playlist({both});
+  add("TV/Sea/S01E01.mkv");
+  add("TV/Sea/S01E02.mkv");
+  remove(both);
+  mark(PersonalAction::set_position, both, 70);
+  EXPECT_EQ(marks("TV/Sea/S01E01.mkv") + ' ' + marks("TV/Sea/S01E02.mkv"), "1@0 0@10");
+  add(both, 120);
+  EXPECT_EQ(entries() + marks(both), "S01E01-E02.mkv0@70");
+}
+
+TEST_F(HeirsTest, ALateChangeGivesWayToOneThatTheFormerFileGotSince) {
+  add("Up (2009).mkv");
+  caller.now += Millis(1000);
+  mark(PersonalAction::favourite, "Up (2009).mkv");
+  remove("Up (2009).mkv");
+  add("Up (2009).mp4");
+  change(
+      {.action = PersonalAction::unfavourite, .item = testing::id_at("Up (2009).mkv"), .at_ms = 5});
+  EXPECT_EQ(marks("Up (2009).mp4"), "0@0*");
 }
 
 }  // namespace

@@ -1,0 +1,111 @@
+#include "actors/library/changes/earlier_relinks.hpp"
+
+#include "actors/library/catalogue/catalogue_log.hpp"
+#include "actors/library/marks/entry_origins.hpp"
+#include "actors/library/works/recording.hpp"
+#include "messages/envelope/codec.hpp"
+
+#include <algorithm>
+#include <set>
+#include <variant>
+
+namespace hearth::home {
+
+namespace {
+
+CatalogueStore former_files(const storage::LogReader& log, const CatalogueStore& store) {
+  CatalogueStore files;
+  const auto keep = [&](auto& event) {
+    if constexpr (requires { event.entry; }) {
+      auto& item = event.entry.item;
+      const auto slot = store.find(item.id);
+      if (slot == no_slot) {
+        files.put(event.entry);
+      }
+      if (slot == no_slot || store.at(slot).version != item.version) {
+        item.id = overwritten_id(item);
+        files.put(event.entry);
+      }
+    }
+  };
+  const auto take = [&](storage::Sequence /*number*/, BytesView record) {
+    if (auto event = decode<CatalogueEvent>(record)) {
+      std::visit(keep, event.value());
+    }
+    return Result<void>();
+  };
+  // The start of the log may be trimmed. What cannot be read only makes more links doubtful.
+  if (const auto marker = log.snapshot(CatalogueLog::stream);
+      !log.replay(CatalogueLog::stream, 0, take) && marker && marker.value()) {
+    static_cast<void>(log.replay(CatalogueLog::stream, marker.value()->sequence, take));
+  }
+  return files;
+}
+
+}  // namespace
+
+std::optional<CatalogueEntry> EarlierRelinks::describe(const ItemId& id) {
+  if (!former_) {
+    former_ = former_files(log_, store_);
+  }
+  const auto& store = store_.find(id) != no_slot ? store_ : *former_;
+  const auto slot = store.find(id);
+  if (slot == no_slot) {
+    return std::nullopt;
+  }
+  auto entry = store.entry(slot);
+  // Its folder may have been renamed since.
+  if (const auto folder = store_.find(entry.item.parent); folder != no_slot) {
+    if (const auto path = join_path(store_.path(folder), store.at(slot).name());
+        path != entry.path) {
+      entry.path = path;
+      entry.series = {};
+    }
+  }
+  return entry;
+}
+
+RelinkKind EarlierRelinks::judge(const ItemId& from, const ItemId& to) {
+  if (store_.find(to) == no_slot && !store_.gone().contains(to)) {
+    return RelinkKind::renamed;  // It is no file, so whatever passes on from it is judged then.
+  }
+  const auto former = describe(from);
+  const auto heir = describe(to);
+  if (former && store_.gone().contains(from) && known_.store().find(from) == no_slot) {
+    known_.put(*former);
+  }
+  return former && heir && is_upgrade(*former, *heir) ? RelinkKind::upgrade : RelinkKind::guess;
+}
+
+bool EarlierRelinks::migrate(PersonalChanged& event, const PersonalData& data) {
+  if (!event.relinks.empty() && event.relinks.front().kind == RelinkKind::unstated) {
+    for (auto& each : event.relinks) {
+      each.kind = judge(each.from, each.to);
+    }
+    return true;
+  }
+  // Release 0.5 recorded split and merged entries as an edit that has the id of its playlist.
+  const auto& change = event.change;
+  const auto edited = data.playlists().find(change.item);
+  if (change.action != PersonalAction::replace_playlist || change.id.bytes != change.item.bytes ||
+      edited == data.playlists().end()) {
+    return false;
+  }
+  const auto& before = edited->second;
+  const std::set<ItemId> kept(change.items.begin(), change.items.end());
+  auto& after = event.followed = before;
+  replace_entries(after, change.items);
+  for (std::size_t at = 0; at < after.items.size(); ++at) {
+    bool is_given = std::ranges::count(before.items, after.items[at]) != 0;
+    for (std::size_t old = 0; old < before.items.size() && !is_given; ++old) {
+      is_given = !kept.contains(before.items[old]) && origin_at(before, old).guessed_at == 0 &&
+                 judge(before.items[old], after.items[at]) != RelinkKind::guess;
+    }
+    if (!is_given) {
+      set_origin(after, at, {.guessed_at = data.revision() + 1});
+    }
+  }
+  return true;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,92 @@
+#include "actors/library/changes/witnesses.hpp"
+
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/container_files.hpp"
+#include "actors/library/lists/series_progress.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+namespace {
+
+/// The containers of one kind that hold the file, in an order that retagging and moving keep.
+std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryItems& items) {
+  const auto& store = items.store();
+  const auto& entry = store.at(file);
+  std::vector<ItemId> holders;
+  const auto add = [&](const std::vector<std::string_view>& names) {
+    for (const auto name : names) {
+      holders.push_back(group_id(collection, name));
+    }
+  };
+  if (collection == Collection::artist) {
+    add(artists_in(store.text(entry.artist)));
+    add(artists_in(store.text(entry.album_artist)));
+    for (const auto& credit : items.groups().credits(store, file)) {
+      holders.push_back(items.groups().artist_id(credit));
+    }
+  } else if (collection == Collection::genre) {
+    add(genres_in(store.text(entry.genre)));
+  } else if (collection == Collection::folder) {
+    for (auto at = store.find(entry.parent); at != no_slot; at = store.find(store.at(at).parent)) {
+      holders.push_back(store.at(at).id);
+    }
+  } else if (const auto group = items.groups().group_of(items.index().cards().lead_of(file));
+             group != no_slot) {
+    const auto& groups = items.groups();
+    const bool is_series =
+        collection == Collection::series && groups.at(group).collection == Collection::season;
+    holders.push_back(groups.at(is_series ? series_holding(groups, group) : group).id);
+  }
+  return holders;
+}
+
+}  // namespace
+
+void choose_witness(Ref container, const LibraryItems& items, KnownItems& known) {
+  const auto& store = items.store();
+  auto entry = container.is_entry() ? store.entry(container.slot()) : CatalogueEntry();
+  entry.item = items.item(container);
+  entry.item.parent = {};
+  const auto files = expand_containers(items, {entry.item.id});
+  for (const auto& file : files ? files.value() : std::vector<ItemId>()) {
+    const auto holders = holders_of(store.find(file), entry.item.collection, items);
+    if (const auto at = std::ranges::find(holders, entry.item.id); at != holders.end()) {
+      entry.item.parent = file;
+      entry.item.track = static_cast<std::uint32_t>(at - holders.begin());
+      if (known.store().find(file) == no_slot) {
+        known.put(store.entry(store.find(file)));
+      }
+      break;
+    }
+  }
+  known.put(std::move(entry));
+}
+
+void relink_witness(const Relink& relink, KnownItems& known) {
+  for (const auto slot : known.store().children(relink.from)) {
+    auto entry = known.store().entry(slot);
+    entry.item.parent = relink.to;
+    entry.item.details.disc += relink.kind == RelinkKind::renamed ? 0 : 1;
+    known.put(std::move(entry));
+  }
+}
+
+ItemId holder_of_witness(const StoredEntry& described, const LibraryItems& items) {
+  const auto witness = items.find(described.parent);
+  const auto holders = witness && witness->is_entry()
+                           ? holders_of(witness->slot(), described.collection, items)
+                           : std::vector<ItemId>();
+  return described.track < holders.size() ? holders[described.track] : ItemId{};
+}
+
+bool has_returned(const StoredEntry& described, const LibraryItems& items) {
+  const auto ref = items.find(described.id);
+  return ref && items.id(*ref) == described.id &&
+         (described.disc != 0 || holder_of_witness(described, items) == described.id);
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,404 @@
+"""A guess that two files are one work never opens a file, and never moves history for good."""
+
+import json
+import re
+import shutil
+import unittest
+import urllib.parse
+
+from ffmpeg_tools import make
+from home.backup_site import HomeTest
+
+CEREMONY, HOTEL = "Videos/Wedding (2019) - Ceremony.mkv", "Private/Wedding (2019) - Hotel.mkv"
+FOX, PRIVATE_FOX = "Films/Fox (2015) - 720p.mkv", "Private/Fox (2015) - 2160p.mkv"
+BETTER_FOX = "Films/Fox.2015.1080p.BluRay-ABC.mp4"
+RECORDING = "0b7e2c1a-5d34-4e0f-9a61-3c8d7f2e4b90"
+LATE = f"changeId={'5a' * 16}&ageMs=1"
+
+
+def name_of(path):
+    return path.rsplit("/", 1)[1]
+
+
+class WorksSite(HomeTest):
+    def setUp(self):
+        super().setUp()
+        self.made = 0
+        self.pc.up("--standalone", "--media", self.music).scanned()
+
+    def write(self, path, rate=1, **tags):
+        """No two files have the same picture or sound."""
+        self.made += 1
+        source = (
+            f"anoisesrc=r=8000:d=1:seed={self.made}"
+            if tags
+            else f"color=#{self.made:x}00000:s=32x32:r={rate}:d=4"
+        )
+        made = make(
+            self.work / name_of(path),
+            [source],
+            " ".join(f"-metadata {key}={value}" for key, value in tags.items()),
+        )
+        (self.music / path).parent.mkdir(parents=True, exist_ok=True)
+        made.rename(self.music / path)
+
+    def add(self, *paths, **tags):
+        for path in paths:
+            self.write(path, **tags)
+        self.pc.rescan()
+        return self.item(paths[0])
+
+    def add_song(self, path, album="Shore", **tags):
+        return self.add(
+            path,
+            **{
+                "title": "Anchor",
+                "artist": "Ann",
+                "album": album,
+                "track": 1,
+                "MUSICBRAINZ_TRACKID": RECORDING,
+            }
+            | tags,
+        )
+
+    def move(self, path, to="../away"):
+        (self.music / path).rename(self.music / to)
+        self.pc.rescan()
+
+    def item(self, path):
+        item = None
+        for name in path.split("/"):
+            listed = self.pc.call("GET", f"items?parent={item['id']}" if item else "items")["items"]
+            (item,) = (each for each in listed if each.get("fileName", each["title"]) == name)
+        return item
+
+    def playlist(self, *items):
+        wish = {"name": "List", "items": [each["id"] for each in items]}
+        return self.pc.call("POST", "playlists", wish, 201)["id"]
+
+    def limit_ben(self, *folders):
+        """Returns a function that asks as Ben."""
+        ids = [self.item(each)["id"] for each in folders]
+        self.pc.call("POST", "persons", {"name": "Ben", "folders": ids}, 201)
+        url = self.pc.call("POST", "logins/invitations", {"person": "Ben"}, 201)["url"]
+        head = self.pc.at_public("/api/v1/session", body={"invitation": name_of(url)})[1]
+        cookie = re.search(r"=(\w+);", head["set-cookie"])[1]
+        return lambda path, body=None: json.loads(
+            self.pc.at_public(f"/api/v1/{self.pc.base}/{path}", cookie, body)[2]
+        )
+
+
+class LinksTest(WorksSite):
+    def link(self, item):
+        self.linked = self.pc.call("POST", "links", {"item": item}, 201)
+
+    def as_guest(self, path):
+        return json.loads(
+            self.pc.at_public(f"/api/v1/shared/{name_of(self.linked['url'])}{path}")[2]
+        )
+
+    def assert_gives(self, *paths):
+        """The link lists these files and serves them, and no others of the library."""
+        items = [each for each in [self.as_guest("").get("item")] if each]
+        for item in items:
+            if item["kind"] == "container":
+                items += self.as_guest(f"/items?parent={item['id']}")["items"]
+        self.assertEqual(
+            [each["id"] for each in items if "mediaUrl" in each],
+            [self.item(path)["id"] for path in paths],
+        )
+        served = []
+        for file in self.music.glob("*/**/*.*"):
+            path = str(file.relative_to(self.music))
+            steps = urllib.parse.urlsplit(self.item(path)["mediaUrl"]).path.split("/")
+            steps[2] = name_of(self.linked["url"])
+            served += [path] if self.pc.at_public("/".join(steps))[0] == 200 else []
+        self.assertCountEqual(served, paths)
+
+    def withheld(self):
+        return self.pc.call("GET", "links")["links"][0].get("withheld")
+
+    def test_a_playlist_does_not_pass_to_another_home_video(self):
+        self.link(self.playlist(self.add(CEREMONY, HOTEL)))
+        self.move(CEREMONY)
+        self.assert_gives()
+
+    def test_nor_to_one_that_shares_the_card_in_its_own_folder(self):
+        paths = [f"Wedding (2019)/{name_of(each)}" for each in (CEREMONY, HOTEL)]
+        self.link(self.playlist(self.add(*paths)))
+        self.move(paths[0])
+        self.assert_gives()
+
+    def test_an_heir_elsewhere_stays_hidden_through_edits_until_the_owner_adds_it(self):
+        playlist = self.playlist(self.add(FOX, PRIVATE_FOX, CEREMONY), self.item(CEREMONY))
+        self.link(playlist)
+        self.move(FOX)
+        heir = self.item(PRIVATE_FOX)["id"]
+        entries = f"playlists/{playlist}/items"
+        self.pc.call("PUT", entries, {"items": [self.item(CEREMONY)["id"], heir]})
+        self.pc.up().scanned()
+        self.assert_gives(CEREMONY)
+        self.assertEqual(self.withheld(), [heir])
+        self.pc.call("POST", entries, {"items": [heir]})
+        self.assert_gives(CEREMONY, PRIVATE_FOX)
+        self.assertIsNone(self.withheld())
+
+    def test_the_owner_is_asked_and_can_confirm_an_heir(self):
+        self.link(self.playlist(self.add(FOX, PRIVATE_FOX)))
+        self.move(FOX)
+        self.assertIn(self.linked["id"], self.pc.finding("access"))
+        self.assertNotIn("needsCheck", self.pc.ask("link", "confirm", "List"))
+        self.assert_gives(PRIVATE_FOX)
+
+    def test_a_later_upgrade_in_place_takes_over_from_a_hidden_heir(self):
+        self.link(self.playlist(self.add(FOX, PRIVATE_FOX)))
+        self.move(FOX)
+        self.add(BETTER_FOX)
+        self.assert_gives(BETTER_FOX)
+
+    def test_an_entry_that_is_added_by_a_former_id_opens_no_heir(self):
+        former, playlist = self.add(FOX, PRIVATE_FOX), self.playlist()
+        self.link(playlist)
+        self.move(FOX)
+        self.pc.call("POST", f"playlists/{playlist}/items", {"items": [former["id"]]})
+        self.assertEqual(self.withheld(), [self.item(PRIVATE_FOX)["id"]])
+        self.assert_gives()
+
+    def test_a_restore_does_not_let_a_newer_link_follow_guesses(self):
+        film = self.add(FOX, PRIVATE_FOX)
+        playlist = self.playlist(film)
+        backup = self.pc.back_up()
+        for _ in range(5):
+            self.pc.call("POST", f"items/{film['id']}/plays")
+        self.link(playlist)
+        self.pc.stop()
+        self.pc.operate("backup", "restore", backup)
+        (self.music / FOX).unlink()
+        self.pc.up().scanned()
+        self.assert_gives()
+
+    def test_a_playlist_file_opens_no_heir_and_gets_its_file_back(self):
+        (self.music / "Films.m3u").write_text(FOX)
+        self.add(FOX, PRIVATE_FOX)
+        self.link(self.pc.view("playlists")[0]["id"])
+        self.move(FOX)
+        self.assert_gives()
+        self.move("../away", FOX)
+        self.assert_gives(FOX)
+
+    def test_a_smart_playlist_opens_no_song_that_inherited_a_mark(self):
+        self.add_song("Private/1.flac", "Demos")
+        self.pc.call("PUT", f"items/{self.add_song('Shore/1.flac')['id']}/favourite")
+        wish = {"name": "Loved", "rules": {"all": [{"is": {"loved": True}}]}}
+        self.link(self.pc.call("POST", "playlists", wish, 201)["id"])
+        self.assert_gives("Shore/1.flac")
+        self.move("Shore")
+        self.assert_gives()
+
+    def test_a_film_follows_only_an_upgrade_in_its_place(self):
+        self.link(self.add(FOX, PRIVATE_FOX)["id"])
+        self.assert_gives(FOX)
+        self.move(FOX)
+        self.assert_gives()
+        self.add(BETTER_FOX)
+        self.assert_gives(BETTER_FOX)
+
+    def test_a_song_follows_a_new_rip_in_its_place(self):
+        self.link(self.add_song("Shore/1.ogg")["id"])
+        self.move("Shore/1.ogg")
+        self.add_song("Shore/1.flac")
+        self.assert_gives("Shore/1.flac")
+
+    def test_a_series_gains_episodes_only_in_its_own_folder(self):
+        for title, own, other in (("Quay", " {tvdb-11}", " {tvdb-22}"), ("Bay", "", "")):
+            given = [f"Kids/{title}{own}/Season {n}/{title} S0{n}E01.mkv" for n in "12"]
+            self.link(self.add(given[0])["seriesId"])
+            self.add(given[1], *(f"Private/{title}{other}/{title} S01E0{n}.mkv" for n in "12"))
+            self.assert_gives(*given)
+            self.assertEqual(self.as_guest("")["item"]["episodeCount"], 2)
+
+    def test_a_series_survives_an_upgrade_of_all_its_files_and_a_new_name(self):
+        self.link(self.add("TV/Quay/Quay.S01E01.720p.mkv")["seriesId"])
+        self.move("TV/Quay/Quay.S01E01.720p.mkv")
+        self.add("TV/Quay/Quay.S01E01.1080p.mkv")
+        self.move("TV/Quay", "TV/Quay (2019)")
+        self.assert_gives("TV/Quay (2019)/Quay.S01E01.1080p.mkv")
+
+    def test_an_album_does_not_gain_a_song_with_its_tags_elsewhere(self):
+        self.link(self.add_song("Shore/1.flac")["albumId"])
+        private = self.add_song("Private/2.flac", title="Diary", track=2)
+        self.assert_gives("Shore/1.flac")
+        self.assertEqual(self.withheld(), [private["id"]])
+
+
+class HistoryTest(WorksSite):
+    def play(self, path, times=1):
+        for _ in range(times):
+            self.pc.call("POST", f"items/{self.item(path)['id']}/plays")
+
+    def plays(self, *paths):
+        return [self.item(path).get("playCount", 0) for path in paths]
+
+    def titles(self, view):
+        return [each["title"] for each in self.pc.view(view)]
+
+    def check_return_of_album(self, bring_back):
+        song, hit = self.add_song("Shore/1.flac"), self.add_song("Hits/7.flac", "Hits", track=7)
+        self.play("Shore/1.flac", 3)
+        self.play("Hits/7.flac", 2)
+        self.pc.call("PUT", f"items/{song['albumId']}/favourite")
+        playlist = self.playlist(hit, song)
+        self.move("Shore")
+        self.assertEqual(self.titles("favourites"), [])
+        self.play("Hits/7.flac")
+        self.pc.up().scanned()
+        bring_back()
+        (back,) = self.music.glob("Shore/*")
+        self.assertEqual(self.plays(f"Shore/{back.name}", "Hits/7.flac"), [4, 2])
+        self.assertEqual(self.titles("favourites"), ["Shore"])
+        entries = self.pc.call("GET", f"items?parent={playlist}")["items"]
+        self.assertEqual([each["album"] for each in entries], ["Hits", "Shore"])
+
+    def test_an_album_that_returns_has_its_history_again(self):
+        self.check_return_of_album(lambda: self.move("../away", "Shore"))
+
+    def test_so_has_one_that_is_ripped_again(self):
+        self.check_return_of_album(lambda: self.add_song("Shore/01 Anchor.ogg"))
+
+    def test_a_late_play_reaches_the_heir_once_but_no_media_comes_of_the_former_id(self):
+        former = self.add(FOX)
+        self.move(FOX)
+        heir = self.add(BETTER_FOX)
+        self.pc.up().scanned()
+        for _ in range(2):
+            self.pc.call("POST", f"items/{former['id']}/plays?{LATE}")
+        self.assertEqual(self.plays(BETTER_FOX), [1])
+        self.assertEqual(self.pc.call("GET", f"items/{former['id']}")["id"], heir["id"])
+        self.assertEqual(self.pc.status_at(former["mediaUrl"]), 410)
+        self.pc.call("PUT", "queue", {"items": [former["id"]]})
+        self.assertEqual([each["id"] for each in self.pc.view("queue")], [heir["id"]])
+
+    def test_a_subsonic_app_scrobbles_and_stars_under_a_former_id(self):
+        former = self.add_song("Shore/1.ogg")["id"]
+        self.add_song("Shore/1.flac")
+        self.move("Shore/1.ogg")
+        app = self.pc.call("POST", "app-passwords", {"name": "App"}, 201)
+        query = f"u={app['user']}&p={app['password']}&v=1.16.1&c=t&id={former}"
+        self.assertEqual(
+            [
+                b'status="failed"' in self.pc.at_public(f"/rest/{method}{query}")[2]
+                for method in ("scrobble?", f"star?id={former}&", "stream?")
+            ],
+            [False, False, True],
+        )
+        self.assertEqual((self.plays("Shore/1.flac"), self.titles("favourites")), ([1], ["Anchor"]))
+
+    def test_a_former_id_tells_nothing_of_an_heir_outside_the_scope(self):
+        former = self.add(FOX, PRIVATE_FOX, "Films/Up (2009).mkv")
+        as_ben = self.limit_ben("Films")
+        self.move(FOX)
+        self.assertEqual(as_ben(f"items/{former['id']}")["status"], 404)
+
+    def test_a_change_of_limits_leaves_the_marks_on_the_original(self):
+        original = self.add("Videos/beach.mkv")["id"]
+        shutil.copytree(self.music / "Videos", self.music / "Backup")
+        self.pc.rescan()
+        self.limit_ben("Videos")(f"items/{original}/plays", {"playedAt": "2020-01-02T03:04:05Z"})
+        self.limit_ben("Backup")("views/history")
+        played = self.limit_ben("Videos", "Backup")("views/history")["items"]
+        self.assertEqual([each["id"] for each in played], [original])
+
+    def test_a_film_does_not_take_the_date_of_a_private_version(self):
+        self.add(PRIVATE_FOX)
+        self.add("Films/Up (2009).mkv")
+        film = self.add(FOX)
+        self.move(PRIVATE_FOX)
+        self.assertEqual(self.limit_ben("Films")("views/recent")["items"][0]["id"], film["id"])
+
+    def test_a_favourite_series_survives_a_year_in_its_folder_and_in_an_nfo_file(self):
+        self.pc.call("PUT", f"items/{self.add('TV/Quay/S01E01.mkv')['seriesId']}/favourite")
+        self.move("TV/Quay", "TV/Quay (2019)")
+        (self.music / "TV/Quay (2019)/tvshow.nfo").write_text("<tvshow><year>2020</year></tvshow>")
+        self.pc.rescan()
+        self.add("TV/Quay/S01E01.mkv")  # A namesake takes the first name, and nothing else.
+        self.assertEqual([each.get("year") for each in self.pc.view("favourites")], [2020])
+
+    def test_an_export_finds_other_releases_at_once_or_when_they_come(self):
+        self.add(FOX, "TV/Quay/Quay.S01E01.720p.mkv")
+        self.play(FOX)
+        self.play("TV/Quay/Quay.S01E01.720p.mkv")
+        exported = self.pc.call("GET", "personal")
+        self.music, episode = self.work / "Other", "Shows/Quay/Season 1/Quay - S01E01 - Tide.mkv"
+        self.write(BETTER_FOX)
+        self.pc = self.home("other").up("--standalone", "--media", self.music).scanned()
+        self.assertEqual(len(self.pc.call("POST", "personal", exported)["missing"]), 1)
+        self.add(episode)
+        self.assertEqual(self.plays(BETTER_FOX, episode), [1, 1])
+
+    def test_marks_follow_episodes_that_are_copied_to_the_next_number(self):
+        paths = [f"TV/Quay/Quay - S01E0{n}.mkv" for n in "123"]
+        self.add(*paths[:2])
+        self.play(paths[0], 2)
+        self.play(paths[1])
+        self.pc.stop()
+        for n in (1, 0):
+            shutil.copyfile(self.music / paths[n], self.music / paths[n + 1])
+        self.write(paths[0])
+        self.pc.up().scanned()
+        self.assertEqual(self.plays(*paths), [0, 2, 1])
+
+    def test_next_up_survives_a_deleted_episode_and_a_renamed_folder(self):
+        self.add(*(f"TV/Quay/Season 1/S01E0{n}.mkv" for n in "123"))
+        self.play("TV/Quay/Season 1/S01E02.mkv")
+        self.move("TV/Quay/Season 1/S01E02.mkv")
+        self.assertEqual(self.titles("next-up"), ["Episode 3"])
+        self.move("TV/Quay", "TV/Quay (2019)")
+        self.pc.up().scanned()
+        self.assertEqual(self.titles("next-up"), ["Episode 3"])
+
+    def test_next_up_follows_a_second_viewing(self):
+        series = self.add(*(f"TV/Quay/S01E0{n}.mkv" for n in "123"))["seriesId"]
+        self.pc.call("PUT", f"items/{series}/watched")
+        self.assertEqual(self.titles("next-up"), [])
+        self.play("TV/Quay/S01E01.mkv")
+        self.assertEqual(self.titles("next-up"), ["Episode 2"])
+        queue = self.pc.call("GET", f"items/{series}/queue")
+        self.assertEqual(queue["items"][queue["index"]]["title"], "Episode 2")
+
+    def test_a_series_is_hidden_from_next_up_until_an_episode_is_watched(self):
+        first = self.add(*(f"TV/Quay/S01E0{n}.mkv" for n in "123"))
+        self.play("TV/Quay/S01E01.mkv")
+        self.pc.call("PUT", f"items/{first['id']}/hidden", status=400)
+        self.assertTrue(
+            self.pc.call("PUT", f"items/{first['seriesId']}/hidden")["hiddenFromNextUp"]
+        )
+        self.pc.up().scanned()
+        self.assertEqual(self.titles("next-up"), [])
+        self.play("TV/Quay/S01E02.mkv")
+        self.assertEqual(self.titles("next-up"), ["Episode 3"])
+
+    def test_discs_that_only_file_names_number_play_one_after_the_other(self):
+        names = ["1-01", "1-02", "2-01", "2-02"]
+        for name in names:
+            song = self.add(f"Box/{name} x.flac", title=name, album="Box", track=name[-1])
+        listed = self.pc.call("GET", f"items?parent={song['albumId']}")["items"]
+        self.assertEqual([each["title"] for each in listed], names)
+
+    def test_subtitles_that_count_frames_follow_the_films_rate_unless_they_state_one(self):
+        self.write("Films/Up (2009).mkv", rate=25)
+        (self.music / "Films/Up (2009).de.sub").write_text("{90000}{90050}Hallo\n")
+        (self.music / "Films/Up (2009).en.sub").write_text("{1}{1}50\n{180000}{180100}Hello\n")
+        self.pc.rescan()
+        link = self.pc.call("POST", "links", {"item": self.item("Films/Up (2009).mkv")["id"]}, 201)
+        film = json.loads(self.pc.at_public(f"/api/v1/shared/{name_of(link['url'])}")[2])["item"]
+        self.assertEqual(
+            [
+                re.findall(rb"(\S+) -->", self.pc.at_public(each["url"])[2])
+                for each in film["subtitles"]
+            ],
+            [[b"01:00:00.000"]] * 2,
+        )
+
+
+if __name__ == "__main__":
+    unittest.main()
