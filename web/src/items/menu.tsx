@@ -35,7 +35,7 @@ import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { creditsOf } from "../text/music";
 import { enqueue, playMix, playOne } from "../player/commands";
-import { tell } from "../state/notices";
+import { offerUndo, tell } from "../state/notices";
 import { back, go, route } from "../state/router";
 import { can, canPlayOn, homes, hrefOf } from "../state/session";
 import { keeps, keptItems } from "../store/keeps";
@@ -46,6 +46,7 @@ import {
   forgetPosition,
   isFavourite,
   isWatched,
+  setHidden,
   setWatched,
   toggleFavourite,
 } from "../library/changes";
@@ -132,6 +133,20 @@ function mixChoices(item: Item, hasMusic: boolean): Choice[] {
   ];
 }
 
+function hidingChoice({ home, id, collection, seriesId, hiddenFromNextUp }: Item): Choice | false {
+  const series = collection === "series" ? id : seriesId;
+  if (!series || isOffline.value) return false;
+  const show = () => setHidden(home, series, false);
+  const hide = async () => {
+    await setHidden(home, series, true);
+    tell(t("The series is hidden from “Next up” until you watch an episode."));
+    offerUndo(show);
+  };
+  return hiddenFromNextUp
+    ? { text: t("Show in “Next up”"), icon: mdiTelevisionClassic, run: show }
+    : { text: t("Hide the series from “Next up”"), icon: mdiCloseCircleOutline, run: hide };
+}
+
 function progressChoices(item: Item): (Choice | false)[] {
   if (linkSecret) return [];
   const canWatch = isFeature(item) || item.kind === "video";
@@ -151,6 +166,7 @@ function progressChoices(item: Item): (Choice | false)[] {
       },
     canWatch &&
       isPartlyWatched && { text: t("Mark as unwatched"), icon: mdiEyeOffOutline, run: mark(false) },
+    hidingChoice(item),
   ];
 }
 

@@ -66,6 +66,12 @@ export async function setWatched(item: Item, wanted: boolean): Promise<void> {
   revision.value += 1;
 }
 
+/** Takes a series off "Next up" until one of its episodes is watched, or puts it back. */
+export async function setHidden(home: string, series: string, wanted: boolean): Promise<void> {
+  await send(wanted ? "PUT" : "DELETE", `${homePath(home)}/items/${series}/hidden`);
+  revision.value += 1;
+}
+
 /** Takes an item off "Continue playing". */
 export async function forgetPosition(item: Item): Promise<void> {
   await record(item, ["PUT", "position"], { positionMs: 0 });

@@ -2,9 +2,11 @@
 
 import { mdiAlertCircleOutline } from "@mdi/js";
 import { get } from "../requests/client";
-import type { HomeHealth } from "../api/types";
+import { homePath } from "../requests/library";
+import type { HomeHealth, Link, Links } from "../api/types";
 import { useLoad } from "../ui/use_load";
-import { can } from "../state/session";
+import { checkedLinks, doubtsOf } from "../state/preferences";
+import { can, homeId } from "../state/session";
 import { Icon } from "../ui/controls";
 import { homeWords, t } from "../words/words";
 
@@ -13,7 +15,13 @@ const pageOfCheck: Record<string, string> = {
   "backup-disk": "backups",
   folders: "library",
   dlna: "dlna",
+  links: "links",
 };
+
+function awaitsCheck(link: Link): boolean {
+  const hasExpired = Date.parse(link.expiresAt ?? "") < Date.now();
+  return !!link.needsCheck && !hasExpired && !checkedLinks.value.includes(doubtsOf(link));
+}
 
 /** For the start screen. It shows nothing while all is well, or to anybody but an owner. */
 export function HomeAlerts() {
@@ -23,13 +31,22 @@ export function HomeAlerts() {
     `${isOwner}`,
     15_000,
   );
-  const summaries = new Map(health.value?.findings.map(({ check, summary }) => [check, summary]));
+  const summaries = new Map(
+    health.value?.findings.map(({ check, summary }) => [check, homeWords(summary)]),
+  );
+  const links = useLoad(
+    async () => (isOwner ? get<Links>(`${homePath(homeId.value)}/links`) : undefined),
+    `${isOwner}`,
+  );
+  if (links.value?.links.some(awaitsCheck)) {
+    summaries.set("links", t("The files behind a link have changed. Check what it may share."));
+  }
   return (
     <>
       {[...summaries].map(([check, summary]) => (
         <div key={check} class="failure" role="alert">
           <Icon path={mdiAlertCircleOutline} />
-          <p>{homeWords(summary)}</p>
+          <p>{summary}</p>
           <a class="button" href={`#/settings/${pageOfCheck[check] ?? "health"}`}>
             {t("Details")}
           </a>

@@ -1,7 +1,7 @@
 // Choices that belong to this browser.
 
 import { effect, signal, type Signal } from "@preact/signals";
-import type { Item } from "../api/types";
+import type { Item, Link } from "../api/types";
 import { stored } from "../browser/storage";
 import { urlOf } from "../requests/client";
 import { t } from "../words/words";
@@ -26,6 +26,11 @@ export const chosenOutput = preference("output", "");
 export const usesWifi = preference("use-wifi", "no");
 /** The origin at which the home serves its own network, as the public address has last told it. */
 export const lanAddress = preference("lan-address", "");
+/** The links whose files the owner has looked at here, and chosen to leave as they are. */
+export const checkedLinks = preference("checked-links", "");
+/** What `checkedLinks` holds of a link. It changes when the link withholds other files. */
+export const doubtsOf = ({ id, withheldCount, withheld }: Link): string =>
+  `${[id, withheldCount, withheld].join()};`;
 export const chosenHome = preference("home", "");
 /** The kind of this browser's last login at the public origin. Signing out clears it. */
 export const lastLogin = preference("last-login", "");
