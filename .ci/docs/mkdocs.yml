@@ -63,6 +63,7 @@ nav:
       - docs/operating/alerts.md
       - docs/operating/metrics.md
   - Drills:
+      - docs/drills/first_drill.md
       - docs/drills/README.md
       - docs/drills/live.md
       - docs/drills/deployed.md
