@@ -64,6 +64,7 @@ hearth_layer(messages FOLDER messages
     seal/join_token.cpp
     seal/node_list_rules.cpp
     base/address_range.cpp home/path_codec.cpp home/path_beacon.cpp
+    seal/aes_block.cpp
     seal/aes_gcm.cpp seal/media_frames.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
@@ -100,6 +101,7 @@ hearth_layer(messages FOLDER messages
     directory/service_messages.hpp
     fleet/fleet_messages.hpp seal/join_token.hpp
     base/address_range.hpp home/path_messages.hpp home/path_beacon.hpp
+    seal/aes_block.hpp
     seal/aes_gcm.hpp seal/media_frames.hpp
   INTERNAL
     home/film_streams_codec.hpp

@@ -27,6 +27,11 @@ struct AccessStep {
   AccessMachine::Appends& appends;
 
   [[nodiscard]] std::int64_t now_ms() const { return context.time.time_since_epoch().count(); }
+  /// An app asks whether its code is approved, before it collects the result.
+  [[nodiscard]] bool polls_request() const {
+    return question.action == AccessAction::verify && question.grant_kind == GrantKind::request;
+  }
+  [[nodiscard]] bool is_for_app() const { return question.grant_kind == GrantKind::app_password; }
 };
 
 Result<Grants> only(const Result<Grant>& grant) {
@@ -65,14 +70,13 @@ class AccessMachine::Impl {
     const auto& question = step.question;
     const auto action = question.action;
     if (action == AccessAction::redeem || action == AccessAction::request ||
-        action == AccessAction::collect) {
+        action == AccessAction::collect || step.polls_request()) {
       return step.caller.is_home();
     }
     const auto& rights = step.caller.rights;
-    const bool signs_out = action == AccessAction::revoke && question.grant == step.caller.grant &&
-                           rights.kind == UserKind::person;
+    const bool is_leaving = signs_out(question, step.caller);
     const auto* asking = log_.find(step.caller.grant);
-    if (!rights.manages_grants() && !signs_out && !continues_on_wifi(asking, question)) {
+    if (!rights.manages_grants() && !is_leaving && !continues_on_wifi(asking, question)) {
       return false;
     }
     if (!rights.is_owner() && action != AccessAction::list &&
@@ -80,7 +84,7 @@ class AccessMachine::Impl {
       return false;
     }
     const bool has_ended = !step.caller.grant.is_zero() && asking == nullptr;
-    return !has_ended && (!rights.is_app || manages_links(question));
+    return !has_ended && (!rights.is_app || is_leaving || manages_links(question));
   }
 
   /// What crosses the home's network is not encrypted. So whatever is made there, or by a login
@@ -97,7 +101,7 @@ class AccessMachine::Impl {
         return only(step.question.grant_kind == GrantKind::person ? put(draft_person(step), step)
                                                                   : create(step));
       case AccessAction::revoke: return revoke(step);
-      case AccessAction::verify: return only(verify(step));
+      case AccessAction::verify: return step.polls_request() ? collect(step) : only(verify(step));
       case AccessAction::check:
         return only(if_holding(visible(log_.find(step.question.grant), step), step.context));
       case AccessAction::redeem: return only(redeem(step));
@@ -239,9 +243,7 @@ class AccessMachine::Impl {
     if (grant.kind != GrantKind::link || !step.caller.rights.is_owner()) {
       return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
     }
-    if (question.lifetime_s != 0) {
-      grant.expires_at_ms = grant.created_at_ms + std::int64_t{question.lifetime_s} * 1000;
-    }
+    grant.expires_at_ms = expiry_of(grant, question);
     const auto item = step.context.find_item(question.item);
     auto pointed = item ? point_at(item.value(), grant) : item.error();
     grant = step.context.updated(grant, true);
@@ -319,24 +321,10 @@ class AccessMachine::Impl {
 
   /// Returns the grant of this kind that the question proves to know, or null.
   [[nodiscard]] const Grant* proven(GrantKind kind, const AccessStep& step) const {
-    const auto& question = step.question;
-    const auto is_proven = [&](const Grant* grant) {
-      return visible(grant, step) != nullptr && grant->kind == kind &&
-             (question.in_lan || !grant->is_lan_only) &&
-             key_.proves(*grant, question.secret, question.salt);
-    };
-    const bool is_app = kind == GrantKind::app_password;
-    if (!is_app || !question.name.empty()) {
-      const auto* grant = is_app ? log_.find_user(question.name) : log_.find(question.grant);
-      return is_proven(grant) ? grant : nullptr;
-    }
-    // An API key is an app password without its user.
-    for (const auto& [id, grant] : log_.all()) {
-      if (is_proven(&grant)) {
-        return &grant;
-      }
-    }
-    return nullptr;
+    return find_proven(kind, step.question, log_, [&](const Grant& grant) {
+      return visible(&grant, step) != nullptr &&
+             is_proof(step.question, grant, key_, step.caller, step.context);
+    });
   }
 
   Result<Grant> verify(const AccessStep& step) {
@@ -372,8 +360,12 @@ class AccessMachine::Impl {
     if (requests_.with_code(step.question.code) != nullptr) {
       return Error{ErrorCode::in_use, "the random code is taken: try again"};
     }
-    requests_.add(
-        {grant, step.question.code, step.question.source, step.context.now + invitation_lifetime});
+    requests_.add({grant,
+                   step.question.code,
+                   step.question.source,
+                   step.context.now + invitation_lifetime,
+                   {},
+                   step.is_for_app()});
     return with_secret(grant);
   }
 
@@ -384,23 +376,20 @@ class AccessMachine::Impl {
     if (!wrong_codes_.may_guess(step.caller.account, now)) {
       return Error{ErrorCode::too_many_attempts, ""};
     }
-    auto login = draft(GrantKind::login, step.caller, step);
-    if (const auto* retried = log_.find(login.id)) {
-      return *retried;
+    for (const auto kind : {GrantKind::login, GrantKind::app_password}) {
+      if (const auto* retried = log_.find(draft(kind, step.caller, step).id)) {
+        return *retried;
+      }
     }
     auto* waiting = requests_.with_code(step.question.code);
     if (waiting == nullptr || !waiting->login.is_zero()) {
       wrong_codes_.was_wrong(step.caller.account, now);
       return Error{ErrorCode::pairing_unknown, ""};
     }
-    if (login.is_lan_only && !waiting->grant.is_lan_only) {
-      return Error{ErrorCode::not_allowed,
-                   "this login is for the home's own network, and that browser is elsewhere: "
-                   "approve it at the home"};
-    }
-    login.name = waiting->grant.name;
-    login.is_lan_only = waiting->grant.is_lan_only;
-    const auto given = give_to_person(step, login);
+    const auto kind = waiting->is_app ? GrantKind::app_password : GrantKind::login;
+    auto login = draft(kind, step.caller, step);
+    const auto made = answer_request(waiting->grant, step.question, login);
+    const auto given = made ? give_to_person(step, login) : made.error();
     auto added = given ? add(login, step, given.value()) : given.error();
     waiting->login = added ? login.id : GrantId{};
     return added;
@@ -409,7 +398,8 @@ class AccessMachine::Impl {
   Result<Grants> collect(const AccessStep& step) {
     requests_.expire(step.context.now);
     const auto* waiting = requests_.with_id(step.question.grant);
-    if (waiting == nullptr || !key_.proves(waiting->grant, step.question.secret, {})) {
+    if (waiting == nullptr || waiting->is_app != (step.is_for_app() || step.polls_request()) ||
+        !key_.proves(waiting->grant, step.question.secret, {})) {
       return unknown_credential();
     }
     if (waiting->login.is_zero()) {
@@ -419,8 +409,10 @@ class AccessMachine::Impl {
     if (!login) {
       return login.error();
     }
-    requests_.remove(step.question.grant);
-    return Grants{with_secret(login.value())};
+    if (!step.polls_request()) {
+      requests_.remove(step.question.grant);
+    }
+    return only(login.value().kind == GrantKind::login ? with_secret(login.value()) : login);
   }
 
   CredentialKey key_;

@@ -60,14 +60,30 @@ GrantId CredentialKey::id_of_person(std::string_view name) const {
   return id_for(GrantKind::person, account_of_person(name), {});
 }
 
+seal::Mac CredentialKey::derive(std::string_view label, const Grant& grant) const {
+  // With the time in it, a revoked grant does not get its secret back if its nonce is replayed.
+  std::array<std::uint8_t, 8> created{};
+  put_le(created.data(), static_cast<std::uint64_t>(grant.created_at_ms));
+  return seal::mac(key_, labelled(label, {grant.id.view(), created}));
+}
+
+std::string CredentialKey::app_token(const Grant& grant) const {
+  return to_text(grant.id) + to_hex(derive("hearth app token 1", grant).view().first(secret_bytes));
+}
+
+seal::SecretKey CredentialKey::item_key(const Grant& grant) const {
+  return seal::SecretKey(derive("hearth item key 1", grant).bytes);
+}
+
+std::string CredentialKey::server_id() const {
+  return to_hex(seal::mac(key_, labelled("hearth server id 1", {})).view().first(GrantId::size));
+}
+
 std::string CredentialKey::secret_of(const Grant& grant) const {
   if (grant.kind == GrantKind::person) {
     return {};
   }
-  // With the time in it, a revoked grant does not get its secret back if its nonce is replayed.
-  std::array<std::uint8_t, 8> created{};
-  put_le(created.data(), static_cast<std::uint64_t>(grant.created_at_ms));
-  const auto code = seal::mac(key_, labelled("hearth grant secret 1", {grant.id.view(), created}));
+  const auto code = derive("hearth grant secret 1", grant);
   return grant.kind == GrantKind::app_password ? password_from(code)
                                                : to_hex(code.view().first(secret_bytes));
 }
@@ -96,6 +112,14 @@ bool may_be_from(const NodeId& home, std::string_view text) {
 
 std::string token_of(const Grant& grant) {
   return to_text(grant.id) + grant.secret;
+}
+
+ManageAccess question_for_item(const ItemId& encrypted) {
+  // Guesses are paced unless their `secret` was valid before, so each id needs one of its own.
+  return {.action = AccessAction::verify,
+          .grant_kind = GrantKind::app_password,
+          .item = encrypted,
+          .secret = to_text(encrypted)};
 }
 
 std::optional<ManageAccess> question_for(GrantKind kind, std::string_view token) {

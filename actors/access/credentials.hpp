@@ -2,6 +2,7 @@
 // The ids and secrets of grants: docs/dev/formats/access.md.
 
 #include "messages/home/access_messages.hpp"
+#include "messages/seal/digest.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <optional>
@@ -26,7 +27,16 @@ class CredentialKey {
   [[nodiscard]] bool proves(const Grant& grant, std::string_view secret,
                             std::string_view salt) const;
 
+  /// The token of a Jellyfin app. It has the form of `token_of`, and does not reveal the password.
+  [[nodiscard]] std::string app_token(const Grant& grant) const;
+  /// The key under which that app's item ids are encrypted.
+  [[nodiscard]] seal::SecretKey item_key(const Grant& grant) const;
+  /// The id by which such apps know the home. It does not reveal the home's own id.
+  [[nodiscard]] std::string server_id() const;
+
  private:
+  [[nodiscard]] seal::Mac derive(std::string_view label, const Grant& grant) const;
+
   NodeId home_;
   seal::SecretKey key_;
 };
@@ -44,5 +54,7 @@ class CredentialKey {
 [[nodiscard]] std::string token_of(const Grant& grant);
 /// Returns the question that verifies `token`, or nothing if it does not have the form of one.
 [[nodiscard]] std::optional<ManageAccess> question_for(GrantKind kind, std::string_view token);
+/// Returns the question that finds the app password under whose `item_key` this id names an item.
+[[nodiscard]] ManageAccess question_for_item(const ItemId& encrypted);
 
 }  // namespace hearth::home

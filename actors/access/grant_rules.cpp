@@ -1,11 +1,15 @@
 #include "actors/access/grant_rules.hpp"
 
 #include "actors/access/access_machine.hpp"
+#include "actors/access/credentials.hpp"
+#include "actors/access/grant_log.hpp"
 #include "actors/library/indexes/search_rank.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
+#include "messages/seal/aes_block.hpp"
+#include "messages/seal/digest.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -34,6 +38,11 @@ std::size_t grants_max(GrantKind kind) {
   }
 }
 
+std::int64_t expiry_of(const Grant& grant, const ManageAccess& question) {
+  return question.lifetime_s == 0 ? 0
+                                  : grant.created_at_ms + std::int64_t{question.lifetime_s} * 1000;
+}
+
 bool has_expired(const Grant& grant, WallTime time) {
   const auto now_ms = time.time_since_epoch().count();
   if (grant.kind == GrantKind::login || grant.kind == GrantKind::screen) {
@@ -60,6 +69,67 @@ Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
                  "the home cannot reach its service to confirm this access: try again later"};
   }
   return *grant;
+}
+
+const Grant* find_proven(GrantKind kind, const ManageAccess& question, const GrantLog& log,
+                         const std::function<bool(const Grant&)>& is_proven) {
+  const auto fits = [&](const Grant* grant) {
+    return grant != nullptr && grant->kind == kind && (question.in_lan || !grant->is_lan_only) &&
+           is_proven(*grant);
+  };
+  const bool is_app = kind == GrantKind::app_password;
+  const bool has_user = is_app && !question.name.empty();
+  if (!is_app || has_user || !question.grant.is_zero()) {
+    const auto* grant = has_user ? log.find_user(question.name) : log.find(question.grant);
+    return fits(grant) ? grant : nullptr;
+  }
+  // An API key is an app password without its user. An item id names no grant either.
+  for (const auto& [id, grant] : log.all()) {
+    if (fits(&grant)) {
+      return &grant;
+    }
+  }
+  return nullptr;
+}
+
+bool is_proof(const ManageAccess& question, const Grant& grant, const CredentialKey& key,
+              const AccessCaller& caller, const AccessContext& context) {
+  const bool may_be_tv_app =
+      grant.kind == GrantKind::app_password && question.name.empty() && caller.is_home();
+  if (may_be_tv_app && !question.item.is_zero()) {
+    const seal::AesBlock cipher(key.item_key(grant), seal::AesBlock::Direction::decrypt);
+    return context.find_item({cipher.apply(question.item.bytes)}).ok();
+  }
+  if (may_be_tv_app && !question.grant.is_zero()) {
+    const auto expected = key.app_token(grant);
+    const auto shown = to_text(question.grant) + question.secret;
+    return seal::equal_in_constant_time(Bytes(expected.begin(), expected.end()),
+                                        Bytes(shown.begin(), shown.end()));
+  }
+  return key.proves(grant, question.secret, question.salt);
+}
+
+bool signs_out(const ManageAccess& question, const AccessCaller& caller) {
+  const bool may = caller.rights.is_app
+                       ? question.grant_kind == GrantKind::app_password && !question.with_created
+                       : caller.rights.kind == UserKind::person;
+  return may && question.action == AccessAction::revoke && question.grant == caller.grant;
+}
+
+Result<void> answer_request(const Grant& request, const ManageAccess& question, Grant& approved) {
+  if (question.lifetime_s != 0 && approved.kind == GrantKind::login) {
+    return Error{ErrorCode::value_invalid,
+                 "this is a browser's code, and only a TV app can be approved for some days"};
+  }
+  if (approved.is_lan_only && !request.is_lan_only) {
+    return Error{ErrorCode::not_allowed,
+                 "this login is for the home's own network, and that browser is elsewhere: "
+                 "approve it at the home"};
+  }
+  approved.name = request.name;
+  approved.is_lan_only = request.is_lan_only;
+  approved.expires_at_ms = expiry_of(approved, question);
+  return {};
 }
 
 Result<void> point_at(const Item& item, Grant& link) {
@@ -169,8 +239,7 @@ Result<Grant> amended(Grant link, const ManageAccess& question, const AccessCont
       return named.error();
     }
   }
-  const auto lifetime_ms = std::int64_t{question.lifetime_s} * 1000;
-  link.expires_at_ms = lifetime_ms == 0 ? 0 : link.created_at_ms + lifetime_ms;
+  link.expires_at_ms = expiry_of(link, question);
   return link;
 }
 

@@ -15,7 +15,10 @@
 
 namespace hearth::home {
 
+struct AccessCaller;
 struct AccessContext;
+class CredentialKey;
+class GrantLog;
 
 inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);  ///< Also of a code.
 inline constexpr Millis login_idle_max = std::chrono::hours(180 * 24);
@@ -24,10 +27,29 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 
 /// Returns how many grants of this kind an account may have.
 [[nodiscard]] std::size_t grants_max(GrantKind kind);
+/// The `expires_at_ms` that the lifetime in the question gives to `grant`.
+[[nodiscard]] std::int64_t expiry_of(const Grant& grant, const ManageAccess& question);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
 [[nodiscard]] Error unknown_credential();
 /// Returns `grant`, which may be null, if it holds now. Errors: see `AccessMachine::holding`.
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
+/// Returns the grant of this kind that the question can mean and that `is_proven`, or null.
+[[nodiscard]] const Grant* find_proven(GrantKind kind, const ManageAccess& question,
+                                       const GrantLog& log,
+                                       const std::function<bool(const Grant&)>& is_proven);
+/// Whether the question shows the grant's secret, or a Jellyfin app's token or item id.
+[[nodiscard]] bool is_proof(const ManageAccess& question, const Grant& grant,
+                            const CredentialKey& key, const AccessCaller& caller,
+                            const AccessContext& context);
+
+/// Whether a person's login or an app asks for its own end.
+[[nodiscard]] bool signs_out(const ManageAccess& question, const AccessCaller& caller);
+
+/// Makes `approved` the login or app password that `request` waits for. Errors: `value_invalid`,
+/// `not_allowed`.
+[[nodiscard]] Result<void> answer_request(const Grant& request, const ManageAccess& question,
+                                          Grant& approved);
+
 /// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
 /// Adds the fields that only answers have, and clears those that none has.

@@ -15,7 +15,8 @@ struct LoginRequest {
   std::string code;
   std::string source;
   Instant expires_at = {};
-  GrantId login = {};  ///< Zero until it is approved.
+  GrantId login = {};   ///< Zero until it is approved.
+  bool is_app = false;  ///< A TV app shows the code, and gets an app password in place of a login.
 };
 
 /// LoginRequests holds the pending requests in memory only, because strangers make them. When a

@@ -114,8 +114,9 @@ void add_link_commands(CLI::App& app, Invocation& invocation) {
 }
 
 void add_app_password_commands(CLI::App& app, Invocation& invocation) {
-  GrantCommands passwords(*app.add_subcommand("app-password", "Let a Subsonic app use a home"),
-                          invocation, app_password_noun);
+  GrantCommands passwords(
+      *app.add_subcommand("app-password", "Let a Subsonic or Jellyfin app use a home"), invocation,
+      app_password_noun);
   passwords
       .add_for_person({"create", "Make a user and a password for one app"}, create_app_password,
                       new_password_text)
@@ -140,11 +141,11 @@ void add_login_commands(CLI::App& app, Invocation& invocation) {
   invite->add_flag("--vpn", logins.flags().is_for_vpn, "For the home's address in its VPN");
   invite->add_flag("--lan", logins.flags().is_for_lan,
                    "For the home's address in its own network, even if it has a public one");
-  logins
-      .add_for_person({"approve", "Sign in the browser that shows a code"}, approve_code,
-                      approved_text)
-      ->add_option("code", logins.flags().words, "The six characters that the browser shows")
-      ->required();
+  auto* approve = logins.add_for_person(
+      {"approve", "Sign in the browser or TV app that shows a code"}, approve_code, approved_text);
+  approve->add_option("code", logins.flags().words, "The six characters that it shows")->required();
+  approve->add_option("--expires", logins.flags().expires, "How long a TV app may play, such as 3d")
+      ->capture_default_str();
   logins
       .add_ls_and_revoke("List the browsers that are signed in",
                          "Sign a browser out and end its streams", "Its id or name")

@@ -346,7 +346,8 @@ Result<Json> list_persons(const GrantCall& call) {
   return persons;
 }
 
-Result<Json> create_link(const GrantCall& call) {
+/// A request's body with the lifetime that --expires gives.
+static Result<Json> body_with_lifetime(const GrantCall& call) {
   Json body = Json::object();
   if (name_key(call.flags.expires) != "never") {
     const auto seconds = duration_seconds("--expires", call.flags.expires);
@@ -355,9 +356,17 @@ Result<Json> create_link(const GrantCall& call) {
     }
     if (seconds.value() > link_lifetime_max_s) {
       return Error{ErrorCode::value_invalid,
-                   "--expires is at most 3650d: leave it out for a link that does not expire"};
+                   "--expires is at most 3650d: leave it out for access that does not expire"};
     }
     body["expiresInS"] = seconds.value();
+  }
+  return body;
+}
+
+Result<Json> create_link(const GrantCall& call) {
+  auto body = body_with_lifetime(call);
+  if (!body) {
+    return body;
   }
   const auto found = locate_item_to_link(call.api, call.options.home, typed_words(call));
   if (!found) {
@@ -366,8 +375,8 @@ Result<Json> create_link(const GrantCall& call) {
   if (found.value().item.empty()) {
     return Error{ErrorCode::value_invalid, "name the file, folder, album or playlist to share"};
   }
-  body["item"] = found.value().item;
-  return create_grant(call, found.value().home, body);
+  body.value()["item"] = found.value().item;
+  return create_grant(call, found.value().home, body.value());
 }
 
 Result<Json> create_app_password(const GrantCall& call) {
@@ -389,7 +398,12 @@ Result<Json> invite_browser(const GrantCall& call) {
 }
 
 Result<Json> approve_code(const GrantCall& call) {
-  return post_to_home(call, "/approve", {{"code", typed_words(call)}});
+  auto body = body_with_lifetime(call);
+  if (!body) {
+    return body;
+  }
+  body.value()["code"] = typed_words(call);
+  return post_to_home(call, "/approve", body.value());
 }
 
 Result<Json> list_grants(const GrantCall& call) {

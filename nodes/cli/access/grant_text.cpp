@@ -28,6 +28,10 @@ std::string label_of(const Json& grant) {
   return shown_at(grant, grant.contains("title") ? "title" : "name");
 }
 
+std::string expiry_note(const Json& grant) {
+  return grant.contains("expiresAt") ? " until " + time_at(grant, "expiresAt") : "";
+}
+
 std::string user_note(const Json& grant) {
   return (grant.contains("user") ? " (user " + shown_at(grant, "user") + ")" : "") +
          (grant.contains("person") ? " (for " + shown_at(grant, "person") + ")" : "") +
@@ -64,8 +68,9 @@ std::string invitation_text(const GrantNoun& /*noun*/, const Json& invitation) {
 }
 
 std::string approved_text(const GrantNoun& /*noun*/, const Json& login) {
-  return fmt::format("\"{}\" is signed in. To undo that, run `hearth login revoke {}`.\n",
-                     label_of(login), shown_at(login, "id"));
+  return fmt::format("\"{}\" is signed in{}. To undo that, run `hearth {} revoke {}`.\n",
+                     label_of(login), expiry_note(login),
+                     login.contains("user") ? "app-password" : "login", shown_at(login, "id"));
 }
 
 std::string list_text(const GrantNoun& noun, const Json& grants) {
@@ -90,7 +95,8 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
       }
     } else {
       text += fmt::format("{}  last used {:<20}  {}{}\n", shown_at(grant, "id"),
-                          time_at(grant, "lastUsedAt"), label_of(grant), user_note(grant));
+                          time_at(grant, "lastUsedAt"), label_of(grant),
+                          user_note(grant) + expiry_note(grant));
     }
   }
   return text;

@@ -93,6 +93,18 @@ Error with_remedy(const Error& error, const GrantRoute& route) {
   }
 }
 
+Result<void> read_lifetime(const nlohmann::json& body, const char* what,
+                           home::ManageAccess& question) {
+  question.lifetime_s = body.value("expiresInS", 0U);
+  if (body.contains("expiresInS") && question.lifetime_s == 0) {
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format("expiresInS must be at least 1: leave it out for {} that does not expire",
+                    what)};
+  }
+  return {};
+}
+
 Result<void> read_link(const http::Request& request, home::ManageAccess& question) {
   const auto body = json_body(
       request, {{"item", JsonMember::Type::text, true}, {"expiresInS", JsonMember::Type::number}});
@@ -101,12 +113,7 @@ Result<void> read_link(const http::Request& request, home::ManageAccess& questio
     return item.error();
   }
   question.item = item.value();
-  question.lifetime_s = body.value().value("expiresInS", 0U);
-  if (body.value().contains("expiresInS") && question.lifetime_s == 0) {
-    return Error{ErrorCode::value_invalid,
-                 "expiresInS must be at least 1: leave it out for a link that does not expire"};
-  }
-  return {};
+  return read_lifetime(body.value(), "a link", question);
 }
 
 /// An empty name must not turn what was meant for a person into the owner's.
@@ -117,7 +124,9 @@ Result<void> read_person(const nlohmann::json& body, const char* member,
 }
 
 Result<void> read_code(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"code", JsonMember::Type::text, true}, {"person"}});
+  const auto body = json_body(request, {{"code", JsonMember::Type::text, true},
+                                        {"person"},
+                                        {"expiresInS", JsonMember::Type::number}});
   if (!body) {
     return body.error();
   }
@@ -126,7 +135,8 @@ Result<void> read_code(const http::Request& request, home::ManageAccess& questio
     return Error{ErrorCode::value_invalid,
                  "a code has six letters and digits, and never 0, 1, I or O: look at it again"};
   }
-  return read_person(body.value(), "person", question);
+  const auto timed = read_lifetime(body.value(), "an app password", question);
+  return timed ? read_person(body.value(), "person", question) : timed;
 }
 
 Result<void> read_name(const http::Request& request, home::ManageAccess& question) {
@@ -266,6 +276,9 @@ struct GrantWriter {
       }
     } else {
       json.update({{"name", grant.name}, {"user", home::user_of(grant.id)}});
+    }
+    if (route.action == AccessAction::approve) {
+      json["isCurrent"] = false;  // The answer has the members of a login, also for an app.
     }
     if (grant.kind == GrantKind::app_password && !grant.secret.empty()) {
       json.update({{"password", grant.secret}, {"url", origin_for(grant)}});
