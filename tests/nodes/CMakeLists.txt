@@ -46,6 +46,7 @@ add_dependencies(nodes_prober_tests probe_worker_helper)
 hearth_test(nodes_transcode
   SOURCES
     nodes/home/media/film_plan_test.cpp
+    nodes/home/media/slow_films_test.cpp
     nodes/home/media/playback_plan_test.cpp nodes/common/sandbox/sandbox_test.cpp
     nodes/home/transcode/turns_test.cpp nodes/home/media/archive_test.cpp
     nodes/home/scan/cue_text_test.cpp nodes/home/media/lyrics_test.cpp

@@ -34,7 +34,7 @@ bool is_same_cut(const home::Item& one, const home::Item& other) {
 
 /// The highest is best.
 auto rank_of_version(const home::Item& version, const DeviceAbilities& device,
-                     const PlaybackChoices& choices) {
+                     const PlaybackChoices& choices, std::int64_t slow_pixels) {
   const auto plan = plan_playback(version, device, choices);
   const bool is_spoken = std::ranges::any_of(version.details.sounds, [&](const auto& sound) {
     return is_same_language(version.context.languages.sound, sound.language);
@@ -47,12 +47,14 @@ auto rank_of_version(const home::Item& version, const DeviceAbilities& device,
   const std::int64_t pixels = std::int64_t{version.width} * version.height;
   if (plan.picture.handling != Handling::convert) {
     const std::int64_t ease = plan.method == PlaybackMethod::original ? 1 : 0;
-    return std::tuple(is_right, is_spoken, true, true, width, (is_hdr ? 2 : 0) + ease, kbps);
+    return std::tuple(is_right, is_spoken, true, std::int64_t{0}, true, width,
+                      (is_hdr ? 2 : 0) + ease, kbps);
   }
-  // A conversion takes the cheapest source that still gives its full size.
+  // A conversion takes the cheapest source that still gives its full size. Among those that
+  // are too slow, it takes the smallest.
   const std::int64_t wanted = choices.height_max == 0 ? full_hd_width : choices.height_max * 16 / 9;
-  return std::tuple(is_right, is_spoken, false, !is_hdr, std::min({width, wanted, full_hd_width}),
-                    -pixels, -kbps);
+  return std::tuple(is_right, is_spoken, false, -std::max<std::int64_t>(pixels - slow_pixels, -1),
+                    !is_hdr, std::min({width, wanted, full_hd_width}), -pixels, -kbps);
 }
 
 }  // namespace
@@ -74,16 +76,17 @@ home::Item version_named(const home::Item& film, const ItemId& version) {
 }
 
 home::Item choose_version(const home::Item& film, const DeviceAbilities& device,
-                          const PlaybackChoices& choices) {
+                          const PlaybackChoices& choices, std::int64_t slow_pixels) {
   if (film.versions.empty() || !film.card.is_zero() || choices.sound || choices.subtitle) {
     return film;
   }
   const auto& begun = version_begun(film);
-  return version_named(film, std::ranges::max_element(film.versions, {}, [&](const auto& each) {
-                               return std::tuple(
-                                   !each.context.is_unavailable, is_same_cut(each, begun),
-                                   rank_of_version(version_named(film, each.id), device, choices));
-                             })->id);
+  return version_named(
+      film, std::ranges::max_element(film.versions, {}, [&](const auto& each) {
+              return std::tuple(
+                  !each.context.is_unavailable, is_same_cut(each, begun),
+                  rank_of_version(version_named(film, each.id), device, choices, slow_pixels));
+            })->id);
 }
 
 }  // namespace hearth::media

@@ -10,8 +10,10 @@ namespace hearth::media {
 [[nodiscard]] home::Item version_named(const home::Item& film, const ItemId& version);
 
 /// The version of the card `film` that suits `device` and the limits in `choices` best. A file that
-/// is no card was asked for by itself, and so is one whose tracks `choices` name.
+/// is no card was asked for by itself, and so is one whose tracks `choices` name. Versions of
+/// `slow_pixels` or more are converted only if there is no other.
 [[nodiscard]] home::Item choose_version(const home::Item& film, const DeviceAbilities& device,
-                                        const PlaybackChoices& choices = {});
+                                        const PlaybackChoices& choices = {},
+                                        std::int64_t slow_pixels = INT64_MAX);
 
 }  // namespace hearth::media

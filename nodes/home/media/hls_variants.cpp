@@ -201,6 +201,9 @@ std::string hls_variants(const home::Item& film, const home::Rendition& best,
                         group.empty() ? "" : ",SUBTITLES=\"subtitles\"", url_of(variant));
   };
   list(best);
+  if (encoding_of(film, best).copies_video) {
+    return text;  // Apple's player would take a converted variant even on a fast line.
+  }
   auto lower = best;
   lower.format = home::RenditionFormat::hls_segment;
   lower.copies_video = false;

@@ -18,7 +18,7 @@ struct SubtitleListing {
 [[nodiscard]] std::string variant_attributes(const home::Item& film,
                                              const home::Rendition& variant);
 
-/// Lists `best` and then lower qualities in H.264 and stereo AAC, all cut at the same times.
+/// Lists `best`, and if its picture is converted, lower qualities in H.264 and stereo AAC.
 /// `url_of` names a media playlist. For a subtitle track it is given the format `webvtt`.
 [[nodiscard]] std::string hls_variants(const home::Item& film, const home::Rendition& best,
                                        const SubtitleListing& subtitles,

@@ -156,14 +156,15 @@ std::string other_sound_options(const home::Item& item, const Rendition& renditi
 }
 
 std::string picture_encoder_options(const Rendition& rendition, const Encoding& encoding,
-                                    std::span<const std::uint64_t> cuts_ms) {
+                                    std::span<const std::uint64_t> cuts_ms, bool is_economical) {
   // x264 chooses its level by the rate, and TVs read a constant one from the stream's header.
   const bool is_hls = media::is_hls(rendition.format);
   const std::uint32_t rate_mhz = encoding.frame_rate_mhz == 0 ? 25'000 : encoding.frame_rate_mhz;
   auto options = fmt::format(
-      " -c:v libx264 -preset veryfast -profile:v high -crf 22 -g 120 -threads:v {}"
+      " -c:v libx264 -preset {} -profile:v high -crf 22 -g 120 -threads:v {}"
       " -fps_mode vfr -enc_time_base:v 1:90000 -x264-params fps={}/1000:force-cfr={}",
-      threads_for(encoding), rate_mhz, is_hls ? 0 : 1);
+      is_economical ? "superfast -subq 0" : "veryfast", threads_for(encoding), rate_mhz,
+      is_hls ? 0 : 1);
   if (encoding.video_max_kbps != 0) {
     options += fmt::format(" -maxrate:v {}k -bufsize:v {}k", encoding.video_max_kbps,
                            encoding.video_max_kbps / 2);
@@ -257,10 +258,14 @@ std::string sound_file_inputs(const home::Item& item, const Rendition& rendition
 }
 
 std::string track_options(const home::Item& item, const Rendition& rendition,
-                          const Encoding& encoding, std::span<const std::uint64_t> cuts_ms) {
+                          const Encoding& encoding, std::span<const std::uint64_t> cuts_ms,
+                          bool is_economical) {
   const auto starts = input_starts(item, rendition, encoding);
   const int sound_input = starts.sound_ms ? 1 : 0;
-  auto options = film_input(item, !encoding.copies_video, threads_for(encoding), starts.picture_ms);
+  // Scaling to half the width hides the edges of blocks.
+  std::string options =
+      is_economical && item.width >= 2 * encoding.width_max ? " -skip_loop_filter:v all" : "";
+  options += film_input(item, !encoding.copies_video, threads_for(encoding), starts.picture_ms);
   if (starts.sound_ms) {
     options += film_input(item, false, 1, *starts.sound_ms);
   }
@@ -268,8 +273,8 @@ std::string track_options(const home::Item& item, const Rendition& rendition,
   if (encoding.copies_video) {
     options += picture_copy_options(item, rendition);
   } else if (encoding.has_video) {
-    options += picture_filter_options(item, rendition, encoding, sound_input) +
-               picture_encoder_options(rendition, encoding, cuts_ms);
+    options += picture_filter_options(item, rendition, encoding, sound_input, is_economical) +
+               picture_encoder_options(rendition, encoding, cuts_ms, is_economical);
   }
   // FFmpeg fails on a sound track without packets, which the prober leaves out.
   if (encoding.has_video && media::sound_of(item, rendition.sound).codec.empty()) {
@@ -302,14 +307,15 @@ std::string segment_muxer_options(const Rendition& rendition) {
 }  // namespace
 
 std::vector<std::string> ffmpeg_arguments(const home::Item& item, const Rendition& rendition,
-                                          std::span<const std::uint64_t> cuts_ms) {
+                                          std::span<const std::uint64_t> cuts_ms,
+                                          bool is_economical) {
   const auto encoding = media::encoding_of(item, rendition);
   return split_options(
       fmt::format("-nostdin -loglevel error -filter_threads 1 -filter_complex_threads {} -copyts"
                   " {} {} -map_metadata -1 -map_chapters -1 -fflags +bitexact -flush_packets 0 {}"
                   " pipe:1",
                   threads_for(encoding), starts_at_zero_anyway(item) ? "" : "-start_at_zero",
-                  track_options(item, rendition, encoding, cuts_ms),
+                  track_options(item, rendition, encoding, cuts_ms, is_economical),
                   media::is_hls(rendition.format) ? segment_muxer_options(rendition)
                                                   : stream_muxer_options(rendition, encoding)));
 }

@@ -19,10 +19,13 @@ inline constexpr std::uint64_t usual_padding_ms = 3000;
 /// The arguments with which FFmpeg 5.1 or later reads the file on its standard input and writes the
 /// rendition to its standard output. They hold no text from the item. For HLS, FFmpeg goes on to
 /// the end of the film, and a converted picture has key frames at the ascending times `cuts_ms`.
+/// An economical picture costs less CPU and has less detail. It has the same size and parameter
+/// sets, so a player can go on with it in mid-film.
 /// Precondition: `media::check_transcode` accepts the rendition, which has a film format.
 [[nodiscard]] std::vector<std::string> ffmpeg_arguments(const home::Item& item,
                                                         const home::Rendition& rendition,
-                                                        std::span<const std::uint64_t> cuts_ms);
+                                                        std::span<const std::uint64_t> cuts_ms,
+                                                        bool is_economical);
 
 /// Whether a second run gives the same bytes. x264's rate limiter depends on thread timing, and
 /// a segment's bytes on where its process began.

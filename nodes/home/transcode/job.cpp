@@ -5,6 +5,7 @@
 #include "nodes/common/sandbox/sandbox.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/transcode/ffmpeg_command.hpp"
 #include "nodes/home/transcode/segment_order.hpp"
@@ -29,6 +30,8 @@ constexpr std::size_t pipe_read_bytes = 65'536;
 /// A broken connection loses at most the listener's credit and what the sender has read ahead.
 constexpr std::uint64_t tail_bytes_max = client::transcode_credit_max + (1U << 20U);
 constexpr std::chrono::seconds stall_max{60};
+/// The speed is taken over at least so much of a film, so that one hard scene does not count.
+constexpr std::uint64_t speed_window_ms = 8000;
 /// FFmpeg works so far ahead of the segment that is being read.
 constexpr int segment_pipe_bytes = 1 << 20;
 
@@ -119,6 +122,10 @@ bool Job::can_continue(const Request& next) const {
       !can_cut(request_, next.rendition)) {
     return false;
   }
+  if (slow_films_ && !is_economical_ &&
+      slow_films_->needs_economy(request_.item.id, steady_now())) {
+    return false;
+  }
   // Some players ask for the next segment before they read this one, which must then be kept.
   const auto& last = cutter_->segments().back();
   return last.end_byte || (has_readers() && is_small_segment(request_.item, last.rendition));
@@ -194,9 +201,14 @@ Result<void> Job::spawn(const Options& options) {
   if (ffmpeg.empty()) {
     return Error{ErrorCode::converter_missing, "the home cannot find FFmpeg: install it there"};
   }
-  auto command = claim_.is_film
-                     ? ffmpeg_arguments(request_.item, request_.rendition, request_.cuts_ms)
-                     : music_arguments(request_.item, request_.rendition, request_.span);
+  // Only a converted picture in HLS has cuts, and only there can another process take over.
+  if (!request_.cuts_ms.empty() && !request_.rendition.is_background) {
+    slow_films_ = options.slow_films;
+    is_economical_ = slow_films_->needs_economy(request_.item.id, steady_now());
+  }
+  auto command = claim_.is_film ? ffmpeg_arguments(request_.item, request_.rendition,
+                                                   request_.cuts_ms, is_economical_)
+                                : music_arguments(request_.item, request_.rendition, request_.span);
   logs::debug("transcode.started", fmt::format("{} {}", ffmpeg, fmt::join(command, " ")));
   const auto launcher =
       options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
@@ -357,10 +369,12 @@ void Job::read_pipe() {
   silence_ = sandbox::WorkTimer(child_->pid());
   watch_for_stall();
   buffer_.resize(pipe_read_bytes);
-  const auto on_read = [this, self = shared_from_this()](const Failure& ended, std::size_t bytes) {
+  const auto on_read = [this, self = shared_from_this(), since = steady_now()](const Failure& ended,
+                                                                               std::size_t bytes) {
     is_reading_ = false;
     is_drained_ = ended.failed();
     take_output({buffer_.data(), bytes});
+    measure_speed(since);
     claim_.served(produced_ > furthest_position() ? bytes : 0, std::chrono::steady_clock::now());
     trim_tail();
     serve();
@@ -384,6 +398,42 @@ void Job::take_output(BytesView output) {
   if (tail_.back().empty()) {
     tail_.pop_back();
   }
+}
+
+/// Only the time in which a reader waits for FFmpeg counts, so a pause or a slow line does not. Nor
+/// does the first segment, which includes FFmpeg's start and its seek.
+void Job::measure_speed(Instant waiting_since) {
+  if (!slow_films_) {
+    return;
+  }
+  const auto now = steady_now();
+  waited_ += now - waiting_since;
+  const auto& segments = cutter_->segments();
+  const auto complete = std::find_if(segments.rbegin(), segments.rend(), [](const auto& each) {
+    return each.end_byte && each.rendition.format != home::RenditionFormat::hls_header;
+  });
+  if (complete == segments.rend()) {
+    return;
+  }
+  const auto reached_ms = complete->rendition.start_ms + complete->rendition.length_ms;
+  if (measured_from_ms_) {
+    const auto made_ms = reached_ms - *measured_from_ms_;
+    if (made_ms < speed_window_ms) {
+      return;
+    }
+    const auto speed = static_cast<std::uint32_t>(Millis(made_ms) * 100 / (waited_ + Millis{1}));
+    if (speed < 100 && !slow_films_->speed_if_too_slow(request_.item.id, now)) {
+      logs::info(
+          "transcode.slow",
+          is_economical_
+              ? "a film is converted too slowly even with cheaper settings: see `hearth doctor`"
+              : "a film is converted too slowly, so it gets cheaper settings",
+          {{"speed_percent", std::to_string(speed)}});
+    }
+    slow_films_->record(request_.item.id, is_economical_, speed, now);
+  }
+  measured_from_ms_ = reached_ms;
+  waited_ = {};
 }
 
 void Job::trim_tail() {

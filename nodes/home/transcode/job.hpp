@@ -81,6 +81,7 @@ class Job : public std::enable_shared_from_this<Job> {
   void read_pipe();
   void watch_for_stall();
   void take_output(BytesView output);
+  void measure_speed(Instant waiting_since);
   void trim_tail();
   [[nodiscard]] std::optional<std::size_t> segment_of(const home::Rendition& rendition) const;
   [[nodiscard]] std::uint64_t position_of(const Reader& reader) const;
@@ -102,6 +103,11 @@ class Job : public std::enable_shared_from_this<Job> {
   std::function<void()> on_want_;
   std::function<void()> on_exit_;
   TurnClaim claim_;
+  std::shared_ptr<media::SlowFilms> slow_films_;  ///< Null unless its speed is measured.
+  bool is_economical_ = false;
+  /// Since when in the film the speed is measured, and how long readers have waited since then.
+  std::optional<std::uint64_t> measured_from_ms_;
+  Instant::duration waited_{};
   std::optional<SegmentCutter> cutter_;
   std::optional<int> status_;
   std::optional<Error> failure_;

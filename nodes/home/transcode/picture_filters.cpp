@@ -31,6 +31,21 @@ std::string tone_map_filters(home::Transfer transfer) {
       home::tone_knee, home::tone_peak);
 }
 
+/// An economical HDR picture above 720p is tone-mapped at two thirds of its size, and enlarged
+/// again.
+std::string size_and_colour_filters(home::Transfer transfer, const media::Encoding& encoding,
+                                    bool is_economical) {
+  if (transfer == home::Transfer::sdr) {
+    return scale_filter(encoding);
+  }
+  if (!is_economical || encoding.width * encoding.height <= 1280 * 720) {
+    return scale_filter(encoding) + tone_map_filters(transfer);
+  }
+  return fmt::format("scale={}:{}:flags=area{},scale={}:{}:flags=fast_bilinear,setsar=1",
+                     encoding.width / 3 * 2, encoding.height / 3 * 2, tone_map_filters(transfer),
+                     encoding.width, encoding.height);
+}
+
 /// Drops the frames before `start_s`, except the last, which `fps` picks from those that are given
 /// one time. That frame is put 0.2 s before the start, so it is seen only if `repeat_filters` finds
 /// no other. If the picture begins later, its first frame stands in, 0.24 s before the start.
@@ -124,15 +139,16 @@ std::string subtitle_filters(const home::Item& film, const media::Encoding& enco
 }  // namespace
 
 std::string picture_filter_options(const home::Item& film, const home::Rendition& rendition,
-                                   const media::Encoding& encoding, int subtitle_input) {
+                                   const media::Encoding& encoding, int subtitle_input,
+                                   bool is_economical) {
   const auto& picture = film.details.picture;
   const auto start_s = static_cast<double>(rendition.start_ms + timeline_start_ms) / 1000;
   const bool is_hdr = picture.transfer != home::Transfer::sdr;
   // The capital V leaves out cover pictures. FFmpeg turns the picture before these filters.
   // Frames are repeated after the dear filters, where a repetition costs no time and no memory.
-  auto graph = fmt::format("[0:V:0]{}{}{},{}{},format=yuv420p{}", start_filters(start_s),
+  auto graph = fmt::format("[0:V:0]{}{}{},{},format=yuv420p{}", start_filters(start_s),
                            rate_filter(encoding), deinterlace_filters(encoding, start_s),
-                           scale_filter(encoding), is_hdr ? tone_map_filters(picture.transfer) : "",
+                           size_and_colour_filters(picture.transfer, encoding, is_economical),
                            repeat_filters(film));
   if (rendition.burnt_subtitle) {
     graph += subtitle_filters(film, encoding, subtitle_input, *rendition.burnt_subtitle, start_s);

@@ -15,6 +15,6 @@ namespace hearth::transcode {
 [[nodiscard]] std::string picture_filter_options(const home::Item& film,
                                                  const home::Rendition& rendition,
                                                  const media::Encoding& encoding,
-                                                 int subtitle_input);
+                                                 int subtitle_input, bool is_economical);
 
 }  // namespace hearth::transcode

@@ -6,6 +6,7 @@
 #include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/home/media/slow_films.hpp"
 #include "nodes/home/transcode/music_command.hpp"
 
 #include <cstddef>
@@ -23,6 +24,7 @@ struct Options {
   std::size_t jobs_max = 4;        ///< Jobs that work at once. Zero turns transcoding off.
   Millis film_wait_max{10'000};    ///< For a place. The film that holds one may last for hours.
   Millis silent_work_max{60'000};  ///< CPU time in which FFmpeg must produce something.
+  std::shared_ptr<media::SlowFilms> slow_films = std::make_shared<media::SlowFilms>();
 };
 
 struct Request {

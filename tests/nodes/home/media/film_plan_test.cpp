@@ -183,7 +183,7 @@ TEST(HlsPlaylist, SegmentsEndAtKeyFrames) {
               ::testing::ElementsAre(0, 4000, 10'000, 14'000, 20'000, 24'000, 28'000));
 }
 
-TEST(HlsVariants, LowerQualitiesFollowTheCopy) {
+TEST(HlsVariants, ACopiedPictureHasNoConvertedVariant) {
   const auto film = disc_rip({spoken("eng", "ac3", true)});
   const auto text = hls_variants(
       film, plan_playback(film, hls_browser()).rendition, {},
@@ -191,6 +191,13 @@ TEST(HlsVariants, LowerQualitiesFollowTheCopy) {
   EXPECT_THAT(text, ::testing::HasSubstr(
                         ":BANDWIDTH=15561000,AVERAGE-BANDWIDTH=10452000,"
                         "CODECS=\"avc1.640029,mp4a.40.2\",RESOLUTION=1920x1080,FRAME-RATE=24.000"));
+  EXPECT_THAT(text, ::testing::EndsWith("\n0\n"));
+}
+
+TEST(HlsVariants, LowerQualitiesFollowAConvertedPicture) {
+  const auto text = hls_variants(
+      disc_rip({spoken("eng", "ac3", true)}), {home::RenditionFormat::hls_segment}, {},
+      [](const home::Rendition& variant) { return std::to_string(variant.bitrate_max_kbps); });
   EXPECT_THAT(text,
               ::testing::ContainsRegex("\n0\n.*1280x720.*\n3000\n.*\n1400\n.*640x360.*\n600\n$"));
 }
