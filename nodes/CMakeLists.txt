@@ -4,7 +4,7 @@ foreach(folder IN ITEMS
     common/account common/settings common/import
     home/reach home/scan home/media home/subsonic home/api home/dlna home/transcode home/visit
     home/renderer home/https home/lan home/setup home/local home/gateway home/backup
-    home/screen home/outside home/roles home/embed
+    home/screen home/outside home/jellyfin home/roles home/embed
     cluster/events cluster/relay cluster/site cluster/edge cluster/fleet cluster/admin cluster/roles
     cluster/publish cluster/query
     drills/network drills/live drills/stress

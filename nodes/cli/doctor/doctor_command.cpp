@@ -95,6 +95,7 @@ ExitCode run_doctor(const DoctorFlags& flags) {
                              {"folders", [&] { return media.reported("folders"); }},
                              {"backup-disk", [&] { return media.reported("backup-disk"); }},
                              {"dlna", [&] { return media.reported("dlna"); }},
+                             {"conversion", [&] { return media.reported("conversion"); }},
                              {"listing", [&] { return media.listing(); }},
                              {"first-byte", [&] { return media.first_byte(); }}});
   if (!machine.is_standalone()) {

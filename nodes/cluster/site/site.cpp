@@ -66,7 +66,8 @@ class Site::Impl {
   void take(const edge::NameFound& found) {
     loop_.post([this, found] {
       if (const auto visitor = visitors_.extract(found.visitor)) {
-        visitor.mapped()->respond(short_address_response(found.home, view_.service));
+        visitor.mapped()->respond(
+            short_address_response(visitor.mapped()->request(), found.home, view_.service));
       }
     });
   }

@@ -13,6 +13,13 @@
 namespace hearth::site {
 namespace {
 
+/// A Jellyfin app asks for this first, and some apps adopt the address to which it is redirected.
+constexpr std::string_view tv_app_path = "/System/Info/Public";
+
+bool is_from_tv_app(std::string_view path) {
+  return ascii_lower(path).ends_with(ascii_lower(tv_app_path));
+}
+
 http::Response site_response(unsigned status, const char* type, std::string body) {
   http::Response response{status, {}, std::move(body)};
   response.fields.set("Content-Type", std::string(type) + "; charset=utf-8");
@@ -119,6 +126,7 @@ std::optional<std::string> name_in(const http::Request& request, const edge::Edg
   const auto authority = ascii_lower(request.host);
   const auto host = authority.substr(0, authority.rfind(':'));
   auto path = std::string_view(request.path).substr(request.path.empty() ? 0 : 1);
+  path.remove_suffix(is_from_tv_app(path) ? tv_app_path.size() : 0);
   path.remove_suffix(path.ends_with('/') ? 1 : 0);
   const auto name = percent_decoded(path);
   const bool is_name = (request.method == "GET" || request.method == "HEAD") &&
@@ -128,12 +136,14 @@ std::optional<std::string> name_in(const http::Request& request, const edge::Edg
   return is_name ? name : std::nullopt;
 }
 
-http::Response short_address_response(const std::optional<NodeId>& home,
+http::Response short_address_response(const http::Request& request,
+                                      const std::optional<NodeId>& home,
                                       const edge::EdgeService& service) {
   if (!home) {
     return unknown_page();
   }
-  const auto screen = edge::url_of(*home, service) + "/tv";
+  const auto screen =
+      edge::url_of(*home, service).append(is_from_tv_app(request.path) ? tv_app_path : "/tv");
   auto moved = site_response(302, "text/plain", screen + "\n");
   moved.fields.set("Location", screen);
   return moved;

@@ -32,7 +32,8 @@ void answer(const http::ExchangePtr& exchange, const SiteView& view, bool came_b
 [[nodiscard]] std::optional<std::string> name_in(const http::Request& request,
                                                  const edge::EdgeService& service);
 /// Leads to the screen page of `home`. Without one, it is the answer for any unknown page.
-[[nodiscard]] http::Response short_address_response(const std::optional<NodeId>& home,
+[[nodiscard]] http::Response short_address_response(const http::Request& request,
+                                                    const std::optional<NodeId>& home,
                                                     const edge::EdgeService& service);
 
 }  // namespace hearth::site

@@ -29,11 +29,12 @@ hearth_layer(node_api FOLDER nodes/home/api
     rendition_query.hpp grant_routes.hpp guess_pacer.hpp
     path_route.hpp personal_file.hpp audience.hpp queue_route.hpp
     amended_exchange.hpp media_routes.hpp playback_request.hpp playback_route.hpp
+    credential_check.hpp
   INTERNAL
     hls_routes.hpp receiver_urls.hpp
     account_call.hpp account_json.hpp page_arguments.hpp
     page_routes.hpp transfer_routes.hpp
-    credential_check.hpp grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp
+    grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp
   PUBLIC hearth::node_http hearth::node_media hearth::node_support
   PRIVATE hearth::account_text hearth::node_page hearth::node_scan hearth::node_subsonic
     fmt::fmt nlohmann_json::nlohmann_json)

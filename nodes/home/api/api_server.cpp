@@ -48,7 +48,14 @@ class ApiServer::Impl {
         capabilities_(options_.capability_secret),
         library_(source),
         front_(loop,
-               {library_, capabilities_, wall_now, {}, options_.lan_url, options_.remote_play},
+               {library_,
+                capabilities_,
+                wall_now,
+                {},
+                options_.lan_url,
+                options_.remote_play,
+                {},
+                options_.slow_films},
                options_.is_home) {}
 
   Result<void> listen() {
@@ -64,7 +71,8 @@ class ApiServer::Impl {
     }
     server_ = std::move(server.value());
     access_.emplace(options_.token, options_.capability_secret, server_->port());
-    const ApiContext context{library_, capabilities_, wall_now, {}, options_.lan_url};
+    ApiContext context{library_, capabilities_, wall_now, {}, options_.lan_url};
+    context.slow_films = options_.slow_films;
     add_api_routes(router_, context);
     if (options_.account) {
       add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now,
@@ -100,7 +108,11 @@ class ApiServer::Impl {
 
   [[nodiscard]] const http::Server& server() const { return *server_; }
 
-  [[nodiscard]] GrantFront& front() { return front_; }
+  void handle_public(const http::ExchangePtr& exchange) {
+    if (!options_.handle_tv_app || !options_.handle_tv_app(exchange)) {
+      front_.handle_public(exchange);
+    }
+  }
 
   [[nodiscard]] std::string login_url() const {
     const bool is_v6 = options_.host.find(':') != std::string::npos;
@@ -123,7 +135,7 @@ class ApiServer::Impl {
     } else if (request.path == "/login") {
       exchange->respond(refuse_access(request, AccessVerdict::wrong));
     } else if (admission.serves_grants || is_open_page_file(request.path)) {
-      front_.handle_public(exchange);
+      handle_public(exchange);
     } else {
       exchange->respond(http::problem(503, "lan_off", "This home does not serve its network now."));
     }
@@ -206,9 +218,7 @@ void ApiServer::stop() {
   impl_->stop();
 }
 http::Handler ApiServer::public_handler() {
-  return [&front = impl_->front()](const http::ExchangePtr& exchange) {
-    front.handle_public(exchange);
-  };
+  return [this](const http::ExchangePtr& exchange) { impl_->handle_public(exchange); };
 }
 void ApiServer::handle_lan(const http::ExchangePtr& exchange, const LanAdmission& admission) {
   impl_->handle_lan(exchange, admission);

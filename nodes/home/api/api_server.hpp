@@ -6,6 +6,7 @@
 #include "nodes/home/api/account_port.hpp"
 #include "nodes/home/api/capability.hpp"
 #include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/slow_films.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -38,6 +39,9 @@ struct ApiOptions {
   bool is_home = true;       ///< False if the source is a gateway's.
   std::function<std::string()> lan_url = {};  ///< As in `ApiContext`.
   const RemotePlay* remote_play = nullptr;    ///< Likewise. It outlives the server's last request.
+  const media::SlowFilms* slow_films = nullptr;  ///< Likewise.
+  /// Is offered each request at the public and LAN addresses, and returns whether it answers it.
+  std::function<bool(const http::ExchangePtr&)> handle_tv_app = {};
 };
 
 /// Whom a home's address in its own network serves.

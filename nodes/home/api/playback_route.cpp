@@ -2,6 +2,7 @@
 
 #include "messages/base/language.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/playback_request.hpp"
@@ -48,9 +49,20 @@ std::string subtitle_url(const std::string& base, std::size_t track) {
   return fmt::format("{}/subtitle.vtt?track={}", base, track);
 }
 
-Result<home::Item> version_for(const home::Item& item, const PlaybackRequest& asked) {
+std::optional<std::uint32_t> slow_speed(const media::SlowFilms* slow, const home::Item& film) {
+  return slow == nullptr ? std::nullopt : slow->speed_if_too_slow(film.id, steady_now());
+}
+
+Result<home::Item> version_for(const home::Item& item, const PlaybackRequest& asked,
+                               const media::SlowFilms* slow) {
   if (asked.version.is_zero()) {
-    return media::choose_version(item, asked.device, asked.choices);
+    std::int64_t slow_pixels = INT64_MAX;
+    for (const auto& each : item.versions) {
+      if (slow_speed(slow, each)) {
+        slow_pixels = std::min(slow_pixels, std::int64_t{each.width} * each.height);
+      }
+    }
+    return media::choose_version(item, asked.device, asked.choices, slow_pixels);
   }
   auto named = media::version_named(item, asked.version);
   if (named.id != asked.version) {
@@ -109,7 +121,13 @@ std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
     return fmt::format("{}/stream?format={}&{}", base, media::extension_of(item, rendition),
                        film_query(rendition));
   }
-  auto url = fmt::format("{}/master.m3u8?{}", base, film_query(rendition));
+  // On an SDR screen, Apple's player refuses a variant that is marked as HDR. Given the media
+  // playlist, it tone-maps by itself.
+  const bool hides_range = asked.is_for_receiver && !asked.lists_subtitles &&
+                           rendition.copies_video &&
+                           item.details.picture.transfer != home::Transfer::sdr;
+  auto url =
+      fmt::format("{}/{}.m3u8?{}", base, hides_range ? "index" : "master", film_query(rendition));
   if (asked.lists_subtitles) {
     const auto track = rendition.burnt_subtitle ? std::nullopt : plan.subtitles.track;
     url += track ? fmt::format("&subtitles=1&track={}", *track) : "&subtitles=1";
@@ -127,9 +145,9 @@ http::RouteHandler playback_route(const ApiContext& context) {
       return;
     }
     const auto usual = urls_for(context, exchange->request(), home.value());
-    const auto answer = [exchange, asked = request.value(), usual,
-                         login = context.login](const Result<home::Item>& shown) {
-      const auto item = shown ? version_for(shown.value(), asked) : shown;
+    const auto answer = [exchange, asked = request.value(), usual, login = context.login,
+                         slow = context.slow_films](const Result<home::Item>& shown) {
+      const auto item = shown ? version_for(shown.value(), asked, slow) : shown;
       const auto checked = item ? check_playback(item.value(), asked.choices) : item.error();
       if (!checked) {
         exchange->respond(http::problem_of(checked.error()));
@@ -138,6 +156,10 @@ http::RouteHandler playback_route(const ApiContext& context) {
       const bool is_signed = asked.is_for_receiver && !login.is_zero();
       auto json = plan_json(item.value(), asked,
                             is_signed ? for_receiver(usual, login, item.value().id) : usual);
+      if (const auto speed = slow_speed(slow, item.value());
+          speed && json["picture"]["action"] == "convert") {
+        json["conversionSpeedPercent"] = *speed;
+      }
       if (!shown.value().versions.empty()) {
         json["version"] = to_text(item.value().id);
       }

@@ -3,6 +3,7 @@
 #include "messages/base/address_range.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/home/lan/app_discovery.hpp"
 
 #include <algorithm>
 #include <array>
@@ -149,6 +150,12 @@ void LanFront::follow_interfaces() {
     dropped_.clear();
     follow_interfaces();
   });
+  if (!choice_.is_on()) {
+    discovery_.reset();
+  } else if (!discovery_) {
+    discovery_ = answer_app_discovery(
+        loop_, ports_.server_id, [this](const auto& peer) { return origin_for_neighbour(peer); });
+  }
   const bool is_wanted = choice_.is_on() || !ports_.setup_token().empty();
   if (std::exchange(was_wanted_, is_wanted) && !is_wanted) {
     return;  // The answer to the request that has ended it is still on its way.
@@ -224,6 +231,16 @@ std::string LanFront::best_origin() const {
   }
   const bool has_port = host.find(':') != std::string::npos && !host.ends_with(']');
   return has_port ? "http://" + host : fmt::format("http://{}:{}", host, port_);
+}
+
+std::string LanFront::origin_for_neighbour(const std::string& peer) const {
+  const auto address = AddressRange::parse(peer);
+  for (const auto& [interface, server] : listeners_) {
+    if (address && !interface.is_vpn && interface.subnet.contains(*address)) {
+      return choice_.host.empty() ? fmt::format("http://{}:{}", interface.address, port_) : origin_;
+    }
+  }
+  return {};
 }
 
 std::string LanFront::vpn_url() const {

@@ -27,6 +27,7 @@ class LanFront final {
     std::function<std::string()> setup_token;
     std::function<void()> url_changed;
     http::ServerObserver observer;
+    std::string server_id = {};  ///< By which Jellyfin apps know the home.
   };
 
   LanFront(http::EventLoop& loop, LanChoice choice, Ports ports);
@@ -64,6 +65,7 @@ class LanFront final {
   [[nodiscard]] std::vector<ServedAddress> look_up_interfaces();
   [[nodiscard]] Result<void> open(const ServedAddress& interface);
   [[nodiscard]] std::string best_origin() const;
+  [[nodiscard]] std::string origin_for_neighbour(const std::string& peer) const;
   [[nodiscard]] std::optional<http::Refusal> admit(const ServedAddress& at, http::Request& request,
                                                    const std::string& host) const;
 
@@ -80,6 +82,7 @@ class LanFront final {
   std::string problem_;
   bool was_wanted_ = false;
   std::shared_ptr<void> timer_;
+  std::shared_ptr<void> discovery_;
 };
 
 }  // namespace hearth::lan

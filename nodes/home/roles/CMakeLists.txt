@@ -12,6 +12,7 @@ hearth_layer(home_roles FOLDER nodes/home/roles
     home_runner.hpp home_screens.hpp sleep_inhibitor.hpp
   PUBLIC hearth::node_account hearth::node_process hearth::node_settings
     hearth::node_api hearth::node_renderer hearth::node_visit hearth::node_https hearth::node_setup
+    hearth::node_jellyfin
     hearth::node_lan hearth::node_backup hearth::node_screen
   PRIVATE
     hearth::node_storage hearth::storage_rocks hearth::node_dialler hearth::node_reach

@@ -2,6 +2,7 @@
 
 #include "actors/home/closing_page.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <string>
 #include <utility>
@@ -75,6 +76,17 @@ std::string log_alarm(const Error& why) {
   logs::error("account.alarm", forked,
               {{"error", std::string(name_of(why.code))}, {"detail", why.detail}});
   return forked;
+}
+
+HealthChecks ConversionHealth::checks() const {
+  HealthCheck check{"conversion"};
+  if (const auto speed = speed_if_too_slow({}, steady_now())) {
+    check.problems.push_back(
+        "this computer converted a film at only " + std::to_string(*speed) +
+        " % of the speed of playing: use a TV app that plays the file as it is, add a smaller "
+        "version of the film, or keep it on the device before you watch");
+  }
+  return {check};
 }
 
 void HomeHealth::take(const home::Reachability& state) {

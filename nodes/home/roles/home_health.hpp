@@ -3,6 +3,7 @@
 #include "actors/home/home_ports.hpp"
 #include "actors/home/reachability.hpp"
 #include "nodes/common/process/health_monitor.hpp"
+#include "nodes/home/media/slow_films.hpp"
 
 #include <mutex>
 #include <string>
@@ -13,6 +14,13 @@ namespace hearth::cli {
 void log_notice(const home::LibraryNotice& notice);
 /// Logs the alarm, and returns its message.
 [[nodiscard]] std::string log_alarm(const Error& why);
+
+/// ConversionHealth reports that the home cannot convert a film as fast as it plays.
+class ConversionHealth final : public HealthSource, public media::SlowFilms {
+ public:
+  [[nodiscard]] HealthChecks checks() const override;
+  void publish(Metrics& /*metrics*/) const override {}
+};
 
 /// HomeHealth reports whether anybody can reach a home, and if not, why and what to do.
 class HomeHealth final : public HealthSource {

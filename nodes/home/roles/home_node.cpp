@@ -14,6 +14,7 @@
 #include "nodes/home/backup/daily_backup.hpp"
 #include "nodes/home/backup/disk_guard.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/jellyfin/service.hpp"
 #include "nodes/home/lan/lan_routes.hpp"
 #include "nodes/home/local/local_source.hpp"
 #include "nodes/home/local/object_reader.hpp"
@@ -76,8 +77,10 @@ home::ScannerOptions scanner_options(const HomeOptions& options) {
   return scan;
 }
 
-home::StreamServerOptions stream_options(const HomeOptions& options) {
+home::StreamServerOptions stream_options(const HomeOptions& options,
+                                         std::shared_ptr<media::SlowFilms> slow_films) {
   home::StreamServerOptions streams;
+  streams.content.transcode.slow_films = std::move(slow_films);
   streams.content.cache_folder = options.node.data / "cache";
   streams.content.cache_bytes_max = options.cache_bytes;
   streams.content.transcode.ffmpeg = options.ffmpeg;
@@ -224,7 +227,8 @@ class HomeNode::Impl {
   }
 
   Result<void> start_library() {
-    streams_.emplace(stream_options(options_));
+    folder_health_.add(conversions_);
+    streams_.emplace(stream_options(options_, conversions_));
     direct_.emplace(*process_, [this](home::HomeExternal input) { input_.post(std::move(input)); });
     source_.emplace(
         loop_, streams_->content(),
@@ -289,7 +293,8 @@ class HomeNode::Impl {
         lan::LanFront::Ports{
             [this](const auto& exchange, const auto& whom) { api_->handle_lan(exchange, whom); },
             [this] { return observer_.setup_token ? observer_.setup_token() : ""; },
-            [this] { publish_url(); }, api.observer});
+            [this] { publish_url(); }, api.observer, jellyfin::server_id(process_->identity())});
+    api.handle_tv_app = jellyfin::make_handler(loop_, *source_, process_->identity(), api.observer);
     api.lan_url = [this] { return phones_->url(); };
     api.extend = [this, add_lan = LanServices::extension(lan_, options_.lan, process_->identity(),
                                                          "Hearth: " + options_.name)](
@@ -310,6 +315,7 @@ class HomeNode::Impl {
       return added;
     };
     api.remote_play = &for_logins_;
+    api.slow_films = conversions_.get();
     auto listening = gateway::ApiServer::listen(loop_, *source_, api);
     if (!listening && options_.http_may_move) {
       logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
@@ -322,7 +328,6 @@ class HomeNode::Impl {
     api_ = std::move(listening.value());
     address_.port = api_->port();
     address_.url = "http://" + to_text(seal::Endpoint{options_.http.host, address_.port});
-    address_.login_link = api_->login_url();
     // A full disk must not keep the home from playing. A command then says what is missing.
     static_cast<void>(save_api_address(options_.node.data, address_.url, address_.token));
     if (auto started = phones_->start(); !started) {
@@ -372,6 +377,7 @@ class HomeNode::Impl {
 
   Result<void> serve() {
     ServeHooks hooks;
+    address_.login_link = api_->login_url();
     address_.admin_port = process_->admin_port();
     if (!options_.is_behind_gateway) {
       hooks.url = address_.url;
@@ -447,7 +453,8 @@ class HomeNode::Impl {
 
   // Each of these may use those above it until it is destroyed.
   std::unique_ptr<NodeProcess> process_;
-  HealthMonitor folder_health_;  ///< Those checks of `process_` that concern its data folder.
+  std::shared_ptr<ConversionHealth> conversions_ = std::make_shared<ConversionHealth>();
+  HealthMonitor folder_health_;             ///< The checks that the owner's app shows.
   backup::DailyBackup* backups_ = nullptr;  ///< Owned by `process_`.
   ActorInput<home::HomeMachine> input_;
   std::optional<home::StreamServer> streams_;

@@ -1,0 +1,92 @@
+#pragma once
+
+#include "actors/access/credentials.hpp"
+#include "messages/seal/aes_block.hpp"
+#include "nodes/common/http/exchange.hpp"
+#include "nodes/home/api/credential_check.hpp"
+#include "nodes/home/jellyfin/parameters.hpp"
+#include "nodes/home/media/grant_source.hpp"
+
+#include <memory>
+
+namespace hearth::jellyfin {
+
+inline constexpr std::uint64_t ticks_per_ms = 10'000;
+
+/// What all requests to one home share.
+struct Server {
+  http::EventLoop& loop;
+  media::MediaSource& library;  ///< The owner's. Routes read items only through `App::source`.
+  NodeId home;
+  home::CredentialKey key;
+  std::string id = key.server_id();
+  gateway::CredentialCheck check{loop, library, true};
+};
+
+/// App is one app password with its library and its form of ids. It proves nothing: the home checks
+/// the grant with every question to `source`.
+class App {
+ public:
+  App(Server& server, const home::Grant& verified);
+
+  [[nodiscard]] std::string sealed(const ItemId& id) const {
+    return to_hex(encrypt_.apply(id.bytes));
+  }
+  [[nodiscard]] ItemId opened(const ItemId& sealed_id) const {
+    return {decrypt_.apply(sealed_id.bytes)};
+  }
+
+  const std::string& server_id;
+  const home::Grant grant;
+  media::GrantSource source;
+  /// The play session and the item that were last counted as played.
+  std::pair<std::string, ItemId> counted;
+
+ private:
+  seal::AesBlock encrypt_;
+  seal::AesBlock decrypt_;
+};
+
+/// Call is one request. The callbacks that wait for the home keep it alive. After a bad parameter,
+/// `ask` and `send` answer with 400, so a route reads its parameters first and need not check them.
+class Call final : public std::enable_shared_from_this<Call> {
+ public:
+  using OnPage = std::function<void(const home::ItemsPage&)>;
+  using OnItem = std::function<void(const home::Item&)>;
+
+  Call(Server& to, http::ExchangePtr asked)
+      : server(to), exchange(std::move(asked)), in(exchange->request()) {}
+
+  /// The ids in a parameter, as the app has sent them.
+  [[nodiscard]] std::vector<ItemId> sealed_ids(std::string_view name);
+  /// The same as the library's ids.
+  [[nodiscard]] std::vector<ItemId> ids(std::string_view name);
+  /// The first of those, or zero.
+  [[nodiscard]] ItemId id(std::string_view name);
+
+  /// Asks the home as `app`, and answers the request with any error. With `may_lack`, an unknown
+  /// item gives an empty page instead.
+  void ask(const home::LibraryQuestion& question, OnPage on_page, bool may_lack = false);
+  /// A former id gives its heir, under the heir's own id.
+  void show(const ItemId& item_id, OnItem on_item);
+
+  /// Answers with 400 and returns true if a parameter was bad.
+  [[nodiscard]] bool refuses_parameters() const;
+  void send(const Json& json) const;
+  /// An empty text gives 204.
+  void send_text(std::string json) const;
+  void fail(const Error& error) const;
+
+  Server& server;
+  const http::ExchangePtr exchange;
+  Parameters in;
+  std::shared_ptr<App> app;  ///< Null for an open route.
+  home::Item item;           ///< For a route that an id alone opens.
+  bool has_client_gone = false;
+};
+
+using CallPtr = std::shared_ptr<Call>;
+
+[[nodiscard]] std::string dumped(const Json& json);
+
+}  // namespace hearth::jellyfin

@@ -1,0 +1,234 @@
+// How an item is played, and the routes that its id alone opens.
+
+#include "nodes/home/api/media_routes.hpp"
+
+#include "messages/base/split.hpp"
+#include "messages/seal/random.hpp"
+#include "nodes/home/api/amended_exchange.hpp"
+#include "nodes/home/jellyfin/item_dto.hpp"
+#include "nodes/home/jellyfin/routes.hpp"
+#include "nodes/home/jellyfin/source_dto.hpp"
+#include "nodes/home/media/encoding.hpp"
+#include "nodes/home/media/hls_playlist.hpp"
+#include "nodes/home/media/hls_variants.hpp"
+#include "nodes/home/media/serve_archive.hpp"
+#include "nodes/home/media/serve_media.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace hearth::jellyfin {
+namespace {
+
+using home::RenditionFormat;
+
+bool is_playable(const home::Item& item) {
+  return item.kind == home::ItemKind::audio || item.kind == home::ItemKind::video;
+}
+
+media::PlaybackChoices read_choices(Parameters& in, const home::Item& file) {
+  const auto subtitle = in.number("SubtitleStreamIndex");
+  media::PlaybackChoices choices{
+      .sound = track_at(file, TrackKind::sound, in.number("AudioStreamIndex")),
+      .subtitle = track_at(file, TrackKind::subtitle, subtitle),
+      .wants_forced_only = subtitle == -1};
+  // After a failure, an app first turns off the one, and then the other as well.
+  if (in.flag("EnableDirectPlay") == false) {
+    const bool may_copy =
+        in.flag("EnableDirectStream") != false && in.flag("AllowVideoStreamCopy") != false;
+    choices.handling_min = may_copy ? media::Handling::remux : media::Handling::convert;
+  }
+  return choices;
+}
+
+void send_playback_info(const CallPtr& call) {
+  auto read = read_profile(member_of(call->in.body(), "DeviceProfile"));
+  if (!read) {
+    call->fail(read.error());
+    return;
+  }
+  auto& stated = read.value();
+  if (const auto bitrate = call->in.count("MaxStreamingBitrate"); bitrate != 0) {
+    stated.bitrate_max_kbps = media::capped((bitrate + 999) / 1000, stated.bitrate_max_kbps);
+  }
+  stated.channels_max = call->in.count("MaxAudioChannels");
+  const auto named = call->id("MediaSourceId");
+  call->show(named.is_zero() ? call->id("id") : named, [call, named, profile = std::move(stated)](
+                                                           const home::Item& item) {
+    if (!is_playable(item)) {
+      call->fail({ErrorCode::value_invalid, "only songs and films are played"});
+      return;
+    }
+    auto versions = versions_of(item, named.is_zero() ? version_for(profile, item) : item.id);
+    versions.resize(named.is_zero() ? versions.size() : 1);
+    auto sources = Json::array();
+    for (const auto& file : versions) {
+      sources.push_back(source_dto(*call->app, file, profile,
+                                   plan_for(profile, file, read_choices(call->in, file))));
+    }
+    call->send(
+        {{"MediaSources", sources}, {"PlaySessionId", to_text(seal::random_id<SessionId>())}});
+  });
+}
+
+/// The exchange of a stream, which keeps the app's source alive.
+http::ExchangePtr streaming(const Call& call) {
+  return std::make_shared<gateway::AmendedExchange>(
+      call.exchange, call.app, [](const http::Request& /*request*/, http::Response& response) {
+        response.fields.set("x-robots-tag", "noindex");
+      });
+}
+
+void serve(const Call& call, const ItemId& file, const home::Rendition& rendition,
+           http::Fields fields = {}) {
+  if (call.refuses_parameters()) {
+    return;
+  }
+  media::Fetch fetch{call.server.home, file, home::StreamPart::media, {}};
+  fetch.rendition = rendition;
+  media::serve_media(call.server.loop, call.app->source, std::move(fetch), streaming(call),
+                     {.fields = std::move(fields),
+                      .item = file == call.item.id ? std::optional(call.item) : std::nullopt});
+}
+
+void send_picture(const CallPtr& call) {
+  const auto picture = picture_of(call->item, call->in.text("type"));
+  if (picture.is_zero() || call->in.count("index") != 0) {
+    call->fail({ErrorCode::not_found, "the item has no such picture"});
+    return;
+  }
+  const auto largest = [&in = call->in](const std::string& side) -> std::uint64_t {
+    return std::max({in.count(side), in.count("max" + side), in.count("fill" + side)});
+  };
+  // Every app asks for sizes of its own. A few square bounds keep the cache of thumbnails useful.
+  const bool is_poster = picture == call->item.context.film.poster;
+  const auto wanted = is_poster ? std::max(largest("Width") * 3 / 2, largest("Height"))
+                                : std::max(largest("Width"), largest("Height") * 16 / 9);
+  std::uint32_t side = 1920;
+  for (const auto smaller : {1280U, 640U, 320U}) {
+    side = wanted != 0 && wanted <= smaller ? smaller : side;
+  }
+  http::Fields fields;
+  fields.add("cache-control", "private, max-age=3600");
+  serve(*call, picture, {RenditionFormat::jpeg, side, side}, std::move(fields));
+}
+
+void send_original(const CallPtr& call) {
+  serve(*call, call->item.id, {});
+}
+
+void send_download(const CallPtr& call) {
+  http::Fields fields;
+  fields.add("content-disposition", media::attachment_field(call->item.context.file_name));
+  serve(*call, call->item.id, {}, std::move(fields));
+}
+
+/// `container` lists what the app plays, as in "mp3,flac,m4a|aac".
+void send_song(const CallPtr& call) {
+  auto& in = call->in;
+  if (in.flag("static") == true || call->item.kind != home::ItemKind::audio) {
+    send_original(call);
+    return;
+  }
+  DeviceProfile profile{.bitrate_max_kbps =
+                            in.count("maxStreamingBitrate", in.count("audioBitRate")) / 1000};
+  for (const auto& entry : split_at_any(in.text("container"), ",")) {
+    if (const auto names = words_of(entry); !names.empty()) {
+      profile.files.push_back({"audio", {names.front()}, {}, {names.begin() + 1, names.end()}});
+    }
+  }
+  serve(*call, call->item.id, plan_for(profile, call->item, {}).rendition);
+}
+
+/// JellyCon ignores `TranscodingUrl`, and puts its limits into a URL of its own.
+void send_master_playlist(const CallPtr& call) {
+  auto& in = call->in;
+  const auto& film = call->item;
+  auto choices = read_choices(in, film);
+  choices.handling_min = std::max(choices.handling_min, media::Handling::remux);
+  const auto limit = [&in](const char* name, std::uint32_t least) {
+    return in.count(name) == 0 ? 0 : std::max(in.count(name), least);
+  };
+  choices.bitrate_max_kbps = limit("VideoBitrate", 100'000) / 1000;
+  const media::DeviceAbilities player{
+      .formats = {{home::ItemKind::video, {}, {"hls"}, {"h264"}, {"aac"}}},
+      .channels_max = in.count("TranscodingMaxAudioChannels"),
+      .width_max = limit("MaxWidth", 16),
+      .height_max = limit("MaxHeight", 16),
+      .film_target = RenditionFormat::hls_segment};
+  if (film.kind != home::ItemKind::video) {
+    in.reject("only a film has this playlist");
+  }
+  if (!call->refuses_parameters()) {
+    const auto rendition = media::plan_playback(film, player, choices).rendition;
+    call->exchange->respond(media::hls_response(fmt::format(
+        "#EXTM3U\n#EXT-X-STREAM-INF:{}\n{}\n", media::variant_attributes(film, rendition),
+        stream_url(*call->app, film, rendition))));
+  }
+}
+
+/// The URLs that this API makes itself name their renditions as Hearth's own API does.
+void send_rendition(const CallPtr& call) {
+  static const Words files{"index.m3u8", "segment.ts", "segment.m4s", "header.mp4", "stream"};
+  const auto file = call->in.text("file");
+  if (!has_word(files, file)) {
+    call->fail({ErrorCode::not_found, "there is no such rendition"});
+    return;
+  }
+  gateway::serve_media_request(call->server.loop, call->app->source,
+                               {{}, {call->server.home, call->item.id}, file}, streaming(*call));
+}
+
+void send_subtitles(const CallPtr& call) {
+  auto& in = call->in;
+  const auto track = track_at(call->item, TrackKind::subtitle, in.number("index"));
+  const auto format = in.text("format");
+  const bool is_srt = format == "srt" || format == "subrip";
+  if (!track || *track >= call->item.details.subtitles.size() || (!is_srt && format != "vtt")) {
+    call->fail({ErrorCode::not_found, "the film has no such subtitles as SRT or WebVTT"});
+    return;
+  }
+  const auto ticks = std::max<std::int64_t>(in.number("ticks").value_or(0), 0);
+  serve(*call, call->item.id,
+        {.format = is_srt ? RenditionFormat::srt : RenditionFormat::webvtt,
+         .subtitle = *track,
+         .start_ms = static_cast<std::uint64_t>(ticks) / ticks_per_ms});
+}
+
+/// A route for songs and films. The id of an album or a series must not open what is in it.
+Route for_file(std::string_view pattern, void (*send)(const CallPtr&)) {
+  const auto run = [send](const CallPtr& call) {
+    if (is_playable(call->item)) {
+      send(call);
+    } else {
+      call->fail({ErrorCode::item_unknown, ""});
+    }
+  };
+  return {pattern, run, Needs::item_id};
+}
+
+}  // namespace
+
+Routes media_routes() {
+  return {
+      {"GET Items/{id}/PlaybackInfo", send_playback_info},
+      {"POST Items/{id}/PlaybackInfo", send_playback_info},
+      {"GET Items/{id}/Images/{type}", send_picture, Needs::item_id},
+      {"GET Items/{id}/Images/{type}/{index}", send_picture, Needs::item_id},
+      for_file("GET Items/{id}/File", send_original),
+      for_file("GET Items/{id}/Download", send_download),
+      for_file("GET Videos/{id}/stream", send_original),
+      for_file("GET Videos/{id}/stream.{container}", send_original),
+      for_file("GET Videos/{id}/master.m3u8", send_master_playlist),
+      for_file("GET Videos/{id}/Rendition/{file}", send_rendition),
+      for_file("GET Videos/{id}/{mediaSourceId}/Subtitles/{index}/Stream.{format}", send_subtitles),
+      for_file("GET Videos/{id}/{mediaSourceId}/Subtitles/{index}/{ticks}/Stream.{format}",
+               send_subtitles),
+      for_file("GET Audio/{id}/stream", send_song),
+      for_file("GET Audio/{id}/stream.{container}", send_song),
+      for_file("GET Audio/{id}/universal", send_song),
+      for_file("GET Audio/{id}/Rendition/{file}", send_rendition),
+  };
+}
+
+}  // namespace hearth::jellyfin

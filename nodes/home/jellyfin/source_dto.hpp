@@ -1,0 +1,26 @@
+#pragma once
+// A file with its tracks, as Jellyfin's MediaSourceInfo.
+
+#include "nodes/home/jellyfin/call.hpp"
+#include "nodes/home/jellyfin/device_profile.hpp"
+
+namespace hearth::jellyfin {
+
+enum class TrackKind : std::uint8_t { picture, sound, subtitle };
+
+/// Turns Jellyfin's stream index, which counts all kinds together, into the index that
+/// `media::PlaybackChoices` takes. Returns nothing if that stream is not of this kind.
+[[nodiscard]] std::optional<std::uint32_t> track_at(const home::Item& file, TrackKind kind,
+                                                    std::optional<std::int64_t> stream_index);
+
+/// Each version as an item by itself, beginning with `first`.
+[[nodiscard]] std::vector<home::Item> versions_of(const home::Item& item, const ItemId& first);
+
+[[nodiscard]] Json source_dto(const App& app, const home::Item& file, const DeviceProfile& profile,
+                              const media::PlaybackPlan& plan);
+
+/// The URL of a converted or remuxed file, from the server's root.
+[[nodiscard]] std::string stream_url(const App& app, const home::Item& file,
+                                     const home::Rendition& rendition);
+
+}  // namespace hearth::jellyfin

@@ -1,0 +1,264 @@
+// Signing in, and what apps ask about the server and the user.
+
+#include "messages/base/limits.hpp"
+#include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
+#include "messages/directory/pairing_code.hpp"
+#include "nodes/common/http/text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/jellyfin/item_dto.hpp"
+#include "nodes/home/jellyfin/routes.hpp"
+
+namespace hearth::jellyfin {
+namespace {
+
+using home::AccessAction;
+using home::GrantKind;
+using Grants = std::vector<home::Grant>;
+
+/// Apps refuse a server whose version is a year or two behind theirs.
+constexpr const char* stated_version = "12.3.0";
+
+// The Kotlin SDK rejects a whole answer that lacks one of these members.
+constexpr const char* user_constants = R"({
+  "HasPassword": true, "HasConfiguredPassword": true, "HasConfiguredEasyPassword": false,
+  "Configuration": {
+    "PlayDefaultAudioTrack": true, "DisplayMissingEpisodes": false, "GroupedFolders": [],
+    "SubtitleMode": "Default", "DisplayCollectionsView": false, "EnableLocalPassword": false,
+    "OrderedViews": [], "LatestItemsExcludes": [], "MyMediaExcludes": [],
+    "HidePlayedInLatest": false, "RememberAudioSelections": true, "SubtitleLanguagePreference": "",
+    "RememberSubtitleSelections": true, "EnableNextEpisodeAutoPlay": true},
+  "Policy": {
+    "IsAdministrator": false, "IsHidden": true, "IsDisabled": false, "SyncPlayAccess": "None",
+    "EnableCollectionManagement": false, "EnableSubtitleManagement": false,
+    "EnableLyricManagement": false, "EnableUserPreferenceAccess": false,
+    "EnableRemoteControlOfOtherUsers": false, "EnableSharedDeviceControl": false,
+    "EnableRemoteAccess": true, "EnableLiveTvManagement": false, "EnableLiveTvAccess": false,
+    "EnableMediaPlayback": true, "EnableAudioPlaybackTranscoding": true,
+    "EnableVideoPlaybackTranscoding": true, "EnablePlaybackRemuxing": true,
+    "ForceRemoteSourceTranscoding": false, "EnableContentDeletion": false,
+    "EnableContentDownloading": true, "EnableSyncTranscoding": false,
+    "EnableMediaConversion": false, "EnableAllDevices": true, "EnableAllChannels": false,
+    "EnableAllFolders": true, "InvalidLoginAttemptCount": 0, "LoginAttemptsBeforeLockout": -1,
+    "MaxActiveSessions": 0, "EnablePublicSharing": false, "RemoteClientBitrateLimit": 0,
+    "AuthenticationProviderId": "Hearth", "PasswordResetProviderId": "Hearth"}})";
+
+constexpr const char* system_constants = R"({
+  "HasPendingRestart": false, "IsShuttingDown": false, "SupportsLibraryMonitor": false,
+  "WebSocketPortNumber": 0, "CanSelfRestart": false, "CanLaunchWebBrowser": false,
+  "HasUpdateAvailable": false})";
+
+constexpr const char* display_preferences = R"({
+  "Id": "usersettings", "Client": "emby", "SortBy": "SortName", "SortOrder": "Ascending",
+  "RememberIndexing": false, "RememberSorting": false, "PrimaryImageHeight": 250,
+  "PrimaryImageWidth": 250, "CustomPrefs": {}, "ScrollDirection": "Horizontal",
+  "ShowBackdrop": true, "ShowSidebar": false})";
+
+Handler always(const char* json) {
+  return [json](const CallPtr& call) { call->send_text(json); };
+}
+
+/// Anybody may ask, so it names neither the home nor its owner. Apps insist on the product's name.
+Json public_info(const Call& call) {
+  return {{"Id", call.server.id},
+          {"ServerName", "Hearth"},
+          {"ProductName", "Jellyfin Server"},
+          {"Version", stated_version},
+          {"OperatingSystem", ""},
+          {"LocalAddress", gateway::origin_of(call.exchange->request())},
+          {"StartupWizardCompleted", true}};
+}
+
+void send_system_info(const CallPtr& call) {
+  auto info = public_info(*call);
+  info.update(Json::parse(system_constants));
+  call->send(info);
+}
+
+void send_endpoint(const CallPtr& call) {
+  const auto& request = call->exchange->request();
+  call->send({{"IsLocal", false}, {"IsInNetwork", request.is_lan && !request.is_vpn}});
+}
+
+Json user_dto(const Server& server, const home::Grant& grant) {
+  auto user = Json::parse(user_constants);
+  user["Id"] = to_text(grant.id);
+  user["ServerId"] = server.id;
+  user["Name"] = grant.person.empty() ? grant.name : grant.person;
+  return user;
+}
+
+void send_user(const CallPtr& call) {
+  call->send(user_dto(call->server, call->app->grant));
+}
+
+void ask_for_stranger(const CallPtr& call, std::optional<home::ManageAccess> question,
+                      const std::function<void(const Grants&)>& then) {
+  if (call->refuses_parameters()) {
+    return;
+  }
+  const auto go_on = [call, then](const Result<gateway::Verified>& verified) {
+    if (verified) {
+      then(verified.value().shown.grants);
+    } else {
+      call->fail(verified.error());
+    }
+  };
+  call->server.check.ask(std::move(question), call->exchange->request(), go_on);
+}
+
+void sign_in(const CallPtr& call, std::optional<home::ManageAccess> question) {
+  ask_for_stranger(call, std::move(question), [call](const Grants& grants) {
+    if (grants.empty()) {
+      call->fail({ErrorCode::login_needed, ""});
+      return;
+    }
+    call->exchange->mark_authenticated();
+    call->send({{"User", user_dto(call->server, grants.front())},
+                {"AccessToken", call->server.key.app_token(grants.front())},
+                {"ServerId", call->server.id}});
+  });
+}
+
+void sign_in_by_name(const CallPtr& call) {
+  // A TV's keyboard likes to add a capital or a space.
+  const auto typed = [&call](const char* name) {
+    return ascii_lower(http::trimmed(call->in.text(name).substr(0, limits::password_bytes_max)));
+  };
+  sign_in(call, home::ManageAccess{.action = AccessAction::verify,
+                                   .grant_kind = GrantKind::app_password,
+                                   .name = typed("Username"),
+                                   .secret = typed("Pw")});
+}
+
+/// Every answer repeats the code, so Quick Connect's secret is the code and the request's token.
+std::optional<home::ManageAccess> question_about_request(const Call& call) {
+  return home::question_for(GrantKind::request,
+                            call.in.text("Secret").erase(0, limits::pairing_code_size));
+}
+
+void send_request_state(Call& call, const std::string& secret, bool is_approved) {
+  call.send({{"Authenticated", is_approved},
+             {"Secret", secret},
+             {"Code", secret.substr(0, limits::pairing_code_size)},
+             {"DeviceId", call.in.client("deviceid")},
+             {"DeviceName", call.in.client("device")},
+             {"AppName", call.in.client("client")},
+             {"AppVersion", call.in.client("version")},
+             {"DateAdded", date_text(wall_now().time_since_epoch().count())}});
+}
+
+void request_code(const CallPtr& call) {
+  const auto& device = call->in.client("device");
+  const home::ManageAccess question{.action = AccessAction::request,
+                                    .grant_kind = GrantKind::app_password,
+                                    .name = check_new_name(device) ? device : "TV",
+                                    .code = directory::draw_pairing_code()};
+  ask_for_stranger(call, question, [call, code = question.code](const Grants& grants) {
+    send_request_state(*call, code + home::token_of(grants.at(0)), false);
+  });
+}
+
+void poll_code(const CallPtr& call) {
+  ask_for_stranger(call, question_about_request(*call), [call](const Grants& grants) {
+    send_request_state(*call, call->in.text("Secret"), !grants.empty());
+  });
+}
+
+void sign_in_by_code(const CallPtr& call) {
+  auto question = question_about_request(*call);
+  if (question) {
+    question->action = AccessAction::collect;
+    question->grant_kind = GrantKind::app_password;
+  }
+  sign_in(call, std::move(question));
+}
+
+void sign_out(const CallPtr& call) {
+  const home::ManageAccess question{.action = AccessAction::revoke,
+                                    .grant_kind = GrantKind::app_password,
+                                    .grant = call->app->grant.id};
+  call->app->source.manage(call->server.home, question,
+                           [call](const Result<home::AccessShown>& revoked) {
+                             if (revoked) {
+                               call->send_text("");
+                             } else {
+                               call->fail(revoked.error());
+                             }
+                           });
+}
+
+/// Writes a piece at a time, so that a client that does not read holds little memory.
+void write_zeros(const CallPtr& call, std::size_t bytes) {
+  const auto piece = std::min<std::size_t>(bytes, 65'536);
+  if (piece != 0) {
+    call->exchange->write(Bytes(piece), [call, rest = bytes - piece] { write_zeros(call, rest); });
+  }
+}
+
+/// Swiftfin times this download before it plays, and fails without it.
+void send_bitrate_test(const CallPtr& call) {
+  const auto bytes = call->in.count("size", 102'400);
+  if (bytes == 0 || bytes > 100'000'000) {
+    call->in.reject("size must be from 1 to 100,000,000");
+  }
+  if (!call->refuses_parameters()) {
+    http::Response head;
+    head.fields.add("content-type", "application/octet-stream");
+    head.fields.add("cache-control", "no-store");
+    call->exchange->begin(std::move(head), bytes);
+    write_zeros(call, call->exchange->request().method == "HEAD" ? 0 : bytes);
+  }
+}
+
+}  // namespace
+
+Routes system_routes() {
+  const auto no_items = always(R"({"Items":[],"TotalRecordCount":0,"StartIndex":0})");
+  return {
+      {"GET System/Info/Public", [](const CallPtr& call) { call->send(public_info(*call)); },
+       Needs::nothing},
+      {"GET System/Ping", always(R"("Jellyfin Server")"), Needs::nothing},
+      {"POST System/Ping", always(R"("Jellyfin Server")"), Needs::nothing},
+      {"GET Branding/Configuration", always(R"({"SplashscreenEnabled":false})"), Needs::nothing},
+      {"GET Users/Public", always("[]"), Needs::nothing},
+      {"GET QuickConnect/Enabled", always("true"), Needs::nothing},
+      {"POST QuickConnect/Initiate", request_code, Needs::nothing},
+      {"GET QuickConnect/Initiate", request_code, Needs::nothing},
+      {"GET QuickConnect/Connect", poll_code, Needs::nothing},
+      {"POST Users/AuthenticateWithQuickConnect", sign_in_by_code, Needs::nothing},
+      {"POST Users/AuthenticateByName", sign_in_by_name, Needs::nothing},
+      {"POST Sessions/Logout", sign_out},
+      {"GET Users/Me", send_user},
+      {"GET Users/{id}", send_user},
+      {"GET System/Info", send_system_info},
+      {"GET System/Endpoint", send_endpoint},
+      {"GET Playback/BitrateTest", send_bitrate_test},
+      // Hearth has none of what follows, but apps show an error or stop if they get a 404.
+      {"GET System/Configuration/Encoding", always(R"({"EnableFallbackFont":false})")},
+      {"GET DisplayPreferences/{name}", always(display_preferences)},
+      {"POST DisplayPreferences/{name}", always("")},
+      {"POST Sessions/Capabilities", always("")},
+      {"POST Sessions/Capabilities/Full", always("")},
+      {"POST Sessions/Playing/Ping", always("")},
+      {"DELETE Videos/ActiveEncodings", always("")},
+      {"GET Sessions", always("[]")},
+      {"GET Localization/Cultures", always("[]")},
+      {"GET Movies/Recommendations", always("[]")},
+      {"GET Items/{id}/LocalTrailers", always("[]")},
+      {"GET Items/{id}/Intros", no_items},
+      {"GET Items/{id}/Similar", no_items},
+      {"GET Artists/{id}/Similar", no_items},
+      {"GET Items/Suggestions", no_items},
+      {"GET Shows/Upcoming", no_items},
+      {"GET Persons", no_items},
+      {"GET Studios", no_items},
+      {"GET LiveTv/Channels", no_items},
+      {"GET LiveTv/Recordings", no_items},
+      {"GET LiveTv/Programs", no_items},
+      {"GET LiveTv/Programs/Recommended", no_items},
+  };
+}
+
+}  // namespace hearth::jellyfin
