@@ -77,7 +77,7 @@ export function LinkDetails({ link }: { link: Link }) {
   );
 }
 
-const lifetimes: [string, string][] = [
+export const lifetimes: [string, string][] = [
   ["7", t("After a week")],
   ["1", t("After a day")],
   ["30", t("After 30 days")],

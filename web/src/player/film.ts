@@ -225,7 +225,7 @@ export class Film {
       this.source = routed(this.intactUrl);
       this.loadedAt = this.position;
       this.starvedSeconds = 0;
-      if (library) this.attach(library.default, plan);
+      if (library) this.attach(library.default);
       else video.src = this.source;
       if (library && this.startsLate) this.startAfterFirstPicture(library.default);
       else this.start();
@@ -276,7 +276,7 @@ export class Film {
     });
   }
 
-  private attach(Library: typeof Hls, plan: PlaybackPlan): void {
+  private attach(Library: typeof Hls): void {
     // Converting a segment can take a slow home longer than hls.js waits by default. Its own
     // retries are kept short, because they neither tell the person nor renew a URL.
     const retry = { maxNumRetry: 1, retryDelayMs: 500, maxRetryDelayMs: 500 };
@@ -290,13 +290,10 @@ export class Film {
       progressive: isChromium,
       backBufferLength: 60,
       maxMaxBufferLength: 60,
-      preserveManualLevelOnError: true,
       fragLoadPolicy: { default: { ...patience, timeoutRetry: retry, errorRetry: retry } },
     }));
     hls.on(Library.Events.MANIFEST_PARSED, (_, { levels }) => {
       hls.startLevel = levels.length - 1;
-      // One slow segment must not make the home encode a picture that it can copy.
-      if (plan.picture?.action !== "convert") hls.loadLevel = levels.length - 1;
     });
     // hls.js takes a later chunk of the first segment for a late start, and marks that segment as
     // a gap. A film without another segment would then never end.
@@ -331,9 +328,21 @@ export class Film {
     if (this.source.startsWith("blob:")) return;
     const isStarved = !video.paused && video.readyState < 3 && this.tries === 0;
     this.starvedSeconds = Math.max(0, this.starvedSeconds + (isStarved ? 1 : -0.1));
-    if (this.starvedSeconds < starvedSecondsMax || this.choices.peek().quality !== "auto") return;
+    if (this.starvedSeconds < starvedSecondsMax) return;
     this.starvedSeconds = 0;
-    void this.fitToLine();
+    void this.fitToHome();
+    if (this.choices.peek().quality === "auto") void this.fitToLine();
+  }
+
+  /** A new plan has a smaller version if the home converts too slowly, or else says so. */
+  private async fitToHome(): Promise<void> {
+    const { round } = this;
+    const { plan } = this.status.peek();
+    if (plan?.picture?.action !== "convert") return;
+    const { version, conversionSpeedPercent } = await this.fetchPlan().catch(() => plan);
+    if (round !== this.round || plan !== this.status.peek().plan) return;
+    if (version !== plan.version) this.play();
+    else this.status.value = { ...this.status.peek(), plan: { ...plan, conversionSpeedPercent } };
   }
 
   /** The sample shares the line with the film, so the quality that fits it has room to spare. */

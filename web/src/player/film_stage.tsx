@@ -50,9 +50,15 @@ export function Trouble({ film }: { film: Film }) {
   const { plan, delay, error } = film.status.value;
   if (error) return <Failure error={error} retry={() => film.play()} />;
   if (delay) return <Loading text={`${delay.message} ${t("Trying again …")}`} />;
-  return plan?.warning ? (
+  const warning =
+    plan?.conversionSpeedPercent === undefined
+      ? plan?.warning && homeWords(plan.warning)
+      : t(
+          "The home's computer converts this film more slowly than it plays. Try a lower quality or another version, keep the film on this device first, or use a TV app that plays the file as it is.",
+        );
+  return warning ? (
     <p class="film-warning" role="status">
-      {homeWords(plan.warning)}
+      {warning}
     </p>
   ) : null;
 }

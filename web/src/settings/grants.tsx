@@ -3,15 +3,15 @@
 import { mdiQrcode } from "@mdi/js";
 import { get, send } from "../requests/client";
 import { ancestorsOf, fetchItem, homePath } from "../requests/library";
-import type { AppPassword, AppPasswords, Link, Links } from "../api/types";
+import type { AppPassword, AppPasswords, Link, Links, Login } from "../api/types";
 import { facts, madeUp, when } from "../text/format";
 import { lanOnlyNote, personNote, reachOf } from "../text/reach";
 import { useLoad } from "../ui/use_load";
-import { LinkDetails } from "../items/dialogs";
+import { lifetimes, LinkDetails } from "../items/dialogs";
 import { tell } from "../state/notices";
 import { checkedLinks, doubtsOf } from "../state/preferences";
 import { homeId, hrefOf, isAtLanAddress, signedIn } from "../state/session";
-import { Button, Field, Form } from "../ui/controls";
+import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Copyable } from "../ui/secret";
@@ -167,15 +167,9 @@ function showPassword(created: AppPassword): void {
   ));
 }
 
-export function AppsPage() {
+function useAppPasswords() {
   const path = `${homePath(homeId.value)}/app-passwords`;
   const passwords = useLoad(() => get<AppPasswords>(path));
-  const { person, field } = useForWhom();
-  const create = async (name: string, form: HTMLFormElement) => {
-    showPassword(await send<AppPassword>("POST", path, { name, person }));
-    form.reset();
-    passwords.reload();
-  };
   const entry = ({ id, name, user, createdAt, ...rest }: AppPassword) => (
     <Entry
       key={id}
@@ -185,6 +179,7 @@ export function AppsPage() {
         lanOnlyNote(rest),
         t("User {user}", { user }),
         t("since {time}", { time: when(createdAt) }),
+        rest.expiresAt && t("Until {time}", { time: when(rest.expiresAt) }),
       )}
     >
       <RevokeButton
@@ -195,6 +190,31 @@ export function AppsPage() {
       />
     </Entry>
   );
+  const list = (
+    <Panel title={t("App passwords")}>
+      <Loaded of={passwords}>
+        {({ appPasswords }) =>
+          appPasswords.length ? (
+            <ul class="entries">{appPasswords.map(entry)}</ul>
+          ) : (
+            <p>{t("There are none.")}</p>
+          )
+        }
+      </Loaded>
+    </Panel>
+  );
+  const address = passwords.value?.publicUrl ?? passwords.value?.lanUrl;
+  return { path, list, address, reload: passwords.reload };
+}
+
+export function AppsPage() {
+  const { path, list, reload } = useAppPasswords();
+  const { person, field } = useForWhom();
+  const create = async (name: string, form: HTMLFormElement) => {
+    showPassword(await send<AppPassword>("POST", path, { name, person }));
+    form.reset();
+    reload();
+  };
   return (
     <>
       <Panel title={t("Connect an app")}>
@@ -208,17 +228,41 @@ export function AppsPage() {
           <Field label={t("Name of the app or phone")} name="name" required maxLength={64} />
         </Form>
       </Panel>
-      <Panel title={t("App passwords")}>
-        <Loaded of={passwords}>
-          {({ appPasswords }) =>
-            appPasswords.length ? (
-              <ul class="entries">{appPasswords.map(entry)}</ul>
-            ) : (
-              <p>{t("There are none.")}</p>
-            )
-          }
-        </Loaded>
+      {list}
+    </>
+  );
+}
+
+export function TvAppsPage() {
+  const { list, reload, address } = useAppPasswords();
+  const { person, field } = useForWhom();
+  const approve = async (code: string, days: string, form: HTMLFormElement) => {
+    const expiresInS = days ? Number(days) * 86_400 : undefined;
+    const path = `${homePath(homeId.value)}/logins/approve`;
+    const { name } = await send<Login>("POST", path, { code, person, expiresInS });
+    form.reset();
+    tell(t("{name} is signed in.", { name }));
+    reload();
+  };
+  return (
+    <>
+      <Panel title={t("Sign in a TV app")}>
+        <p>
+          {t(
+            "Open the Jellyfin app on the TV, choose this home as its server, and choose Quick Connect. Approve only a code on a screen that you see.",
+          )}
+        </p>
+        {address && <Copyable what="server" text={address} />}
+        {field}
+        <Form
+          submit={t("Approve")}
+          onSubmit={(read, form) => approve(read("code"), read("days"), form)}
+        >
+          <Field label={t("Code on the TV")} name="code" required {...verbatim} />
+          <Select label={t("Expires")} name="days" options={lifetimes} />
+        </Form>
       </Panel>
+      {list}
     </>
   );
 }

@@ -4,6 +4,7 @@ import {
   mdiAccountCircle,
   mdiAccountGroup,
   mdiApps,
+  mdiRemoteTv,
   mdiBackupRestore,
   mdiCellphone,
   mdiDlna,
@@ -39,7 +40,7 @@ import { BackupsPage } from "./backups";
 import { ConnectionPage } from "./connection";
 import { DataPage } from "./data";
 import { DlnaPage } from "./dlna";
-import { AppsPage, LinksPage } from "./grants";
+import { AppsPage, LinksPage, TvAppsPage } from "./grants";
 import { HealthPage } from "./health";
 import { HelpPage } from "./help";
 import { LibraryPage } from "./library";
@@ -86,6 +87,15 @@ const groups: Record<string, SettingsPage[]> = {
       icon: mdiLanConnect,
       needsHome: true,
       Page: ConnectionPage,
+    },
+    {
+      name: "tv-apps",
+      title: t("TV apps"),
+      about: t("Jellyfin apps on Roku, Google TV, Fire TV and Apple TV"),
+      icon: mdiRemoteTv,
+      needs: ["logins"],
+      needsHome: true,
+      Page: TvAppsPage,
     },
     {
       name: "apps",
