@@ -114,6 +114,8 @@ hearth_fuzz(subsonic LIMIT_KIB 512
   SOURCES fuzz_subsonic.cpp SEEDS fuzz/corpus/subsonic LINKS hearth::node_subsonic)
 target_include_directories(subsonic_fuzz PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_subsonic_internal")
+hearth_fuzz(jellyfin LIMIT_KIB 512
+  SOURCES fuzz_jellyfin.cpp SEEDS fuzz/corpus/jellyfin LINKS hearth::node_jellyfin)
 hearth_fuzz(public_site
   SOURCES fuzz_public_site.cpp SEEDS fuzz/corpus/public_site LINKS hearth::node_https)
 hearth_fuzz(personal_file LIMIT_KIB 512

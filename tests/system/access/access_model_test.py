@@ -28,12 +28,14 @@ class AccessModelTest(unittest.TestCase):
     maxDiff = None
 
     def test_nobody_gets_more_than_they_were_given_and_nothing_is_lost_unreported(self):
-        self.run_seeds(Household, sweep(1, 4), STEPS)
+        # Chance seldom brings apps, so each story ends with some whose person loses folders.
+        ending = ("limit", "app_password", "limit", "move", "remove_person")
+        self.run_seeds(Household, sweep(1, 4), STEPS, ending)
 
     def test_every_work_that_has_a_file_has_its_history_and_nobody_gets_more(self):
         self.run_seeds(ManagedHousehold, sweep(2, 4), STEPS + 3)  # Three steps set the scene.
 
-    def run_seeds(self, household, count, steps):
+    def run_seeds(self, household, count, steps, ending=()):
         first = int(os.environ.get("HEARTH_SEED", "1"))
         for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", count))):
             with (
@@ -43,8 +45,8 @@ class AccessModelTest(unittest.TestCase):
             ):
                 self.chance, self.browsed, story = random.Random(seed), {}, []
                 try:
-                    for _ in range(steps):
-                        story.append(self.home.step())
+                    for name in ("step",) * steps + ending:
+                        story.append(getattr(self.home, name)() or f"no {name}")
                         self.check()
                 except Exception as failure:
                     failure.add_note("\n".join(["After:", *story]))

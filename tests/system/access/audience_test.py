@@ -24,6 +24,10 @@ REFUSALS = re.compile(rb'"status":(401|405)|nothing at this path|This link is in
 # They take no body that could be spoiled, and would end the walk.
 FINAL = {("POST", "/api/v1/devices/revoke-others"), ("POST", "/api/v1/setup/finish")}
 
+JELLYFIN = pathlib.Path(__file__).parents[3] / "nodes/home/jellyfin"
+JELLYFIN_OPEN = re.compile(r"System/(Info/Public|Ping)|Branding/|Users/Public|QuickConnect/[EI]")
+JELLYFIN_BY_ID = re.compile(r"Audio/|Videos/\{id\}/(?!Add)|Items/\{id\}/(Images/|File|Download)")
+
 # `kind` holds at `addresses`. Elsewhere the user is a stranger.
 User = collections.namedtuple("User", "secret kind addresses sees_all",
                               defaults=("anybody", (), False))
@@ -114,6 +118,11 @@ class AudienceTest(unittest.TestCase):
         return knocked["secret"], json.loads(answer[2]).get("token")
 
     @classmethod
+    def tv_token(cls, password):
+        answer = cls.send("public", "", "POST", "/Users/AuthenticateByName", {"Pw": password})
+        return json.loads(answer[2])["AccessToken"]
+
+    @classmethod
     def others(cls, login):
         tv_secret, tv_token = cls.screen(name="Sofa", household=True, person="Ben")
         signed = cls.call("POST", f"~/items/{cls.private}/playback",
@@ -127,6 +136,7 @@ class AudienceTest(unittest.TestCase):
         assert tv_token and b'"ok"' in cls.send("lan", "", "GET", ping)[2]
         return {"a link's guest": User(last_part(link), "link", list(cls.ports)),
                 "an app password": User(password),
+                "a TV app": User(cls.tv_token(password)),
                 "an invitation": User(last_part(cls.call("POST", "~/logins/invitations")["url"])),
                 "a temporary screen": User(cls.screen()[0]),
                 "the household's TV": User(tv_token), "the page of that TV": User(tv_secret),
@@ -142,6 +152,7 @@ class AudienceTest(unittest.TestCase):
             names = ("__Host-hearth", f"hearth-lan-{cls.ports[address]}")
             headers["Cookie"] = "; ".join(f"{name}={secret}" for name in names)
             headers["Authorization"] = f"Bearer {secret}"
+            headers["X-Emby-Token"] = secret
         connection = http.client.HTTPConnection("127.0.0.1", cls.ports[address], timeout=PATIENCE)
         try:
             connection.request(method, path, None if body is None else json.dumps(body), headers)
@@ -195,6 +206,57 @@ class AudienceTest(unittest.TestCase):
                         self.assertTrue(user.sees_all or b"Diary" not in body, (name, address))
                 # A home has some routes that a gateway lacks, and the reverse.
                 self.assertEqual({self.users[name].kind for name in served}, set(audience))
+
+    def jellyfin_routes(self, item):
+        """Yields the method, the pattern and a path for `item` of each route in the source."""
+        source = "".join(each.read_text() for each in JELLYFIN.glob("*_routes.cpp"))
+        routes = re.findall(r'"(GET|POST|DELETE) (\S+)"', source)
+        self.assertGreater(len(routes), 80)
+        for method, route in routes:
+            path = re.sub(r"\{(id|mediaSourceId)\}", item, route)
+            yield method, route, "/" + re.sub(r"\{\w+\}", "0", path)
+
+    def tv_songs(self, token):
+        found = self.send("public", token, "GET", "/Items?includeItemTypes=Audio")[2]
+        return {song["Name"]: song["Id"] for song in json.loads(found)["Items"]}
+
+    def test_jellyfins_routes_serve_only_a_tv_apps_token_or_its_ids(self):
+        diary = self.tv_songs(self.users["a TV app"].secret)["Diary"]
+        others = [user for name, user in self.users.items() if name != "a TV app"]
+        turns = itertools.cycle(itertools.product(others, ("lan", "public")))
+        for method, route, path in self.jellyfin_routes(diary):
+            expected = {200} if JELLYFIN_OPEN.match(route) else {401, 429}
+            if JELLYFIN_BY_ID.match(route):
+                path, expected = path.replace(diary, self.private), {404, 429}
+            # Wrong credentials are paced, so the quick run tries the users in turn.
+            for user, address in itertools.islice(turns, sweep(3, 2 * len(others))):
+                status, _, body = self.send(address, user.secret, method, path)
+                self.assertIn(status, expected, (route, user, address))
+                self.assertNotRegex(body.decode(), rf"Attic|Diary|\b(ann|Ben)\b|{self.home[:16]}")
+            for address in ("home", "gateway"):
+                status = self.send(address, self.users["a TV app"].secret, method, path)[0]
+                self.assertEqual(status, 401, (route, address))
+
+    def test_jellyfins_routes_keep_a_person_and_a_friend_to_their_folders(self):
+        def approved(login, **wish):
+            asked = json.loads(self.send("public", "", "POST", "/QuickConnect/Initiate")[2])
+            self.call("POST", "~/logins/approve", {"code": asked["Code"], **wish}, "public",
+                      self.users[login].secret)
+            answer = self.send("public", "", "POST", "/Users/AuthenticateWithQuickConnect", asked)
+            return json.loads(answer[2])["AccessToken"]
+
+        person = approved("the owner's login", person="Dorothy")
+        diary = self.tv_songs(person)["Diary"]
+        self.call("POST", "~/persons", {"name": "Dorothy", "folders": [self.kids]})
+        for token in (person, approved("a friend")):
+            self.assertEqual(list(self.tv_songs(token)), ["Rhyme"])
+            for method, route, path in self.jellyfin_routes(diary):
+                if route != "Sessions/Logout":
+                    status, _, body = self.send("public", token, method, f"{path}?ids={diary}")
+                    self.assertNotIn(b"Diary", body, route)
+                    self.assertTrue(status in (404, 429) or not JELLYFIN_BY_ID.match(route), route)
+            self.assertEqual(self.send("public", token, "POST", "/Sessions/Logout")[0], 204)
+            self.assertEqual(self.send("public", token, "GET", "/Users/Me")[0], 401)
 
     def test_what_anybody_may_ask_tells_a_stranger_nothing(self):
         for (method, path), operation in self.operations.items():

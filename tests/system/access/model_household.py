@@ -7,7 +7,7 @@ import shutil
 import urllib.parse
 
 from access.model_media import BALLAST, BALLAST_FILES, FILE_NAMES, FOLDER_NAMES, Media
-from access.model_users import App, Friend, Guest, Screen, User
+from access.model_users import App, Friend, Guest, Screen, TvApp, User
 from cluster import free_port, wait_for
 from home.backup_site import Home, amid_rows, flip
 from servers.serve_test import Machine
@@ -268,12 +268,9 @@ class Household:
             "POST", "app-passwords", {"name": f"App {len(self.users)}", "person": person}, 201
         )
         query = {"u": made["user"], "p": made["password"], "v": "1.16.1", "c": "test", "f": "json"}
-        return self.admit(
-            App,
-            Grant("app-passwords", made["id"], person=person),
-            urllib.parse.urlencode(query),
-            {},
-        )
+        grant = Grant("app-passwords", made["id"], person=person)
+        self.admit(TvApp, grant, made["password"], {})
+        return self.admit(App, grant, urllib.parse.urlencode(query), {})
 
     def screen(self):
         login = self.login_of(self.chance.choice(PERSONS))

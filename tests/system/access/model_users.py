@@ -108,6 +108,32 @@ class App(User):
         return [song for each in ids for song in self.songs("getSong", id=each)]
 
 
+class TvApp(App):
+    """A Jellyfin app, whose `base` is its app password. It fetches files without its token."""
+
+    def __init__(self, name, grant, port, base, headers):
+        super().__init__(name, grant, port, "/", headers)
+        self.token = self.call("Users/AuthenticateByName", "POST", {"Pw": base})["AccessToken"]
+        self.ids = set()
+
+    def songs(self, query):
+        found = self.call(f"Items?fields=MediaSources&ApiKey={self.token}&{query}") or {"Items": []}
+        return [
+            {**song, "kind": "audio", "size": song["MediaSources"][0]["Size"]}
+            for song in found["Items"]
+        ]
+
+    def tree(self):
+        songs = self.songs("includeItemTypes=Audio")
+        self.ids |= {song["Id"] for song in songs}
+        self.urls |= {song["size"]: f"Items/{song['Id']}/File" for song in songs}
+        return songs
+
+    def others(self, ids):
+        """It also asks for all that it has ever seen."""
+        return self.songs("includeItemTypes=Audio&ids=" + ",".join([*ids, *sorted(self.ids)]))
+
+
 class Screen(User):
     """A TV's browser that `login` approves, and on which it plays `item`."""
 

@@ -1,0 +1,1 @@
+"""Jellyfin apps on TVs, and conversions that are too slow."""

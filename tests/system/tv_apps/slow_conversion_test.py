@@ -1,0 +1,74 @@
+"""A home that converts too slowly takes cheaper settings, then a smaller version, and says so."""
+
+import json
+import pathlib
+import re
+import tempfile
+import unittest
+import urllib.parse
+
+from ffmpeg_tools import decode, make
+from home.https_site import plain_request
+from tv_apps.slow_home import slow_ffmpeg
+from tv_apps.tv_site import TvHome
+
+
+class SlowConversionTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
+        cls.home = TvHome(work, "--log-level", "debug", *slow_ffmpeg(work, 0.7))
+        cls.addClassCleanup(cls.home.pc.stop)
+        for name, size in (("1080p", "128x72"), ("480p", "64x36")):
+            make(cls.home.media / f"Mill (1990)/Mill (1990) - {name}.avi",
+                 [f"testsrc2=s={size}:r=25:d=120"], "-c:v mpeg4 -g 100")
+        make(cls.home.media / "Sun (2020).mkv", ["testsrc2=s=640x360:d=1,noise=alls=40:allf=t"],
+             "-preset ultrafast -pix_fmt yuv420p10le -color_trc smpte2084")
+        cls.home.start()
+
+    def plan(self, title, **wish):
+        return self.home.call(f"items/{self.home.item(title)['id']}/playback", "POST", wish)
+
+    def get(self, url):
+        status, _, body = plain_request(self.home.port, url[url.index("/media/"):], {})
+        self.assertEqual(status, 200, body)
+        return body
+
+    def entries(self, url):
+        return [urllib.parse.urljoin(url, line) for line in self.get(url).decode().splitlines()
+                if line[0] != "#"]
+
+    def test_a_copied_picture_leads_to_no_encoder(self):
+        player = {"hdr": True, "codecs": [{"codec": "h264", "profiles": ["high 10"]}]}
+        (variant,) = self.entries(self.plan("Sun", **player)["url"])
+        self.assertRegex(variant, "copy=(picture|both)")
+        native = self.plan("Sun", forReceiver=True, **player)["url"]
+        self.assertEqual(native, variant)
+
+    def test_cheaper_settings_come_first_and_then_a_smaller_version_and_a_warning(self):
+        first, segments = self.plan("Mill"), []
+        for url in self.entries(self.entries(first["url"])[0]):
+            segments.append(self.get(url))
+            if "conversionSpeedPercent" in self.plan("Mill", version=first["version"]):
+                break
+        log = self.home.pc.said("even with cheaper settings").string
+        presets = re.findall(r"-preset (\w+)", log)
+        self.assertEqual((presets[0], presets[-1]), ("veryfast", "superfast"))
+        # A player of fragmented MP4 keeps the parameter sets of the first segment.
+        sets = "-c copy -frames 1 -bsf:v filter_units=pass_types=7-8 -f h264"
+        self.assertEqual(decode(segments[0], sets), decode(segments[-1], sets) or None)
+        frames = decode(b"".join(segments),
+                        "-fps_mode passthrough -s 1x1 -pix_fmt gray -f rawvideo")
+        self.assertEqual(len(frames), 100 * len(segments))
+
+        second = self.plan("Mill")
+        self.assertNotEqual(second["version"], first["version"])
+        self.assertNotIn("conversionSpeedPercent", second)
+        report = self.home.pc.attempt("doctor", "--json", "--data", self.home.pc.data).stdout
+        step = next(each for each in json.loads(report)["steps"] if each["step"] == "conversion")
+        self.assertRegex(step["detail"], r"only \d\d? % of the speed")
+        self.assertIn("smaller version", step["remedy"])
+
+
+if __name__ == "__main__":
+    unittest.main()
