@@ -26,6 +26,7 @@ nav:
       - docs/smart_playlists.md
       - docs/phone.md
       - docs/tv.md
+      - docs/tv_apps.md
       - docs/dlna.md
       - docs/subsonic.md
       - docs/remote_access.md
