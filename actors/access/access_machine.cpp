@@ -103,6 +103,9 @@ class AccessMachine::Impl {
       case AccessAction::revoke: return revoke(step);
       case AccessAction::verify: return step.polls_request() ? collect(step) : only(verify(step));
       case AccessAction::check:
+        if (step.caller.is_home() && log_.was_revoked(step.question.grant)) {
+          return revoked_login();
+        }
         return only(if_holding(visible(log_.find(step.question.grant), step), step.context));
       case AccessAction::redeem: return only(redeem(step));
       case AccessAction::request: return only(request(step));
@@ -226,11 +229,6 @@ class AccessMachine::Impl {
     return known != nullptr ? Grants() : only(person);
   }
 
-  static Result<void> give_name(const std::string& name, Grant& grant) {
-    grant.name = trimmed_name(name);
-    return check_new_name(grant.name);
-  }
-
   static Result<void> fill_in(const AccessStep& step, Grant& grant) {
     const auto& question = step.question;
     if (grant.kind == GrantKind::app_password) {
@@ -314,7 +312,7 @@ class AccessMachine::Impl {
     }
     std::vector<GrantId> ids(ended.size());
     std::ranges::transform(ended, ids.begin(), &Grant::id);
-    step.appends.push_back(log_.record({{}, std::move(ids)}));
+    step.appends.push_back(log_.revoke(ids));
     ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));  // They fit an answer.
     return ended;
   }
@@ -482,7 +480,7 @@ void AccessMachine::review(const AccessContext& context, Appends& appends) {
     }
   }
   if (!change.removed.empty()) {
-    appends.push_back(impl_->log().record(change));
+    appends.push_back(impl_->log().revoke(change.removed));
   }
 }
 

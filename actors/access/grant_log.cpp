@@ -1,12 +1,23 @@
 #include "actors/access/grant_log.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace hearth::home {
+
+namespace {
+
+constexpr std::string_view revoked_login_prefix = "revoked/";
+
+std::string revoked_login_key(const GrantId& login) {
+  return std::string(revoked_login_prefix) + to_text(login);
+}
+
+}  // namespace
 
 Result<void> GrantLog::recover(const storage::LogReader& log) {
   const auto take = [this](storage::Sequence number, BytesView bytes) -> Result<void> {
@@ -28,7 +39,37 @@ Result<void> GrantLog::recover(const storage::LogReader& log) {
     }
     snapshot_at_ = sequence_;
   }
-  return log.replay(stream_, sequence_, take);
+  const auto take_row = [this](std::string_view key, BytesView value) -> Result<void> {
+    const auto login = GrantId::parse(key.substr(revoked_login_prefix.size()));
+    if (login && value.size() == sizeof(storage::Sequence)) {
+      revoked_[*login] = get_le<storage::Sequence>(value.data());
+    }
+    return {};
+  };
+  const auto read = log.rows(stream_, revoked_login_prefix, take_row);
+  return read ? log.replay(stream_, sequence_, take) : read;
+}
+
+storage::Append GrantLog::revoke(const std::vector<GrantId>& ids) {
+  auto logins = ids;
+  std::erase_if(logins, [this](const GrantId& id) {
+    const auto* grant = find(id);
+    return grant == nullptr || grant->kind != GrantKind::login;
+  });
+  auto append = record({{}, ids});
+  while (!revoked_.empty() && revoked_.size() + logins.size() > revoked_max) {
+    const auto oldest =
+        std::ranges::min_element(revoked_, {}, [](const auto& each) { return each.second; });
+    append.rows.push_back({revoked_login_key(oldest->first), std::nullopt});
+    revoked_.erase(oldest);
+  }
+  Bytes number(sizeof(sequence_));
+  put_le(number.data(), sequence_);
+  for (const auto& login : logins) {
+    revoked_[login] = sequence_;
+    append.rows.push_back({revoked_login_key(login), number});
+  }
+  return append;
 }
 
 storage::Append GrantLog::record(const AccessChanged& change) {

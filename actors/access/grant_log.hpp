@@ -15,6 +15,8 @@ namespace hearth::home {
 class GrantLog {
  public:
   static constexpr storage::Sequence snapshot_after = 512;
+  /// Beyond so many revoked logins, the oldest are forgotten.
+  static constexpr std::size_t revoked_max = 4096;
 
   explicit GrantLog(storage::StreamId stream) : stream_(stream) {}
 
@@ -22,6 +24,10 @@ class GrantLog {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   /// Applies a change and returns what makes it durable.
   [[nodiscard]] storage::Append record(const AccessChanged& change);
+  /// Removes grants because somebody has ended them, and remembers the logins among them.
+  [[nodiscard]] storage::Append revoke(const std::vector<GrantId>& ids);
+  /// False for a login that has merely expired, was replaced, or was ended by a restore.
+  [[nodiscard]] bool was_revoked(const GrantId& login) const { return revoked_.contains(login); }
   /// Removes every grant that admits somebody, and returns what makes that durable. Persons stay.
   [[nodiscard]] storage::Append end_credentials();
   /// The number of logins, links and app passwords.
@@ -39,6 +45,7 @@ class GrantLog {
 
   storage::StreamId stream_;
   std::map<GrantId, Grant> grants_;
+  std::map<GrantId, storage::Sequence> revoked_;  ///< With the record that removed each.
   storage::Sequence sequence_ = 0;
   storage::Sequence snapshot_at_ = 0;
 };

@@ -55,6 +55,14 @@ Error unknown_credential() {
   return {ErrorCode::login_needed, "this credential is wrong, has expired or was revoked"};
 }
 
+Error revoked_login() {
+  return {ErrorCode::login_needed, "this login was revoked"};
+}
+
+bool is_revocation(const Error& error) {
+  return error.code == ErrorCode::login_needed && error.detail == revoked_login().detail;
+}
+
 Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
   const auto standing = grant == nullptr ? Standing::ended : context.standing(*grant);
   if (standing == Standing::ended) {
@@ -130,6 +138,11 @@ Result<void> answer_request(const Grant& request, const ManageAccess& question, 
   approved.is_lan_only = request.is_lan_only;
   approved.expires_at_ms = expiry_of(approved, question);
   return {};
+}
+
+Result<void> give_name(const std::string& name, Grant& grant) {
+  grant.name = trimmed_name(name);
+  return check_new_name(grant.name);
 }
 
 Result<void> point_at(const Item& item, Grant& link) {

@@ -31,6 +31,11 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] std::int64_t expiry_of(const Grant& grant, const ManageAccess& question);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
 [[nodiscard]] Error unknown_credential();
+/// What `check` tells the home's own process about a login that somebody has ended.
+[[nodiscard]] Error revoked_login();
+[[nodiscard]] bool is_revocation(const Error& error);
+/// Errors: those of `check_new_name`.
+[[nodiscard]] Result<void> give_name(const std::string& name, Grant& grant);
 /// Returns `grant`, which may be null, if it holds now. Errors: see `AccessMachine::holding`.
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
 /// Returns the grant of this kind that the question can mean and that `is_proven`, or null.

@@ -27,6 +27,7 @@ Fields http2_fields_of(const Response& head, std::uint64_t length) {
     }
   }
   fields.set("x-content-type-options", "nosniff");
+  fields.set("hearth-answer", "1");
   fields.add("date", http_date(std::time(nullptr)));
   if (head.status != 204 && head.status != 304 && length != length_unknown) {
     fields.add("content-length", std::to_string(length));

@@ -45,6 +45,7 @@ std::string head_text(const Response& response, const Framing& framing) {
     add(field.spelling, clean_field_value(field.value));
   }
   add("x-content-type-options", "nosniff");
+  add("hearth-answer", "1");  // It tells our answers from those that a proxy makes itself.
   add("date", http_date(framing.now));
   if (framing.is_chunked) {
     add("transfer-encoding", "chunked");

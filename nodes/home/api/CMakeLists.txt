@@ -22,12 +22,13 @@ hearth_layer(node_api FOLDER nodes/home/api
     session_routes.cpp shared_routes.cpp avatar_routes.cpp
     typed_time.cpp
     path_route.cpp personal_file.cpp transfer_routes.cpp receiver_urls.cpp queue_route.cpp
+    digests/digest_route.cpp
   HEADERS
     access.hpp account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
     capability.hpp embedded_files.hpp item_json.hpp music_json.hpp film_json.hpp
     json_body.hpp library_arguments.hpp personal_routes.hpp
     rendition_query.hpp grant_routes.hpp guess_pacer.hpp
-    path_route.hpp personal_file.hpp audience.hpp queue_route.hpp
+    path_route.hpp personal_file.hpp audience.hpp queue_route.hpp digests/digest_route.hpp
     amended_exchange.hpp media_routes.hpp playback_request.hpp playback_route.hpp
     credential_check.hpp
   INTERNAL

@@ -5,6 +5,7 @@
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
+#include "nodes/home/api/digests/digest_route.hpp"
 #include "nodes/home/api/embedded_files.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
@@ -228,6 +229,7 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
   router.add({"GET", "/api/v1/homes/{home}/items/{item}"}, item_route(context));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}/queue"}, queue_route(context));
   router.add({"POST", "/api/v1/homes/{home}/items/{item}/playback"}, playback_route(context));
+  router.add({"POST", "/api/v1/homes/{home}/digests"}, digest_route(context));
   router.add({"GET", "/api/v1/homes/{home}/folder"},
              [context](const ExchangePtr& exchange, const PathValues& values) {
                show_folder(context, exchange, values);

@@ -1,6 +1,7 @@
 #include "nodes/home/api/credential_check.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "actors/access/grant_rules.hpp"
 #include "messages/base/address_range.hpp"
 #include "messages/seal/digest.hpp"
 
@@ -116,7 +117,9 @@ void CredentialCheck::ask_next_home(const AttemptPtr& attempt) {
                                        : holder_key(question, attempt->source));
       }
       attempt->reply(Verified{id, shown.value()});
-    } else if (shown.error().code == ErrorCode::login_needed || !attempt->homes.empty()) {
+    } else if ((shown.error().code == ErrorCode::login_needed &&
+                !home::is_revocation(shown.error())) ||
+               !attempt->homes.empty()) {
       ask_next_home(attempt);
     } else {
       attempt->reply(shown.error());

@@ -30,6 +30,7 @@ void amend_for_login(const http::Request& request, http::Response& response) {
 GrantApi::GrantApi(http::EventLoop& loop, const ApiContext& base, const NodeId& home,
                    const home::Grant& grant, std::string capability)
     : source_(loop, base.library, home, grant),
+      home_(home),
       grant_(grant),
       remote_play_(base.remote_play),
       router_(audience_guard(home::rights_of(grant))) {
@@ -52,7 +53,7 @@ GrantApi::GrantApi(http::EventLoop& loop, const ApiContext& base, const NodeId& 
 }
 
 http::Response GrantApi::session() const {
-  return login_session(router_, grant_, remote_play_);
+  return login_session(router_, home_, grant_, remote_play_);
 }
 
 void GrantApi::handle(http::ExchangePtr exchange) {

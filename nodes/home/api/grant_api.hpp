@@ -24,6 +24,7 @@ class GrantApi final : public std::enable_shared_from_this<GrantApi> {
 
  private:
   media::GrantSource source_;
+  NodeId home_;
   home::Grant grant_;
   const RemotePlay* remote_play_;
   http::Router router_;

@@ -200,7 +200,9 @@ void GrantFront::serve(const Verified& verified, const std::string& capability,
     return;
   }
   exchange->mark_authenticated();
-  api_for(verified, capability).handle(exchange);
+  if (!watch_login(loop_, context_.library, verified, exchange)) {
+    api_for(verified, capability).handle(exchange);
+  }
 }
 
 GrantApi& GrantFront::api_for(const Verified& verified, const std::string& capability) {

@@ -1,6 +1,7 @@
 #include "nodes/home/api/hls_routes.hpp"
 
 #include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/api.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/rendition_query.hpp"
 #include "nodes/home/media/hls_variants.hpp"
@@ -9,6 +10,7 @@
 #include "nodes/home/media/whole_fetch.hpp"
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
 
@@ -58,10 +60,27 @@ void serve_subtitle_segment(media::MediaSource& library, const media::Fetch& fet
   });
 }
 
+/// The files of a media playlist, for a client that joins them and has no HLS player.
+http::Response segment_list(const home::Item& film, const home::Rendition& cut,
+                            const std::vector<std::uint64_t>& key_frames_ms) {
+  constexpr std::uint64_t ticks_per_ms = 90;
+  nlohmann::ordered_json list{{"timelineStartMs", media::hls_first_timestamp / ticks_per_ms}};
+  const auto listed =
+      media::hls_playlist(film, cut, key_frames_ms, [&list](const home::Rendition& file) {
+        if (file.format == home::RenditionFormat::hls_header) {
+          list["header"] = segment_url(file);
+        } else {
+          list["segments"].push_back(segment_url(file));
+        }
+        return std::string();
+      });
+  return listed ? ok(list) : http::problem_of(listed.error());
+}
+
 }  // namespace
 
 bool is_hls_text(std::string_view file) {
-  return file.ends_with(".m3u8") || file == "segment.vtt";
+  return file.ends_with(".m3u8") || file == "segment.vtt" || file == "index.json";
 }
 
 void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
@@ -77,8 +96,12 @@ void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
     fetch.rendition = rendition;
     serve_subtitle_segment(library, fetch, exchange);
   } else {
-    const auto answer = [exchange, cut = rendition,
+    const auto answer = [exchange, cut = rendition, is_json = file == "index.json",
                          film = item](const Result<std::vector<std::uint64_t>>& times) {
+      if (times && is_json) {
+        exchange->respond(segment_list(film, cut, times.value()));
+        return;
+      }
       exchange->respond(media::hls_response(
           times ? media::hls_playlist(film, cut, times.value(), segment_url) : times.error()));
     };

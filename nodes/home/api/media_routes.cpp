@@ -1,8 +1,10 @@
 #include "nodes/home/api/media_routes.hpp"
 
 #include "messages/base/split.hpp"
+#include "nodes/common/http/conditions.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/api.hpp"
+#include "nodes/home/api/digests/digest_route.hpp"
 #include "nodes/home/api/hls_routes.hpp"
 #include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/rendition_query.hpp"
@@ -73,11 +75,22 @@ void serve_zip(media::MediaSource& library, const MediaName& name,
 
 void serve_lyrics(media::MediaSource& library, const MediaName& name,
                   const http::ExchangePtr& exchange) {
-  media::fetch_lyrics(
-      library, name.home, name.item, [exchange](const Result<media::Lyrics>& found) {
-        exchange->respond(found ? json_response(200, lyrics_json(found.value()).dump())
-                                : http::problem_of(found.error()));
-      });
+  const auto answer = [exchange](const Result<media::Lyrics>& found) {
+    if (!found) {
+      exchange->respond(http::problem_of(found.error()));
+      return;
+    }
+    auto response = json_response(200, lyrics_json(found.value()).dump());
+    const auto etag = '"' + short_digest(response.body) + '"';
+    response.fields.add("etag", etag);
+    const auto condition = http::evaluate_conditions(exchange->request().fields, etag);
+    if (condition == http::Condition::not_modified) {
+      response.status = 304;
+      response.body.clear();
+    }
+    exchange->respond(std::move(response));
+  };
+  media::fetch_lyrics(library, name.home, name.item, answer);
 }
 
 bool opens(const ApiContext& context, const std::string& capability, const MediaName& name) {

@@ -102,6 +102,12 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
   add("sound", plan.sound);
   add("subtitles", plan.subtitles);
   add_unless_default(json, "warning", media::colour_warning(item, asked.device, plan));
+  if (media::is_hls(plan.rendition.format)) {
+    auto download = plan.rendition;
+    download.format = home::RenditionFormat::hls_fragment;
+    download.is_background = true;
+    json["segmentsUrl"] = urls.renditions_url(item) + "/index.json?" + film_query(download);
+  }
   if (plan.subtitles.track && !plan.rendition.burnt_subtitle) {
     json["subtitles"]["url"] = subtitle_url(urls.renditions_url(item), *plan.subtitles.track);
   }

@@ -43,7 +43,7 @@ Result<RenditionFormat> format_named(std::string_view name, const http::Query& q
   if (const auto* file = std::ranges::find(files, name, &Named::first); file != files.end()) {
     return file->second;
   }
-  if (name == "index.m3u8" || name == "master.m3u8") {
+  if (name == "index.m3u8" || name == "master.m3u8" || name == "index.json") {
     return query.find("container") == "mp4" ? RenditionFormat::hls_fragment
                                             : RenditionFormat::hls_segment;
   }

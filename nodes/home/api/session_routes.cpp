@@ -5,11 +5,14 @@
 #include "messages/base/names.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/audience.hpp"
+#include "nodes/home/api/digests/digest_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 
 #include <fmt/format.h>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -122,12 +125,68 @@ void request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
       exchange->request(), answer);
 }
 
+/// A browser erases what it has kept only on this word. It may have lost its cookie by now, so it
+/// names the login, whose id nobody can guess.
+void tell_revocation(CredentialCheck& check, const http::ExchangePtr& exchange) {
+  const auto body = json_body(exchange->request(), {JsonMember{"login"}});
+  const auto login = body ? home::GrantId::parse(body.value().value("login", "")) : std::nullopt;
+  if (!login) {
+    exchange->respond(
+        http::problem_of({ErrorCode::value_invalid, R"(the body needs the id of a "login")"}));
+    return;
+  }
+  check.ask(home::ManageAccess{.action = home::AccessAction::check, .grant = *login},
+            exchange->request(), [exchange](const Result<Verified>& held) {
+              if (held || held.error().code == ErrorCode::login_needed ||
+                  held.error().code == ErrorCode::too_many_attempts) {
+                exchange->respond(ok({{"revoked", !held && home::is_revocation(held.error())}}));
+              } else {
+                exchange->respond(http::problem_of(held.error()));
+              }
+            });
+}
+
+/// LoginWatch is a long poll that ends as soon as its login does. Its timer or its question keeps
+/// it alive.
+struct LoginWatch {
+  static constexpr Millis check_period{1000};
+  /// Reverse proxies give a request 60 s by default.
+  static constexpr Millis wait_max{50'000};
+
+  http::EventLoop& loop;
+  media::MediaSource& library;
+  NodeId home;
+  home::GrantId login;
+  http::ExchangePtr exchange;
+  Instant deadline = http::EventLoop::now() + wait_max;
+  std::shared_ptr<void> timer = {};
+};
+
+void check_login_later(const std::shared_ptr<LoginWatch>& watch) {
+  const auto answer = [watch](const Result<home::AccessShown>& held) {
+    const bool has_ended = !held && held.error().code == ErrorCode::login_needed;
+    if (has_ended || http::EventLoop::now() >= watch->deadline) {
+      watch->exchange->respond(ok({{"signedIn", !has_ended}}));
+    } else {
+      check_login_later(watch);
+    }
+  };
+  watch->timer = watch->loop.after(LoginWatch::check_period, [watch, answer] {
+    const auto running = std::move(watch->timer);
+    watch->library.manage(watch->home, {.action = home::AccessAction::check, .grant = watch->login},
+                          answer);
+  });
+}
+
 }  // namespace
 
-http::Response login_session(const http::Router& router, const home::Grant& login,
-                             const RemotePlay* remote_play) {
+http::Response login_session(const http::Router& router, const NodeId& home,
+                             const home::Grant& login, const RemotePlay* remote_play) {
   const auto rights = home::rights_of(login);
-  SessionJson shown{{"id", to_text(login.id)}, {"name", login.name}};
+  const auto account = login.person.empty() ? login.account : home::account_of_person(login.person);
+  SessionJson shown{{"id", to_text(login.id)},
+                    {"name", login.name},
+                    {"user", short_digest(to_text(home) + to_text(account))}};
   if (rights.kind == home::UserKind::person) {
     shown["person"] = login.person;
   }
@@ -162,12 +221,12 @@ void add_local_session_routes(http::Router& router, const Access& access, bool i
 void add_login_session_routes(http::Router& router, const ApiContext& context, const NodeId& home,
                               const home::Grant& login) {
   // Each start of the app renews the cookie, which would otherwise expire while it is in use.
-  router.add({"GET", session_path},
-             [&router, context, login](const auto& exchange, const auto& /*values*/) {
-               const auto& request = exchange->request();
-               exchange->respond(with_cookie(login_session(router, login, context.remote_play),
-                                             request, login_cookie(request).value_or("")));
-             });
+  router.add({"GET", session_path}, [&router, context, home, login](const auto& exchange,
+                                                                    const auto& /*values*/) {
+    const auto& request = exchange->request();
+    exchange->respond(with_cookie(login_session(router, home, login, context.remote_play), request,
+                                  login_cookie(request).value_or("")));
+  });
   router.add({"DELETE", session_path},
              [context, home, id = login.id](const auto& exchange, const auto& /*values*/) {
                context.library.manage(
@@ -188,6 +247,29 @@ void add_sign_in_routes(http::Router& router, CredentialCheck& check,
   router.add(
       {"POST", "/api/v1/session/requests"},
       [&check](const auto& exchange, const auto& /*values*/) { request_code(check, exchange); });
+  router.add(
+      {"POST", "/api/v1/session/revocation"},
+      [&check](const auto& exchange, const auto& /*values*/) { tell_revocation(check, exchange); });
+}
+
+bool watch_login(http::EventLoop& loop, media::MediaSource& library, const Verified& login,
+                 const http::ExchangePtr& exchange) {
+  const auto& request = exchange->request();
+  const auto query =
+      request.path == session_path ? http::Query::parse(request.query) : std::nullopt;
+  if (request.method != "GET" || !query || query->find("wait") != "1") {
+    return false;
+  }
+  const auto watch = std::make_shared<LoginWatch>(
+      LoginWatch{loop, library, login.home, login.shown.grants.at(0).id, exchange});
+  exchange->on_client_gone([weak = std::weak_ptr(watch)] {
+    if (const auto abandoned = weak.lock()) {
+      abandoned->deadline = {};
+      abandoned->timer.reset();
+    }
+  });
+  check_login_later(watch);
+  return true;
 }
 
 std::optional<std::string> login_cookie(const http::Request& request) {

@@ -19,8 +19,8 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
                               const home::Grant& login);
 
 /// Describes the session of `login`, whose routes are in `router`.
-[[nodiscard]] http::Response login_session(const http::Router& router, const home::Grant& login,
-                                           const RemotePlay* remote_play);
+[[nodiscard]] http::Response login_session(const http::Router& router, const NodeId& home,
+                                           const home::Grant& login, const RemotePlay* remote_play);
 
 /// Returns the `login_session` of a browser that has just signed in.
 using DescribeLogin = std::function<http::Response(const Verified&)>;
@@ -28,6 +28,11 @@ using DescribeLogin = std::function<http::Response(const Verified&)>;
 /// For anybody on the internet. `check` must outlive the router.
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
                         const DescribeLogin& describe);
+
+/// Takes GET /api/v1/session?wait=1, and answers when the login ends, or else after 50 s. Returns
+/// false for any other request. `library` is the home's own, and is not bound to the login.
+[[nodiscard]] bool watch_login(http::EventLoop& loop, media::MediaSource& library,
+                               const Verified& login, const http::ExchangePtr& exchange);
 
 /// Returns the value of the request's login cookie.
 [[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request);

@@ -14,7 +14,7 @@ import unittest
 import urllib.parse
 
 from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, free_port, https_connection,
-                     media_files, padded_film, timed, wait_for)
+                     in_background, media_files, padded_film, timed, wait_for)
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
 from suite import PATIENCE
 
@@ -144,6 +144,39 @@ class AccessTest(StreamTest):
         self.assert_cut(self.open(film, phone),
                         lambda: self.ann.json("login", "revoke", "ann's", "<b>PHONE"))
         self.assertEqual(self.status(self.base + "items", phone), 401)
+
+    def test_a_waiting_request_and_a_later_question_tell_of_a_revocation(self):
+        def is_revoked(login):
+            return self.json("/api/v1/session/revocation", PAGE, "POST", {"login": login},
+                             schema="LoginRevocation")["revoked"]
+
+        phone = self.sign_in(self.ann, "Waiting")
+        login = self.json("/api/v1/session", phone)["login"]["id"]
+        waiting = in_background(lambda: self.json("/api/v1/session?wait=1", phone))
+        self.assertFalse(is_revoked(login))
+        self.ann.json("login", "revoke", login)
+        with timed("a waiting request tells of a revocation", 5):
+            self.assertEqual(waiting(), {"signedIn": False})
+        self.assertTrue(is_revoked(login))
+        self.assertFalse(is_revoked("f" * 32))
+        self.assertEqual(self.status("/api/v1/session/revocation", PAGE, "POST", {"login": "x"}),
+                         400)
+
+    def test_a_digest_changes_with_its_item_and_an_unknown_item_has_none(self):
+        def digests():
+            return self.json(self.base + "digests", phone, "POST", {"items": [folder, "f" * 32]},
+                             schema="Digests")["digests"]
+
+        phone = self.sign_in(self.ann, "Keeper")
+        folder = self.json(self.base + "items/" + self.big, phone)["parent"]
+        before = digests()
+        self.assertEqual(digests(), [before[0], []])
+        self.json(f"{self.base}items/{self.big}/rating", phone, "PUT", {"rating": 3})
+        self.assertEqual([one == other for one, other in zip(before[0], digests()[0], strict=True)],
+                         [True, False])
+        for items in ("x", [7], [folder] * 201):
+            self.assertEqual(self.status(self.base + "digests", phone, "POST", {"items": items}),
+                             400)
 
     def test_a_guest_plays_only_shared_things_on_a_screen_and_never_in_the_lan(self):
         def phones(choice):
