@@ -3,9 +3,10 @@ import { render } from "preact";
 import { useEffect } from "preact/hooks";
 import { get } from "./requests/client";
 import { linkSecret } from "./requests/library";
+import { isConfirmed } from "./requests/offline";
 import type { Setup } from "./api/types";
 import { useLoad } from "./ui/use_load";
-import { openViewer } from "./items/viewer";
+import { openViewer } from "./items/open_viewer";
 import { keepOutputChosen } from "./player/choice";
 import { redirectFilms } from "./player/commands";
 import { connectMediaSession, film } from "./player/media_session";
@@ -32,7 +33,7 @@ import {
   watchLogin,
 } from "./state/session";
 import { keepWifiChecked } from "./state/wifi";
-import { copies } from "./store/copies";
+import { allCopies } from "./store/copies";
 import { keeps } from "./store/keeps";
 import { closeDialogs, Overlays } from "./ui/dialog";
 import { Failure, lazy, Loading, Solo } from "./ui/states";
@@ -52,7 +53,8 @@ const FirstRun = lazy(async () => (await import("./settings/first_run")).FirstRu
 
 function SignedIn() {
   const setup = useLoad(async () => can("setup") && (await get<Setup>("/setup")).firstRun);
-  const isAtSignIn = route.value.parts[0] === "signin";
+  // A remembered login may have ended, and then the invitation is needed.
+  const isAtSignIn = route.value.parts[0] === "signin" && isConfirmed.value;
   useEffect(() => {
     if (!isAtSignIn) return;
     const { continues } = route.peek().query;
@@ -109,7 +111,7 @@ const playsWithLogin = computed(
 
 const hasKeeps = computed(() => keeps.value.length > 0);
 const usesStore = computed(
-  () => hasKeeps.value || copies.value.size > 0 || player.state.value === "playing",
+  () => hasKeeps.value || allCopies().size > 0 || player.state.value === "playing",
 );
 
 /** The parts that play what is kept. A tunnel may come while the app has no copy of itself. */
@@ -123,7 +125,7 @@ const loadOfflineParts = () =>
   ]);
 
 effect(() => void (usesStore.value && !linkSecret && import("./keeping/main").catch(() => {})));
-effect(() => void (hasKeeps.value && !linkSecret && loadOfflineParts().catch(() => {})));
+effect(() => void (hasKeeps.value && isConfirmed.value && loadOfflineParts().catch(() => {})));
 effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectViewer(openViewer);

@@ -20,7 +20,7 @@ import { places } from "./pages/places";
 import { FoundScreen, SearchScreen } from "./pages/search";
 import { route } from "./state/router";
 import { can, connectionError, home, homeId, homes } from "./state/session";
-import { keeps, wasEvicted } from "./store/keeps";
+import { keeps, usesRoom, wasEvicted } from "./store/keeps";
 import { Icon } from "./ui/controls";
 import { Empty, Heading, lazy, Loading } from "./ui/states";
 import { WifiOffer } from "./ui/wifi_offer";
@@ -129,9 +129,7 @@ function Navigation() {
         )}
       </div>
       <div class="wide-only">
-        {keeps.value.length > 0 && (
-          <Tab name="kept" title={t("On this device")} icon={mdiCellphoneCheck} />
-        )}
+        {usesRoom() && <Tab name="kept" title={t("On this device")} icon={mdiCellphoneCheck} />}
         <Tab name="settings" title={t("Settings")} icon={mdiCog} />
       </div>
     </nav>

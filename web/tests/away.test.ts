@@ -1,4 +1,4 @@
-// What a phone keeps, and what it changes while it is offline.
+// What a phone keeps through the edge. The tests named kept*.test.ts have a reverse proxy.
 
 import assert from "node:assert/strict";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -6,10 +6,10 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import type { Homes, Item, LoginInvitation, Page as Items, Session } from "../src/api/types";
-import { choose, hasAppCopy, keep, lists, newPhone, set, signIn, stored } from "./away_phone";
-import { ask, button, go, heading, inspect, plays, says, site, until } from "./browser";
-import { longTest, sweep } from "./suite";
+import type { Homes, Item, LoginInvitation, Page as Items } from "../src/api/types";
+import { hasAppCopy, keep, lists, newPhone, set, signIn, stored } from "./away_phone";
+import { button, go, heading, inspect, plays, says, site, until } from "./browser";
+import { longTest } from "./suite";
 
 const [gateway, token] = site.login.split("/login?token=");
 
@@ -26,16 +26,7 @@ async function api<T>(path: string, method = "GET", body?: object): Promise<T> {
 
 const home = `homes/${(await api<Homes>("homes")).homes[0]?.id}`;
 const view = async (name: string) => (await api<Items>(`${home}/views/${name}`)).items;
-let aheadMs = 0;
-
-/** The home asks its servers for the time, so it learns late that their clocks have leapt. */
-async function invite(): Promise<string> {
-  const make = () => api<LoginInvitation>(`${home}/logins/invitations`, "POST");
-  await until("the home has the servers' time", async () => {
-    return Date.now() + aheadMs - Date.parse((await make()).createdAt) < 300_000;
-  });
-  return (await make()).url;
-}
+const invite = async () => (await api<LoginInvitation>(`${home}/logins/invitations`, "POST")).url;
 
 const [album, episode] = [...(await view("albums")), ...(await view("episodes"))] as [Item, Item];
 const [calm, ebb, flow] = (await view("tracks")) as [Item, Item, Item];
@@ -50,9 +41,9 @@ async function holds(page: Page, files: Item[]): Promise<void> {
     .join();
   await until(`the store holds ${files.map(({ title }) => title).join()}`, async () => {
     const whole = (await stored(page))?.copies.filter(
-      ({ key, share }) => share === 1 && !key.includes(" "),
+      ({ key, share }) => share === 1 && /^\w+( #\d+)?$/.test(key),
     );
-    return whole?.map(({ key }) => key).join() === wanted;
+    return whole?.map(({ key }) => key.split(" ")[0]).join() === wanted;
   });
 }
 
@@ -105,7 +96,7 @@ test("a kept playlist follows its entries, and is removed with its playlist", as
   await holds(own, [episode]);
 });
 
-test("a file that has changed is fetched anew, and one that is gone is dropped", async () => {
+test("a file that has changed is fetched anew, and one that is gone can be removed", async () => {
   await keep(own, album);
   await holds(own, [episode, calm, ebb, flow]);
   const changed = `${site.media}/Tides/2.flac`;
@@ -116,7 +107,9 @@ test("a file that has changed is fetched anew, and one that is gone is dropped",
     const sizes = (await view("tracks")).map(({ size }) => size);
     return sizes.join() === `${ebb.size},${(flow.size ?? 0) + 1000}`;
   });
+  await go(own, "#/kept");
   await own.reload();
+  await button(own, "Remove the entries that have left the library").click();
   await holds(own, [episode, ebb, flow]);
   await until(
     "the new file is here",
@@ -129,8 +122,9 @@ longTest("the app's copy follows an upgrade, and a return to a release without o
   let release = "first";
   const pem = readFileSync(site.key);
   const front = createServer({ key: pem, cert: pem }, ({ url = "/" }, response) => {
+    if (release !== "old") response.setHeader("Hearth-Answer", "1");
     if (url.startsWith("/api/")) return void response.end('{"signedIn": false}');
-    if (url === "/worker.js" && release === "old") return void response.writeHead(404).end();
+    if (url === "/worker.js" && release === "old") url = "/no-worker.js";
     void fetch(gateway + url, { headers: { Authorization: `Bearer ${token}` } }).then(
       async (file) => {
         response.writeHead(file.status, { "Content-Type": file.headers.get("Content-Type") ?? "" });
@@ -158,166 +152,8 @@ longTest("the app's copy follows an upgrade, and a return to a release without o
   }
 });
 
-const files = [ebb, episode];
-
-interface Edit {
-  id: string;
-  apply(marks: Marks): void;
-}
-
-interface Marks {
-  isFavourite: boolean;
-  rating: number;
-  plays: number;
-}
-
-interface Device {
-  page: Page;
-  isOnline: boolean;
-  /** How far its clock is wrong. */
-  errorMs: number;
-  waiting: Edit[];
-}
-
-async function marksAtHome(): Promise<Marks[]> {
-  const items = await Promise.all(files.map(({ id }) => api<Item>(`${home}/items/${id}`)));
-  return items.map(({ favouriteAt, rating = 0, playCount = 0 }) => ({
-    isFavourite: !!favouriteAt,
-    rating,
-    plays: playCount,
-  }));
-}
-
-/** Far more than any request takes, so that the order of two edits is never in doubt. */
-async function passTenMinutes(devices: Device[]): Promise<void> {
-  aheadMs += 600_000;
-  writeFileSync(site.clocks, new BigInt64Array([BigInt(aheadMs)]), { flag: "r+" });
-  for (const { page, errorMs } of devices) await set(page, "clock", aheadMs + errorMs);
-}
-
-/** Makes one edit in the app. What a toggle does depends on what that device shows. */
-async function edit(page: Page, draw: (count: number) => number): Promise<Edit> {
-  const { id, title, kind } = files[draw(files.length)] ?? ebb;
-  const what = draw(3);
-  const dialog = page.getByRole("dialog");
-  await go(page, `#/item/${id}`);
-  await heading(page, title);
-  if (what === 0 && kind === "audio") {
-    await button(page, "Play").click();
-    await plays(page);
-    await button(page, /^Open the player/).click();
-    await dialog.getByRole("slider", { name: "Position" }).fill("150");
-    await plays(page, 150.2);
-    await button(dialog, "Clear").click();
-    await page.keyboard.press("Escape");
-    return { id, apply: (marks) => (marks.plays += 1) };
-  }
-  if (what === 1) {
-    await choose(page, title, "Rate");
-    const rating = 1 + draw(5);
-    const stars = dialog.getByLabel(`${rating} star`);
-    const clears = (await stars.getAttribute("aria-pressed")) === "true";
-    await stars.click();
-    await dialog.waitFor({ state: "hidden" });
-    return { id, apply: (marks) => (marks.rating = clears ? 0 : rating) };
-  }
-  const toggle = button(page, what === 0 ? "Watched" : "Favourite").first();
-  const isOn = await toggle.evaluate(
-    (one: HTMLElement) => (one.click(), one.ariaPressed !== "true"),
-  );
-  await toggle.and(page.locator(`[aria-pressed=${isOn}]`)).waitFor();
-  return {
-    id,
-    apply: (marks) => (what === 0 ? (marks.plays = +isOn) : (marks.isFavourite = isOn)),
-  };
-}
-
-async function equip(page: Page): Promise<void> {
-  await signIn(page, await invite(), "Phone");
-  for (const item of [album, episode]) await keep(page, item);
-  await holds(page, [...files, flow]);
-  await hasAppCopy(page);
-}
-
-async function revoke({ page }: Device, login: string): Promise<void> {
-  await api(`${home}/logins/${login}`, "DELETE");
-  await set(page, "line", "");
-  await page.context().setOffline(false);
-  await says(page, "its login was revoked");
-  await until("the store is erased", async () => !(await stored(page)));
-  await equip(page);
-}
-
-/** The model: the home has the edits that could reach it, applied in the order of their making. */
-async function runModel(seed: number, steps: number, devices: Device[]): Promise<void> {
-  let state = seed * 7919;
-  const draw = (count: number) => (state = (state * 48271) % 2147483647) % count;
-  const first = await marksAtHome();
-  const logins = new Map<Device, string>();
-  const story: string[] = [];
-  let edits: Edit[] = [];
-  for (let step = 0; step < steps + devices.length; step += 1) {
-    const device = devices[step < steps ? draw(2) : step - steps] as Device;
-    const { page } = device;
-    const choices = [
-      "edit",
-      "edit",
-      "edit",
-      "edit",
-      "switch",
-      "reload",
-      device.isOnline ? "fade" : "edit",
-      device.isOnline ? "switch" : "revoke",
-    ];
-    const action = step < steps ? choices[draw(choices.length)] : device.isOnline || "switch";
-    story.push(`${devices.indexOf(device)} ${action}`);
-    if (device.isOnline) logins.set(device, (await ask<Session>(page, "session")).login?.id ?? "");
-    await passTenMinutes(devices);
-    if (action === "fade") await set(page, "line", "fading");
-    if (action === "edit" || action === "fade") edits.push(await edit(page, draw));
-    if (action === "edit" && !device.isOnline) device.waiting.push(...edits.slice(-1));
-    if (action === "fade")
-      await page.waitForFunction(() => localStorage.getItem("test-line") === "cut");
-    if (action === "reload")
-      await page.reload().then(() => page.getByRole("navigation", { name: "Main" }).waitFor());
-    if (action === "revoke") {
-      await revoke(device, logins.get(device) ?? "");
-      edits = edits.filter((one) => !device.waiting.includes(one));
-    }
-    if (action === "switch" || action === "fade" || action === "revoke") {
-      await set(page, "line", "");
-      device.isOnline = !device.isOnline;
-      await setOnline(page, device.isOnline);
-      device.waiting = [];
-    }
-    if (device.isOnline)
-      await until("the outbox is empty", async () => (await stored(page))?.outbox.length === 0);
-    const expected = structuredClone(first);
-    for (const one of edits.filter(
-      (each) => !devices.some(({ waiting }) => waiting.includes(each)),
-    ))
-      one.apply(expected[files.findIndex(({ id }) => id === one.id)] as Marks);
-    assert.deepEqual(await marksAtHome(), expected, `seed ${seed}: ${story.join(", ")}`);
-  }
-}
-
-test("edits on two devices that go offline, reload and are revoked follow the model", async () => {
-  const other = await newPhone();
-  await Promise.all([equip(other), hasAppCopy(own)]);
-  const devices = [own, other].map((page, at): Device => ({
-    page,
-    isOnline: true,
-    errorMs: at * -86_400_000,
-    waiting: [],
-  }));
-  // This seed has a play whose answer is lost, a conflict, and a reload and a revocation with
-  // changes that wait.
-  const first = Number(process.env.HEARTH_SEED ?? 652);
-  for (let seed = first; seed < first + sweep(1, 3); seed += 1)
-    await runModel(seed, sweep(12, 40), devices);
-});
-
 test("signing out while offline erases the store, and ends the login at the next contact", async () => {
+  await hasAppCopy(own);
   await go(own, "#/settings");
   await button(own, "Sign out").waitFor();
   await setOnline(own, false);

@@ -31,10 +31,14 @@ type SiteKey =
   | "token"
   | "clocks"
   | "chromiumFlag"
+  | "ports"
   | "word"
   | "background"
   | "data";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
+
+/** The headers without which the app takes a made-up answer for a proxy's. */
+export const asHome = { headers: { "Hearth-Answer": "1" } };
 
 export const phone = { width: 360, height: 740 };
 export const desktop = { width: 1280, height: 800 };
@@ -71,7 +75,7 @@ const browser = await chromium.launch({
     "--disable-software-rasterizer",
     "--mute-audio",
     `--disable-features=${disabledFeatures.join()}`,
-    ...(site.chromiumFlag ? [site.chromiumFlag] : []),
+    ...(site.chromiumFlag ? [site.chromiumFlag].flat() : []),
   ],
   timeout: patienceMs,
 });

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import {
+  asHome,
   button,
   closes,
   find,
@@ -145,11 +146,11 @@ test("the autostart switch shows what the home answers", async () => {
     { json: { autostart: "at-login" } },
   ];
   await page.route("**/api/v1/setup", (route) =>
-    route.fulfill({ json: { autostart: answers.length ? "off" : "at-login" } }),
+    route.fulfill({ ...asHome, json: { autostart: answers.length ? "off" : "at-login" } }),
   );
   await page.route("**/api/v1/setup/autostart", (route) => {
     assert.deepEqual(route.request().postDataJSON(), { enabled: true });
-    return route.fulfill(answers.shift());
+    return route.fulfill({ ...asHome, ...answers.shift() });
   });
   await go(page, "#/settings/autostart");
   const box = page.getByLabel("Start Hearth with the computer");

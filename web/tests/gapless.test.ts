@@ -29,7 +29,8 @@ const server = createServer(({ headers }, response) => {
 await new Promise<void>((settle) => server.listen(0, "127.0.0.1", settle));
 after(() => server.close().closeAllConnections());
 const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-Object.assign(globalThis, { location: new URL(url) });
+// The server stands for the home's wifi, from which media is fetched without pings.
+Object.assign(globalThis, { location: new URL("https://music.example") });
 
 async function split(demux: Demuxer, file: Buffer, seconds = 0, line = {}) {
   served = { file, bytesMax: Infinity, hasRanges: true, ...line };

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import {
+  asHome,
   button,
   desktop,
   find,
@@ -81,7 +82,9 @@ test("the sleep timer pauses after a track to which the next is already joined",
 
 test("a track that cannot be split into frames plays from its URL", async () => {
   await page.route("**/media/**", (route) =>
-    route.request().resourceType() === "fetch" ? route.fulfill({ body: "?" }) : route.fallback(),
+    route.request().resourceType() === "fetch"
+      ? route.fulfill({ ...asHome, body: "?" })
+      : route.fallback(),
   );
   await find(page, "A Tune in the Rain");
   await isOn("A Tune in the Rain");

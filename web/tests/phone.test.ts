@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  asHome,
   button,
   confirm,
   find,
@@ -156,7 +157,7 @@ test("the home's own page turns access from anywhere off and on", async () => {
   // The cluster's certificate authority does not fail on request, so the answer is made up.
   const problem = "the authority cannot be reached (dial tcp (IPv4): refused)";
   await home.route("**/api/v1/https", (route) =>
-    route.fulfill({ json: { enabled: true, mode: "edge", state: "failing", problem } }),
+    route.fulfill({ ...asHome, json: { enabled: true, mode: "edge", state: "failing", problem } }),
   );
   assert.equal(await home.getByRole("alert").innerText(), "The authority cannot be reached.");
   const detail = home.getByText("dial tcp (IPv4): refused", { exact: true });

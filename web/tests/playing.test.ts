@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  asHome,
   button,
   find,
   go,
@@ -86,7 +87,7 @@ longTest("music resumes at its position after the connection was lost", async ()
 test("a URL that the home no longer accepts is renewed", async () => {
   await page.route("**/search?q=Noon&view=tracks&*", async (route) => {
     const body = (await (await route.fetch()).text()).replace(/\/media\/\w{8}/g, "/media/00000000");
-    await route.fulfill({ body, contentType: "application/json" });
+    await route.fulfill({ ...asHome, body, contentType: "application/json" });
   });
   const refused = page.waitForResponse((answer) => answer.status() === 403);
   const served = page.waitForResponse((answer) => answer.ok() && answer.url().endsWith(".mp3"));
@@ -212,13 +213,13 @@ for (const losses of [1, 3]) {
 }
 
 test("damaged subtitles get a notice, and a notice covers no button of the photo viewer", async () => {
-  await page.route(/subtitle\.vtt/, (route) => route.fulfill({ body: "no subtitles" }));
+  await page.route(/subtitle\.vtt/, (route) => route.fulfill({ ...asHome, body: "no subtitles" }));
   await chooseSubtitlesAgain();
   await says(page, "These subtitles could not be read");
   await page.unroute(/subtitle\.vtt/);
   await go(page, "#/photos");
   await button(page, "IMG_0002").click();
-  const refusal = { status: 507, json: { detail: "the disk is full" } };
+  const refusal = { ...asHome, status: 507, json: { detail: "the disk is full" } };
   await page.route(/\/favourite/, (route) => route.fulfill(refusal), { times: 1 });
   await button(page.getByRole("dialog"), "Favourite").click();
   await says(page, "The disk is full");

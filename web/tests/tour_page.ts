@@ -35,7 +35,7 @@ addEventListener("hashchange", () => (seen.effects += 1));
 const realFetch = fetch;
 window.fetch = async (url, options) => {
   // Media and long polls may last.
-  if (typeof url !== "string" || !url.startsWith("/api/") || /after=[1-9]/.test(url))
+  if (typeof url !== "string" || !url.startsWith("/api/") || /after=[1-9]|wait=1/.test(url))
     return realFetch(url, options);
   requests += 1;
   if (options?.method) seen.effects += 1;

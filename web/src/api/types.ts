@@ -6,7 +6,12 @@ import type * as Api from "../../generated/openapi";
 export type * from "../../generated/openapi";
 
 /** The app adds the home that listed the item, and keeps a month's title, as "2024-07". */
-export type Item = Api.Item & { home: string; month?: string };
+export type Item = Api.Item & {
+  home: string;
+  month?: string;
+  /** Of an entry of a kept list: the library has lost it. */
+  hasLeft?: boolean;
+};
 export type Version = Api.Item;
 export type Page = Omit<Api.Page, "items"> & { items: Item[] };
 export type Ability = keyof NonNullable<Api.Session["can"]>;

@@ -7,6 +7,18 @@ export const stored = {
       return undefined;
     }
   },
+  /** The entries that `setEntry` has stored. */
+  table<T>(key: string): Record<string, T> {
+    try {
+      return JSON.parse(stored.get(key) || "{}") as Record<string, T>;
+    } catch {
+      return {};
+    }
+  },
+  /** Without a value, the entry is removed. */
+  setEntry(key: string, name: string, value?: unknown): void {
+    stored.set(key, JSON.stringify({ ...stored.table(key), [name]: value }));
+  },
   set(key: string, value: string): void {
     try {
       localStorage.setItem(key, value);

@@ -24,6 +24,8 @@ export class Reader {
     private readonly url: () => string,
     private readonly signal: AbortSignal,
     private readonly pause: (tries: number) => Promise<void>,
+    /** Turns `url` into one that can be fetched. */
+    private readonly open = (url: string) => Promise.resolve(url),
   ) {}
 
   /** At least `count` bytes from the offset on, or fewer at the end. The offset stays. */
@@ -80,7 +82,7 @@ export class Reader {
     const { signal, end } = this;
     const url = (this.bodyUrl = this.url());
     const headers = end > 0 ? { Range: `bytes=${end}-` } : undefined;
-    const response = await fetchMedia(url, { headers, signal });
+    const response = await fetchMedia(await this.open(url), { headers, signal });
     if (!response.ok) throw await problemOf(response);
     if (!response.body) throw unreachable();
     this.bodyOffset = response.status === 206 ? end : 0;

@@ -3,7 +3,7 @@
 import { urlOf, withQuery } from "../requests/client";
 import type { Item } from "../api/types";
 import { limitedKbps, limitNamed, qualityNow } from "../state/preferences";
-import { copyOf } from "../store/copies";
+import { addressOf, copyOf, isCopyAddress, isCurrent } from "../store/copies";
 import { demuxAac } from "./aac";
 import { demuxFlac } from "./flac";
 import { demuxMp3 } from "./mp3";
@@ -68,16 +68,18 @@ export function streamedSourceOf(item: Item, quality: string): Source | undefine
 
 /** A copy on this device goes first. It is a whole file, even if the home has converted it. */
 export function sourceOf(item: Item): Source | undefined {
-  const { url, form } = copyOf(item) ?? {};
-  if (!url) return streamedSourceOf(item, qualityNow());
-  const codec = new URLSearchParams(form).get("format");
+  const copy = copyOf(item);
+  if (!copy) return streamedSourceOf(item, qualityNow());
+  // The item describes the copy's successor, whose format may be another.
+  if (!isCurrent(copy, item)) return undefined;
+  const codec = new URLSearchParams(copy.form).get("format");
   const name = Object.keys(formats).find((one) => one.endsWith(` ${codec}`));
   const format = formats[name ?? `${item.mime} ${item.audioCodec}`];
-  return ifJoinable(item, format && { ...format, url, isConverted: false });
+  return ifJoinable(item, format && { ...format, url: addressOf(copy), isConverted: false });
 }
 
 /** The same bytes as those of `source`, from this device if they have arrived there. */
 export function nearestOf(item: Item, source: Source): Source {
   const isSame = copyOf(item)?.form === (source.url.split("?")[1] ?? "");
-  return (isSame && !source.url.startsWith("blob:") && sourceOf(item)) || source;
+  return (isSame && !isCopyAddress(source.url) && sourceOf(item)) || source;
 }

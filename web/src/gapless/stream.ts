@@ -4,6 +4,7 @@
 import { withQuery } from "../requests/client";
 import type { Item } from "../api/types";
 import { retryDelay } from "../requests/diagnosis";
+import { openAddress } from "../store/copies";
 import { concat, type Bytes } from "./bytes";
 import { initSegment, mediaSegment } from "./fragments";
 import { Reader } from "./reader";
@@ -150,7 +151,7 @@ export class GaplessStream {
       if (startMs === undefined) span.source = nearestOf(item, span.source);
       return withQuery(span.source.url, { startMs });
     };
-    const reader = new Reader(url, abort.signal, (tries) => this.pause(span, tries));
+    const reader = new Reader(url, abort.signal, (tries) => this.pause(span, tries), openAddress);
     const track = await source.demux(reader, seconds - skipped, (item.durationMs ?? 0) / 1000);
     const { rate, sampleEntry } = track;
     if (sampleEntry) await this.append(span, initSegment(sampleEntry, rate), () => {});

@@ -13,7 +13,8 @@ import {
 import { useEffect, useRef, useState } from "preact/hooks";
 import { urlOf } from "../requests/client";
 import { pictureUrl } from "../requests/library";
-import { offlineUrl } from "../requests/offline";
+import { isUnreached, offlineUrl } from "../requests/offline";
+import { openedUrl, pictureKey, wholeCopy } from "../store/copies";
 import type { Item } from "../api/types";
 import { Icon } from "../ui/controls";
 import { isWatched } from "../library/changes";
@@ -66,12 +67,31 @@ interface CoverProps {
   hasMarks?: boolean;
 }
 
+/** Opening a stored picture takes work, so it waits until it is in view, as a lazy image does. */
+function useIsDeferred(item: Item) {
+  const box = useRef<HTMLSpanElement>(null);
+  const [wasSeen, setSeen] = useState(false);
+  const copy = isUnreached() && !wasSeen && wholeCopy(pictureKey(item));
+  const isDeferred = !!copy && !openedUrl(copy);
+  useEffect(() => {
+    if (!isDeferred || !box.current) return;
+    const observer = new IntersectionObserver(
+      (all) => all.some((one) => one.isIntersecting) && setSeen(true),
+    );
+    observer.observe(box.current);
+    return () => observer.disconnect();
+  }, [isDeferred]);
+  return [isDeferred, box] as const;
+}
+
 /** The item's picture, or else a sign of its kind. */
 export function Cover({ item, size, isPoster, hasMarks }: CoverProps) {
+  const [isDeferred, box] = useIsDeferred(item);
   // A size bounds the longer side, and a poster is half as tall again as a cover.
-  const poster =
-    isPoster && (offlineUrl(`${item.id} poster`) ?? urlOf(item, "poster", { size: size * 1.5 }));
-  const url = poster || pictureUrl(item, isPoster ? 800 : size);
+  const poster = isDeferred
+    ? ""
+    : isPoster && (offlineUrl(`${item.id} poster`) ?? urlOf(item, "poster", { size: size * 1.5 }));
+  const url = typeof poster === "string" ? poster : pictureUrl(item, isPoster ? 800 : size);
   const [failed, setFailed] = useState<string>();
   const tries = useRef(0);
   useEffect(() => {
@@ -81,7 +101,7 @@ export function Cover({ item, size, isPoster, hasMarks }: CoverProps) {
   }, [failed]);
   const kind = item.collection ?? item.kind;
   return (
-    <span class={`cover of-${isPoster ? "poster" : kind}`}>
+    <span ref={box} class={`cover of-${isPoster ? "poster" : kind}`}>
       {url && url !== failed ? (
         <img src={url} alt="" loading="lazy" decoding="async" onError={() => setFailed(url)} />
       ) : (

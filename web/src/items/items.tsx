@@ -30,7 +30,7 @@ import type { PagedList, Sequence } from "../library/paged_list";
 import { ownPlaylist } from "../library/playlist_edits";
 import { RatingMark } from "./rating";
 import { TrackEditor } from "./track_editor";
-import { lastSeenIn, openViewer } from "./viewer";
+import { lastSeenIn, openViewer } from "./open_viewer";
 import { t } from "../words/words";
 
 interface ItemProps {

@@ -38,7 +38,7 @@ import { enqueue, playMix, playOne } from "../player/commands";
 import { offerUndo, tell } from "../state/notices";
 import { back, go, route } from "../state/router";
 import { can, canPlayOn, homes, hrefOf } from "../state/session";
-import { keeps, keptItems } from "../store/keeps";
+import { keepOf, keptItems } from "../store/keeps";
 import { Button } from "../ui/controls";
 import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
 import {
@@ -63,12 +63,12 @@ import { moveEntry, removeEntries } from "../library/playlist_edits";
 import { askRating } from "./rating";
 import { t } from "../words/words";
 
-function notFetched(): never {
+export function notFetched(): never {
   throw new Error(t("This part of the app could not be fetched. Load the page again."));
 }
 
 export const dialogs = () => import("./dialogs").catch(notFetched);
-const keeping = () => import("./keep_dialog").catch(notFetched);
+export const keeping = () => import("./keep_dialog").catch(notFetched);
 
 /** Where an item stands in one of the account's own playlists. */
 export interface Place {
@@ -170,13 +170,13 @@ function progressChoices(item: Item): (Choice | false)[] {
   ];
 }
 
-function keepChoice(item: Item, hasFiles: boolean): Choice | false {
-  if (keeps.value.some((keep) => keep.item.id === item.id)) {
+function keepChoice(item: Item, hasFiles: boolean, hasMusic: boolean): Choice | false {
+  if (keepOf(item.id)) {
     const run = async () => (await keeping()).remove(item);
     return { text: t("Remove from this device"), icon: mdiCellphoneRemove, run };
   }
   const isList = /^(album|playlist)/.test(item.collection ?? "");
-  const mayKeep = isFeature(item) || item.kind === "video" || item.kind === "audio" || isList;
+  const mayKeep = isFeature(item) || item.kind === "video" || hasMusic || isList;
   const run = async () => (await keeping()).askToKeep(item);
   const choice = { text: t("Keep on this device"), icon: mdiCellphoneArrowDown, run };
   return mayKeep && hasFiles && mayAskHome() && choice;
@@ -222,7 +222,7 @@ function openItemMenu(
 ): void {
   const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
   const isEmpty = isPlaylist && !item.childCount;
-  const canFetch = isPlayable(item) && !isEmpty && !isOffline.value;
+  const canFetch = isPlayable(item) && item.available !== false && !isEmpty && !isOffline.value;
   const isOfFriend = homes.value?.some(({ id, owner }) => id === item.home && owner);
   const open = (name: DialogName) => async () => (await dialogs())[name](item);
   const favourite = {
@@ -264,7 +264,7 @@ function openItemMenu(
       mayAskHome() &&
       !/^(view|artist|genre|month)$/.test(item.collection ?? "") &&
       !isOfFriend && { text: t("Share a link"), icon: mdiLinkVariant, run: open("shareLink") },
-    keepChoice(item, canFetch),
+    keepChoice(item, canFetch, hasMusic),
     canFetch && { text: t("Download"), icon: mdiDownload, run: open("download") },
     canFetch &&
       !!item.otherFileIds && {

@@ -2,26 +2,13 @@
 
 import { useEffect, useState } from "preact/hooks";
 import type { Item } from "../api/types";
+import { keepScreenOn } from "../browser/wake_lock";
 import { video } from "../player/film_element";
 import { isSlide } from "../library/contents";
 
 /** As long as a TV shows a photo. */
 const photoMs = 8000;
 const controlsMs = 3000;
-
-function keepScreenOn(): () => void {
-  let lock: Promise<WakeLockSentinel | undefined> | undefined;
-  // The LAN address is no secure context, and has no such lock. A hidden page loses its lock.
-  const request = () => {
-    if (!document.hidden) lock = navigator.wakeLock?.request().catch(() => undefined);
-  };
-  request();
-  document.addEventListener("visibilitychange", request);
-  return () => {
-    document.removeEventListener("visibilitychange", request);
-    void lock?.then((held) => held?.release());
-  };
-}
 
 /** Whether no key and no pointer has been used for a while since `isOn`. */
 function useIsUntouched(isOn: boolean): boolean {

@@ -11,7 +11,6 @@ import {
   mdiPause,
   mdiPlay,
 } from "@mdi/js";
-import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { urlOf } from "../requests/client";
 import { pictureUrl } from "../requests/library";
@@ -23,7 +22,7 @@ import { unlockVideo } from "../player/film_element";
 import { isRemote, remote } from "../player/output";
 import { complain } from "../state/notices";
 import { Button, rightward } from "../ui/controls";
-import { Dialog, openDialog, useIsTopmost } from "../ui/dialog";
+import { Dialog, useIsTopmost } from "../ui/dialog";
 import { Failure, lazy, Loading } from "../ui/states";
 import { Cover } from "./cover";
 import { FavouriteButton, MoreButton } from "./menu";
@@ -226,7 +225,7 @@ function usePlace({ list, first, onTurn, close }: ViewerProps) {
   return { index, total, item, step };
 }
 
-function Viewer(props: ViewerProps) {
+export function Viewer(props: ViewerProps) {
   const { list, close } = props;
   const { index, total, item, step } = usePlace(props);
   const size = item?.kind === "image" ? { x: item.width ?? 1, y: item.height ?? 1 } : undefined;
@@ -294,25 +293,4 @@ function Viewer(props: ViewerProps) {
       )}
     </Dialog>
   );
-}
-
-const lastSeen = signal<{ list: Sequence; index: number } | undefined>(undefined);
-
-/** Where the viewer was closed, for the grid to scroll there. */
-export function lastSeenIn(list: Sequence): { index: number } | undefined {
-  return lastSeen.value?.list === list ? lastSeen.value : undefined;
-}
-
-export function openViewer(list: Sequence, first: number, isShow = false): void {
-  const seen = { list, index: first };
-  unlockVideo();
-  void openDialog((close) => (
-    <Viewer
-      list={list}
-      first={first}
-      isShow={isShow}
-      onTurn={(index) => void (seen.index = index)}
-      close={close}
-    />
-  )).then(() => seen.index >= 0 && (lastSeen.value = seen));
 }

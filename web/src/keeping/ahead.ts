@@ -2,10 +2,11 @@
 
 import { computed } from "@preact/signals";
 import type { Item } from "../api/types";
-import { following } from "../play_rules/queue";
-import { local, queue } from "../player/player";
+import { following, type Queue } from "../play_rules/queue";
+import { local, position, queue, seeks } from "../player/player";
+import { urlOf } from "../requests/client";
 import { qualityNow } from "../state/preferences";
-import { formOf, type Job } from "./forms";
+import { bytesOf, rewindS, type Job } from "./forms";
 
 /** Songs are added after the current one until they last this long. */
 const aheadMs = 20 * 60_000;
@@ -13,35 +14,37 @@ const aheadMs = 20 * 60_000;
 const aheadBytesMax = 200_000_000;
 const songsMax = 50;
 
-/** What the home's MP3 has at most, and its FLAC, which is not compressed. */
-function bytesOf(item: Item, quality: string): number {
-  const { sampleRateHz = 48_000, channels = 2, bitDepth = 16, durationMs = 0, size = 0 } = item;
-  const form = new URLSearchParams(formOf(item, quality));
-  if (!form.has("format")) return size;
-  const usualKbps =
-    form.get("format") === "flac" ? (sampleRateHz * channels * bitDepth) / 1000 : 320;
-  return (Number(form.get("maxBitrateKbps") ?? usualKbps) * durationMs) / 8;
+/** The rest of a track is a conversion, which is worth its while only if it saves so much. */
+const savedBytesMin = 5_000_000;
+
+/** What has been heard of a book or another long track is not fetched. */
+function jobFor(item: Item, seconds: number): Job {
+  const whole = { item, quality: qualityNow() };
+  const rest = { ...whole, from: Math.floor(seconds) - rewindS };
+  const mayCut = rest.from > 0 && item.resumeFromMs !== undefined && urlOf(item, "transcode");
+  return mayCut && bytesOf(rest) + savedBytesMin < bytesOf(whole) ? rest : whole;
 }
 
-export const savesData = (): boolean =>
-  !!(navigator as { connection?: { saveData?: boolean } }).connection?.saveData;
-
 /** In the order in which they are needed. A file that does not fit is left to be streamed. */
-export const aheadJobs = computed(() => {
-  const { entries, index } = queue.value;
-  const quality = qualityNow();
+export function jobsAhead({ entries, index }: Queue<Item>, seconds: number): Job[] {
   const jobs: Job[] = [];
   let [at, ms, bytes]: [number | undefined, number, number] = [index, 0, 0];
   for (let songs = 0; at !== undefined && ms < aheadMs && songs < songsMax; songs += 1) {
     const item = entries[at]?.item;
     if (!item || (songs > 0 && at === index)) break;
-    const size = bytesOf(item, quality);
+    const job = jobFor(item, songs === 0 ? seconds : (item.positionMs ?? 0) / 1000);
+    const size = bytesOf(job);
     if (item.kind === "audio" && bytes + size <= aheadBytesMax) {
-      jobs.push({ item, quality });
+      jobs.push(job);
       bytes += size;
     }
     ms += songs > 0 ? (item.durationMs ?? 0) : 0;
     at = following({ entries, index: at }, local.repeat.value);
   }
   return jobs;
+}
+
+export const aheadJobs = computed(() => {
+  void seeks.value;
+  return jobsAhead(queue.value, position.peek());
 });

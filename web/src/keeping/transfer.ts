@@ -1,38 +1,41 @@
 // Fetches one item into the store, from where an earlier try has stopped.
 
-import type { Item } from "../api/types";
-import { zeros } from "../gapless/bytes";
+import type { Item, SegmentList } from "../api/types";
+import { inOneTab } from "../browser/locks";
 import { planQuestion } from "../player/film";
+import { subtitleNames } from "../player/film_copy";
+import { withIndex } from "../player/film_index";
 import { askPlan } from "../player/film_lookahead";
-import { asVersion, chosenVersions } from "../player/film_versions";
+import { chosenVersions } from "../player/film_versions";
 import {
   ApiError,
   fetchMedia,
   filmUrl,
   problemOf,
   unreachable,
-  urlOf,
   withQuery,
 } from "../requests/client";
 import {
+  amendCopy,
   appendPart,
-  copies,
-  dropCopy,
+  copyOf,
+  nameOf,
+  nextKey,
   originalOf,
-  pictureKey,
+  partialCopy,
   rereadCopies,
+  startOfRest,
+  wholeCopy,
 } from "../store/copies";
 import type { Copy } from "../store/database";
-import { shift, shiftsOf } from "./film_times";
-import { formOf, songUrl, type Job } from "./forms";
+import { extrasOf, formOf, hasExtra, hasFile, songUrl, type Extra, type Job } from "./forms";
 
 const partBytes = 2 * 2 ** 20;
-const pictureSide = 800;
 /** A conversion that gives way may be silent for long, and a connection that is dead for ever. */
 const silenceMs = 60_000;
 
-const emptyCopy = (key: string): Copy => ({
-  key,
+const emptyCopy = (name: string): Copy => ({
+  key: nextKey(name),
   form: "",
   original: "",
   version: "",
@@ -52,26 +55,52 @@ export class Transfer {
     this.abort.abort();
   }
 
+  /** If another tab is fetching the item, this waits for it. */
+  run(job: Job): Promise<void> {
+    return inOneTab(job.item.id, () => this.fetchAll(job), this.abort.signal);
+  }
+
+  /** Fetches a picture or a text, unless the stored one is still the home's. */
+  async extra({ name, url, original }: Extra): Promise<void> {
+    await rereadCopies(name);
+    const known = wholeCopy(name);
+    const isOwn = known && nameOf(known) === name;
+    const response = await this.open(
+      url,
+      isOwn && known.version ? { "If-None-Match": known.version } : {},
+    ).catch((error: unknown) => {
+      if (!(error instanceof ApiError && [404, 422, 501].includes(error.status))) throw error;
+    });
+    if (isOwn && (!response || response.status === 304)) {
+      if (known.original !== original) await amendCopy(known, { original });
+      return;
+    }
+    // What the home cannot make is stored as an empty file.
+    const blob = response ? await this.body(response) : new Blob();
+    const version = response?.headers.get("ETag") ?? "";
+    await appendPart({ ...emptyCopy(name), original, version, type: blob.type }, blob, 1);
+  }
+
+  private async extras(extras: Extra[]): Promise<void> {
+    for (const extra of extras) if (!hasExtra(extra)) await this.extra(extra);
+  }
+
   /** What belongs to the item comes first, so a whole song or film has all of it. */
-  async run({ item, quality }: Job): Promise<void> {
-    const size = pictureSide;
-    await Promise.all([
-      this.extra(pictureKey(item), urlOf(item, "thumbnail", { size }) ?? urlOf(item, "art")),
-      urlOf(item, "poster") && this.extra(`${item.id} poster`, urlOf(item, "poster", { size })),
-      urlOf(item, "lyrics") && this.extra(`${item.id} lyrics`, urlOf(item, "lyrics")),
-    ]);
-    if (item.kind === "container") return;
-    await rereadCopies(item.id);
-    const start = {
-      ...emptyCopy(item.id),
-      form: formOf(item, quality),
-      original: originalOf(item),
-    };
-    const known = copies.peek().get(item.id);
+  private async fetchAll(wanted: Job): Promise<void> {
+    const { item } = wanted;
+    const name = wanted.from ? `${item.id} rest` : item.id;
+    await rereadCopies(name);
+    if (item.kind !== "video" || hasFile(wanted)) await this.extras(extrasOf(item));
+    if (hasFile(wanted)) return;
+    const known = partialCopy(name);
+    const job =
+      known && wanted.from
+        ? { ...wanted, from: Math.min(wanted.from, startOfRest(known)) }
+        : wanted;
+    const start = { ...emptyCopy(name), form: formOf(job), original: originalOf(item) };
     const isSame = known?.form === start.form && known.original === start.original;
-    if (isSame && known.share === 1) return;
     if (item.kind === "video") await this.film(item, start, isSame ? known : undefined);
-    else await this.file(songUrl(item, quality), start, isSame ? known : undefined);
+    else await this.file(songUrl(job), start, isSame ? known : undefined);
   }
 
   private heard(): void {
@@ -83,7 +112,7 @@ export class Transfer {
     this.heard();
     const options = { headers, cache: "no-store", signal: this.abort.signal } as const;
     const response = await fetchMedia(url, options);
-    if (!response.ok) throw await problemOf(response);
+    if (!response.ok && response.status !== 304) throw await problemOf(response);
     return response;
   }
 
@@ -95,22 +124,10 @@ export class Transfer {
     }
   }
 
-  private async whole(url: string): Promise<Blob> {
-    const response = await this.open(url);
+  private async body(response: Response): Promise<Blob> {
     const chunks = [];
     for await (const chunk of this.chunks(response)) chunks.push(chunk);
     return new Blob(chunks, { type: response.headers.get("Content-Type") ?? "" });
-  }
-
-  /** A picture or a text that the home cannot make is stored as an empty file. */
-  private async extra(key: string, url: string | undefined): Promise<void> {
-    if (copies.peek().has(key)) return;
-    const orEmpty = (error: unknown) => {
-      if (error instanceof ApiError && [404, 422, 501].includes(error.status)) return new Blob();
-      throw error;
-    };
-    const blob = url ? await this.whole(url).catch(orEmpty) : new Blob();
-    await appendPart({ ...emptyCopy(key), type: blob.type }, blob, 1);
   }
 
   /** A range with an end makes the home tell the size and the version of a conversion too. */
@@ -124,7 +141,7 @@ export class Transfer {
     const header = (name: string) => response?.headers.get(name) ?? "";
     const version = header("ETag");
     if (!response || (from > 0 && (response.status !== 206 || version !== known?.version))) {
-      await Promise.all([response?.body?.cancel(), dropCopy(start.key)]);
+      await response?.body?.cancel();
       return this.file(url, start);
     }
     const total = from + (Number(header("Content-Length")) || Infinity);
@@ -151,30 +168,27 @@ export class Transfer {
 
   /** A film that the browser cannot play as it is becomes one MP4, made of its HLS fragments. */
   private async film(item: Item, start: Copy, known?: Copy): Promise<void> {
-    const version = known?.plan?.version ?? chosenVersions.peek()[item.id];
+    const wished = (known ?? copyOf(item))?.plan?.version ?? chosenVersions.peek()[item.id];
+    const version = item.versions?.find(({ id }) => id === wished)?.id;
     const { path, request } = planQuestion(item, { quality: start.form, version });
     const plan = await askPlan({ path, request: { ...request, forReceiver: undefined } });
-    for (const [track, { url }] of (asVersion(item, plan.version).subtitles ?? []).entries()) {
-      const key = `${item.id} subtitles ${track}`;
-      if (!known && copies.peek().has(key)) await dropCopy(key);
-      await this.extra(key, url);
+    await this.extras(extrasOf(item, plan.version));
+    const film = { ...start, plan, texts: subtitleNames(item, plan.version) };
+    const { segmentsUrl } = plan;
+    if (!segmentsUrl) return this.file(filmUrl(plan), film, known);
+    const whole = async (name: string) =>
+      this.body(await this.open(new URL(name, segmentsUrl).href));
+    const { header, segments, timelineStartMs } = JSON.parse(
+      await (await whole("")).text(),
+    ) as SegmentList;
+    const cut = `${segments.length} ${segments[segments.length - 1]}`;
+    let copy: Copy = { ...film, version: cut, type: "video/mp4", timelineStartMs };
+    if (known?.version === cut)
+      copy = known.shifts ? { shiftedParts: known.parts, ...known } : known;
+    for (const name of segments.slice(copy.parts)) {
+      const part = new Blob([copy.parts === 0 ? await whole(header) : "", await whole(name)]);
+      copy = await appendPart(copy, part, (copy.parts + 1) / segments.length);
     }
-    if (!plan.hls) return this.file(filmUrl(plan), { ...start, plan }, known);
-    const list = new URL(filmUrl(plan).replace("/master.m3u8", "/index.m3u8"));
-    list.searchParams.set("container", "mp4");
-    list.searchParams.set("background", "1");
-    const text = await (await this.whole(list.href)).text();
-    const [headerName = "", ...names] = text.match(/(header\.mp4|segment\.m4s)\?[^"\n]*/g) ?? [];
-    const bytesOf = async (name: string) =>
-      new Uint8Array(await (await this.whole(new URL(name, list).href)).arrayBuffer());
-    const cut = `${names.length} ${names[names.length - 1]}`;
-    let copy = known?.version === cut ? known : { ...start, plan, version: cut, type: "video/mp4" };
-    for (const name of names.slice(copy.parts)) {
-      const header = copy.parts === 0 ? await bytesOf(headerName) : zeros(0);
-      const fragment = await bytesOf(name);
-      if (copy.parts === 0) copy = { ...copy, shifts: shiftsOf(header, fragment) };
-      shift(fragment, copy.shifts ?? []);
-      copy = await appendPart(copy, new Blob([header, fragment]), (copy.parts + 1) / names.length);
-    }
+    await withIndex(copy);
   }
 }

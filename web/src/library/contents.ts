@@ -2,7 +2,7 @@
 
 import { isOffline } from "../requests/client";
 import { childrenOf, fetchPage, fetchQueue, linkSecret } from "../requests/library";
-import { isOutOfReach } from "../requests/offline";
+import { isHere } from "../requests/offline";
 import type { Item } from "../api/types";
 import { t } from "../words/words";
 
@@ -17,16 +17,15 @@ const searchedFoldersMax = 12;
 const homePatienceMs = 1500;
 
 export const isPlayable = (item: Item) =>
-  !item.missing && item.available !== false && !isOutOfReach(item);
+  !item.missing && ((item.available !== false && !isOffline.value) || isHere(item));
 
 /** Whether the person can have the home draw a mix, or change a playlist. */
 export const mayAskHome = (): boolean => !linkSecret && !isOffline.value;
 
 /** Why an item that is in the library cannot play now. */
 export function obstacleOf(item: Item): string | undefined {
-  if (item.missing) return undefined;
-  if (item.available === false) return t("Drive not connected");
-  return isOutOfReach(item) ? t("Not on this device") : undefined;
+  if (item.missing || isPlayable(item)) return undefined;
+  return item.available === false ? t("Drive not connected") : t("Not on this device");
 }
 
 /** How many more photos and clips than other files there are among the entries of one folder. */

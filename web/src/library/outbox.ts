@@ -3,12 +3,16 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import type { Item } from "../api/types";
+import { inOneTab } from "../browser/locks";
 import { stored } from "../browser/storage";
-import { homeClock, isOffline, send, withQuery, type ApiError } from "../requests/client";
+import { isOffline, send, withQuery, type ApiError } from "../requests/client";
+import { ageOf, momentNow } from "../requests/clock";
 import { homePath } from "../requests/library";
 import { isConfirmed, unlessOffline } from "../requests/offline";
 import { complain } from "../state/notices";
-import { database, isErased, recalled, type Change } from "../store/database";
+import { homes } from "../state/session";
+import { isClosed, reconnections, shareChanges, withStore, type Change } from "../store/database";
+import { keeps, keptItems } from "../store/keeps";
 import { t } from "../words/words";
 
 export const outbox = signal<Change[]>([]);
@@ -16,13 +20,13 @@ export const outbox = signal<Change[]>([]);
 export const lateDeliveries = signal(0);
 
 const retryMs = 10_000;
-/** The most that the API takes, which is 49 days. */
-const ageMaxMs = 2 ** 32 - 1;
-/** The home's clock is told in whole seconds. */
-const clockStepMs = 2000;
 
 /** Who waits for the first attempt at a change, by the change's id. */
 const callers = new Map<string, (refusal?: ApiError) => void>();
+/** What the store does not have yet, by the change's id. Nothing stands for a removal. */
+const unstored = new Map<string, Change | undefined>();
+/** The items whose changes wait for the library to find them, or their heirs. */
+const awaited = new Set<string>();
 let lastOrder = 0;
 let isSending = false;
 let timer: number | undefined;
@@ -42,33 +46,58 @@ function nextId(): string {
   return device + lastOrder.toString(16).padStart(12, "0") + randomHex(2);
 }
 
-/** A clock that has been set forward since cannot date a change before the last contact. */
-function ageOf({ at, after }: Change): number {
-  const most = Math.min(homeClock.now() - after + clockStepMs, ageMaxMs);
-  return Math.round(Math.max(0, Math.min(Date.now() - at, most)));
+function show(known: Change[]): void {
+  const added = [...unstored.values()].flatMap((change) => change ?? []);
+  const all = known.filter(({ id }) => !unstored.has(id)).concat(added);
+  all.sort((one, other) => (one.id < other.id ? -1 : 1));
+  const idsOf = (changes: Change[]) => changes.map(({ id }) => id).join();
+  if (idsOf(all) !== idsOf(outbox.peek())) outbox.value = all;
 }
 
-/** Without a store, changes wait for as long as the page is open. */
-function store(added: Change | undefined, removed: Change[]): void {
-  const ids = removed.map(({ id }) => id);
-  outbox.value = outbox
-    .peek()
-    .filter(({ id }) => !ids.includes(id))
-    .concat(added ?? []);
-  database()
-    .then((opened) => {
-      const { store, done } = opened.transaction("outbox", "readwrite");
-      return Promise.all([
-        added && store.put(added, added.id),
-        ...ids.map((id) => store.delete(id)),
-        done,
-      ]);
-    })
-    .catch(() => {});
+/** Stores this page's changes, and reads those of other pages. A failure leaves them in memory. */
+async function synchronise(): Promise<void> {
+  let written: [string, Change | undefined][] = [];
+  const all = await withStore(async (opened) => {
+    written = [...unstored];
+    const { store, done } = opened.transaction("outbox", "readwrite");
+    const writes = written.map(([id, change]) =>
+      change ? store.put(change, id) : store.delete(id),
+    );
+    return (await Promise.all([store.getAll(), done, ...writes]))[0];
+  }).catch(() => undefined);
+  if (!all) return;
+  for (const [id, change] of written) if (unstored.get(id) === change) unstored.delete(id);
+  if (written.length > 0) announce("");
+  show(all);
+  // Another tab may have sent a change for which somebody waits here.
+  for (const [id, settle] of callers) if (!outbox.peek().some((one) => one.id === id)) settle();
 }
 
-const mayPass = ({ status }: ApiError) =>
-  status === 0 || [401, 408, 429].includes(status) || (status >= 500 && status !== 501);
+/** Some versions of Safari never open the store, and changes must leave without it. */
+const synchroniseSoon = () =>
+  Promise.race([synchronise(), new Promise((go) => setTimeout(go, 3000))]);
+
+/** The tab that has made a change sends it, unless it is closed first. */
+const announce = shareChanges("outbox", () => synchronise().then(retryLater));
+
+function store(added: Change | undefined, removed: Change[]): Promise<void> {
+  removed.forEach(({ id }) => unstored.set(id, undefined));
+  if (added) unstored.set(added.id, added);
+  show(outbox.peek());
+  return synchronise();
+}
+
+/** Whether the home refuses the change itself, and not its sender or the way that it came. */
+const isRefusal = ({ status, code }: ApiError) =>
+  [400, 404, 409, 410, 422, 501].includes(status) || code === "not_allowed";
+
+const itemIdOf = ({ path }: Change) => path.split("/")[1] ?? "";
+
+/** The home may be between a file and its successor, or be scanning after a restore. */
+const mayReturn = (change: Change, { code }: ApiError) =>
+  ["item_gone", "item_unknown"].includes(code) &&
+  (keptItems.peek().has(itemIdOf(change)) ||
+    homes.peek()?.some(({ scan }) => scan.state === "scanning"));
 
 /** Returns the reason why the change must wait, if it must. */
 async function deliver(change: Change, isLate: boolean): Promise<ApiError | undefined> {
@@ -78,8 +107,9 @@ async function deliver(change: Change, isLate: boolean): Promise<ApiError | unde
     () => undefined,
     (reason: ApiError) => reason,
   );
-  if (error && mayPass(error)) return error;
-  store(undefined, [change]);
+  if (error && !isRefusal(error)) return error;
+  if (error && mayReturn(change, error)) return void awaited.add(itemIdOf(change));
+  void store(undefined, [change]);
   const caller = callers.get(id);
   if (error && !caller)
     complain(`${t("A change to “{title}” could not be saved.", { title })} ${error.message}`);
@@ -89,24 +119,45 @@ async function deliver(change: Change, isLate: boolean): Promise<ApiError | unde
 
 const maySend = computed(() => isConfirmed.value && !isOffline.value);
 
-/** A home that fails holds back only its own changes. `fresh` was made just now. */
-async function flush(fresh?: Change): Promise<void> {
-  if (isSending || !maySend.peek()) return;
-  isSending = true;
+/** The changes that wait only for a contact. */
+export const due = (): Change[] => outbox.peek().filter((change) => !awaited.has(itemIdOf(change)));
+
+function retryLater(): void {
   clearTimeout(timer);
-  const obstacles = new Map<string, ApiError>();
-  const next = () => outbox.peek().find(({ home }) => !obstacles.has(home));
+  if (due().length > 0)
+    timer = window.setTimeout(() => void (document.hidden ? retryLater() : flush()), retryMs);
+}
+
+/** A home that fails holds back only its own changes. */
+async function sendAll(obstacles: Map<string, ApiError>, fresh?: Change): Promise<void> {
+  const next = () => due().find(({ home }) => !obstacles.has(home));
   let wasLate = false;
   for (let change = next(); change && maySend.peek(); change = next()) {
     const hasCaller = callers.has(change.id);
-    const obstacle = await deliver(change, change !== fresh);
+    const obstacle = await deliver(change, change.id !== fresh?.id);
     if (obstacle) obstacles.set(change.home, obstacle);
-    else wasLate ||= !hasCaller;
+    else wasLate ||= !hasCaller && !awaited.has(itemIdOf(change));
+  }
+  if (wasLate) lateDeliveries.value += 1;
+}
+
+/** `fresh` was made just now. If it is alone, it leaves at once, because the page may be closing. */
+async function flush(fresh?: Change): Promise<void> {
+  if (isSending || !maySend.peek()) return;
+  isSending = true;
+  const obstacles = new Map<string, ApiError>();
+  if (fresh && due().length === 1) await sendAll(obstacles, fresh);
+  // Two tabs that send the same changes could mix up their order.
+  while (maySend.peek() && due().some(({ home }) => !obstacles.has(home))) {
+    await inOneTab("outbox", async () => {
+      await synchroniseSoon();
+      await sendAll(obstacles);
+      await synchroniseSoon();
+    });
   }
   for (const { id, home } of outbox.peek()) callers.get(id)?.(obstacles.get(home));
   isSending = false;
-  if (outbox.peek().length > 0) timer = window.setTimeout(() => void flush(), retryMs);
-  if (wasLate) lateDeliveries.value += 1;
+  retryLater();
 }
 
 /**
@@ -120,30 +171,27 @@ export async function record(
   isAsked = true,
 ): Promise<void> {
   const path = `items/${id}/${what}`;
-  const times = { at: Date.now(), after: homeClock.lastContact() };
-  const change = { id: nextId(), home, method, path, body, title, ...times };
+  const change = { id: nextId(), home, method, path, body, title, ...momentNow() };
   const replaced = what === "position" ? outbox.peek().filter((one) => one.path === path) : [];
   replaced.forEach((one) => callers.get(one.id)?.());
-  store(change, replaced);
+  const written = store(change, replaced);
   const attempt = new Promise<ApiError | undefined>((settle) => callers.set(change.id, settle));
   void flush(change);
   const error = isConfirmed.peek() ? await unlessOffline(attempt) : undefined;
   callers.delete(change.id);
-  if (!error || (mayPass(error) && !(isAsked && error.status === 507))) return;
-  store(undefined, [change]);
+  if (outbox.peek().some(({ id }) => id === change.id)) await written;
+  if (!error || (!isRefusal(error) && !(isAsked && error.status === 507))) return;
+  void store(undefined, [change]);
   throw error;
 }
 
-/** Takes over what earlier pages have left. If another tab sends it too, the ids tell the home. */
-const loaded = recalled
-  .then(database)
-  .then(async (opened) => {
-    const left = await opened.getAll("outbox");
-    const known = outbox.peek();
-    if (isErased.peek()) return;
-    outbox.value = [...left.filter(({ id }) => !known.some((one) => one.id === id)), ...known];
-  })
-  .catch(() => {});
-
-effect(() => void (maySend.value && loaded.then(() => flush())));
-effect(() => void (isErased.value && !isConfirmed.value && (outbox.value = [])));
+effect(() => {
+  void [maySend.value, reconnections.value, homes.value, keeps.value];
+  awaited.clear();
+  void synchronise().then(() => flush());
+});
+effect(() => {
+  if (!isClosed.value || isConfirmed.value) return;
+  unstored.clear();
+  outbox.value = [];
+});

@@ -8,6 +8,9 @@ import type { Item, Page } from "../api/types";
 import { opensOffline } from "../state/app_copy";
 import { revision } from "../state/session";
 import { remember, remembered } from "../store/database";
+import { isConfirmed } from "../requests/offline";
+import { keeps, keepsLoaded } from "../store/keeps";
+import { keptList } from "../store/kept_library";
 import { textOf, useFollowing, type Mark } from "./following";
 import { t } from "../words/words";
 
@@ -17,6 +20,8 @@ const listsKept = 60;
 const requestsAtOnce = 2;
 /** Each check for changes fetches this many entries at most. */
 const checkedMax = 40;
+/** A home that answers within this time spares the person a list that changes before their eyes. */
+const previewAfterMs = 500;
 
 /** Items by their index, as lists and the photo viewer read them. */
 export interface Sequence {
@@ -56,9 +61,11 @@ export class PagedList implements Sequence {
 
   constructor(readonly listing: Listing) {
     const items = remembered.get(JSON.stringify(listing)) as Item[] | undefined;
-    if (!items) return;
-    this.pages.set(0, { items, round: -1 });
-    this.state.value = { total: items.length };
+    if (items) this.preview(items);
+    else
+      void keepsLoaded.then(() =>
+        setTimeout(() => this.previewKept(), isConfirmed.peek() ? previewAfterMs : 0),
+      );
   }
 
   get total(): number | undefined {
@@ -155,6 +162,19 @@ export class PagedList implements Sequence {
     saved.then(release, release);
   }
 
+  /** Shows `items` until the home has answered. */
+  private preview(items: Item[]): void {
+    this.pages.set(0, { items, round: -1 });
+    this.state.value = { total: items.length };
+  }
+
+  /** It takes seconds to tell a dead line from a slow one, and what is kept need not wait. */
+  private previewKept(): void {
+    const isWaiting = this.total === undefined && !this.error && !this.listing.filter;
+    const items = isWaiting && keeps.peek()[0] && keptList(this.listing);
+    if (items && items.length > 0) this.preview(items.slice(0, pageSize));
+  }
+
   private fetchWanted(): void {
     // The first page is kept, so it must not stay stale.
     const numbers = this.pages.has(0) ? [...this.wanted, 0] : this.wanted;
@@ -216,7 +236,7 @@ export function listOf(listing: Listing): PagedList {
 /** The next time that the app opens, the list begins with these entries until the home answers. */
 export function useRemembered(list: PagedList, length: number): void {
   useEffect(() => {
-    if (opensOffline && list.total !== undefined && !isOffline.peek())
+    if (opensOffline && list.total !== undefined && isConfirmed.peek() && !isOffline.peek())
       void remember(JSON.stringify(list.listing), list.firstPage().slice(0, length));
   }, [list, list.total, list.at(0)]);
 }

@@ -20,7 +20,6 @@ import { Items, type Layout } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
 import { listOf, useList } from "../library/paged_list";
 import { Stars } from "../items/rating";
-import { Picture } from "../items/viewer";
 import { playOne, playSlidesIn } from "../player/commands";
 import { route } from "../state/router";
 import { hrefOf, revision, tapped } from "../state/session";
@@ -30,6 +29,7 @@ import { PlayButtons } from "./lists";
 import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
 import { homeWords, t } from "../words/words";
 
+const Picture = lazy(async () => (await import("../items/viewer")).Picture);
 const FilmScreen = lazy(async () => (await import("./film")).FilmScreen);
 const SeriesScreen = lazy(async () => (await import("./film")).SeriesScreen);
 const WatchScreen = lazy(async () => (await import("./watch")).WatchScreen);

@@ -1,37 +1,68 @@
 // The page of what is kept on this device: the progress, the room, and what waits for the home.
 
 import { mdiCellphoneArrowDown, mdiDeleteOutline } from "@mdi/js";
+import { effect, signal, untracked } from "@preact/signals";
 import { Cover } from "../items/cover";
-import { isFull, noRoom, problems, tryAgain } from "../keeping/downloads";
-import { remove } from "../keeping/main";
+import {
+  holdReason,
+  isDownloading,
+  isFull,
+  mayWaitForWifi,
+  noRoom,
+  problems,
+  screenAdvice,
+  tryAgain,
+} from "../keeping/downloads";
+import { remove, removeLostEntries } from "../keeping/main";
 import { outbox } from "../library/outbox";
 import { isOffline } from "../requests/client";
 import { opensOffline } from "../state/app_copy";
-import { qualityNames } from "../state/preferences";
+import { downloadsOnlyOnWifi, pausesDownloads, qualityNames } from "../state/preferences";
 import { hrefOf } from "../state/session";
-import { copies, copyOf } from "../store/copies";
+import { allCopies, copyOf, partialCopy } from "../store/copies";
 import type { Keep } from "../store/database";
-import { forgetEviction, keeps, keptFiles, wasEvicted } from "../store/keeps";
+import { forgetEviction, itemsOf, keeps, keptFiles, wasEvicted } from "../store/keeps";
 import { bytes, facts } from "../text/format";
-import { Button } from "../ui/controls";
+import { Button, Check } from "../ui/controls";
+import { LockedStore } from "../ui/locked_store";
 import { Empty, Failure, Heading } from "../ui/states";
 import { useLoad } from "../ui/use_load";
 import { plural, t } from "../words/words";
 
 const sum = (numbers: number[]) => numbers.reduce((all, one) => all + one, 0);
 
-function KeptEntry({ keep: { item, quality } }: { keep: Keep }) {
+/** Thousands of files are counted again only so often while they arrive. */
+const countMs = 500;
+const counts = signal(0);
+let isCountDue = false;
+
+effect(() => {
+  void allCopies();
+  if (isCountDue) return;
+  isCountDue = true;
+  setTimeout(() => {
+    isCountDue = false;
+    counts.value += 1;
+  }, countMs);
+});
+
+function counted<T>(count: () => T): T {
+  void counts.value;
+  return untracked(count);
+}
+
+function KeptEntry({ keep: { item, quality, hasLeft } }: { keep: Keep }) {
   const files = keptFiles(item);
-  const whole = files.filter(copyOf).length;
-  const begun = files.flatMap(({ id }) => copies.value.get(id) ?? []);
-  const problem = files
-    .filter((file) => !copyOf(file))
+  const lacking = counted(() => files.filter((file) => !copyOf(file)));
+  const whole = files.length - lacking.length;
+  const begun = counted(() => files.flatMap((file) => copyOf(file) ?? partialCopy(file.id) ?? []));
+  const problem = lacking
     .map(({ id, title, available }) => {
       const why = available === false ? t("Its drive is not connected.") : problems.value[id];
       return why && t("“{title}” could not be fetched. {why}", { title, why });
     })
     .find(Boolean);
-  const isWaiting = isOffline.value || isFull.value || problem;
+  const isWaiting = isOffline.value || isFull.value || holdReason.value || hasLeft || problem;
   const progress = isWaiting
     ? plural(files.length, "Waiting: {done} of {n} file", "Waiting: {done} of {n} files", {
         done: whole,
@@ -59,6 +90,7 @@ function KeptEntry({ keep: { item, quality } }: { keep: Keep }) {
               max={files.length}
             />
           )}
+          {hasLeft && <span class="about">{t("This has been removed from the library.")}</span>}
           {problem && <span class="problem">{problem}</span>}
         </span>
       </a>
@@ -73,7 +105,7 @@ function KeptEntry({ keep: { item, quality } }: { keep: Keep }) {
 
 /** Only a secure page is told how much room it has. */
 function Room() {
-  const used = sum([...copies.value.values()].map(({ size }) => size));
+  const used = sum([...counted(allCopies).values()].map(({ size }) => size));
   const { value } = useLoad(
     async () =>
       navigator.storage && {
@@ -95,7 +127,29 @@ function Room() {
   );
 }
 
+function DownloadChoices() {
+  const advice = holdReason.value ?? (isDownloading.value && screenAdvice.value);
+  return (
+    <>
+      <Check
+        label={t("Pause downloads")}
+        checked={pausesDownloads.value === "yes"}
+        onChange={(isOn) => (pausesDownloads.value = isOn ? "yes" : "no")}
+      />
+      {mayWaitForWifi() && (
+        <Check
+          label={t("Download only on wifi")}
+          checked={downloadsOnlyOnWifi.value === "yes"}
+          onChange={(isOn) => (downloadsOnlyOnWifi.value = isOn ? "yes" : "no")}
+        />
+      )}
+      {advice && <p class="about">{advice}</p>}
+    </>
+  );
+}
+
 export function KeptScreen() {
+  const incomplete = keeps.value.filter((keep) => itemsOf(keep).some(({ hasLeft }) => hasLeft));
   const waiting = outbox.value.length;
   return (
     <>
@@ -112,6 +166,8 @@ export function KeptScreen() {
       )}
       {isFull.value && <Failure error={noRoom} retry={tryAgain} />}
       <Room />
+      <LockedStore />
+      <DownloadChoices />
       {!opensOffline && (
         <p class="about">
           {t(
@@ -138,6 +194,11 @@ export function KeptScreen() {
           <KeptEntry key={keep.item.id} keep={keep} />
         ))}
       </ul>
+      {incomplete.length > 0 && (
+        <Button onClick={() => Promise.all(incomplete.map(removeLostEntries))}>
+          {t("Remove the entries that have left the library")}
+        </Button>
+      )}
       {Object.keys(problems.value).length > 0 && !isFull.value && (
         <Button onClick={tryAgain}>{t("Try again")}</Button>
       )}

@@ -2,6 +2,7 @@
 
 import {
   mdiAlbum,
+  mdiCellphoneArrowDown,
   mdiCellphoneCheck,
   mdiChevronRight,
   mdiCog,
@@ -18,14 +19,14 @@ import { isOffline, lacksView, withQuery } from "../requests/client";
 import { homeName } from "../text/format";
 import { knownContents } from "../library/contents";
 import { Items, nothingKept, Shelf, shelfLength } from "../items/items";
-import { dialogs } from "../items/menu";
+import { dialogs, keeping } from "../items/menu";
 import { useList, useRemembered, type PagedList } from "../library/paged_list";
 import { playAll, playMix, shuffleAll } from "../player/commands";
 import { HomeAlerts } from "./alerts";
 import { chosenHome } from "../state/preferences";
 import { replace, route, useKeptScroll } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
-import { keeps } from "../store/keeps";
+import { keeps, usesRoom } from "../store/keeps";
 import { Avatar } from "../ui/avatar";
 import { Button, Icon, Select } from "../ui/controls";
 import { Empty, Failure, Heading, lazy, Loading } from "../ui/states";
@@ -49,6 +50,11 @@ export function PlayButtons({ list }: { list: PagedList }) {
       )}
     </>
   );
+}
+
+function KeepButton({ list, title }: { list: PagedList; title: string }) {
+  const ask = async () => (await keeping()).askToKeepView(list.listing, title);
+  return <Button icon={mdiCellphoneArrowDown} label={t("Keep on this device")} onClick={ask} />;
 }
 
 const createPlaylist = async () => (await dialogs()).editPlaylist();
@@ -149,6 +155,7 @@ export function PlaceScreen({ place }: { place: Place }) {
         <div class="buttons spaced">
           <PlayButtons list={list} />
           {name === "tracks" && <MixButton />}
+          {!isOffline.value && !!list.total && <KeepButton list={list} title={place.title} />}
         </div>
       )}
       <Items
@@ -236,7 +243,7 @@ function Shortcuts() {
     <nav class="shortcuts narrow-only" aria-label={t("Lists")}>
       <Shortcut name="favourites" />
       <Shortcut name="folders" />
-      {keeps.value.length > 0 && (
+      {usesRoom() && (
         <a class="button" href="#/kept">
           <Icon path={mdiCellphoneCheck} />
           {t("On this device")}

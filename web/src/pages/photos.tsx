@@ -10,7 +10,8 @@ import { layouts, Tile } from "../items/items";
 import { dialogs } from "../items/menu";
 import { useFollowing } from "../library/following";
 import { PagedList, type Sequence } from "../library/paged_list";
-import { lastSeenIn } from "../items/viewer";
+import { lastSeenIn } from "../items/open_viewer";
+import "../items/viewer"; // A tap on a photo then waits for no download.
 import { playSlides } from "../player/commands";
 import { canPlayOn, homeId, revision } from "../state/session";
 import { Button, Select } from "../ui/controls";

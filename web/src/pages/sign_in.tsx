@@ -2,6 +2,7 @@
 
 import { lastLogin } from "../state/preferences";
 import { route } from "../state/router";
+import { LockedStore } from "../ui/locked_store";
 import { Form } from "../ui/controls";
 import { LanguageChoice } from "../ui/language_choice";
 import { lazy, Loaded, Solo } from "../ui/states";
@@ -51,6 +52,7 @@ export function SignInScreen({ secret }: { secret?: string }) {
     <Solo title={t("Sign in to Hearth")}>
       {lastLogin.value && !secret && <Ended />}
       {secret ? <Invitation secret={secret} /> : <Request />}
+      <LockedStore />
       <LanguageChoice isCompact />
     </Solo>
   );
@@ -68,6 +70,7 @@ export function LockedScreen() {
       {!isSecureContext && (
         <p>{t("If you were setting it up, open the newest link in its log.")}</p>
       )}
+      <LockedStore />
     </Solo>
   );
 }

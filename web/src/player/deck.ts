@@ -6,7 +6,8 @@ import type { Item } from "../api/types";
 import { limitedKbps } from "../state/preferences";
 import { diagnose, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
-import { copyOf } from "../store/copies";
+import { addressOf, copyOf, openCopy, openedUrl, restOf, startOfRest } from "../store/copies";
+import { reconnections, type Copy } from "../store/database";
 import { sourceOf } from "../gapless/source";
 import { GaplessStream, type StreamEvents } from "../gapless/stream";
 import { t } from "../words/words";
@@ -44,6 +45,9 @@ export class Deck {
   private convertsUrl = false;
   /** Set when the track's copy on this device has failed. */
   private skipsCopy = false;
+  /** The copy whose URL the element plays, or will once the store has opened it. */
+  private loadedCopy: Copy | undefined;
+  private isOpening = false;
   /** A converted stream cannot seek. It is asked for from here on, and counts from zero. */
   private streamStart = 0;
   private loadedAt = 0;
@@ -68,15 +72,20 @@ export class Deck {
     on("ended", () => this.onEnded());
     on("error", () => this.state !== "paused" && void this.recover());
     addEventListener("online", () => this.state === "reconnecting" && void this.recover());
+    reconnections.subscribe(() => this.loadedCopy && this.state !== "playing" && this.restart());
     wifiOrigin.subscribe(() => this.leaveWifi());
   }
 
   get isConverted(): boolean {
-    return this.stream?.source.isConverted ?? this.convertsUrl;
+    const source = this.stream?.source;
+    if (!source) return this.convertsUrl || !!this.loadedCopy?.form;
+    const { copy } = this;
+    return source.isConverted || (!!copy?.form && addressOf(copy) === source.url);
   }
 
   get duration(): number {
-    const measured = this.stream || this.convertsUrl ? NaN : this.audio.duration;
+    const measured =
+      this.stream || this.convertsUrl || this.streamStart ? NaN : this.audio.duration;
     return Number.isFinite(measured) ? measured : (this.item?.durationMs ?? 0) / 1000;
   }
 
@@ -104,26 +113,28 @@ export class Deck {
     if (!item) return;
     this.loadedAt = position;
     this.closeStream();
-    const source = this.needsUrl ? undefined : sourceOf(item);
+    const { copy } = this;
+    const source = this.needsUrl || (copy && startOfRest(copy)) ? undefined : sourceOf(item);
     if (source) {
       this.stream = new GaplessStream(this.audio, this.streamEvents, item, source, position);
       return this.stream.follow(this.follower);
     }
-    const copy = this.copyUrl;
-    if (copy) this.convertsUrl = false;
+    if (copy) return this.loadCopy(copy);
+    this.convertsUrl ||= limitedKbps(item) !== undefined;
     this.streamStart = this.convertsUrl ? position : 0;
     const query = { maxBitrateKbps: limitedKbps(item), startMs: Math.round(position * 1000) };
     const url = this.convertsUrl ? urlOf(item, "transcode", query) : urlOf(item, "media");
-    this.audio.src = copy ?? routed(url ?? "");
+    this.audio.src = routed(url ?? "");
     if (!this.convertsUrl && position > 0) this.audio.currentTime = position;
   }
 
   play(): void {
     if (!this.item) return;
     const source = this.audio.getAttribute("src");
-    if (!source || this.audio.error || isStranded(source)) this.preload();
+    if (!this.isOpening && (!source || this.audio.error || isStranded(source))) this.preload();
     if (this.state === "paused") this.enter("loading");
     else if (this.state !== "playing") this.watch();
+    if (this.isOpening) return;
     const { round } = this;
     this.audio.play().catch((error: Error) => {
       if (round !== this.round || error.name !== "NotAllowedError") return;
@@ -141,10 +152,7 @@ export class Deck {
 
   seek(seconds: number): void {
     this.position = Math.max(0, Math.min(seconds, this.duration || seconds));
-    if (!this.seekInElement()) {
-      if (this.state === "paused") this.unload();
-      else this.reload();
-    }
+    if (!this.seekInElement()) this.restart();
     this.events.changed(this);
   }
 
@@ -156,8 +164,30 @@ export class Deck {
   private seekInElement(): boolean {
     if (this.audio.readyState === 0 || this.audio.error) return false;
     if (this.stream) return this.stream.seek(this.position);
-    if (!this.convertsUrl) this.audio.currentTime = this.position;
-    return !this.convertsUrl;
+    if (this.convertsUrl || this.position < this.streamStart) return false;
+    this.audio.currentTime = this.position - this.streamStart;
+    return true;
+  }
+
+  /** While the store opens the file, the element is loaded empty, which iOS accepts as the tap. */
+  private loadCopy(copy: Copy): void {
+    const url = openedUrl(copy);
+    if (!url) this.unload();
+    this.loadedCopy = copy;
+    this.convertsUrl = false;
+    this.streamStart = startOfRest(copy);
+    if (url) {
+      this.audio.src = url;
+      if (this.position > this.streamStart)
+        this.audio.currentTime = this.position - this.streamStart;
+      return;
+    }
+    this.isOpening = true;
+    void openCopy(copy).then(() => {
+      if (!this.isOpening || this.loadedCopy !== copy) return;
+      if (this.state === "paused") this.preload();
+      else this.reload();
+    });
   }
 
   private take(item: Item | undefined, position: number): void {
@@ -175,14 +205,14 @@ export class Deck {
     interrupted: () => this.state === "loading" && void this.recover(),
     failed: () => {
       this.needsUrl = true;
-      if (this.state === "paused") this.unload();
-      else this.reload();
+      this.restart();
     },
   };
 
   private closeStream(): void {
     this.stream?.close();
-    this.stream = undefined;
+    this.stream = this.loadedCopy = undefined;
+    this.isOpening = false;
   }
 
   private unload(): void {
@@ -197,8 +227,14 @@ export class Deck {
     this.play();
   }
 
-  private get copyUrl(): string | undefined {
-    return this.item && !this.skipsCopy ? copyOf(this.item)?.url : undefined;
+  private restart(): void {
+    if (this.state === "paused") this.unload();
+    else this.reload();
+  }
+
+  get copy(): Copy | undefined {
+    const { item } = this;
+    return item && !this.skipsCopy ? (copyOf(item) ?? restOf(item, this.position)) : undefined;
   }
 
   /** A stream also waits for a moment at each seek. */
@@ -209,7 +245,9 @@ export class Deck {
 
   /** Goes on from the track's copy, if that has arrived since it began. Returns whether. */
   private takeCopy(): boolean {
-    const isNew = this.copyUrl && this.copyUrl !== (this.stream?.source.url ?? this.audio.src);
+    const { copy } = this;
+    const isNew =
+      copy && copy.key !== this.loadedCopy?.key && addressOf(copy) !== this.stream?.source.url;
     if (!isNew || this.state === "paused") return false;
     this.reload();
     return true;
@@ -267,7 +305,7 @@ export class Deck {
   }
 
   private async recover(): Promise<void> {
-    if (!this.item || this.takeCopy() || this.leaveWifi()) return;
+    if (!this.item || this.isOpening || this.takeCopy() || this.leaveWifi()) return;
     const round = (this.round += 1);
     const wasWaiting = this.tries > 0;
     const error = this.audio.error;

@@ -182,10 +182,10 @@ export class Film {
     return this.item.resumeFromMs !== undefined;
   }
 
-  private fetchPlan(): Promise<PlaybackPlan> {
+  private async fetchPlan(): Promise<PlaybackPlan> {
     const choices = { ...this.choices.peek() };
-    const kept = !this.isCast && !this.atLeast && keptPlan(this.item, choices);
-    if (kept) return Promise.resolve(kept);
+    const kept = !this.isCast && !this.atLeast && (await keptPlan(this.item, choices));
+    if (kept) return kept;
     // The number of a track holds only for the version that plays.
     if (this.item.versions && (choices.sound ?? choices.subtitle) !== undefined)
       choices.version ??= this.playing.id;

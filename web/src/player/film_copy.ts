@@ -2,20 +2,37 @@
 
 import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
 import { isOffline, subtitlesUrl } from "../requests/client";
-import { copyOf, copyUrl } from "../store/copies";
+import { copyOf, openCopy, wholeCopy } from "../store/copies";
+import { withIndex } from "./film_index";
 import { asVersion } from "./film_versions";
 import { t } from "../words/words";
 
+/** A name for each of a film's text subtitles. Unlike its number, it stays when others are added. */
+export function subtitleNames(item: Item, version: string | undefined): string[] {
+  const kinds = (asVersion(item, version).subtitles ?? []).map((one) =>
+    encodeURIComponent([one.languageTag, one.title, one.forced, one.forDeaf, one.external].join()),
+  );
+  return kinds.map(
+    (kind, at) => `${kind}-${kinds.slice(0, at).filter((one) => one === kind).length}`,
+  );
+}
+
 /** The copy has one quality and one sound track. For others the home is asked, if it can be. */
-export function keptPlan(
+export async function keptPlan(
   item: Item,
   choices: PlaybackRequest & { quality: string },
-): PlaybackPlan | undefined {
-  const { plan, url } = copyOf(item) ?? {};
-  if (!plan || !url) return undefined;
+): Promise<PlaybackPlan | undefined> {
+  const copy = copyOf(item);
+  const plan = copy?.plan;
+  if (!plan) return undefined;
   const texts = asVersion(item, plan.version).subtitles ?? [];
-  const planned = plan.subtitles?.track ?? -1;
-  const isBurnt = planned >= 0 && !subtitlesUrl(plan);
+  const names = subtitleNames(item, plan.version);
+  const namesThen = copy.texts ?? names;
+  const plannedThen = plan.subtitles?.track ?? -1;
+  const isBurnt = plannedThen >= 0 && !subtitlesUrl(plan);
+  const planned = isBurnt
+    ? plannedThen + names.length - namesThen.length
+    : names.indexOf(namesThen[plannedThen] ?? "");
   const forced = texts[planned]?.forced ? planned : texts.findIndex((one) => one.forced);
   const track = choices.subtitle ?? (choices.forcedOnly ? forced : planned);
   const { sound = plan.sound?.track, version = plan.version } = choices;
@@ -24,14 +41,24 @@ export function keptPlan(
     sound !== plan.sound?.track ||
     version !== plan.version ||
     (track !== planned && (isBurnt || track >= texts.length));
-  if (isOther && !isOffline.peek()) return undefined;
-  const textUrl = copyUrl(`${item.id} subtitles ${track}`);
+  const mayAskHome = !isOffline.peek() && item.available !== false;
+  const url = !(isOther && mayAskHome) && (await openCopy(await withIndex(copy)));
+  if (!url) return undefined;
+  // Release 0.5 stored subtitles under their numbers.
+  const stored =
+    wholeCopy(`${item.id} subtitles ${names[track]}`) ??
+    wholeCopy(`${item.id} subtitles ${namesThen.indexOf(names[track] ?? "")}`);
+  const textUrl = stored?.size
+    ? await openCopy(stored)
+    : mayAskHome
+      ? texts[track]?.url
+      : undefined;
   const text = {
     action: "keep",
     reason: t("They are on this device."),
     track,
     url: textUrl,
   } as const;
-  const burnt = isBurnt ? plan.subtitles : undefined;
+  const burnt = isBurnt && plan.subtitles ? { ...plan.subtitles, track: planned } : undefined;
   return { ...plan, url, hls: false, subtitles: textUrl ? text : burnt };
 }

@@ -2,12 +2,12 @@
 // Of its two decks one plays. The other preloads the next track, unless the first can join it.
 
 import { batch, computed, effect, signal } from "@preact/signals";
-import { ApiError } from "../requests/client";
+import { ApiError, isOffline } from "../requests/client";
 import type { Item } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, savePosition } from "../library/changes";
 import { complain, tell } from "../state/notices";
 import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
-import { copyOf } from "../store/copies";
+import { copyOf, openCopy } from "../store/copies";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
 import { loudnessFactor } from "../play_rules/loudness";
 import type { Change, Output } from "./output_interface";
@@ -25,8 +25,11 @@ export const seeks = signal(0);
 
 export const current = computed(() => queue.value.entries[queue.value.index]?.item);
 export const isPlaying = computed(() => state.value !== "paused");
+const isWaiting = computed(() => isPlaying.value && state.value !== "playing");
 const speed = computed(() => (current.value?.audiobook && Number(bookSpeed.value)) || 1);
 
+/** A song that is only seeking in its buffer goes on within this time. */
+const skipAfterMs = 1000;
 const failuresInRowMax = 5;
 let failuresInRow = 0;
 let isCounted = false;
@@ -99,7 +102,7 @@ const events: DeckEvents = {
 
 let active = new Deck(events);
 let spare = new Deck(events);
-active.audio.dataset.active = "";
+markDecks();
 effect(() => {
   if (joined && joined !== upcoming()) join(undefined);
   void [repeat.value, queue.value, volume.value, levelling.value, speed.value, sleep.value];
@@ -142,10 +145,41 @@ function count(item: Item): void {
   isCounted = true;
 }
 
+/** An iPhone's lock screen follows the element that was loaded last, unless that is muted. */
+function markDecks(): void {
+  for (const deck of [active, spare]) {
+    deck.audio.toggleAttribute("data-active", deck === active);
+    deck.audio.muted = deck !== active;
+  }
+}
+
+/** The next entry that this device has. A book waits instead, because a part would be missed. */
+function nextHere(): number | undefined {
+  const { entries, index } = queue.peek();
+  const count = repeat.peek() === "all" ? entries.length : entries.length - index;
+  for (let step = 1; step < count && !current.peek()?.audiobook; step += 1) {
+    const at = (index + step) % entries.length;
+    if (entries[at] && copyOf(entries[at].item)) return at;
+  }
+  return undefined;
+}
+
+function skipAbsent(): void {
+  const index = active.copy ? undefined : nextHere();
+  if (index === undefined) return;
+  tell(t("Songs that are not on this device were skipped."));
+  jump(index);
+}
+
+effect(() => {
+  if (!isWaiting.value || !isOffline.value || !current.value) return;
+  const timer = setTimeout(skipAbsent, skipAfterMs);
+  return () => clearTimeout(timer);
+});
+
 function swap(): void {
   [active, spare] = [spare, active];
-  active.audio.dataset.active = "";
-  delete spare.audio.dataset.active;
+  markDecks();
   spare.cue(undefined);
   preloaded = undefined;
 }
@@ -162,13 +196,15 @@ function preloadNext(): void {
   const entry = upcoming();
   const joins = entry && startOf(entry.item) === 0 && active.canJoin(entry.item);
   if (joins && entry !== joined) join(entry);
-  const copy = entry && copyOf(entry.item)?.url;
-  if (!entry || (entry === preloaded && copy === preloadedCopy) || !maySwapDecks) return;
+  const copy = entry && copyOf(entry.item);
+  // With one deck too, the next song must start in the event that ends this one.
+  if (copy) void openCopy(copy);
+  if (!entry || (entry === preloaded && copy?.key === preloadedCopy) || !maySwapDecks) return;
   const { buffered, currentTime } = active.audio;
   const ahead = buffered.length ? buffered.end(buffered.length - 1) - currentTime : 0;
   const isNearEnd = active.duration - active.position < 20;
   if (!copy && (joins || (!isNearEnd && (ahead < 10 || limitedKbps(entry.item))))) return;
-  [preloaded, preloadedCopy] = [entry, copy];
+  [preloaded, preloadedCopy] = [entry, copy?.key];
   spare.cue(entry.item, startOf(entry.item));
   spare.preload();
 }

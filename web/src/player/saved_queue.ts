@@ -1,40 +1,115 @@
-// Keeps the queue and position at the home, so that they follow the person between devices.
+// Keeps the queue and position in the store and at the home, so that they outlast a reload and
+// follow the person between devices.
 // The device that was used last wins. One that is playing never takes over another's queue.
 
-import { effect, untracked } from "@preact/signals";
-import { ApiError, get, send, withQuery } from "../requests/client";
+import { effect, signal, untracked } from "@preact/signals";
+import { ApiError, get, isOffline, send, withQuery } from "../requests/client";
+import { ageOf, momentNow } from "../requests/clock";
+import { isConfirmed, unlessOffline } from "../requests/offline";
 import { fetchAll, homePath } from "../requests/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
 import { homeId, isSignedIn } from "../state/session";
+import { placeAt } from "../library/changes";
+import { reconnections, shareChanges } from "../store/database";
+import { keepsLoaded, withMarks } from "../store/keeps";
+import { markQueueSaved, readQueue, storeQueue } from "../store/queue";
 import { isRemote } from "./output";
 import * as player from "./player";
-import { queueOf } from "../play_rules/queue";
+import { queueOf, type Queue } from "../play_rules/queue";
 import { t } from "../words/words";
 
 const tickMs = 10_000;
+/** Each save wakes a phone's radio for many seconds, so a hidden page saves only once a minute. */
+const hiddenTicks = 6;
+const freshMs = 2000;
+/** The home's queue may be newer than the store's, which waits for it so long. */
+const homePatienceMs = 1500;
 
 /** When the home's queue was changed, as far as this page knows. */
 let knownChange: string | undefined;
 let queueHome: string | undefined;
 let isUnsaved = false;
 /** When the queue or its position was last changed here. */
-let changedAt = 0;
+let changed = momentNow();
 let isAdopting = false;
 let saving = Promise.resolve();
 let timer: number | undefined;
 
+/** The home's queue must not replace one that an earlier page could not save. */
+const mayAdopt = signal(false);
+
+function keepInStore(): void {
+  if (!isSignedIn.peek()) return;
+  const place = { seconds: player.position.peek(), home: queueHome, changed, isUnsaved };
+  // The next change, or the store's return, tries again.
+  storeQueue(player.queue.peek(), place).then(
+    () => place.isUnsaved && announce(""),
+    () => {},
+  );
+}
+
+function noteChange(): void {
+  isUnsaved = true;
+  changed = momentNow();
+  queueHome = player.current.peek()?.home ?? queueHome;
+  keepInStore();
+}
+
+function take(queue: Queue<Item>, seconds: number): void {
+  const item = queue.entries[queue.index]?.item;
+  // This place is saved already, and would undo a later one if it were dated anew.
+  if (item?.resumeFromMs !== undefined) item.positionMs = placeAt(item, seconds) * 1000;
+  isAdopting = true;
+  player.load(queue, seconds);
+  isAdopting = false;
+}
+
+/** Takes what an earlier page or another tab has stored, unless this one is in use. */
+async function restore(isOfOpenTab = false): Promise<void> {
+  const before = changed;
+  const [found] = await Promise.all([readQueue(), keepsLoaded]);
+  if (
+    !found ||
+    changed !== before ||
+    player.isPlaying.peek() ||
+    isRemote.peek() ||
+    !isSignedIn.peek()
+  )
+    return;
+  const { queue, place } = found;
+  for (const entry of queue.entries) entry.item = withMarks(entry.item);
+  take(queue, place.seconds);
+  [queueHome, changed] = [place.home, place.changed];
+  isUnsaved = place.isUnsaved && (!isOfOpenTab || isOffline.peek());
+}
+
+const announce = shareChanges("queue", () => restore(true));
+
+/** Gives entries the items that have taken the place of theirs, by the former ids. */
+export function followHeirs(heirs: Map<string, Item>): void {
+  const queue = player.queue.peek();
+  const moved = queue.entries.filter(({ item }) => heirs.has(item.id));
+  if (moved.length === 0) return;
+  for (const { item } of moved)
+    Object.assign(item, heirs.get(item.id), { positionMs: item.positionMs });
+  isAdopting = true;
+  player.queue.value = { ...queue, entries: [...queue.entries] };
+  isAdopting = false;
+  keepInStore();
+}
+
 async function write(): Promise<void> {
   const { entries, index } = player.queue.peek();
   const home = (queueHome = entries[index]?.item.home ?? queueHome);
-  if (!home || !isSignedIn.peek()) return;
+  if (!home) isUnsaved = false;
+  if (!home || !isUnsaved || !isConfirmed.peek() || isOffline.peek()) return;
   const idsAtHome = (some: typeof entries) =>
     some.filter(({ item }) => item.home === home).map(({ item }) => item.id);
   isUnsaved = false;
-  player.savePlace();
+  const sent = changed;
   // A save that has had to wait must not undo what another device has played since.
-  const waitedMs = player.isPlaying.peek() ? 0 : Math.min(Date.now() - changedAt, 2 ** 32 - 1);
-  const ageMs = waitedMs > tickMs ? waitedMs : undefined;
+  const ageMs = Math.abs(Date.now() - sent.at) > freshMs ? ageOf(sent) : undefined;
   try {
     const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, { ageMs }), {
       items: idsAtHome(entries),
@@ -42,8 +117,11 @@ async function write(): Promise<void> {
       positionMs: Math.round(player.position.peek() * 1000),
     });
     knownChange = ageMs ? undefined : saved.playedAt;
+    markQueueSaved(sent).catch(() => {});
   } catch (error) {
-    isUnsaved = error instanceof ApiError && (error.isPassing || error.code === "disk_full");
+    isUnsaved ||=
+      error instanceof ApiError &&
+      (error.isPassing || error.status === 401 || error.code === "disk_full");
     throw error;
   }
 }
@@ -51,6 +129,7 @@ async function write(): Promise<void> {
 /** Saves go out one after the other, so that an older one cannot arrive last. */
 function saveQueue(): Promise<void> {
   clearTimeout(timer);
+  player.savePlace();
   const done = saving.then(write);
   saving = done.catch(() => {});
   return done;
@@ -68,10 +147,10 @@ function saveQuietly(): void {
 
 /** While another device plays, only the position changes. A long queue is then not fetched again. */
 async function entriesOf({ home, childCount, durationMs, index = 0 }: Item): Promise<Item[]> {
-  const listing = { home, view: "queue" };
+  const listing = { home, view: "queue", isFresh: true };
   const known = player.queue.peek().entries.map(({ item }) => item);
   const knownMs = known.reduce((sum, item) => sum + (item.durationMs ?? 0), 0);
-  if (known.length > 50 && known.length === childCount && knownMs === durationMs) {
+  if (knownChange && known.length > 50 && known.length === childCount && knownMs === durationMs) {
     const coming = await fetchAll(listing, 20, index);
     if (coming.every(({ id }, at) => id === known[index + at]?.id)) return known;
   }
@@ -83,7 +162,7 @@ async function adopt(): Promise<void> {
   const before = player.queue.peek();
   const isIdle = () => !player.isPlaying.peek() && !isUnsaved && player.queue.peek() === before;
   await saving;
-  if (!home || !isIdle() || !isSignedIn.peek() || isRemote.peek()) return;
+  if (!home || !isIdle() || !isConfirmed.peek() || isRemote.peek()) return;
   const saved = await get<Item>(`${homePath(home)}/queue`);
   if (saved.playedAt === knownChange) return;
   const items = await entriesOf({ ...saved, home });
@@ -93,38 +172,75 @@ async function adopt(): Promise<void> {
   if (playing && playing.kind !== "audio") return;
   const tracks = items.filter(({ kind }) => kind === "audio");
   queueHome = home;
-  isAdopting = true;
-  player.load(
-    queueOf(tracks, playing ? tracks.indexOf(playing) : 0),
-    (saved.positionMs ?? 0) / 1000,
+  // A book may have gone on in an app that saves places, but no queue.
+  const later = tracks.find(
+    (one) =>
+      (one === playing || (playing?.audiobook && one.albumId === playing.albumId)) &&
+      one.positionMs &&
+      Date.parse(one.playedAt ?? "") > Date.parse(saved.playedAt ?? "") + freshMs,
   );
-  isAdopting = false;
+  take(
+    queueOf(tracks, playing ? tracks.indexOf(later ?? playing) : 0),
+    ((later ?? saved).positionMs ?? 0) / 1000,
+  );
+  if (!mayAdopt.peek()) return;
+  changed = momentNow();
+  keepInStore();
 }
 
 /** A failure needs no message: the next tick tries again, and the screen shows a lost connection. */
 const adoptQuietly = () => void adopt().catch(() => {});
 
+/** Whichever is newer wins: the home drops a save that is older than its own queue. */
+function reconcile(): void {
+  if (isUnsaved) saveQuietly();
+  adoptQuietly();
+}
+
+async function begin(): Promise<void> {
+  const before = changed;
+  const patience = new Promise((go) => setTimeout(go, homePatienceMs));
+  const found = await readQueue().catch(() => undefined);
+  if (!found?.place.isUnsaved) mayAdopt.value = true;
+  if (found && mayAdopt.peek()) await unlessOffline(patience);
+  if (changed === before) await restore().catch(() => {});
+  mayAdopt.value = true;
+}
+
+function onTick(ticks: number): void {
+  const isHeard = player.state.peek() === "playing";
+  if (isHeard) noteChange();
+  // Every save carries the whole queue, so a long one is saved less often.
+  const usualTicks = Math.ceil((player.queue.peek().entries.length + 1) / 200);
+  if (isHeard && ticks % Math.max(usualTicks, document.hidden ? hiddenTicks : 1) === 0)
+    saveQuietly();
+  else if (!isHeard && !document.hidden) reconcile();
+}
+
 export function keepQueueAtHome(): void {
   let isFirst = true;
+  let wasPlaying = false;
   let ticks = 0;
   effect(() => {
     void [player.queue.value, player.isPlaying.value, player.seeks.value];
     if (isFirst || isAdopting) return;
-    isUnsaved = true;
-    changedAt = Date.now();
+    untracked(noteChange);
+    if (wasPlaying && !player.isPlaying.peek()) untracked(player.savePlace);
+    wasPlaying = player.isPlaying.peek();
     clearTimeout(timer);
     timer = window.setTimeout(saveQuietly, 500);
   });
   isFirst = false;
-  effect(() => void (homeId.value && untracked(adoptQuietly)));
-  setInterval(() => {
-    // Every save carries the whole queue, so a long one is saved less often.
-    const isDue = (ticks += 1) % Math.ceil((player.queue.peek().entries.length + 1) / 200) === 0;
-    if (isUnsaved || (player.state.peek() === "playing" && isDue)) saveQuietly();
-    else if (!document.hidden) adoptQuietly();
-  }, tickMs);
+  effect(() => void (isSignedIn.value && untracked(begin)));
+  effect(() => {
+    if (mayAdopt.value && homeId.value && isConfirmed.value && !isOffline.value)
+      untracked(reconcile);
+  });
+  reconnections.subscribe(() => isUnsaved && keepInStore());
+  setInterval(() => onTick((ticks += 1)), tickMs);
   document.addEventListener("visibilitychange", () => {
-    if (!document.hidden) adoptQuietly();
-    else if (isUnsaved || player.isPlaying.peek()) saveQuietly();
+    if (!document.hidden) return reconcile();
+    if (player.isPlaying.peek()) noteChange();
+    if (isUnsaved) saveQuietly();
   });
 }

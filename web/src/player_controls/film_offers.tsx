@@ -10,6 +10,7 @@ import { Button } from "../ui/controls";
 import { countdownS, skipAt, type Skip } from "../play_rules/evening";
 import type { Halt } from "../player/film_bedtime";
 import * as player from "../player/output";
+import { isPlayable } from "../library/contents";
 import { t } from "../words/words";
 import "../styles/evening.css";
 
@@ -41,7 +42,7 @@ interface UpNextProps {
 
 export function UpNext({ next, hasEnded, halt, onPlay }: UpNextProps) {
   const [left, setLeft] = useState(countdownS);
-  const [isCancelled, setCancelled] = useState(next.role !== "episode" || next.available === false);
+  const [isCancelled, setCancelled] = useState(next.role !== "episode" || !isPlayable(next));
   const isCounting = hasEnded && !isCancelled && !halt;
   useEffect(() => {
     if (!isCounting) return setLeft(countdownS);

@@ -3,7 +3,8 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { fetchMedia, isOffline, problemOf, unreachable, urlOf } from "../requests/client";
 import { fetchItem } from "../requests/library";
-import { offlineUrl } from "../requests/offline";
+import { isUnreached } from "../requests/offline";
+import { openCopy, wholeCopy } from "../store/copies";
 import type { Item, Lyrics } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { Loaded } from "../ui/states";
@@ -15,10 +16,10 @@ import { t } from "../words/words";
 const readingMs = 4000;
 
 async function fetchLyrics(item: Item): Promise<Lyrics> {
+  const copy = (isUnreached() || item.available === false) && wholeCopy(`${item.id} lyrics`);
+  const kept = copy && copy.size ? await openCopy(copy) : undefined;
   const ask = (track: Item): Promise<Response> =>
-    fetchMedia(offlineUrl(`${track.id} lyrics`) ?? urlOf(track, "lyrics") ?? "").catch(() =>
-      Promise.reject(unreachable()),
-    );
+    fetchMedia(kept ?? urlOf(track, "lyrics") ?? "").catch(() => Promise.reject(unreachable()));
   let response = await ask(item);
   // The URL of a track that was queued long ago has expired.
   if (response.status === 403) response = await ask(await fetchItem(item.home, item.id));

@@ -4,6 +4,8 @@
 import { signal } from "@preact/signals";
 import { stored } from "../browser/storage";
 import type { Item, PlaybackPlan, Problem } from "../api/types";
+import { isFromHome } from "../api/sender";
+import { noteContact } from "./clock";
 import {
   doubt,
   doubtLater,
@@ -14,11 +16,11 @@ import {
   pingPatienceMs,
   takeTurn,
 } from "./silence";
-import { closeWifi, routed, untilWifiCloses } from "./wifi";
+import { closeWifi, routed, wakeWifi, untilWifiCloses } from "./wifi";
 import { homeWords, t } from "../words/words";
 
 export class ApiError extends Error {
-  /** `status` is 0 if no answer came. */
+  /** `status` is 0 if the home has not answered, whatever a proxy or a portal has said. */
   constructor(
     message: string,
     readonly status: number,
@@ -43,18 +45,6 @@ export const refusals = signal(0);
 
 /** Whether the home is out of reach. state/session.ts decides that. */
 export const isOffline = signal(false);
-
-let contactAt = 0;
-
-/** The home's clock, from the dates of its answers. This device's own may be wrong. */
-export const homeClock = {
-  lastContact: (): number => Number(stored.get("contact") ?? 0),
-  now: (): number => homeClock.lastContact() + performance.now() - contactAt,
-  note({ headers }: Response): void {
-    contactAt = performance.now();
-    stored.set("contact", `${Date.parse(headers.get("Date") ?? "") || Date.now()}`);
-  },
-};
 
 const patienceMs = 30_000;
 /** A home that was only frozen answers its old requests within this time of its return. */
@@ -135,24 +125,45 @@ interface Options {
   headers?: Record<string, string>;
   /** How long to wait for the answer to begin. */
   patienceMs?: number;
+  /** Makes it a long poll, which this signal ends. Its slowness raises no doubt. */
+  waitsUntil?: AbortSignal;
 }
 
-/** Without the cookie it gets a connection of its own, and waits for no library and no disk. */
-async function ping(): Promise<boolean> {
+/**
+ * Without the cookie it gets a connection of its own, and waits for no library and no disk. But a
+ * proxy with a login of its own lets nothing pass without its cookie.
+ */
+async function ping(credentials: RequestCredentials = "omit"): Promise<boolean> {
   const abort = new AbortController();
   const timer = setTimeout(() => abort.abort(), pingPatienceMs);
-  const options = { cache: "no-store", credentials: "omit", signal: abort.signal } as const;
+  const options = {
+    cache: "no-store",
+    credentials,
+    redirect: "manual",
+    signal: abort.signal,
+  } as const;
   const response = await fetch("/healthz", options).catch(() => undefined);
   clearTimeout(timer);
-  return isFromHome(response);
-}
-
-/** A reverse proxy answers in place of a home that is down, but not in the home's format. */
-function isFromHome(response: Response | undefined): boolean {
   if (!response) return false;
   noteRetryAfter(response);
-  return (
-    response.status < 500 || response.headers.get("Content-Type") === "application/problem+json"
+  const mayWantLogin = credentials === "omit" && response.status < 500;
+  return (await isFromHome(response)) || (mayWantLogin && ping("same-origin"));
+}
+
+/** Every answer passes here, so that no other code ever sees the status of a proxy's. */
+async function ofHome(response: Response | undefined): Promise<Response> {
+  if (response) noteRetryAfter(response);
+  if (response && (await isFromHome(response))) {
+    noteAnswer();
+    return response;
+  }
+  void doubt(ping);
+  response?.body?.cancel().catch(() => {});
+  if (!response || response.status >= 500) throw unreachable();
+  const { status } = response;
+  throw new ApiError(
+    t("A proxy or the network answers in Hearth's place, with status {status}.", { status }),
+    0,
   );
 }
 
@@ -162,7 +173,9 @@ async function fetchPatiently(url: string, init: RequestInit, waitMs: number): P
   const abort = new AbortController();
   let timer = setTimeout(() => abort.abort(), waitMs);
   let asksAgain = false;
-  const stopDoubting = doubtLater(ping);
+  const stop = () => abort.abort();
+  init.signal?.addEventListener("abort", stop);
+  const stopDoubting = init.signal ? undefined : doubtLater(ping);
   const stopWatching = onReturn(() => {
     if (init.method) return;
     asksAgain = true;
@@ -171,12 +184,12 @@ async function fetchPatiently(url: string, init: RequestInit, waitMs: number): P
   });
   const response = await fetch(url, { ...init, signal: abort.signal }).catch(() => undefined);
   stopWatching();
-  stopDoubting();
+  stopDoubting?.();
   clearTimeout(timer);
+  init.signal?.removeEventListener("abort", stop);
+  if (init.signal?.aborted) throw unreachable();
   if (!response && asksAgain) return fetchPatiently(url, init, waitMs);
-  if (isFromHome(response)) noteAnswer();
-  else void doubt(ping);
-  return response ?? Promise.reject(unreachable());
+  return ofHome(response);
 }
 
 export async function request(path: string, options: Options = {}): Promise<Response> {
@@ -189,6 +202,7 @@ export async function request(path: string, options: Options = {}): Promise<Resp
   const pageKey = stored.get("page-key");
   const init = {
     method: options.method,
+    signal: options.waitsUntil,
     body: options.file ?? body,
     // A change made while the tab closes must still arrive. Browsers allow that up to 64 KiB.
     keepalive: document.hidden && body !== undefined && body.length < 60_000,
@@ -200,7 +214,7 @@ export async function request(path: string, options: Options = {}): Promise<Resp
     },
   };
   const response = await fetchPatiently(`/api/v1${path}`, init, options.patienceMs ?? patienceMs);
-  homeClock.note(response);
+  noteContact(response);
   if (response.ok) return response;
   if (response.status === 401 && !path.startsWith("/session")) refusals.value += 1;
   throw await problemOf(response);
@@ -259,13 +273,19 @@ export function subtitlesUrl(plan: PlaybackPlan): string | undefined {
 
 async function fetchInTurn(url: string, options?: RequestInit): Promise<Response> {
   if (isSilent.peek() && !(await takeTurn())) throw unreachable();
-  const response = await fetch(url, options);
-  noteRetryAfter(response);
-  return response;
+  const stopDoubting = doubtLater(ping);
+  const response = await fetch(url, options)
+    .finally(stopDoubting)
+    .catch((error: unknown) => {
+      if (options?.signal?.aborted) throw error;
+      return undefined;
+    });
+  return ofHome(response);
 }
 
-/** Fetches a URL of media, which carries its own permission. It fails as `fetch` does. */
-export function fetchMedia(url: string, options?: RequestInit): Promise<Response> {
+/** Fetches a URL of media, which carries its own permission. Its status is the home's. */
+export async function fetchMedia(url: string, options?: RequestInit): Promise<Response> {
+  await wakeWifi(url);
   const onWifi = routed(url);
   if (onWifi === url)
     return url.startsWith(`${location.origin}/`) ? fetchInTurn(url, options) : fetch(url, options);

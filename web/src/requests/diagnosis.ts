@@ -4,7 +4,7 @@
 import { fetchMedia, problemOf, unreachable, urlOf, type ApiError } from "./client";
 import { fetchItem } from "./library";
 import { quietMs } from "./silence";
-import { checkCopy } from "../store/copies";
+import { checkCopy, isCopyAddress } from "../store/copies";
 import type { Item } from "../api/types";
 
 export type Diagnosis =
@@ -30,11 +30,12 @@ export async function probe(url: string): Promise<ApiError | undefined> {
 
 /** Finds out why `url`, which is one of the item's, did not play. */
 export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
-  if (url.startsWith("blob:"))
+  if (url.startsWith("blob:") || isCopyAddress(url))
     return { verdict: (await checkCopy(url)) ? "served" : "renewed", item };
   let error = await probe(url);
   if (!error) return { verdict: "served", item };
-  if ([401, 403].includes(error.status)) {
+  // The URL has expired, or another file has taken the place of this one.
+  if ([401, 403, 404, 410].includes(error.status)) {
     try {
       const fresh = await fetchItem(item.home, item.id);
       if (urlOf(fresh, "media") !== urlOf(item, "media"))

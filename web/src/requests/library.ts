@@ -4,7 +4,7 @@ import { listed, madeUp, monthName } from "../text/format";
 import { get, urlOf, withQuery, type Query } from "./client";
 import { offlineUrl, orKept } from "./offline";
 import { pictureKey } from "../store/copies";
-import { isWhole } from "../store/keeps";
+import { isWhole, keptItems } from "../store/keeps";
 import { keptItem, keptList, keptQueue } from "../store/kept_library";
 import type { Item, ItemQueue, Page, Views } from "../api/types";
 
@@ -71,6 +71,11 @@ async function askPage(listing: Listing, paging: Query): Promise<Page> {
   return { ...page, items: page.items.map((item) => itemOf(home, item)) };
 }
 
+const isKept =
+  (id = "") =>
+  () =>
+    keptItems.peek().has(id);
+
 export function fetchPage(listing: Listing, paging: Query): Promise<Page> {
   const ask = () => askPage(listing, paging);
   const kept = () => {
@@ -81,13 +86,13 @@ export function fetchPage(listing: Listing, paging: Query): Promise<Page> {
     const next = end < all.length ? `${end}` : undefined;
     return { items: all.slice(from, end), total: all.length, next };
   };
-  return listing.isFresh ? ask() : orKept(ask, kept, !!listing.parent);
+  return listing.isFresh ? ask() : orKept(ask, kept, isKept(listing.parent));
 }
 
 export function fetchItem(home: string, id: string, isFresh = false): Promise<Item> {
   const ask = async () =>
     itemOf(home, await get<Item>(`${homePath(home)}/items/${encodeURIComponent(id)}`));
-  return isFresh ? ask() : orKept(ask, () => keptItem(id), true);
+  return isFresh ? ask() : orKept(ask, () => keptItem(id), isKept(id));
 }
 
 /** The folders above an item, from the top. */
@@ -132,7 +137,15 @@ type Queued = Promise<{ items: Item[]; index: number }>;
 
 /** What Play on a list queues, and the index at which it starts. The home decides both. */
 export function fetchQueue(listing: Listing, query: Query): Queued {
-  const isComplete = !!listing.parent && isWhole(keptItem(listing.parent));
+  const isComplete = () => !!listing.parent && isWhole(keptItem(listing.parent));
+  // The home queues nothing from a drive that is not connected.
+  const here =
+    isComplete() &&
+    keptQueue(listing, {})?.items.some(
+      ({ available, hasLeft }) => available === false && !hasLeft,
+    ) &&
+    keptQueue(listing, query);
+  if (here) return Promise.resolve(here);
   return orKept(
     () => askQueue(listing, query),
     () => keptQueue(listing, query),
@@ -177,6 +190,6 @@ export async function fetchFiles(
 export function pictureUrl(item: Item, size: 128 | 320 | 800 | 2048): string | undefined {
   if (item.missing) return undefined;
   const thumbnail = offlineUrl(pictureKey(item)) ?? urlOf(item, "thumbnail", { size });
-  if (thumbnail) return thumbnail;
+  if (thumbnail !== undefined) return thumbnail || undefined;
   return urlOf(item, "art") ?? (item.kind === "image" ? urlOf(item, "media") : undefined);
 }

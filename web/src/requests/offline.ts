@@ -3,7 +3,8 @@
 import { signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import { copyOf, copyUrl } from "../store/copies";
-import { keeps, keepsLoaded, keptFiles } from "../store/keeps";
+import { keeps, keepsLoaded } from "../store/keeps";
+import { filesHere } from "../store/kept_library";
 import { ApiError, isOffline } from "./client";
 import { t } from "../words/words";
 
@@ -17,14 +18,15 @@ const verdictMs = 2000;
 
 const hasKeeps = () => keepsLoaded.then(() => keeps.peek().length > 0);
 
-/** Whether the item cannot play for want of the home. */
-export function isOutOfReach(item: Item): boolean {
-  return isOffline.value && !keptFiles(item).some(copyOf);
-}
+/** Whether this device has the item's file, or one of those below it. */
+export const isHere = (item: Item): boolean => filesHere(item).some(copyOf);
 
-/** The URL of a stored picture or text. While the home answers, its own may be newer. */
-export const offlineUrl = (key: string): string | undefined =>
-  isOffline.value ? copyUrl(key) : undefined;
+/** Also true from the app's start until the home's first answer, for which nothing kept waits. */
+export const isUnreached = (): boolean => isOffline.value || !isConfirmed.value;
+
+/** The URL of a stored picture. While the home answers, its own may be newer. */
+export const offlineUrl = (name: string): string | undefined =>
+  isUnreached() ? copyUrl(name) : undefined;
 
 /** Settles as `work` does, or with nothing as soon as the home is out of reach. */
 export function unlessOffline<T>(work: Promise<T>): Promise<T | undefined> {
@@ -39,7 +41,7 @@ export function unlessOffline<T>(work: Promise<T>): Promise<T | undefined> {
 export async function orKept<T>(
   ask: () => Promise<T>,
   kept: () => T | undefined,
-  isComplete: boolean,
+  isComplete: () => boolean,
 ): Promise<T> {
   if (!isOffline.peek()) {
     const asked = ask();
@@ -50,10 +52,18 @@ export async function orKept<T>(
           setTimeout(settle, mayBeOffline ? verdictMs : 0, true);
         };
         asked.then(() => settle(true), fail);
-        if (isComplete) setTimeout(() => kept() && settle(false), keptAfterMs);
+        const takeKept = () => void keepsLoaded.then(() => isComplete() && kept() && settle(false));
+        setTimeout(takeKept, isConfirmed.peek() ? keptAfterMs : 0);
       }),
     );
-    if (isAnswered || !(await hasKeeps())) return asked;
+    // What has left the library stays on this device until keeping/main.ts says otherwise.
+    const orLast = (error: ApiError) =>
+      (([404, 410].includes(error.status) || error.code === "item_unavailable") &&
+        isComplete() &&
+        kept()) ||
+      Promise.reject(error);
+    if (isAnswered || !(await hasKeeps()))
+      return asked.catch((error: ApiError) => keepsLoaded.then(() => orLast(error)));
   } else if (!(await hasKeeps())) {
     return ask();
   }

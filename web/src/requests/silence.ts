@@ -56,7 +56,19 @@ export async function takeTurn(): Promise<boolean> {
   return hasTurn || !isSilent.peek();
 }
 
-/** Pings until the home has answered anything. */
+/** Settles after `ms`, or sooner when the page shows or the device finds a network. */
+export function pauseUntilNews(ms?: number): Promise<void> {
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  return new Promise<void>((go) => {
+    if (ms !== undefined) setTimeout(go, ms);
+    addEventListener("online", () => go(), { signal });
+    document.addEventListener("visibilitychange", () => document.hidden || go(), { signal });
+    signal.onabort = onReturn(go);
+  }).then(() => listeners.abort());
+}
+
+/** Pings until the home has answered anything. A hidden page pings only on a new network. */
 export async function doubt(ping: Ping): Promise<void> {
   if (isAsking) return;
   isAsking = true;
@@ -64,7 +76,7 @@ export async function doubt(ping: Ping): Promise<void> {
     if ((await takeTurn()) && (await ping())) noteAnswer();
     if (answers !== known) break;
     isSilent.value = true;
-    await new Promise((go) => setTimeout(go, document.hidden ? 15_000 : doubtMs));
+    await pauseUntilNews(document.hidden ? undefined : doubtMs);
   }
   isAsking = false;
 }

@@ -31,10 +31,23 @@ export function untilWifiCloses(signal?: AbortSignal | null): AbortSignal {
   return signal ? AbortSignal.any([signal, fetches.signal]) : fetches.signal;
 }
 
+const mediaPath = /^https:\/\/[^/]+\/media\/\w+\/(.*)/;
+
+/** A hidden page checks the way only while media is fetched. `wake` is set while it does not. */
+export const wifiDemand: { at: number; wake?: () => Promise<void> } = { at: -Infinity };
+
+/** Call this before `url` is fetched. */
+export async function wakeWifi(url: string): Promise<void> {
+  if (!mediaPath.test(url)) return;
+  wifiDemand.at = performance.now();
+  await wifiDemand.wake?.();
+}
+
 /** The URL at which to fetch a URL of media now. */
 export function routed(url: string): string {
+  void wakeWifi(url);
   const { origin, key } = way.peek() ?? {};
-  const [, rest] = /^https:\/\/[^/]+\/media\/\w+\/(.*)/.exec(url) ?? [];
+  const [, rest] = mediaPath.exec(url) ?? [];
   return origin && rest ? `${origin}/cast/media/${key}/${rest}` : url;
 }
 

@@ -20,6 +20,8 @@ export const bookSpeed = preference("audiobook-speed", "1");
 export const subtitleSize = preference("subtitle-size", "100");
 export const quality = preference("quality", "original");
 export const keptQuality = preference("kept-quality", "high");
+export const pausesDownloads = preference("downloads-paused", "no");
+export const downloadsOnlyOnWifi = preference("downloads-on-wifi", "yes");
 export const limitsOnlyMobileData = preference("quality-on-mobile-data", "no");
 /** The TV or speaker that this browser plays on. See player/choice.ts. */
 export const chosenOutput = preference("output", "");
@@ -65,10 +67,20 @@ export function limitedKbps(item: Item, quality = qualityNow()): number | undefi
   return most && urlOf(item, "transcode") && rate > most * 1.1 ? most : undefined;
 }
 
-const connection = (navigator as { connection?: { type?: string } }).connection;
+// A pause is meant for the device, and not for one tab.
+addEventListener("storage", ({ key, newValue }) => {
+  if (key === "downloads-paused") pausesDownloads.value = newValue ?? "no";
+  if (key === "downloads-on-wifi") downloadsOnlyOnWifi.value = newValue ?? "yes";
+});
+
+type Connection = Partial<EventTarget> & { type?: string; saveData?: boolean };
+export const connection = (): Connection | undefined =>
+  (navigator as { connection?: Connection }).connection;
+
+export const isOnWifi = (): boolean => ["wifi", "ethernet"].includes(connection()?.type ?? "");
 
 /** Only some browsers, mainly on Android, tell Wi-Fi from mobile data. */
-export const knowsNetworkType = connection?.type !== undefined;
+export const knowsNetworkType = connection()?.type !== undefined;
 
 export function limitNamed(name: string): Limit | undefined {
   return limits[name];
@@ -76,6 +88,5 @@ export function limitNamed(name: string): Limit | undefined {
 
 /** The name of the quality to use on the present network. */
 export function qualityNow(): string {
-  const isFree = ["wifi", "ethernet"].includes(connection?.type ?? "");
-  return limitsOnlyMobileData.value === "yes" && isFree ? "original" : quality.value;
+  return limitsOnlyMobileData.value === "yes" && isOnWifi() ? "original" : quality.value;
 }

@@ -4,20 +4,31 @@ import { batch, computed, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { stored } from "../browser/storage";
 import {
+  answer,
   ApiError,
   get,
   isOffline,
   refusals,
+  request,
   send,
   unreachable,
   withQuery,
 } from "../requests/client";
 import { linkSecret } from "../requests/library";
 import { isConfirmed, unlessOffline } from "../requests/offline";
-import { isSilent, onReturn } from "../requests/silence";
-import type { Ability, Home, Homes, Item, Session } from "../api/types";
-import { claim, erase, recalled, remember, remembered } from "../store/database";
-import { forgetEviction } from "../store/keeps";
+import { isSilent, onReturn, pauseUntilNews } from "../requests/silence";
+import type { Ability, Home, Homes, Item, LoginRevocation, Session } from "../api/types";
+import {
+  claim,
+  erase,
+  eraseLocked,
+  holdsAnything,
+  lockedStores,
+  recalled,
+  remember,
+  remembered,
+} from "../store/database";
+import { forgetEviction, keeps } from "../store/keeps";
 import { opensOffline } from "./app_copy";
 import { chosenHome, lastLogin } from "./preferences";
 import { route } from "./router";
@@ -28,6 +39,9 @@ export const homes = signal<Home[] | undefined>(undefined);
 /** Replaces the app once a first run from another computer has ended without a login. */
 export const lastPage = signal<VNode | undefined>(undefined);
 export const connectionError = signal<unknown>(undefined);
+
+/** Whether kept items or unsent changes wait for the person whose login has ended. */
+export const isStoreLocked = signal(false);
 
 /** Rises when lists may have changed, so that those on the screen are read again. */
 export const revision = signal(0);
@@ -65,9 +79,10 @@ export function hrefOf(item: Pick<Item, "home" | "id">, screen = "item"): string
 }
 
 /** Erases all that this browser has stored of the library. */
-async function eraseStore(): Promise<void> {
+export async function eraseStore(): Promise<void> {
   isConfirmed.value = false;
   await erase();
+  isStoreLocked.value = false;
   forgetEviction();
 }
 
@@ -86,19 +101,56 @@ export async function signOut(): Promise<void> {
 /** Some versions of Safari never open the store, and the app must start without it. */
 const storePatienceMs = 3000;
 
+/** Many requests fail at once when a login ends, and the home takes each question for a guess. */
+const openQuestions = new Map<unknown, Promise<LoginRevocation>>();
+
+/** The local origin has no logins, and a home of release 0.5 cannot tell. */
+async function isRevoked(login: unknown): Promise<boolean> {
+  if (!login || login === "local") return false;
+  const asked =
+    openQuestions.get(login) ??
+    send<LoginRevocation>("POST", "/session/revocation", { login }).finally(() =>
+      openQuestions.delete(login),
+    );
+  openQuestions.set(login, asked);
+  return asked.then(
+    ({ revoked }) => revoked,
+    (error: ApiError) => error.isPassing && Promise.reject(error),
+  );
+}
+
+/** An expiry, a lost cookie or a restored home ends a login too, but nobody has wished for that. */
+async function lockOrErase(): Promise<void> {
+  if (!(await recalled)) return;
+  remembered.delete("session");
+  await remember("session", undefined);
+  if (await isRevoked(remembered.get("owner"))) await eraseStore();
+  else isStoreLocked.value = await holdsAnything().catch(() => false);
+}
+
+async function eraseRevokedStores(): Promise<void> {
+  for (const [user, { login }] of Object.entries(lockedStores.peek()))
+    if (await isRevoked(login)) await eraseLocked(user);
+}
+
 async function accept(fresh: Session | "locked"): Promise<void> {
+  eraseRevokedStores().catch(() => {});
   if (fresh === "locked" || !fresh.signedIn) {
-    session.value = fresh;
-    return eraseStore();
+    batch(() => ([session.value, isConfirmed.value] = [fresh, false]));
+    return lockOrErase();
   }
-  const isForeign = claim(fresh.login?.id ?? "local").then(async (isOwn) => {
-    if (!isOwn) await eraseStore().then(() => location.reload());
+  const { id = "local", user = id } = fresh.login ?? {};
+  const isForeign = claim(id, user).then((isOwn) => {
+    if (!isOwn) forgetEviction();
+    if (!isOwn) location.reload();
     return !isOwn;
   });
   const isLate = new Promise((settle) => setTimeout(settle, storePatienceMs));
   if (await Promise.race([isForeign, isLate])) return;
   if (fresh.login && fresh.kind) lastLogin.value = fresh.kind;
   batch(() => {
+    // Until now, what is kept has answered in the home's place.
+    if (session.peek() && !isConfirmed.peek() && keeps.peek()[0]) revision.value += 1;
     session.value = fresh;
     isConfirmed.value = true;
   });
@@ -111,7 +163,8 @@ export async function loadSession(): Promise<void> {
     if (homes.value && connectionError.value) revision.value += 1;
     connectionError.value = undefined;
   } catch (error) {
-    if (error instanceof ApiError && error.status === 401) await accept("locked");
+    if (error instanceof ApiError && error.status === 401 && error.code)
+      await accept("locked").catch(() => {});
     else connectionError.value = error;
   }
 }
@@ -124,16 +177,30 @@ async function recallSession(): Promise<void> {
     batch(() => ([session.value, homes.value] = last));
 }
 
-const loginCheckMs = 2000;
+/** The home answers a waiting request after 50 s. */
+const loginPatienceMs = 60_000;
 
-/** What is buffered plays on without a request, so only asking reveals that a login has ended. */
+/** What is buffered plays on without a request, so one waits at the home for the login's end. */
 export function watchLogin(): () => void {
-  const check = async () => {
-    const fresh = await get<Session>("/session").catch(() => undefined);
-    if (fresh && !fresh.signedIn) await accept(fresh);
+  const abort = new AbortController();
+  const options = { waitsUntil: abort.signal, patienceMs: loginPatienceMs };
+  const watch = async () => {
+    for (let pauseMs = 1000; !abort.signal.aborted;) {
+      const pause = pauseUntilNews(pauseMs);
+      // With the screen locked, only this finds out that a failure is over.
+      if (document.hidden && connectionError.peek()) await loadHomes();
+      const fresh = connectionError.peek()
+        ? undefined
+        : await request("/session?wait=1", options)
+            .then(answer<Session>)
+            .catch(() => undefined);
+      if (fresh && !fresh.signedIn) await loadSession();
+      pauseMs = fresh || !document.hidden ? 1000 : Math.min(2 * pauseMs, loginPatienceMs);
+      await pause;
+    }
   };
-  const timer = setInterval(() => void check(), loginCheckMs);
-  return () => clearInterval(timer);
+  void watch();
+  return () => abort.abort();
 }
 
 export async function loadHomes(): Promise<void> {
@@ -154,9 +221,8 @@ function watchHomes(): () => void {
   let timer: number | undefined;
   let isOver = false;
   const poll = async () => {
-    // With the screen locked, songs are fetched ahead again only once a failure is known to be over.
-    const hasFailed = !!connectionError.peek() && !isSilent.peek();
-    if (!document.hidden || !homes.peek() || hasFailed) await loadHomes();
+    if (document.hidden && homes.peek()) return;
+    await loadHomes();
     const shown = home.peek();
     const isSettled = !connectionError.peek() && shown?.online && shown.scan.state === "idle";
     const pause = homes.peek()?.every((one) => one.online) ? 15_000 : 5000;

@@ -3,7 +3,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import type { WifiWay } from "../api/types";
 import { fetchMedia, get } from "../requests/client";
-import { closeWifi, openWifi, wifiOrigin } from "../requests/wifi";
+import { closeWifi, openWifi, wifiDemand, wifiOrigin } from "../requests/wifi";
 import { lanAddress, usesWifi } from "./preferences";
 import { signedIn } from "./session";
 
@@ -21,6 +21,15 @@ const promptPatienceMs = 60_000;
 /** After a miss it asks again at once, since a busy phone misses too, and then ever more seldom. */
 const searchMaxMs = 15_000;
 const ticketMs = 5 * 60_000;
+
+const idleMs = 30_000;
+
+const isIdle = () =>
+  document.hidden &&
+  performance.now() - wifiDemand.at > idleMs &&
+  ![...document.querySelectorAll<HTMLMediaElement>("audio, video")].some(
+    ({ paused, src }) => !paused && src.startsWith("http:"),
+  );
 
 type Ticket = WifiWay & { challenge: string };
 
@@ -60,9 +69,11 @@ function watchWifi(): () => void {
     askedAt = Date.now();
     ticket = await fetchTicket().catch(() => ticket);
   };
-  const check = async () => {
+  const check = async (): Promise<void> => {
     const mine = (round += 1);
     clearTimeout(timer);
+    wifiDemand.wake = undefined;
+    if (isIdle()) return rest();
     // The page was frozen, and the phone may be in another network by now.
     if (Date.now() - provenAt > 2 * (heartbeatMs + patienceMs)) closeWifi();
     // The way must outlast a loss of the internet, so only the first ticket is waited for.
@@ -83,6 +94,11 @@ function watchWifi(): () => void {
     misses = isThere ? 0 : misses + 1;
     timer = window.setTimeout(wake, pauseMs);
   };
+  // Only a phone that was on the wifi lets its next fetch wait for the check.
+  const rest = (): void => {
+    closeWifi();
+    wifiDemand.wake = misses === 0 ? check : () => Promise.resolve(wake());
+  };
   const wake = () => void check();
   const listeners = new AbortController();
   const { signal } = listeners;
@@ -94,6 +110,7 @@ function watchWifi(): () => void {
   return () => {
     round += 1;
     clearTimeout(timer);
+    wifiDemand.wake = undefined;
     listeners.abort();
     closeWifi();
     wifiObstacle.value = undefined;

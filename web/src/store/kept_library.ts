@@ -1,5 +1,6 @@
 // Answers the library's questions from what is kept, while the home cannot.
 
+import { computed } from "@preact/signals";
 import type { Item } from "../api/types";
 import { copyOf } from "./copies";
 import { keeps, keptChildren, keptFiles, keptItems, withMarks } from "./keeps";
@@ -28,6 +29,7 @@ const views: Record<string, (item: Item) => unknown> = {
   favourites: ({ favouriteAt }) => favouriteAt,
   rated: ({ rating }) => rating,
   history: (item) => isAudio(item) && item.playedAt,
+  "most-played": (item) => isAudio(item) && item.playCount,
   resume: ({ positionMs }) => positionMs,
 };
 
@@ -43,17 +45,62 @@ function shown(item: Item): Item {
   return { ...withMarks(item), unwatchedCount: unwatched.length, nextId: next?.id };
 }
 
+/** The role of the artists that each of these views lists. */
+const artistViews: Record<string, string> = {
+  "album-artists": "albumartist",
+  artists: "artist",
+  composers: "composer",
+};
+
+/** The artists of the kept songs, each with their kept albums and their other kept songs. */
+const artists = computed(() => {
+  const found = new Map<string, { item: Item; roles: Set<string>; works: Set<Item> }>();
+  for (const song of keptItems.value.values()) {
+    for (const { id, name, role } of (isAudio(song) && !song.audiobook && song.artists) || []) {
+      if (!id) continue;
+      const item: Item = {
+        home: song.home,
+        id,
+        title: name,
+        kind: "container",
+        collection: "artist",
+      };
+      const artist = found.get(id) ?? { item, roles: new Set(), works: new Set() };
+      artist.roles.add(role);
+      artist.works.add(keptItems.value.get(song.albumId ?? "") ?? song);
+      found.set(id, artist);
+    }
+  }
+  return found;
+});
+
+/** Like `keptFiles`, but also for an artist of whom only some songs are kept. */
+export function filesHere(item: Item): Item[] {
+  const artist =
+    item.collection === "artist" && !keptChildren(item.id) && artists.value.get(item.id);
+  return artist ? [...artist.works].flatMap(keptFiles) : keptFiles(item);
+}
+
 export function keptItem(id: string): Item | undefined {
-  const item = keptItems.peek().get(id);
+  const item = keptItems.peek().get(id) ?? (id ? artists.peek().get(id)?.item : undefined);
   return item && shown(item);
 }
 
 /** The view "kept", and the root folder, list what the person has chosen. */
 export function keptList({ home, view, parent, words }: Question): Item[] | undefined {
-  if (parent) return keptChildren(parent)?.map(shown);
+  if (parent) {
+    const entries = keptChildren(parent) ?? artists.peek().get(parent)?.works;
+    return entries && [...entries].map(shown);
+  }
   if (view === "queue" || view === "mix") return undefined;
   const isChosen = !words && (!view || view === "kept");
-  const all = isChosen ? keeps.peek().map(({ item }) => item) : [...keptItems.peek().values()];
+  const role = artistViews[view ?? ""];
+  const isListed = isChosen || !view || role ? () => true : views[view];
+  if (!isListed) return [];
+  const roots = role
+    ? [...artists.peek().values()].filter(({ roles }) => roles.has(role))
+    : keeps.peek();
+  const all = isChosen || role ? roots.map(({ item }) => item) : [...keptItems.peek().values()];
   const wanted = folded(words ?? "").split(/\s+/);
   const fits = (item: Item) => {
     const text = folded([item.title, item.artist, item.album, item.series].join(" "));
@@ -62,10 +109,13 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
   // As at the home, only a search finds audiobooks among the music.
   const isMusic = !words && ["albums", "recent-albums", "tracks"].includes(view ?? "");
   const found = all
+    .filter((item) => isListed(withMarks(item)))
     .filter((item) => item.home === home && !item.missing && !(isMusic && item.audiobook))
-    .map(shown)
-    .filter((item) => (isChosen || !view || views[view]?.(item)) && (!words || fits(item)));
+    .filter((item) => !words || fits(item))
+    .map(shown);
   if (view === "resume" || view === "history") return found.sort(byLastPlay);
+  if (view === "most-played")
+    return found.sort((one, other) => (other.playCount ?? 0) - (one.playCount ?? 0));
   return isChosen ? found : found.sort((one, other) => one.title.localeCompare(other.title));
 }
 
@@ -89,7 +139,7 @@ export function keptQueue(
   const book = asked?.audiobook && isAudio(asked) ? keptItem(asked.albumId ?? "") : undefined;
   const root = book ?? asked;
   const items = (root ? [root] : (keptList(question) ?? []))
-    .flatMap(keptFiles)
+    .flatMap(filesHere)
     .filter((file) => (!kind || file.kind === kind) && copyOf(file))
     .map(withMarks);
   const first = from ?? (book && asked?.id);

@@ -1,6 +1,8 @@
 // The service worker. It only keeps a copy of the app, so that the app opens without a network.
 // Requests for the API and for media are none of its business.
 
+import { isFromHome } from "../api/sender";
+
 /** Set by tools/worker.ts. Each build has a version of its own, so the browser notices it. */
 declare const BUILD: { version: string; paths: string[]; catalogues: string[] };
 
@@ -19,11 +21,25 @@ const worker = self as unknown as {
   registration: ServiceWorkerRegistration;
 };
 
+/** A proxy's page must not become a part of the app. */
+async function fetchFile(path: string): Promise<[string, Response]> {
+  for (const cache of ["default", "reload"] as const) {
+    const response = await fetch(path, { cache });
+    if (response.ok && (await isFromHome(response)))
+      return [path, new Response(await response.blob(), response)];
+  }
+  throw new TypeError(path);
+}
+
 async function copyApp(): Promise<void> {
   const cache = await caches.open(BUILD.version);
   const language = new URLSearchParams(location.search).get("language");
   const catalogue = BUILD.catalogues.filter((path) => path.endsWith(`-${language}.js`));
-  await cache.addAll([...BUILD.paths, ...catalogue]).catch(async (error: unknown) => {
+  const copy = async () => {
+    const files = await Promise.all([...BUILD.paths, ...catalogue].map(fetchFile));
+    await Promise.all(files.map(([path, response]) => cache.put(path, response)));
+  };
+  await copy().catch(async (error: unknown) => {
     if ((await cache.keys()).length === 0) await caches.delete(BUILD.version);
     throw error;
   });
@@ -39,8 +55,9 @@ async function dropOldCopies(): Promise<void> {
 
 /** A home that has gone back to a release without a worker must not be hidden by this one. */
 async function leaveIfUnwanted(): Promise<void> {
-  const response = await fetch(location.href, { method: "HEAD" }).catch(() => undefined);
-  if (response?.status === 404) await worker.registration.unregister();
+  const response = await fetch(location.href, { cache: "no-cache" }).catch(() => undefined);
+  if (response?.status === 404 && (await isFromHome(response)))
+    await worker.registration.unregister();
 }
 
 async function answer(request: Request, path: string): Promise<Response> {
@@ -68,5 +85,3 @@ worker.addEventListener("fetch", (event) => {
   event.respondWith(answer(event.request, pathname));
   if (pathname === "/") event.waitUntil(leaveIfUnwanted());
 });
-
-export {};

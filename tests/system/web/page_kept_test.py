@@ -1,0 +1,114 @@
+"""What a phone keeps, in Chromium behind a reverse proxy that web/tests/kept_site.ts plays."""
+
+import http.server
+import pathlib
+import shutil
+import tempfile
+import threading
+import unittest
+
+from access.model_works import ManagedHousehold
+from clocks import Clocks
+from cluster import free_port
+from ffmpeg_tools import make
+from home.https_site import make_certificate
+from web.page_test import run_steps
+
+
+def make_library(media):
+    for album, titles in (("Tides", ("Ebb", "Flow")), ("Tunnel", ("Portal", "Dark", "Day"))):
+        for number, title in enumerate(titles, 1):
+            make(media / f"{album}/{number}.mp3", [f"sine=f={number}{len(album)}0:r=8000:d=40"],
+                 f"-b:a 8k -metadata title={title} -metadata album={album} "
+                 f"-metadata artist=Cleo{album} -metadata track={number}")
+    make(media / "Tides/cover.jpg", ["color=red:s=16x16"], "-frames 1")
+    (media / "Tides/1.lrc").write_text("[00:00.00]Out it goes\n")
+    # Its picture is remuxed, and has frames that are decoded out of order.
+    film = make(media / "Films/Salt (2020)/Salt (2020) - 720p.mkv",
+                ["color=red:s=64x36:r=10:d=30,drawbox=c=blue:t=fill:enable='gte(t,20)'",
+                 "anullsrc=r=32000:cl=mono:d=30"], "-c:v libx264 -g 20 -c:a ac3 -b:a 32k")
+    film.with_suffix(".fr.srt").write_text("1\n00:00:00,000 --> 00:00:29,000\nDu sel\n")
+
+
+def make_books(media):
+    for number in (1, 2):
+        make(media / f"Audiobooks/Voyage/{number}.mp3", [f"sine=f={number}00:r=8000:d=900"],
+             f"-b:a 64k -metadata title=Leg{number} -metadata album=Voyage "
+             f"-metadata genre=Audiobook -metadata track={number}")
+
+
+class KeptPageTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.household = ManagedHousehold(self.work, 1)
+        self.media = self.work / "Kept"
+        make_library(self.media)
+
+    def start(self):
+        models = self.household.media
+        self.household.start("--standalone", "--media", self.media, "--media",
+                             models.path(models.root))
+
+    def change(self, seed):
+        """One step of the model of the library."""
+        self.household.chance.seed(seed)
+        return self.household.chance.choice(self.household.changes_on_disk())()
+
+    def restore(self, _):
+        pc, file = self.household.pc, self.work / "home.hearth-backup"
+        pc.operate("backup", "create", file)
+        pc.stop()
+        shutil.rmtree(pc.data)
+        pc.operate("backup", "restore", file)
+        self.start()
+
+    def run_in_browser(self, name):
+        pc, clocks, port = self.household.pc, Clocks(self.work), free_port()
+        orders = {"change": self.change, "restore": self.restore, "rescan": lambda _: pc.rescan(),
+                  "stock": lambda _: self.household.stock()}
+
+        class Orders(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                _, order, argument = self.path.split("/")
+                told = str(orders[order](argument))
+                self.send_response_only(200)
+                self.end_headers()
+                self.wfile.write(told.encode())
+
+        pc.environment.update(clocks.environment)
+        self.addCleanup(pc.stop)
+        self.start()
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Orders))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        certificate, key = make_certificate(self.work / "proxy", "music.example")
+        key.write_text(key.read_text() + certificate.read_text())
+        # Without the first flag, Chromium starts no service worker under that certificate.
+        run_steps(name, url="https://music.example", login=f"http://{pc.page.host}", data=pc.data,
+                  media=self.media, key=key, clocks=clocks.file,
+                  ports=f"{port} {pc.public} {server.server_port}",
+                  chromiumFlag=["--ignore-certificate-errors", "--no-proxy-server",
+                                f"--host-resolver-rules=MAP music.example 127.0.0.1:{port}"])
+
+    def test_the_store_of_221f6e1e_opens_whole(self):
+        self.run_in_browser("kept_golden")
+
+    def test_what_is_kept_stays_and_follows_the_library(self):
+        self.run_in_browser("kept")
+
+    def test_the_queue_the_place_and_the_cost_of_playing(self):
+        make_books(self.media)
+        make(self.media / "Apple/Core.m4a", ["sine=r=44100:d=30"], "-c:a alac -metadata title=Core")
+        self.run_in_browser("kept_playing")
+
+    def test_two_phones_follow_the_model(self):
+        self.run_in_browser("kept_model")
+
+
+class MovieIndexTest(unittest.TestCase):
+    def test_ffmpeg_reads_the_index_of_a_kept_film(self):
+        run_steps("movie_index")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,126 @@
+// The store that the app of 221f6e1e wrote: tests/golden/browser/README.md.
+
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { test } from "node:test";
+import { gunzipSync, gzipSync } from "node:zlib";
+import type { Session } from "../src/api/types";
+import { hasAppCopy, lists, stored } from "./away_phone";
+import { ask, plays, site, until } from "./browser";
+import {
+  hasSentAll,
+  homeId,
+  keepWhole,
+  lyrics,
+  named,
+  play,
+  seek,
+  setLine,
+  show,
+  signedInPhone,
+  switchLine,
+  tap,
+  toggle,
+  watch,
+} from "./kept_site";
+
+interface Golden {
+  /** The ids that the home had given. */
+  ids: string[];
+  localStorage: Record<string, string>;
+  /** The values of `parts` are in base64. */
+  stores: Record<string, [key: string | [string, number], value: unknown][]>;
+}
+
+const file = "../tests/golden/browser/221f6e1e.json.gz";
+const phone = await signedInPhone();
+const { page } = phone;
+const [album, ebb, flow, film] = await Promise.all([
+  named("Tides"),
+  named("Ebb"),
+  named("Flow"),
+  named("Salt"),
+]);
+const login = (await ask<Session>(page, "session")).login?.id ?? "";
+const ids = [homeId, login, ...[album, ebb, flow, film].map(({ id }) => id)];
+
+/** Runs in the page. It replaces the store by `golden`, if that is given, and returns the store. */
+async function exchange(golden?: Golden): Promise<Omit<Golden, "ids">> {
+  const result = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((settle) => (request.onsuccess = () => settle(request.result)));
+  if (golden) await result(indexedDB.deleteDatabase("hearth"));
+  if (golden) localStorage.clear();
+  Object.assign(localStorage, golden?.localStorage);
+  const opening = indexedDB.open("hearth", 1);
+  opening.onupgradeneeded = () => {
+    const blobOf = (text: string) =>
+      new Blob([Uint8Array.from(atob(text), (one) => one.charCodeAt(0))]);
+    for (const [name, records] of Object.entries(golden?.stores ?? {})) {
+      const store = opening.result.createObjectStore(name);
+      for (const [key, value] of records)
+        store.put(name === "parts" ? blobOf(value as string) : value, key);
+    }
+  };
+  const database = await result(opening);
+  const plain = async (value: unknown) =>
+    value instanceof Blob
+      ? btoa(
+          Array.from(new Uint8Array(await value.arrayBuffer()), (one) =>
+            String.fromCharCode(one),
+          ).join(""),
+        )
+      : value;
+  const stores: Golden["stores"] = {};
+  for (const name of database.objectStoreNames) {
+    const store = database.transaction(name).objectStore(name);
+    const keys = (await result(store.getAllKeys())) as string[];
+    const values = await Promise.all((await result(store.getAll())).map(plain));
+    stores[name] = keys.map((key, at) => [key, values[at]]);
+  }
+  database.close();
+  return { localStorage: { ...localStorage }, stores };
+}
+
+if (process.env.HEARTH_WRITE_GOLDEN && !existsSync(file)) {
+  await keepWhole(page, album, film);
+  await switchLine(phone, "flight");
+  await play(page, flow);
+  await seek(page, 30);
+  await plays(page, 30.3);
+  await tap(page, "Pause");
+  await toggle(page, "Favourite");
+  await show(page, film);
+  await toggle(page, "Favourite");
+  await until("three changes wait", async () => (await stored(page))?.outbox.length === 3);
+  writeFileSync(
+    file,
+    gzipSync(JSON.stringify({ ids, ...(await page.evaluate(exchange, undefined)) })),
+  );
+}
+
+test("its album, cover, lyrics, remuxed film and subtitles play without the home", async () => {
+  let text = gunzipSync(readFileSync(file)).toString();
+  (JSON.parse(text) as Golden).ids.forEach((id, at) => (text = text.replaceAll(id, ids[at] ?? "")));
+  await hasAppCopy(page);
+  await page.goto(`${site.url}/icon.svg`);
+  await setLine(phone, "flight");
+  await page.evaluate(exchange, JSON.parse(text) as Golden);
+  await page.goto(site.url);
+  for (const { title } of [album, film]) await lists(page, title, /^Kept/);
+  await page.getByText("Waiting for the home: 3 changes.").waitFor();
+  await play(page, album, "Ebb");
+  await tap(page, "Pause");
+  await page
+    .locator(".hero img[src^='blob:']")
+    .evaluate((image: HTMLImageElement) => image.decode());
+  await lyrics(page, "Out it goes");
+  assert.equal(await watch(page, film, "French"), "Du sel");
+  assert.ok((await stored(page))?.copies.find(({ key }) => key === film.id)?.indexSize);
+});
+
+test("its unsent changes reach the home", async () => {
+  await switchLine(phone, "open");
+  await hasSentAll(page);
+  const [song, salt] = await Promise.all([named("Flow"), named("Salt")]);
+  assert.deepEqual([song.playCount, !!song.favouriteAt, !!salt.favouriteAt], [1, true, true]);
+});
