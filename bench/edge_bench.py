@@ -15,6 +15,7 @@ the browser's, and nginx serves the same bytes.
 The part `away` plays an album of ten tracks of four minutes. Next is tapped once the songs ahead
 have arrived, and the peer's page then asks nginx for another file. For the tunnel, the kernel drops
 all packets after a minute, and the player skips through what it has until it falls silent.
+edge_bench_kept.py has the rest of that part.
 """
 
 import contextlib
@@ -35,6 +36,7 @@ import network
 from browsers import chromium, started
 from cluster import EdgeCluster, padded_film
 from dlna_bench import report
+from edge_bench_kept import measure_kept
 from ffmpeg_tools import make
 from library.catalogue.prober_test import id3v2
 from machine import eventually, run
@@ -272,9 +274,10 @@ def measure_screens(work: Path) -> None:
 def measure(work: Path) -> None:
     print(f"{'metric (peer)':48}{'ours':>9}{'peer':>9}{'ratio':>7}{'rounds':>7}", flush=True)
     for name, part in (("cpu", measure_cpu), ("latency", measure_latency),
-                       ("away", measure_away), ("screen", measure_screens)):
+                       ("away", measure_away), ("away", measure_kept),
+                       ("screen", measure_screens)):
         if os.environ.get("HEARTH_BENCH_PART", "") in ("", name):
-            part(work / name)
+            part(work / part.__name__)
 
 
 if __name__ == "__main__":

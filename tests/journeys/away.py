@@ -5,6 +5,7 @@ import json
 import re
 from pathlib import Path
 
+import away_proxy
 import away_wifi
 import network
 from away_wifi import limit
@@ -287,4 +288,5 @@ def use_webkit(work):
 
 if __name__ == "__main__":
     run_parts({"travel": travel, "firefox": use_firefox, "webkit": use_webkit,
-               "wifi": away_wifi.main})
+               "wifi": away_wifi.main,
+               "proxy": lambda work: away_proxy.main(work, make_library(work), STEPS)})

@@ -128,6 +128,7 @@ const steps = {
     page.waitForFunction(() => navigator.serviceWorker.controller).then(Boolean),
   hasCover: (page) =>
     page.locator(".hero img").evaluate((image) => image.decode().then(() => image.naturalWidth)),
+  loseCookie: (page) => page.context().clearCookies(),
   quit: (page) => page.context().close(),
 };
 await serveSteps(steps, [], "Pixel 7", false, "profile");
