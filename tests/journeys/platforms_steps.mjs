@@ -1,4 +1,4 @@
-// What platforms_container.py does in Chromium. With the argument "desktop" it is not phone-sized.
+// What installations/container.py does in Chromium. With "desktop" it is not phone-sized.
 
 import { button, serveSteps, signIn } from "./chromium.mjs";
 import * as owner from "./owner_steps.mjs";

@@ -17,7 +17,7 @@ from browsers import chromium
 from machine import SOURCE, eventually, run, step
 from two_lans import FRIENDS_LAN, Site, create_network
 
-STEPS = Path(__file__).with_name("platforms_steps.mjs")
+STEPS = Path(__file__).parents[1] / "platforms_steps.mjs"
 NAS, DESKTOP, PHONE = "tv", "guest", "stranger"
 ORIGIN = f"http://{FRIENDS_LAN[NAS]}:24378"
 SETUP_LINK = r"from another computer in this network, open (http://\S+)\n"
@@ -211,4 +211,4 @@ def run_in_container():
         # As the first process, bash reaps the orphans that Podman waits for.
         subprocess.run(["unshare", "--net", "--mount-proc", "--pid", "--kill-child", "bash", "-c",
                         '"$@"; exit', "bash", sys.executable, "-B", "-c", program, work],
-                       cwd=Path(__file__).parent, check=True)
+                       cwd=STEPS.parent, check=True)
