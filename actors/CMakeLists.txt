@@ -1,5 +1,5 @@
 # actors: who decides. Pure machines are one layer, their CAF shells another.
-pkg_check_modules(ICU_I18N REQUIRED IMPORTED_TARGET GLOBAL icu-i18n icu-uc)
+hearth_find_modules(ICU_I18N icu-i18n icu-uc)
 hearth_layer(machines FOLDER actors
   SOURCES
     access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp

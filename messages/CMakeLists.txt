@@ -27,8 +27,8 @@ target_include_directories(hearth_schema SYSTEM PUBLIC "${CAPNPC_OUTPUT_DIR}")
 target_link_libraries(hearth_schema PUBLIC CapnProto::capnp)
 set_target_properties(hearth_schema PROPERTIES UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 
-pkg_check_modules(ICU_UC REQUIRED IMPORTED_TARGET GLOBAL icu-uc)
-pkg_check_modules(CRYPTO REQUIRED IMPORTED_TARGET GLOBAL libcrypto)
+hearth_find_modules(ICU_UC icu-uc)
+hearth_find_modules(CRYPTO libcrypto)
 hearth_layer(messages FOLDER messages
   SOURCES
     base/check.cpp base/error.cpp base/fixed_bytes.cpp base/nearest_key.cpp base/probe.cpp

@@ -8,7 +8,7 @@ set(hearth_cold_unit_sources_max 64)  # Each source costs less there, and the he
 
 if(HEARTH_UNITY)
   # A source's own types are not of the unit's main file then, which is harmless.
-  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-subobject-linkage>)
   # g++ saves a twelfth of its time if it collects garbage only from 2 GiB on.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
   # Some libraries ask for this, and a precompiled header must agree with all its users.
