@@ -18,6 +18,7 @@ hearth_layer(cli FOLDER nodes/cli
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
+    start_commands.cpp
   HEADERS access/commands.hpp access/grant_requests.hpp access/grant_text.hpp account/commands.hpp
     account/joining.hpp account/page_text.hpp account/recovery_key_io.hpp
     account/secret_input.hpp api_command.hpp cluster_text.hpp command.hpp doctor/doctor_command.hpp
@@ -42,10 +43,11 @@ set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY
 # The commands that need only the API of a running gateway.
 hearth_layer(cli_library FOLDER nodes/cli/library
   SOURCES get_command.cpp import_file.cpp library_commands.cpp output_file.cpp open_command.cpp
-    personal_commands.cpp path_command.cpp transfer_commands.cpp
+    personal_commands.cpp path_command.cpp transfer_commands.cpp browser.cpp
   HEADERS get_command.hpp import_file.hpp library_commands.hpp output_file.hpp open_command.hpp
-    personal_commands.hpp path_command.hpp transfer_commands.hpp
-  PUBLIC hearth::node_client
-  PRIVATE hearth::input hearth::machines hearth::node_import hearth::node_support fmt::fmt)
+    personal_commands.hpp path_command.hpp transfer_commands.hpp browser.hpp
+  PUBLIC hearth::node_client hearth::node_support
+  PRIVATE hearth::input hearth::machines hearth::node_import hearth::node_sandbox
+    hearth::node_socket fmt::fmt)
 
 add_subdirectory(drill)

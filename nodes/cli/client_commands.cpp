@@ -209,7 +209,12 @@ void add_client_commands(CLI::App& app, Invocation& invocation) {
   open->add_flag("--json", flags->open.json, "Print JSON");
   open->callback([&invocation, flags] {
     // The page needs a gateway that outlives this command, so a device's own keys do not help.
-    const auto found = find_connection(flags->connection, process_environment);
+    auto found = find_connection(flags->connection, process_environment);
+    if (!found && found.error().detail.starts_with("no gateway or home")) {
+      found =
+          Error{found.error().code,
+                "no gateway or home of yours runs here: `hearth start` starts and opens the home"};
+    }
     report(invocation,
            found ? open_page(found.value(), flags->open, process_environment) : found.error());
   });

@@ -24,6 +24,8 @@ inline void report(Invocation& invocation, const Result<void>& done) {
 
 /// One of directory, super-peer, edge, home and gateway.
 void add_role_command(CLI::App& app, Invocation& invocation, const std::string& role);
+/// start and stop.
+void add_start_commands(CLI::App& app, Invocation& invocation);
 /// autostart on|off|status.
 void add_autostart_commands(CLI::App& app, Invocation& invocation);
 /// up, and the hidden command by which it enrols its household.

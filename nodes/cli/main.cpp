@@ -55,6 +55,7 @@ void add_commands(CLI::App& app, cli::Invocation& invocation) {
       command->group(heading);
     }
   };
+  cli::add_start_commands(app, invocation);
   cli::add_role_command(app, invocation, "home");
   cli::add_autostart_commands(app, invocation);
   cli::add_role_command(app, invocation, "gateway");
@@ -87,6 +88,11 @@ void add_commands(CLI::App& app, cli::Invocation& invocation) {
 }
 
 int run(int argc, char** argv) {
+  if (argc == 1) {
+    return report_failure({ErrorCode::value_invalid,
+                           "no command was given: to begin, run `hearth start` or choose Hearth in "
+                           "the menu of your desktop; `hearth --help` lists all commands"});
+  }
   cli::Invocation invocation;
   CLI::App app("Hearth: your music, films and photos at home, from anywhere.", "hearth");
   app.require_subcommand(1);

@@ -1,5 +1,5 @@
 # launch: the settings of every role, and the supervisor of `hearth serve` and `hearth up`.
-find_package(OpenSSL 3 REQUIRED)
+hearth_find_package(OpenSSL 3)
 hearth_layer(node_launch FOLDER nodes/launch
   SOURCES child.cpp cluster_plan.cpp order.cpp port_book.cpp ready_file.cpp role_settings.cpp
     serve.cpp server_edge.cpp status_text.cpp succession.cpp supervisor.cpp supervisor_orders.cpp

@@ -116,6 +116,60 @@ class EmbedTest(unittest.TestCase):
         self.assertEqual(self.other.start().find("dawn")["id"], track["id"])
         self.assertEqual(self.other.status().folders, [self.music])
 
+    def start_managed(self, home):
+        home.call("set", "home.manage", "true")
+        home.call("set", "home.media_roots", self.work)
+        return home.start()
+
+    def test_an_option_turns_the_owners_pages_on(self):
+        def offered(api):
+            can = api.request("session")["can"]
+            return [name for name in ("manage", "lan", "setup", "scrobbling") if can[name]]
+
+        self.assertEqual(offered(self.home.start()), [])
+        self.home.call("stop")
+        self.home.call("set", "home.manage", "perhaps", result=c.INVALID)
+        api = self.start_managed(self.home)
+        self.assertEqual(offered(api), ["manage", "lan"])
+        self.assertEqual(api.request("manage/doctor", "POST")["findings"], [])
+        self.assertEqual(network_ports(self.home), [])
+        self.assertTrue(api.request("lan", "PUT", {"enabled": True})["enabled"])
+
+    def test_the_owner_and_the_host_keep_each_others_folders(self):
+        api, added = self.start_managed(self.home), self.work / "Added"
+        added.mkdir()
+        self.home.call("add", FILMS)
+        api.request("manage/folders", "POST", {"path": str(added)})
+        self.assertEqual(self.home.status().folders, [self.music, FILMS, added])
+        self.home.call("stop")
+        self.other.create("data", self.music)
+        self.start_managed(self.other)
+        self.assertEqual(self.other.status().folders, [self.music, added])
+
+    def test_the_owner_restores_a_backup(self):
+        def is_restored():
+            with contextlib.suppress(OSError, http.client.HTTPException):  # The home restarts.
+                return api.request("manage/restore")["state"] == "done"
+
+        api, backup = self.start_managed(self.home), self.work / "backup"
+        item = f"items/{api.find('dawn')['id']}"
+        api.call(f"{item}/favourite", "PUT")
+        self.pc.hearth("backup", "create", "--data", "data", backup)
+        api.call(f"{item}/favourite", "DELETE")
+        api.request("manage/restore", "POST", {"path": str(backup)})
+        eventually(lambda: self.assertTrue(is_restored()))
+        self.assertTrue(api.call(item)["favouriteAt"])
+
+    def test_a_removed_or_replaced_installation_is_only_reported(self):
+        api, prober = self.home.start(), self.prefix / "bin/hearth-prober"
+        moved = prober.rename(self.work / prober.name)
+        try:
+            self.assertIn(f"{prober} is missing", self.home.wait_for("warning").message)
+        finally:
+            shutil.copy(moved, prober)
+        self.assertIn("restart the program that runs", self.home.wait_for("warning").message)
+        self.assertEqual(download(api.find("dawn")["mediaUrl"]), TRACK.read_bytes())
+
     def test_null_and_wrong_order_are_errors(self):
         for verb in ("set", "add", "remove", "start", "stop", "join", "cancel", "status", "event",
                      "readable"):

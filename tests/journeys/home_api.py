@@ -19,10 +19,11 @@ class HomeApi:
         self.url, self.token = link.split("/login?token=")
         self.home = self.request("homes")["homes"][0]["id"]
 
-    def request(self, path, method="GET"):
+    def request(self, path, method="GET", body=None):
         return json.loads(download(urllib.request.Request(
-            f"{self.url}/api/v1/{path}", method=method,
-            headers={"Authorization": f"Bearer {self.token}"})) or "null")
+            f"{self.url}/api/v1/{path}", body and json.dumps(body).encode(), method=method,
+            headers={"Authorization": f"Bearer {self.token}",
+                     "Content-Type": "application/json"})) or "null")
 
     def call(self, path, method="GET"):
         return self.request(f"homes/{self.home}/{path}", method)

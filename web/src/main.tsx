@@ -20,6 +20,7 @@ import { SharedPage } from "./pages/shared";
 import { LockedScreen, SignInScreen } from "./pages/sign_in";
 import { Shell } from "./shell";
 import { keepAppCopy, opensOffline } from "./state/app_copy";
+import "./state/invitation";
 import { tell } from "./state/notices";
 import { go, replace, route } from "./state/router";
 import {

@@ -55,6 +55,16 @@ test("the first run leads from the folders to sound on a phone, without a server
   await plays(own);
 });
 
+test("a link fills in its invitation and names the service, but joins nothing", async () => {
+  const linked = await open(`${site.login}#/join/${encodeURIComponent(site.invitation)}`);
+  await says(linked, `is for the service at ${new URL(site.invitation).hostname}.`);
+  assert.equal(await valueOf(linked, "Invitation"), site.invitation);
+  assert.equal(new URL(linked.url()).hash, "#/");
+  await button(linked, "Join").waitFor();
+  await inspect(linked, "first-run-invited");
+  await linked.close();
+});
+
 test("it goes on to a server, and the phone stays signed in", async () => {
   await button(page, "Continue").click();
   await says(page, "hearth serve --public HOST");
@@ -161,4 +171,11 @@ test("the autostart switch shows what the home answers", async () => {
   await says(page, "only when you log in");
   assert.equal(await box.isChecked(), true);
   await inspect(page, "autostart");
+});
+
+test("the app on the computer stops the home", async () => {
+  await go(page, "#/settings");
+  await button(page, "Stop Hearth").click();
+  await button(page.getByRole("dialog"), "Stop Hearth").click();
+  await heading(page, "Hearth has stopped");
 });

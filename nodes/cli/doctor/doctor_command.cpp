@@ -97,7 +97,12 @@ ExitCode run_doctor(const DoctorFlags& flags) {
                              {"dlna", [&] { return media.reported("dlna"); }},
                              {"conversion", [&] { return media.reported("conversion"); }},
                              {"listing", [&] { return media.listing(); }},
-                             {"first-byte", [&] { return media.first_byte(); }}});
+                             {"first-byte", [&] { return media.first_byte(); }},
+                             {"converter", [&] { return media.conversion(); }},
+                             {"replaced", [&] { return media.replaced(); }}});
+  for (const auto* check : {"upgrade", "removed", "sleep"}) {
+    steps.push_back({check, [&media, check] { return media.reported(check); }});
+  }
   if (!machine.is_standalone()) {
     steps.push_back({"browsers", [&] { return media.browsers(); }});
   }

@@ -249,16 +249,56 @@ Verdict MediaSteps::home(std::string wanted) {
   return with_phones(presence_of(homes, home_, wanted.empty()), local);
 }
 
-Verdict MediaSteps::reported(std::string_view check) const {
-  Verdict verdict{Status::skipped, {}};
+Json MediaSteps::ask_local_home(const std::string& path) const {
   const auto* local = machine_.find("home");
   if (local == nullptr || local->url.empty()) {
-    return verdict;
+    return {};
   }
   const auto connection = connection_to(*local);
-  const auto health =
-      connection ? ApiClient(connection.value()).get("/manage/health") : connection.error();
-  for (const auto& finding : health ? list_at(health.value(), "findings") : Json::array()) {
+  const auto answer = connection ? ApiClient(connection.value()).get(path) : connection.error();
+  return answer ? answer.value() : Json();
+}
+
+Verdict MediaSteps::replaced() const {
+  const auto health = ask_local_home("/manage/health");
+  if (health.contains("version") && !health.contains("commit")) {
+    return {Status::warning, "the home still runs release 0.5 or an earlier one",
+            "stop it and start it again; from 0.6 on, it restarts by itself after an upgrade"};
+  }
+  return reported("replaced");
+}
+
+Verdict MediaSteps::conversion() const {
+  constexpr std::size_t start_bytes = 4096;
+  TransferRequest request;
+  // A file that has the wanted format already would be sent as it is.
+  for (const auto& [view, query] : {std::pair{"films", ""}, std::pair{"tracks", "?format=lpcm"}}) {
+    const auto page = ask_local_home("/homes/" + home_ + "/items?limit=1&view=" + view);
+    for (const auto& item : list_at(page, "items")) {
+      request.url = text_at(item, "transcodeUrl") + query;
+    }
+  }
+  if (!request.url.starts_with("http")) {
+    return {Status::skipped, {}};
+  }
+  request.budget = Millis{30'000};
+  // A conversion that works is longer than `start_bytes`, which ends the transfer.
+  const auto answer = transfer_whole(request, start_bytes);
+  if (answer && answer.value().head.status >= 400) {
+    const auto [code, detail] = error_of_problem(answer.value().head.status, answer.value().body);
+    // Other errors concern this one file, a busy home, or the owner's choice to convert nothing.
+    // A home without any FFmpeg has always passed the check, and scripts rely on its exit code.
+    const bool has_ffmpeg = detail.find("cannot find FFmpeg") == std::string::npos;
+    if ((code == ErrorCode::converter_missing && has_ffmpeg) || code == ErrorCode::not_readable) {
+      return verdict_on(Status::warning, detail);
+    }
+  }
+  return {Status::skipped, {}};
+}
+
+Verdict MediaSteps::reported(std::string_view check) const {
+  Verdict verdict{Status::skipped, {}};
+  for (const auto& finding : list_at(ask_local_home("/manage/health"), "findings")) {
     if (text_at(finding, "check") == check) {
       const auto earlier = verdict.detail.empty() ? "" : verdict.detail + ", and ";
       verdict = verdict_on(Status::warning, text_at(finding, "detail"));

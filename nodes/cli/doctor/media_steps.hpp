@@ -2,6 +2,7 @@
 
 #include "nodes/cli/doctor/machine_steps.hpp"
 #include "nodes/cli/library_access.hpp"
+#include "nodes/common/client/api_client.hpp"
 
 #include <optional>
 #include <string>
@@ -27,11 +28,18 @@ class MediaSteps {
   [[nodiscard]] Verdict reported(std::string_view check) const;
   [[nodiscard]] Verdict listing();
   [[nodiscard]] Verdict first_byte() const;
+  /// Has the home of this machine begin to convert a song or film. No detail: nothing is wrong.
+  [[nodiscard]] Verdict conversion() const;
+  /// Whether that home still runs a program that has been replaced. No detail: it does not.
+  [[nodiscard]] Verdict replaced() const;
   /// The way of a browser to this machine's home, or on a server to the edges. The verdict has
   /// no detail if there is no such way.
   [[nodiscard]] Verdict browsers() const;
 
  private:
+  /// What the home of this machine answers at `path`, or null.
+  [[nodiscard]] Json ask_local_home(const std::string& path) const;
+
   const MachineSteps& machine_;
   std::optional<LibraryAccess> access_;
   std::string home_;

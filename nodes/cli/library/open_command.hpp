@@ -8,6 +8,8 @@ namespace hearth::cli {
 struct OpenOptions {
   bool json = false;
   bool no_browser = false;
+  bool is_quiet = false;      ///< The link is not printed.
+  std::string fragment = {};  ///< With its "#". It chooses a page of the app.
 };
 
 /// Prints the login link of a gateway, and opens it in the desktop's browser if there is one.

@@ -2,6 +2,7 @@
 
 #include "nodes/cli/command.hpp"
 #include "nodes/cluster/admin/server_change.hpp"
+#include "nodes/common/http/public_url.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -9,6 +10,7 @@
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/role_settings.hpp"
 #include "nodes/launch/serve.hpp"
+#include "nodes/launch/server_edge.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -42,6 +44,16 @@ Result<void> invite(ServerFolder& folder, const ServerFlags& flags) {
   }
   const auto line = invitation_text(invitation.value());
   fmt::print("{}\n", flags.json ? json_object({{"invitation", json_text(line)}}) : line);
+  ServeFlags remembered;
+  remembered.data = flags.data.empty() ? usual_server_folder() : flags.data;
+  if (const auto edge = ServerEdge::choose(remembered);
+      edge && edge.value().is_on() && !flags.json) {
+    const auto& service = edge.value().service;
+    write_stderr(
+        fmt::format("If the site has a certificate, this link leads a household through download "
+                    "and first run:\n{}/#{}\n",
+                    http::PublicUrl{service.domain, service.port}.text(), line));
+  }
   return {};
 }
 

@@ -2,8 +2,10 @@
 
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/store_lookup.hpp"
+#include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/publish/apt_publisher.hpp"
 #include "nodes/cluster/publish/gdnsd_config.hpp"
+#include "nodes/common/client/outside_client.hpp"
 #include "nodes/common/store/open_store.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/text_file.hpp"
@@ -57,13 +59,56 @@ Result<void> run_publish(const PublishFlags& flags) {
   return {};
 }
 
+#if defined(__aarch64__)
+constexpr const char* own_architecture = "arm64";
+#else
+constexpr const char* own_architecture = "amd64";
+#endif
+
+/// A site without a certificate speaks plain HTTP on the same port. Only digits and dots are taken
+/// from the answer, so a forged one can cause no more than a false notice.
+Result<void> print_newest_release(const std::string& domain, bool json) {
+  const auto service = parse_edge_domain(domain);
+  if (!service) {
+    return service.error();
+  }
+  const auto authority = fmt::format("{}:{}", service.value().domain, service.value().port);
+  auto origin = "https://" + authority;
+  auto answer = ask_outside({.url = origin + "/apt/Packages"});
+  if (!answer) {
+    origin = "http://" + authority;
+    answer = ask_outside({.url = origin + "/apt/Packages"});
+  }
+  if (answer && answer.value().status != 200) {
+    return Error{ErrorCode::not_found, origin + " lists no packages: ask its operator for them"};
+  }
+  const auto packages = answer ? site::parse_packages(answer.value().body) : answer.error();
+  if (!packages) {
+    return packages.error();
+  }
+  const auto* newest = site::newest_hearth(packages.value(), own_architecture);
+  const auto release = newest == nullptr ? ""
+                                         : newest->version.substr(
+                                               0, newest->version.find_first_not_of("0123456789."));
+  if (json) {
+    fmt::print("{}\n",
+               json_object({{"version", json_text_or_null(release)}, {"site", json_text(origin)}}));
+  } else {
+    fmt::print("{} has {} for {}.\n", origin, release.empty() ? "no release" : "Hearth " + release,
+               own_architecture);
+  }
+  return {};
+}
+
 void add_release_commands(CLI::App& app, Invocation& invocation) {
   auto* group = app.add_subcommand("release", "Offer packages on the service's site");
   group->require_subcommand(1);
   auto* command =
       group->add_subcommand("publish", "Add packages to the signed apt repository in the store");
   const auto flags = std::make_shared<PublishFlags>();
-  command->add_option("packages", flags->order.packages, ".deb files, or a folder of them")
+  command
+      ->add_option("packages", flags->order.packages,
+                   ".deb files and tarballs, or a folder of them")
       ->required();
   command->add_option("--key", flags->order.key, "Name or fingerprint of a gpg key [the only one]");
   command->add_option("--store", flags->store, "A folder or s3://BUCKET/PREFIX [this machine's]");
@@ -74,6 +119,15 @@ void add_release_commands(CLI::App& app, Invocation& invocation) {
                     "Discard the repository that is there, as after a change of key");
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, run_publish(*flags)); });
+
+  auto* newest =
+      group->add_subcommand("newest", "Ask a service for its newest release for this PC");
+  const auto domain = std::make_shared<std::string>();
+  newest->add_option("domain", *domain, "The site's DOMAIN, or DOMAIN:PORT")->required();
+  newest->add_flag("--json", flags->json, "Print JSON");
+  newest->callback([domain, flags, &invocation] {
+    report(invocation, print_newest_release(*domain, flags->json));
+  });
 }
 
 struct GenerateFlags {

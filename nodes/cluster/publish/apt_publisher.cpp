@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fnmatch.h>
 #include <map>
 #include <set>
 #include <sstream>
@@ -22,6 +23,21 @@ std::string object_of(const std::string& path) {
   return std::string(site::apt_prefix) + path;
 }
 
+bool is_tarball(const fs::path& file) {
+  return ::fnmatch("hearth-[0-9]*-linux-*.tar.gz", file.filename().c_str(), 0) == 0;
+}
+
+/// Two builds of a release have the same name, so the hash is part of the version.
+std::string tarball_stanza(const site::IndexedFile& file) {
+  const auto name = fs::path(file.path).stem().stem().string();
+  const auto release = name.find('-') + 1;
+  return fmt::format(
+      "Package: {}\nVersion: {}+{}\nArchitecture: {}\nFilename: {}\nSize: {}\nSHA256: {}\n",
+      site::tarball_package, name.substr(release, name.find('-', release) - release),
+      file.sha256.substr(0, 8), name.substr(name.rfind('-') + 1), file.path, file.bytes,
+      file.sha256);
+}
+
 Result<std::vector<fs::path>> package_files(const std::vector<std::string>& named) {
   std::vector<fs::path> files;
   for (const auto& name : named) {
@@ -33,7 +49,7 @@ Result<std::vector<fs::path>> package_files(const std::vector<std::string>& name
     std::set<fs::path> found;
     for (fs::directory_iterator entry(name, error), end; !error && entry != end;
          entry.increment(error)) {
-      if (entry->path().extension() == ".deb") {
+      if (entry->path().extension() == ".deb" || is_tarball(entry->path())) {
         found.insert(entry->path());
       }
     }
@@ -102,8 +118,9 @@ class AptPublisher {
     if (!bytes) {
       return bytes.error();
     }
-    const auto folder = "pool/" + store::sha256_hex(bytes.value()).substr(0, 16);
-    auto name = file.filename().replace_extension(".deb").string();
+    const auto hash = store::sha256_hex(bytes.value());
+    const auto folder = "pool/" + hash.substr(0, 16);
+    auto name = file.filename().replace_extension(is_tarball(file) ? ".gz" : ".deb").string();
     const auto is_odd = [](unsigned char c) {
       return std::isalnum(c) == 0 && std::string_view("+-.~").find(char(c)) == std::string::npos;
     };
@@ -111,6 +128,15 @@ class AptPublisher {
     const auto path = folder + "/" + name;
     auto done = make_folder(tools_.path(folder));
     done = done ? write_file(tools_.path(path), bytes.value(), 0644) : done;
+    if (done && is_tarball(file)) {
+      const auto intact = tools_.run({"gzip", "--test", path}, "gzip");
+      const auto listed =
+          intact ? site::parse_packages(tarball_stanza({path, bytes.value().size(), hash}))
+                 : intact.error();
+      return listed ? Result(listed.value().front())
+                    : Error{ErrorCode::value_invalid,
+                            file.string() + " is not a complete tarball: build or copy it again"};
+    }
     const auto stanza =
         done ? tools_.run({"apt-ftparchive", "packages", path}, "apt-utils") : done.error();
     if (!stanza && stanza.error().code != ErrorCode::value_invalid) {
@@ -169,19 +195,21 @@ class AptPublisher {
   }
 
   Result<Packages> listed_packages(const std::vector<site::IndexedFile>& indexes) const {
+    std::string text;
     for (const auto& index : indexes) {
-      if (index.path != "Packages") {
+      if (!index.lists_packages()) {
         continue;
       }
       const auto bytes = store_.get(object_of(index.by_hash()), site::index_bytes_max, {});
-      if (bytes && store::sha256_hex(bytes.value()) == index.sha256) {
-        return site::parse_packages(std::string(bytes.value().begin(), bytes.value().end()));
-      }
       if (!bytes && bytes.error().code != ErrorCode::not_found) {
         return bytes.error();
       }
+      if (!bytes || store::sha256_hex(bytes.value()) != index.sha256) {
+        return Error{ErrorCode::object_damaged, {}};
+      }
+      text.append(bytes.value().begin(), bytes.value().end());
     }
-    return Error{ErrorCode::object_damaged, {}};
+    return text.empty() ? Error{ErrorCode::object_damaged, {}} : site::parse_packages(text);
   }
 
   Result<Packages> merged_with(const Packages& before) const {
@@ -207,13 +235,16 @@ class AptPublisher {
   /// Writes Packages, Release, InRelease and the public key into the folder.
   Result<void> write_indexes(const Packages& packages) const {
     std::string listing;
+    std::string tarballs;
     for (const auto& package : packages) {
-      listing += package.stanza + "\n\n";
+      (package.name == site::tarball_package ? tarballs : listing) += package.stanza + "\n\n";
     }
     auto done = write_file(tools_.path("Packages"), listing, 0644);
+    done = done && !tarballs.empty() ? write_file(tools_.path(site::tarball_index), tarballs, 0644)
+                                     : done;
     std::vector<std::string> command{"apt-ftparchive", "release", "."};
     for (const auto* field : {"Origin=Hearth", "Label=Hearth", "Acquire-By-Hash=yes", "MD5=false",
-                              "SHA1=false", "SHA512=false"}) {
+                              "SHA1=false", "SHA512=false", "Patterns::=Tarballs"}) {
       command.push_back(std::string("-oAPT::FTPArchive::Release::") + field);
     }
     auto said = done ? tools_.run(command, "apt-utils") : done.error();
@@ -244,6 +275,10 @@ class AptPublisher {
       put(package.file.path, package.file.path);
     }
     put(site::IndexedFile{{}, 0, store::sha256_hex(listing.value())}.by_hash(), "Packages");
+    if (const auto tarballs = read_file(tools_.path(site::tarball_index), site::index_bytes_max)) {
+      put(site::IndexedFile{{}, 0, store::sha256_hex(tarballs.value())}.by_hash(),
+          site::tarball_index);
+    }
     for (const auto* file : {"Packages", site::public_key_file, site::signed_release_file}) {
       put(file, file);
     }

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstring>
 #include <optional>
 
 namespace hearth::site {
@@ -90,6 +91,17 @@ Result<std::vector<Package>> parse_packages(std::string_view text) {
                         std::string(stanza)});
   }
   return packages;
+}
+
+const Package* newest_hearth(const std::vector<Package>& packages, std::string_view architecture) {
+  const Package* newest = nullptr;
+  for (const auto& each : packages) {
+    if (each.name == "hearth" && each.architecture == architecture &&
+        (newest == nullptr || ::strverscmp(each.version.c_str(), newest->version.c_str()) > 0)) {
+      newest = &each;
+    }
+  }
+  return newest;
 }
 
 }  // namespace hearth::site

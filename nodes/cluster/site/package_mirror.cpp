@@ -73,7 +73,7 @@ Result<Repository> PackageMirror::copy(const Roots& roots, const store::Call& ca
   for (const auto& index : indexes.value()) {
     const auto bytes = fetch(index.by_hash(), index, call);
     auto packages = !bytes ? bytes.error()
-                           : parse_packages(index.path == "Packages" ? text_in(bytes.value()) : "");
+                           : parse_packages(index.lists_packages() ? text_in(bytes.value()) : "");
     if (!packages) {
       return packages.error();
     }

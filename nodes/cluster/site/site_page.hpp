@@ -16,9 +16,13 @@ using Regions = std::map<std::string, edge::RegionStatus>;
 [[nodiscard]] std::string_view state_of(const edge::RegionStatus& region);
 
 /// The whole site is this one page. `origin` is SCHEME://HOST[:PORT]. Nothing is escaped: region
-/// names, package fields and `origin` have all been checked to be safe in HTML.
+/// names, package fields and `origin` have all been checked to be safe in HTML. `browser`
+/// is what the visitor's browser says of its system, in lower case, and is not shown.
 [[nodiscard]] std::string site_page(std::string_view origin, const Regions& regions,
-                                    const std::vector<Package>& packages);
+                                    const std::vector<Package>& packages, std::string_view browser);
+
+/// The page's one script, which turns an invitation into a link for `hearth start`.
+[[nodiscard]] std::string_view join_script();
 
 [[nodiscard]] std::string status_json(const Regions& regions);
 

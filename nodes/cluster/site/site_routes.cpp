@@ -27,7 +27,7 @@ http::Response site_response(unsigned status, const char* type, std::string body
   response.fields.set("X-Content-Type-Options", "nosniff");
   response.fields.set("Content-Security-Policy",
                       "default-src 'none'; style-src 'unsafe-inline'; img-src data:; "
-                      "frame-ancestors 'none'");
+                      "script-src 'self'; frame-ancestors 'none'");
   return response;
 }
 
@@ -86,6 +86,9 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
   if (request.path == "/status.json") {
     return site_response(200, "application/json", status_json(view.regions));
   }
+  if (request.path == "/site/join.js") {
+    return site_response(200, "text/javascript", std::string(join_script()));
+  }
   if (request.path != "/") {
     return unknown_page();
   }
@@ -97,8 +100,14 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
   const bool is_safe =
       authority.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-:[]") == std::string::npos;
   const auto origin = view.has_tls ? secure : "http://" + (is_safe ? authority : domain);
-  return site_response(200, "text/html",
-                       site_page(origin, view.regions, view.repository->packages));
+  // Chromium's User-Agent says x86_64 on every processor. It repeats the request with this hint.
+  const auto browser = ascii_lower(request.fields.find("user-agent").value_or("") +
+                                   request.fields.find("sec-ch-ua-arch").value_or(""));
+  auto page = site_response(200, "text/html",
+                            site_page(origin, view.regions, view.repository->packages, browser));
+  page.fields.set("Accept-CH", "Sec-CH-UA-Arch");
+  page.fields.set("Critical-CH", "Sec-CH-UA-Arch");
+  return page;
 }
 
 }  // namespace

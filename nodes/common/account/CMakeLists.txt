@@ -1,5 +1,5 @@
 # account: operations on accounts, devices and shares, for the commands and the API.
-pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET GLOBAL libqrencode)
+hearth_find_modules(QRENCODE libqrencode)
 hearth_layer(node_account FOLDER nodes/common/account
   SOURCES
     chain_memory.cpp closing.cpp directory_session.cpp enrolment.cpp homes_session.cpp

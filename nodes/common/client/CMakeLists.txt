@@ -1,5 +1,5 @@
 # client: the HTTP client for the API of a running gateway.
-pkg_check_modules(CURL REQUIRED IMPORTED_TARGET GLOBAL libcurl)
+hearth_find_modules(CURL libcurl)
 hearth_layer(node_client FOLDER nodes/common/client
   SOURCES api_client.cpp connection.cpp http_transfer.cpp outside_client.cpp
   HEADERS api_client.hpp connection.hpp http_transfer.hpp outside_client.hpp

@@ -1,7 +1,7 @@
 # http: requests in, responses out, on one thread; nothing of Hearth's meaning.
 # Asio and Beast are compiled once, in asio_source.cpp: including them is costly enough.
 find_package(Threads REQUIRED)
-pkg_check_modules(HTTPS_LIBRARIES REQUIRED IMPORTED_TARGET GLOBAL openssl>=3 libnghttp2>=1.49)
+hearth_find_modules(HTTPS_LIBRARIES openssl>=3 libnghttp2>=1.49)
 hearth_layer(node_http FOLDER nodes/common
   SOURCES
     http/asio_source.cpp http/byte_range.cpp http/conditions.cpp http/event_loop.cpp

@@ -1,5 +1,7 @@
 #include "nodes/common/sandbox/child_process.hpp"
 
+#include "nodes/common/sandbox/program_run.hpp"
+
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
@@ -19,12 +21,6 @@ namespace hearth::sandbox {
 namespace {
 
 constexpr std::chrono::milliseconds reaping_max{150};
-
-std::vector<char*> pointers_to(std::vector<std::string>& words) {
-  std::vector<char*> pointers(words.size() + 1, nullptr);
-  std::ranges::transform(words, pointers.begin(), [](std::string& word) { return word.data(); });
-  return pointers;
-}
 
 bool redirect(posix_spawn_file_actions_t& actions, int from, int to) {
   return (from < 0 ? ::posix_spawn_file_actions_addopen(&actions, to, "/dev/null", O_RDWR, 0)

@@ -38,6 +38,19 @@ std::string last_bytes(const UniqueFd& file, std::size_t bytes_max) {
   return text;
 }
 
+std::string last_line(const UniqueFd& file) {
+  constexpr std::size_t line_bytes_max = 1024;
+  auto text = last_bytes(file, line_bytes_max);
+  text.erase(text.find_last_not_of('\n') + 1);
+  return text.substr(text.rfind('\n') + 1);
+}
+
+std::vector<char*> pointers_to(std::vector<std::string>& words) {
+  std::vector<char*> pointers(words.size() + 1, nullptr);
+  std::ranges::transform(words, pointers.begin(), [](std::string& word) { return word.data(); });
+  return pointers;
+}
+
 std::vector<std::string> own_environment() {
   std::vector<std::string> variables;
   for (char** variable = environ; *variable != nullptr; ++variable) {

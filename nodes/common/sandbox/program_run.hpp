@@ -22,6 +22,11 @@ struct ProgramRun {
 
 /// The end of what has been captured in `file`.
 [[nodiscard]] std::string last_bytes(const UniqueFd& file, std::size_t bytes_max);
+/// Its last line, in which a program that has failed says why.
+[[nodiscard]] std::string last_line(const UniqueFd& file);
+
+/// `words` as exec(3) takes them.
+[[nodiscard]] std::vector<char*> pointers_to(std::vector<std::string>& words);
 
 [[nodiscard]] std::vector<std::string> own_environment();
 

@@ -3,14 +3,19 @@
 // It is a program of its own so that a home, which may run inside another application, never has to
 // fork.
 
+#include "nodes/common/sandbox/embedded_files.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
+#include <algorithm>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
+#include <fcntl.h>
 #include <filesystem>
 #include <string>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <system_error>
@@ -21,6 +26,24 @@ namespace {
 [[noreturn]] void fail(int status, const std::string& message) {
   std::fprintf(stderr, "hearth-sandbox: %s\n", message.c_str());
   std::_Exit(status);
+}
+
+/// Returns a descriptor of the library of inherited_input.c that closes on exec, or -1.
+int input_library() {
+  const auto code = hearth::sandbox::embedded_file("libinherited_input.so");
+  const int file = ::memfd_create("inherited_input", MFD_CLOEXEC);
+  return ::write(file, code.data(), code.size()) == std::ssize(code) ? file : -1;
+}
+
+bool cannot_be_reopened(const std::string& path) {
+  std::error_code unknown;
+  if (!std::filesystem::is_regular_file(path, unknown)) {
+    return false;
+  }
+  // A stacked file system may open the lower file only at the first read.
+  const hearth::UniqueFd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  char first = 0;
+  return ::read(file.get(), &first, 1) < 0;
 }
 
 }  // namespace
@@ -52,9 +75,14 @@ int main(int argc, char** argv) {
     policy.readable.push_back("/proc/self/fd/" + std::to_string(fd));
     policy.descriptors_max += 2;  // The program opens it again.
   }
+  const int library = input_library();  // A confined process cannot write it.
   const auto confined = sandbox::confine(policy);
   if (!confined) {
     fail(sandbox::exit_not_confined, confined.error().detail);
+  }
+  if (std::ranges::any_of(policy.readable, cannot_be_reopened) &&
+      ::fcntl(library, F_SETFD, 0) == 0) {
+    ::setenv("LD_PRELOAD", ("/proc/self/fd/" + std::to_string(library)).c_str(), 1);
   }
   ::execv(argv[2], argv + 2);
   fail(sandbox::exit_not_executed, "cannot execute " + program.string());

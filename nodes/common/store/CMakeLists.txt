@@ -1,7 +1,7 @@
 # store: objects in a folder or in an S3 bucket.
-pkg_check_modules(CURL REQUIRED IMPORTED_TARGET GLOBAL libcurl)
-pkg_check_modules(CRYPTO REQUIRED IMPORTED_TARGET GLOBAL libcrypto)
-pkg_check_modules(LIBXML2 REQUIRED IMPORTED_TARGET GLOBAL libxml-2.0)
+hearth_find_modules(CURL libcurl)
+hearth_find_modules(CRYPTO libcrypto)
+hearth_find_modules(LIBXML2 libxml-2.0)
 hearth_layer(node_store FOLDER nodes/common/store
   SOURCES
     object_store.cpp sha256.cpp

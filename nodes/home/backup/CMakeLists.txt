@@ -1,5 +1,5 @@
 # backup: keeps a home's data through damage, a full disk and a move to another PC.
-find_package(ZLIB REQUIRED)
+hearth_find_package(ZLIB)
 hearth_layer(node_backup FOLDER nodes/home/backup
   SOURCES backup_file.cpp backup_folder.cpp create_backup.cpp daily_backup.cpp damage.cpp
     disk_guard.cpp folder_mark.cpp home_files.cpp home_log.cpp replacement.cpp restore.cpp

@@ -1,5 +1,5 @@
 # dlna: a DLNA media server over any MediaSource.
-pkg_check_modules(DLNA_LIBRARIES REQUIRED IMPORTED_TARGET GLOBAL
+hearth_find_modules(DLNA_LIBRARIES
   gssdp-1.6 gupnp-av-1.0 libsoup-3.0 libxml-2.0)
 
 set(embedded ConnectionManager.xml ContentDirectory.xml MediaReceiverRegistrar.xml

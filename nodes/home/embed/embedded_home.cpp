@@ -36,7 +36,8 @@ Event library_event(const home::LibraryNotice& notice) {
 
 }  // namespace
 
-EmbeddedHome::EmbeddedHome(fs::path data) : data_(std::move(data)), options_(data_) {
+EmbeddedHome::EmbeddedHome(fs::path data)
+    : data_(std::move(data)), options_(data_), owners_folders_(cli::added_folders(data_)) {
   status_.folders = cli::served_folders(data_);
   read_membership();
 }
@@ -101,6 +102,7 @@ Result<void> EmbeddedHome::remove_folder(const fs::path& folder) {
   if (!absolute || std::erase(folders, fs::path(home::media_folder_named(absolute.value()))) == 0) {
     return Error{ErrorCode::not_found, "not a media folder of this home: " + folder.string()};
   }
+  std::erase(owners_folders_, fs::path(home::media_folder_named(absolute.value())));
   return set_folders(std::move(folders));
 }
 
@@ -112,6 +114,15 @@ Result<void> EmbeddedHome::set_folders(std::vector<fs::path> folders) {
   const std::lock_guard lock(status_mutex_);
   status_.folders = std::move(folders);
   return {};
+}
+
+void EmbeddedHome::keep_owners_folders() {
+  const std::lock_guard lock(status_mutex_);
+  for (const auto& folder : std::exchange(owners_folders_, {})) {
+    if (options_.is_managed() && std::ranges::count(status_.folders, folder) == 0) {
+      status_.folders.push_back(folder);
+    }
+  }
 }
 
 Result<void> EmbeddedHome::start() {
@@ -149,6 +160,7 @@ Result<void> EmbeddedHome::launch() {
       return recovered;
     }
   }
+  keep_owners_folders();
   auto& options = resolved.value();
   {
     const std::lock_guard lock(status_mutex_);
@@ -163,7 +175,7 @@ Result<void> EmbeddedHome::launch() {
     holds_events_ = true;
   }
   runs_standalone_ = options.node.is_standalone;
-  thread_.emplace(std::move(options), observer(),
+  thread_.emplace(std::move(options), options_.is_managed(), observer(),
                   [this](const Error& error) { on_failure(error); });
   auto started = thread_->started();
   has_inherited_folders_ = has_inherited_folders_ && !started;
@@ -207,6 +219,10 @@ cli::HomeObserver EmbeddedHome::observer() {
   told.scan = [this](const home::ScanProgress& scan) {
     const std::lock_guard lock(status_mutex_);
     status_.live.scan = scan;
+  };
+  told.media = [this](const std::vector<fs::path>& folders) {
+    const std::lock_guard lock(status_mutex_);
+    status_.folders = folders;
   };
   told.warning = [this](const std::string& text) { report({HEARTH_EVENT_WARNING, text}); };
   told.library = [this](const home::LibraryNotice& notice) { report(library_event(notice)); };

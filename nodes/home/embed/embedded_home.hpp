@@ -55,6 +55,7 @@ class EmbeddedHome {
   // These need `control_`.
   [[nodiscard]] Result<void> launch();
   [[nodiscard]] Result<void> set_folders(std::vector<std::filesystem::path> folders);
+  void keep_owners_folders();
   void restart_if_joined();
   void read_membership();
 
@@ -76,6 +77,8 @@ class EmbeddedHome {
   std::timed_mutex control_;  ///< Held by each call that changes the home. Guards the rest.
   HostOptions options_;
   bool has_inherited_folders_ = true;  ///< The folders are still those of an earlier handle.
+  /// Those that the app added in earlier runs. The first start keeps them beside the host's.
+  std::vector<std::filesystem::path> owners_folders_;
   bool runs_standalone_ = false;
   std::optional<HomeThread> thread_;
   std::jthread join_;

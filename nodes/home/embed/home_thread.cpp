@@ -2,12 +2,16 @@
 
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/setup_wiring.hpp"
 
 #include <utility>
 
 namespace hearth::embed {
 
-HomeThread::HomeThread(cli::HomeOptions options, cli::HomeObserver observer, Failed failed) {
+HomeThread::HomeThread(cli::HomeOptions options, bool is_managed, cli::HomeObserver observer,
+                       Failed failed)
+    : is_managed_(is_managed) {
   observer.serving = [this, serving = observer.serving](const cli::HomeAddress& address) {
     serving(address);
     settle_start({});
@@ -23,15 +27,42 @@ HomeThread::~HomeThread() {
   thread_.join();
 }
 
-void HomeThread::run(cli::HomeOptions options, cli::HomeObserver observer, const Failed& failed) {
+void HomeThread::make_node(const cli::HomeOptions& options, cli::HomeObserver observer) {
   StopSource& stop = *this;
+  if (!is_managed_) {
+    node_.emplace(options, stop, std::move(observer));
+    return;
+  }
+  observer.setup_token = [] { return std::string(); };  // There is no first run.
+  observer.media = [this, tell = observer.media](const setup::Folders& folders) {
+    setup_->on_folders(folders);
+    tell(folders);
+  };
+  observer.restored = [this, data = options.node.data](const auto& report) {
+    setup_->on_restored(report, node_->options().media, cli::media_roots(data));
+  };
+  node_.emplace(options, stop, std::move(observer),
+                [this](const setup::RunningHome& home, http::Router& router) {
+                  auto add = setup::manage_routes(home, *setup_, node_->upkeep());
+                  add(router);
+                  return add;
+                });
+  setup_.emplace(cli::setup_status(options), cli::setup_ports(options, *node_));
+}
+
+void HomeThread::run(const cli::HomeOptions& options, cli::HomeObserver observer,
+                     const Failed& failed) {
   const auto data = options.node.data;
   auto ended = catching([&] {
-    auto room = check_free_descriptors();
-    return room ? node_.emplace(std::move(options), stop, std::move(observer)).run() : room;
+    if (auto room = check_free_descriptors(); !room) {
+      return room;
+    }
+    make_node(options, std::move(observer));
+    return node_->run();
   });
   {
     const std::lock_guard lock(node_mutex_);
+    setup_.reset();
     node_.reset();
   }
   if (!ended) {

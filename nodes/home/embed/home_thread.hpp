@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/home/roles/home_runner.hpp"
+#include "nodes/home/setup/home_setup.hpp"
 
 #include <condition_variable>
 #include <filesystem>
@@ -19,7 +20,8 @@ class HomeThread final : private StopSource {
   /// Called on that thread when a home that was serving has failed and released everything.
   using Failed = std::function<void(const Error&)>;
 
-  HomeThread(cli::HomeOptions options, cli::HomeObserver observer, Failed failed);
+  /// See `HostOptions::is_managed`.
+  HomeThread(cli::HomeOptions options, bool is_managed, cli::HomeObserver observer, Failed failed);
   /// Stops the home and waits for it.
   ~HomeThread() override;
 
@@ -32,10 +34,12 @@ class HomeThread final : private StopSource {
   std::optional<Result<void>> wait(Millis patience) override;
   void fail(Error error) override;
   [[nodiscard]] std::stop_token token() const override { return stop_.get_token(); }
-  void run(cli::HomeOptions options, cli::HomeObserver observer, const Failed& failed);
+  void run(const cli::HomeOptions& options, cli::HomeObserver observer, const Failed& failed);
+  void make_node(const cli::HomeOptions& options, cli::HomeObserver observer);
   /// Returns false if the outcome of the start was known before.
   bool settle_start(const Result<void>& outcome);
 
+  bool is_managed_;
   std::stop_source stop_;
   std::mutex mutex_;
   std::condition_variable_any changed_;
@@ -43,6 +47,7 @@ class HomeThread final : private StopSource {
   std::optional<Error> error_;         ///< Under `mutex_`.
   std::mutex node_mutex_;              ///< Keeps `node_` alive for other threads.
   std::optional<cli::HomeRunner> node_;
+  std::optional<setup::HomeSetup> setup_;  ///< Of a managed home. It lives as long as `node_`.
   std::jthread thread_;
 };
 

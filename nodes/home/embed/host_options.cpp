@@ -15,6 +15,7 @@ namespace hearth::embed {
 namespace {
 
 constexpr const char* set_by_host = "option";
+constexpr const char* manage_option = "home.manage";
 
 std::vector<std::string> values_of(const Setting& setting, const std::string& text) {
   std::vector<std::string> values;
@@ -48,6 +49,13 @@ HostOptions::HostOptions(const std::filesystem::path& data) {
 }
 
 Result<void> HostOptions::set(const std::string& key, const std::optional<std::string>& value) {
+  if (key == manage_option) {
+    if (value && value != "true" && value != "false") {
+      return Error{ErrorCode::value_invalid, key + " takes true or false"};
+    }
+    is_managed_ = value == "true";
+    return {};
+  }
   const auto setting = std::find_if(settable_.begin(), settable_.end(),
                                     [&key](const Setting& each) { return each.name() == key; });
   if (setting == settable_.end() && values_.contains(key)) {
@@ -59,6 +67,7 @@ Result<void> HostOptions::set(const std::string& key, const std::optional<std::s
     std::vector<std::string> known(settable_.size());
     std::transform(settable_.begin(), settable_.end(), known.begin(),
                    [](const Setting& each) { return each.name(); });
+    known.emplace_back(manage_option);
     const auto meant = nearest_key(key.find('.') == std::string::npos ? "home." + key : key, known);
     return Error{ErrorCode::value_invalid,
                  fmt::format("unknown option '{}'; did you mean '{}'?", key, meant)};
@@ -79,10 +88,16 @@ bool HostOptions::is_standalone() const {
 }
 
 Result<cli::HomeOptions> HostOptions::resolve() const {
-  auto options = cli::home_options_without_media(Settings(values_));
+  auto values = values_;
+  if (auto& lan = values.at("home.lan"); is_managed_ && lan.origin != set_by_host) {
+    lan.values = {""};  // The switch in the app decides.
+  }
+  auto options = cli::home_options_without_media(Settings(values));
   if (options) {
     options.value().node.is_embedded = true;
-    options.value().lan.dlna_file.clear();  // The host's option decides, each time.
+    if (!is_managed_) {
+      options.value().lan.dlna_file.clear();  // The host's option decides, each time.
+    }
     options.value().node.is_standalone = is_standalone();
   }
   return options;

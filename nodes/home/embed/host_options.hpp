@@ -20,12 +20,16 @@ class HostOptions {
   /// Whether the home has neither joined a cluster nor been given the files of one.
   [[nodiscard]] bool is_standalone() const;
 
+  /// The option home.manage: the app has the pages with which an owner looks after the home.
+  [[nodiscard]] bool is_managed() const { return is_managed_; }
+
   /// Everything but `media`. It depends on what is in the data folder now.
   [[nodiscard]] Result<cli::HomeOptions> resolve() const;
 
  private:
   Schema settable_;
   std::map<std::string, SettingValue> values_;
+  bool is_managed_ = false;
 };
 
 }  // namespace hearth::embed

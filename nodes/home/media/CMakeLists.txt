@@ -1,5 +1,5 @@
 # media: the port through which protocols reach a library.
-find_package(ZLIB REQUIRED)
+hearth_find_package(ZLIB)
 hearth_layer(node_media FOLDER nodes/home/media
   SOURCES media_source.cpp media_response.cpp encoding.cpp hls_playlist.cpp playback_plan.cpp
     device_limits.cpp film_encoding.cpp film_plan.cpp hls_variants.cpp key_frames.cpp

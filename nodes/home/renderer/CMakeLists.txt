@@ -1,5 +1,5 @@
 # renderer: a UPnP control point that plays a queue on a TV or a radio.
-pkg_check_modules(GUPNP REQUIRED IMPORTED_TARGET GLOBAL gupnp-1.6)
+hearth_find_modules(GUPNP gupnp-1.6)
 hearth_layer(node_renderer FOLDER nodes/home/renderer
   SOURCES
     change_watch.cpp clock_text.cpp command_queue.cpp control_point.cpp discovery.cpp

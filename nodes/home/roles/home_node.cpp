@@ -339,7 +339,7 @@ class HomeNode::Impl {
     if (auto started = https_->start(api_->public_handler()); !started) {
       return started;
     }
-    awake_.emplace(loop_, [this] {
+    awake_.emplace(loop_, observer_.use, [this] {
       return streams_->content().has_streamed() || lan_->renderers().is_playing();
     });
     api_->serve();

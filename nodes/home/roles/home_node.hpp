@@ -50,6 +50,12 @@ struct HomeObserver {
   std::function<void()> has_room = [] {};
   /// Hears the outcome of `HomeRunner::restart_from`, before the home starts again.
   std::function<void(const Result<std::vector<std::string>>&)> restored;
+  /// Called every second. See `SleepInhibitor::Report`.
+  std::function<void(bool is_in_use, bool may_sleep)> use = [](bool, bool) {};
+  /// Hears the media folders after each change.
+  std::function<void(const std::vector<std::filesystem::path>&)> media = [](const auto&) {};
+  /// Asked before a restart for a new program, which waits while this is true.
+  std::function<bool()> is_busy = [] { return false; };
   /// The exception: it blocks, on threads that are made for it. Empty: no outside service is used.
   AskOutside ask_outside;
 };

@@ -30,7 +30,7 @@ struct HomeOutside::Parts {
   }
 };
 
-HomeOutside::HomeOutside(Context context) {
+HomeOutside::HomeOutside(Context context) : can_ask_(context.ask != nullptr) {
   if (!context.ask) {  // What `hearth home` has kept in this folder is still shown, and plays wait.
     context.ask = [](const OutsideRequest& /*request*/) -> Result<OutsideAnswer> {
       return Error{ErrorCode::unreachable, "an embedded home asks no outside service"};
@@ -50,6 +50,9 @@ std::shared_ptr<home::FilmLookup> HomeOutside::film_lookup() const {
 }
 
 void HomeOutside::add_routes(http::Router& router, const home::Grant& login) {
+  if (!can_ask_) {
+    return;
+  }
   auto& library = parts_->context.library;
   const auto locate = [&library](const ItemId& item, const media::Reply<home::VideoPlace>& reply) {
     library.locate(item, [reply](const Result<home::StreamSource>& source) {

@@ -44,6 +44,7 @@ class HomeOutside final {
 
  private:
   struct Parts;
+  bool can_ask_;
   std::unique_ptr<Parts> parts_;
 };
 

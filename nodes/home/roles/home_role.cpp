@@ -21,7 +21,7 @@ class HomeProcess final {
         runner_(options, signals, observer(ask_outside),
                 [this](const setup::RunningHome& home, http::Router& router) {
                   setup::add_setup_routes(router, home.loop, setup_, setup::user_places());
-                  auto add = setup::manage_routes(home, setup_);
+                  auto add = setup::manage_routes(home, setup_, runner_.upkeep());
                   add(router);
                   return add;
                 }),
@@ -35,6 +35,7 @@ class HomeProcess final {
     told.ask_outside = ask_outside;
     told.serving = [this](const HomeAddress& home) { on_serving(home); };
     told.setup_token = [this] { return setup_token(); };
+    told.is_busy = [this] { return setup_.status().is_busy(); };
     told.restored = [this](const Result<std::vector<std::string>>& report) {
       const auto& options = runner_.options();
       setup_.on_restored(report, options.media, media_roots(options.node.data));

@@ -1,9 +1,12 @@
 #include "nodes/home/roles/home_runner.hpp"
 
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/companion_program.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/restore.hpp"
 #include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/new_program.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -16,6 +19,22 @@ bool is_log_damage(const Error& error) {
   return error.code == ErrorCode::log_corrupt || error.code == ErrorCode::log_lost;
 }
 
+/// A host program need not ship `hearth`, but every installation has the prober.
+std::filesystem::path watched_program(const NodeOptions& node) {
+  if (node.is_embedded) {
+    return companion_program("hearth-prober");
+  }
+  std::error_code unknown;
+  return std::filesystem::read_symlink("/proc/self/exe", unknown);
+}
+
+void set_http_flag(std::vector<std::string>& flags, const seal::Endpoint& address) {
+  if (const auto given = std::ranges::find(flags, "--http"); given != flags.end()) {
+    flags.erase(given, given + 2);
+  }
+  flags.insert(flags.end(), {"--http", to_text(address)});
+}
+
 }  // namespace
 
 HomeRunner::HomeRunner(HomeOptions options, StopSource& stop, HomeObserver observer,
@@ -23,7 +42,9 @@ HomeRunner::HomeRunner(HomeOptions options, StopSource& stop, HomeObserver obser
     : options_(std::move(options)),
       stop_(stop),
       observer_(std::move(observer)),
-      add_routes_(std::move(add_routes)) {}
+      add_routes_(std::move(add_routes)),
+      upkeep_({watched_program(options_.node),
+               options_.node.is_embedded || options_.node.ready_fd >= 0, observer_.warning}) {}
 
 Result<void> HomeRunner::run() {
   while (true) {
@@ -46,6 +67,14 @@ Result<void> HomeRunner::run() {
     if (!file.empty()) {
       restore(file);
     }
+    if (std::exchange(has_new_program_, false)) {
+      logs::info("home.upgrading", "the home restarts with the program that was installed");
+      const auto failure = become_new_program(upkeep_.program(), options_, stop_);
+      if (failure.code == ErrorCode::stopping) {
+        return {};
+      }
+      upkeep_.note_failed_start(failure.detail);
+    }
   }
 }
 
@@ -58,6 +87,7 @@ Result<void> HomeRunner::run_node() {
       logs::info("home.disk_has_room", "the home restarts to accept changes again");
     }
   };
+  observer.use = [this](bool is_in_use, bool may_sleep) { upkeep_.note_use(is_in_use, may_sleep); };
   StopSource& stop = *this;
   auto ended = node.emplace(options_, stop, std::move(observer), add_routes_).run();
   end_node(ended);  // A node that is stopped reports the end of its actors as a failure.
@@ -79,7 +109,10 @@ void HomeRunner::on_serving(HomeNode& node, const HomeAddress& address) {
   observer_.serving(address);
   may_salvage_ = true;
   options_.node.ready_fd = -1;
-  options_.http.port = address.port;  // The browser's login belongs to this port.
+  // The browser's login belongs to this port.
+  if (std::exchange(options_.http.port, address.port) != address.port) {
+    set_http_flag(options_.service_flags, options_.http);
+  }
   options_.http_may_move = false;
   options_.node.admin.port = address.admin_port;
 }
@@ -131,6 +164,7 @@ void HomeRunner::restore(const std::filesystem::path& file) {
     logs::info("home.restored", "the home restarts from a backup");
     // A home that has run elsewhere since takes its small files from the backup too.
     options_.media = served_folders(data);
+    observer_.media(options_.media);
     options_.phones.recall();
     if (is_standalone_home(data)) {
       options_.node.is_standalone = true;
@@ -146,6 +180,7 @@ Result<void> HomeRunner::set_media(const std::vector<std::filesystem::path>& med
                   : Error{ErrorCode::overloaded, "the home is starting: try again in a moment"};
   if (done) {
     chosen_media_ = media;
+    observer_.media(media);
   }
   return done;
 }
@@ -156,7 +191,22 @@ std::optional<Result<void>> HomeRunner::wait(Millis patience) {
   }
   auto stopped = stop_.wait(patience);
   is_stopped_ = stopped.has_value();
-  return is_stopped_ ? stopped : ending();
+  if (is_stopped_) {
+    return stopped;
+  }
+  poll_upkeep();
+  return ending();
+}
+
+void HomeRunner::poll_upkeep() {
+  const auto& node = options_.node;
+  const auto due = upkeep_.poll(node.is_standalone ? std::filesystem::path()
+                                                   : node.cluster.parent_path() / "edge");
+  if (due == setup::Upkeep::Due::stop) {
+    is_stopped_ = end_node({});
+  } else if (due == setup::Upkeep::Due::restart && serving_ != nullptr && !observer_.is_busy()) {
+    has_new_program_ = end_node({});
+  }
 }
 
 void HomeRunner::fail(Error error) {

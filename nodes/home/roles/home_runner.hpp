@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/home/roles/home_node.hpp"
+#include "nodes/home/setup/upkeep.hpp"
 
 #include <atomic>
 #include <filesystem>
@@ -13,6 +14,7 @@ namespace hearth::cli {
 /// HomeRunner runs a home for `hearth home` and for libhearth-home. It starts a new `HomeNode` on
 /// the same ports when the home has joined a server, when its disk has filled up or has room again,
 /// when it has repaired a damaged log, and after a restore. The observer hears `serving` each time.
+/// It also carries out what `setup::Upkeep` decides about a replaced or removed program.
 class HomeRunner final : private StopSource {
  public:
   /// `stop` must outlive the runner.
@@ -28,6 +30,7 @@ class HomeRunner final : private StopSource {
   void restart_as_member() { has_joined_ = true; }
   /// Stops the home, restores `backup`, tells the observer, and starts the home. Any thread.
   void restart_from(std::filesystem::path backup);
+  [[nodiscard]] setup::Upkeep& upkeep() { return upkeep_; }
 
   /// These two are for the observer's `serving`.
   [[nodiscard]] HomeNode& node() { return *serving_; }
@@ -45,6 +48,7 @@ class HomeRunner final : private StopSource {
   [[nodiscard]] std::optional<Result<void>> ending();
   /// Prepares the next start after `error`, or returns the error that ends the home.
   [[nodiscard]] Result<void> recover_from(const Error& error);
+  void poll_upkeep();
   void become_member();
   void restore(const std::filesystem::path& file);
 
@@ -52,6 +56,8 @@ class HomeRunner final : private StopSource {
   StopSource& stop_;
   HomeObserver observer_;
   HomeNode::AddRoutes add_routes_;
+  setup::Upkeep upkeep_;
+  bool has_new_program_ = false;
   bool is_stopped_ = false;
   bool may_salvage_ = true;  ///< False from a repair until the home serves.
   Millis write_pause_{0};    ///< Grows while a disk that seems to have room takes no writes.

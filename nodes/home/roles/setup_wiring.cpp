@@ -173,6 +173,7 @@ setup::SetupPorts setup_ports(const HomeOptions& options, HomeRunner& runner) {
     return join_from_page(options, wish, show, stop);
   };
   ports.restart = [&runner] { runner.restart_as_member(); };
+  ports.stop = [&runner] { runner.upkeep().request_stop(); };
   ports.erase_recovery_key = [data] { return remove_file(unconfirmed_key_file(data)); };
   ports.end_first_run = [data] { return end_first_run(data); };
   ports.set_autostart = [flags = options.service_flags](bool is_on) -> Result<setup::Autostart> {

@@ -7,10 +7,12 @@
 #include <chrono>
 #include <cstdlib>
 #include <fcntl.h>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <unistd.h>
 #include <utility>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -19,6 +21,8 @@ namespace {
 constexpr Millis use_check_period{1000};
 /// A player fetches a whole song at once, and is then silent towards the home while it plays.
 constexpr Millis awake_after_use = std::chrono::minutes(10);
+
+constexpr const char* idle_lock = "--what=idle";
 
 using InhibitCommand = std::vector<std::string>;
 
@@ -35,7 +39,7 @@ std::vector<InhibitCommand> inhibit_commands() {
   const std::string why = "Music or a film is playing";
   std::vector<InhibitCommand> commands;
   if (has_bus("DBUS_SYSTEM_BUS_ADDRESS", "/run/dbus/system_bus_socket")) {
-    for (const auto* what : {"--what=sleep", "--what=idle"}) {
+    for (const auto* what : {"--what=sleep", idle_lock}) {
       commands.push_back({"systemd-inhibit", what, "--who=Hearth", "--why=" + why, "cat"});
     }
   }
@@ -56,10 +60,15 @@ std::vector<std::string> inhibit_environment() {
   return environment;
 }
 
+bool is_sleep_masked() {
+  std::error_code missing;
+  return std::filesystem::read_symlink("/etc/systemd/system/sleep.target", missing) == "/dev/null";
+}
+
 }  // namespace
 
-SleepInhibitor::SleepInhibitor(http::EventLoop& loop, std::function<bool()> was_used)
-    : loop_(loop), was_used_(std::move(was_used)) {
+SleepInhibitor::SleepInhibitor(http::EventLoop& loop, Report report, std::function<bool()> was_used)
+    : loop_(loop), report_(std::move(report)), was_used_(std::move(was_used)) {
   timer_ = loop_.after(use_check_period, [this] { check(); });
 }
 
@@ -75,6 +84,7 @@ void SleepInhibitor::check() {
     held_until_.reset();
     pipe_.reset();
   }
+  report_(held_until_.has_value(), may_sleep_ && !is_sleep_masked());
 }
 
 void SleepInhibitor::take_locks() {
@@ -90,17 +100,22 @@ void SleepInhibitor::take_locks() {
     if (command.front().empty()) {
       continue;
     }
-    if (auto holder = sandbox::ChildProcess::spawn(std::move(command), {.input = read_end.get()},
+    if (auto holder = sandbox::ChildProcess::spawn(command, {.input = read_end.get()},
                                                    inhibit_environment())) {
-      holders_.push_back(std::move(holder.value()));
+      holders_[command.at(1)] = std::move(holder.value());
     }
   }
 }
 
 void SleepInhibitor::reap_holders() {
-  const auto ended =
-      std::erase_if(holders_, [](const auto& holder) { return holder->exit_status().has_value(); });
-  if (ended != 0 && holders_.empty() && held_until_) {
+  const auto ended = std::erase_if(
+      holders_, [](const auto& holder) { return holder.second->exit_status().has_value(); });
+  if (!held_until_) {
+    return;
+  }
+  // Without even the lock for `idle` there is no logind or polkit, and so no desktop that suspends.
+  may_sleep_ = holders_.size() == 1 && holders_.contains(idle_lock);
+  if (ended != 0 && (holders_.empty() || may_sleep_)) {
     logs::warning("home.may_sleep",
                   "the system refuses to stay awake while the home plays: turn automatic suspend "
                   "off in the computer's power settings");

@@ -5,9 +5,10 @@
 #include "nodes/common/support/files/unique_fd.hpp"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
-#include <vector>
+#include <string>
 
 namespace hearth::cli {
 
@@ -16,8 +17,11 @@ namespace hearth::cli {
 /// while the loop does not run.
 class SleepInhibitor final {
  public:
+  /// Hears whether something has played lately, and whether the system refused to stay awake then.
+  using Report = std::function<void(bool is_in_use, bool may_sleep)>;
+
   /// `was_used` tells whether anything has played since its last call. The loop's thread calls it.
-  SleepInhibitor(http::EventLoop& loop, std::function<bool()> was_used);
+  SleepInhibitor(http::EventLoop& loop, Report report, std::function<bool()> was_used);
   SleepInhibitor(const SleepInhibitor&) = delete;
   SleepInhibitor& operator=(const SleepInhibitor&) = delete;
   ~SleepInhibitor() = default;
@@ -28,10 +32,13 @@ class SleepInhibitor final {
   void reap_holders();
 
   http::EventLoop& loop_;
+  Report report_;
   std::function<bool()> was_used_;
   std::optional<Instant> held_until_;
-  /// Each holds a lock until `pipe_` closes, which it also does when the home is killed.
-  std::vector<std::unique_ptr<sandbox::ChildProcess>> holders_;
+  /// Each holds a lock until `pipe_` closes, which it also does when the home is killed. The
+  /// key is its command's first option.
+  std::map<std::string, std::unique_ptr<sandbox::ChildProcess>> holders_;
+  bool may_sleep_ = false;
   UniqueFd pipe_;
   std::shared_ptr<void> timer_;
 };

@@ -1,12 +1,12 @@
 # scan: finding media files and reading their tags.
-pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET GLOBAL libxxhash)
+hearth_find_modules(XXHASH libxxhash)
 find_package(Threads REQUIRED)
-pkg_check_modules(TAGLIB REQUIRED IMPORTED_TARGET GLOBAL taglib)
-pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET GLOBAL
+hearth_find_modules(TAGLIB taglib)
+hearth_find_modules(AVFORMAT
   libavformat libavcodec libavutil libswscale)
-pkg_check_modules(VIPS REQUIRED IMPORTED_TARGET GLOBAL vips gmodule-no-export-2.0)
-pkg_check_modules(LIBXML2 REQUIRED IMPORTED_TARGET GLOBAL libxml-2.0)
-pkg_check_modules(LIBRAW REQUIRED libraw)
+hearth_find_modules(VIPS vips gmodule-no-export-2.0)
+hearth_find_modules(LIBXML2 libxml-2.0)
+hearth_find_modules(LIBRAW libraw)
 
 hearth_layer(node_scan FOLDER nodes/home/scan
   SOURCES

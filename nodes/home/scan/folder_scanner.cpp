@@ -221,7 +221,7 @@ class FolderScanner {
     if (now >= retry_at_ && take_use(uses_at_retry_)) {
       retry_at_ = now + unreadable_retry_period;
       for (const auto& [path, reason] : ledger_.problems) {
-        if (reason == "unreadable") {
+        if (reason == "unreadable" || reason == "no_prober") {
           watcher_.mark_changed(path, now);
         }
       }

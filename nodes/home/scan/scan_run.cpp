@@ -204,7 +204,7 @@ void ScanRun::report_moved(FoundFile file) {
 void ScanRun::send(ProbeLane::Task task) {
   auto& lane = *std::ranges::find_if(lanes_, &ProbeLane::has_room);
   if (!lane.send(task, steady_now())) {  // Our own trouble.
-    keep(task.file, "unreadable");
+    keep(task.file, ::access(prober_program().c_str(), X_OK) == 0 ? "unreadable" : "no_prober");
   }
 }
 

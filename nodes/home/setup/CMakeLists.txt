@@ -11,12 +11,13 @@ add_custom_command(OUTPUT "${embedded_source}"
 hearth_layer(node_setup FOLDER nodes/home/setup
   SOURCES autostart.cpp disk_reader.cpp folder_picker.cpp home_setup.cpp setup_routes.cpp
     backup_routes.cpp folder_answers.cpp health_routes.cpp manage_routes.cpp import_route.cpp
+    program_watch.cpp upkeep.cpp
   HEADERS autostart.hpp disk_reader.hpp folder_picker.hpp home_setup.hpp setup_routes.hpp
-    manage_routes.hpp folder_answers.hpp
+    manage_routes.hpp folder_answers.hpp program_watch.hpp upkeep.hpp
   INTERNAL backup_routes.hpp embedded_files.hpp health_routes.hpp
     import_route.hpp
-  PUBLIC hearth::node_http hearth::node_process hearth::node_support
-  PRIVATE hearth::node_api hearth::node_backup hearth::node_dlna hearth::node_sandbox fmt::fmt
+  PUBLIC hearth::node_http hearth::node_process hearth::node_sandbox hearth::node_support
+  PRIVATE hearth::node_api hearth::node_backup hearth::node_dlna fmt::fmt
     hearth::node_import nlohmann_json::nlohmann_json)
 target_sources(hearth_node_setup PRIVATE "${embedded_source}")
 hearth_alone("${embedded_source}")

@@ -23,6 +23,7 @@ namespace {
 
 constexpr const char* unit_name = "hearth-home.service";
 constexpr std::string_view own_mark = "# Written by `hearth autostart on`.";
+constexpr std::size_t unit_bytes_max = 1U << 20U;
 
 bool is_system_wide() {
   return ::geteuid() == 0;
@@ -44,7 +45,6 @@ std::filesystem::path environment_file() {
 }
 
 bool is_own_unit(const std::filesystem::path& file) {
-  constexpr std::size_t unit_bytes_max = 1U << 20U;
   const auto text = read_text_file(file, unit_bytes_max);
   return text && text.value().starts_with(own_mark);
 }
@@ -219,6 +219,15 @@ Result<void> disable_autostart() {
     reload_units();
   }
   return failed ? file_error(failed.value(), unit_folder(), "cannot change") : Result<void>();
+}
+
+void end_autostart_retries() {
+  const auto file = unit_folder() / unit_name;
+  const auto text = read_text_file(file, unit_bytes_max);
+  const std::string rule = "RestartPreventExitStatus=203\n";
+  if (text && text.value().starts_with(own_mark) && text.value().find(rule) == std::string::npos) {
+    static_cast<void>(write_file(file, text.value() + "\n[Service]\n" + rule, 0644));
+  }
 }
 
 }  // namespace hearth::setup

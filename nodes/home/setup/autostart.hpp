@@ -28,5 +28,7 @@ enum class Autostart : std::uint8_t {
 /// of writing.
 [[nodiscard]] Result<void> enable_autostart(const std::vector<std::string>& arguments);
 [[nodiscard]] Result<void> disable_autostart();
+/// Keeps a unit of release 0.5 or earlier from trying a removed program every few seconds.
+void end_autostart_retries();
 
 }  // namespace hearth::setup

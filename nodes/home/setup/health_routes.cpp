@@ -9,6 +9,7 @@
 #include "nodes/home/dlna/permanent_server.hpp"
 #include "nodes/home/media/media_source.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
+#include "nodes/home/setup/upkeep.hpp"
 
 #include <algorithm>
 #include <array>
@@ -57,6 +58,12 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
     {"first-byte", "The home cannot read its media. Check that its disks are connected."},
     {"access", "A link, share or person has lost what it showed. Look through them under Family."},
     {"browsers", "The home's public address does not answer. Tell the server's operator."},
+    {"converter", "The home cannot convert media, so some files may not play on some devices."},
+    {"sleep", "The home's computer may go to sleep while something plays."},
+    {"replaced", "A new version of Hearth is installed. It runs after the home has restarted."},
+    {"upgrade",
+     "The new version of Hearth cannot start, so the old one goes on. Install it again."},
+    {"removed", "Hearth was removed from the home's computer, or moved. Install it again."},
 });
 
 nlohmann::ordered_json finding_json(const std::string& check, const std::string& detail) {
@@ -66,8 +73,16 @@ nlohmann::ordered_json finding_json(const std::string& check, const std::string&
   return {{"check", check}, {"summary", summary}, {"detail", detail}};
 }
 
-http::Response health_response(nlohmann::ordered_json findings) {
-  return fresh_json({{"version", cli::version}, {"findings", std::move(findings)}});
+http::Response health_response(nlohmann::ordered_json findings, const UpkeepStatus& upkeep = {}) {
+  nlohmann::ordered_json json{
+      {"version", cli::version}, {"commit", cli::commit}, {"findings", std::move(findings)}};
+  if (upkeep.newer) {
+    json["newer"] = {{"version", upkeep.newer->version}, {"site", upkeep.newer->site}};
+  }
+  if (upkeep.can_restart) {
+    json["canRestart"] = true;
+  }
+  return fresh_json(json);
 }
 
 /// The doctor tests the home from outside, and some of its steps block, so it is a child process.
@@ -101,13 +116,15 @@ http::Response doctor_response(const std::filesystem::path& data) {
 
 }  // namespace
 
-HealthRoutes::HealthRoutes(const RunningHome& home, HomeSetup& setup)
+HealthRoutes::HealthRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep)
     : home_(home),
       setup_(setup),
+      upkeep_(upkeep),
       backup_disk_(home.loop, backup_disk_patience),
       doctor_(home.loop, doctor_patience + folder_patience) {}
 
 void HealthRoutes::show(const http::ExchangePtr& exchange) {
+  upkeep_.refresh_release(Upkeep::release_age_shown);
   backup_disk_.read<OnDisk>(
       [data = setup_.status().data] {
         const auto folder = backup::backup_folder(data);
@@ -122,7 +139,10 @@ void HealthRoutes::show(const http::ExchangePtr& exchange) {
 void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& disk) const {
   auto known = nlohmann::ordered_json::array();
   bool has_backup_failed = false;
-  for (const auto& check : home_.health.checks()) {
+  const auto upkeep = upkeep_.status();
+  auto checks = home_.health.checks();
+  checks.insert(checks.end(), upkeep.problems.begin(), upkeep.problems.end());
+  for (const auto& check : checks) {
     for (const auto& problem : check.problems) {
       known.push_back(finding_json(check.name, problem));
       has_backup_failed = has_backup_failed || check.name == "backup";
@@ -139,7 +159,7 @@ void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& d
   if (const auto problem = home_.dlna.problem(); !problem.empty()) {
     known.push_back(finding_json("dlna", problem));
   }
-  home_.library.show_scan(home_.id, [exchange, known](const Result<home::ScanShown>& scan) {
+  home_.library.show_scan(home_.id, [exchange, known, upkeep](const Result<home::ScanShown>& scan) {
     if (!scan) {
       exchange->respond(http::problem_of(scan.error()));
       return;
@@ -150,11 +170,21 @@ void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& d
           "folders", "the media folder " + folder.path +
                          " is missing: connect its disk, or remove the folder in the settings"));
     }
-    exchange->respond(health_response(std::move(findings)));
+    exchange->respond(health_response(std::move(findings), upkeep));
   });
 }
 
+void HealthRoutes::restart(const http::ExchangePtr& exchange) {
+  if (!upkeep_.status().can_restart) {
+    exchange->respond(http::problem(409, "no_new_program", "no new version waits for a restart"));
+    return;
+  }
+  exchange->respond({204, {}, {}});
+  upkeep_.request_restart();
+}
+
 void HealthRoutes::run_doctor(const http::ExchangePtr& exchange) {
+  upkeep_.refresh_release(Upkeep::release_age_checked);
   if (waiting_.size() >= doctor_requests_max) {
     exchange->respond(http::problem_of({ErrorCode::overloaded, {}}));
     return;

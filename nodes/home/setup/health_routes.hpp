@@ -12,13 +12,15 @@ namespace hearth::setup {
 /// shows those of the running home and of `hearth doctor`, each with a sentence for a household.
 class HealthRoutes final {
  public:
-  HealthRoutes(const RunningHome& home, HomeSetup& setup);
+  HealthRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep);
 
   /// What the home knows already, and whether its backup folder is there. It is quick, so the app
   /// may ask at any time.
   void show(const http::ExchangePtr& exchange);
   /// Runs `hearth doctor`. Requests that come meanwhile get the same answer.
   void run_doctor(const http::ExchangePtr& exchange);
+  /// Changes to a newly installed program without waiting until nothing plays.
+  void restart(const http::ExchangePtr& exchange);
 
  private:
   struct OnDisk {
@@ -30,6 +32,7 @@ class HealthRoutes final {
 
   RunningHome home_;
   HomeSetup& setup_;
+  Upkeep& upkeep_;
   DiskReader backup_disk_;
   DiskReader doctor_;
   std::vector<http::ExchangePtr> waiting_;

@@ -18,10 +18,14 @@ Result<void> HomeSetup::set_folders(const Folders& folders) {
   const std::lock_guard changing(folders_mutex_);
   auto saved = ports_.set_folders(folders);
   if (saved) {
-    const std::lock_guard lock(mutex_);
-    status_.folders = folders;
+    on_folders(folders);
   }
   return saved;
+}
+
+void HomeSetup::on_folders(const Folders& folders) {
+  const std::lock_guard lock(mutex_);
+  status_.folders = folders;
 }
 
 Result<void> HomeSetup::set_served(const std::filesystem::path& folder, bool is_served) {
@@ -51,8 +55,7 @@ Result<void> HomeSetup::set_roots(const Folders& roots) {
 
 Result<void> HomeSetup::restore(const std::filesystem::path& backup) {
   const std::lock_guard lock(mutex_);
-  if (status_.restore_state == RestoreState::working || status_.state == JoinState::working ||
-      status_.state == JoinState::pairing) {
+  if (status_.is_busy()) {
     return Error{ErrorCode::in_use, "the home is joining or being restored: wait for the result"};
   }
   status_.restore_state = RestoreState::working;

@@ -54,6 +54,12 @@ struct SetupStatus {
   Pairing pairing;               ///< In the state `pairing`.
   Joined joined;                 ///< In the state `done`.
   std::optional<Error> problem;  ///< In the state `failed`.
+
+  /// Whether a join or a restore is under way, which nothing may interrupt.
+  [[nodiscard]] bool is_busy() const {
+    return restore_state == RestoreState::working || state == JoinState::working ||
+           state == JoinState::pairing;
+  }
 };
 
 /// What the setup does to the home. All of these block, and what they report as done is durable.
@@ -71,6 +77,8 @@ struct SetupPorts {
   std::function<Result<void>()> erase_recovery_key;
   std::function<Result<void>()> end_first_run;
   std::function<Result<Autostart>(bool is_on)> set_autostart;
+  /// Returns at once.
+  std::function<void()> stop;
 };
 
 /// HomeSetup is the state of a home's setup. It outlives the restart that follows a join. `status`
@@ -101,8 +109,11 @@ class HomeSetup final {
   [[nodiscard]] Result<void> set_autostart(bool is_on);
   /// Errors: also `value_invalid` while there is no folder.
   [[nodiscard]] Result<void> finish();
+  void stop() const { ports_.stop(); }
 
   void on_serving_as_member();
+  /// The home serves these now.
+  void on_folders(const Folders& folders);
   /// `folders` and `roots` are those that the data folder has now.
   void on_restored(const Result<std::vector<std::string>>& report, Folders folders, Folders roots);
 

@@ -117,9 +117,9 @@ http::Response switch_dlna(dlna::PermanentServer& dlna, const http::Request& req
 }
 
 struct ManageRoutes {
-  ManageRoutes(const RunningHome& home, HomeSetup& setup)
+  ManageRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep)
       : dlna(home.dlna),
-        health(home, setup),
+        health(home, setup, upkeep),
         folders(home.loop, setup),
         backups(home, setup),
         imports(home) {}
@@ -140,6 +140,7 @@ void add_manage_routes(http::Router& router, const std::shared_ptr<ManageRoutes>
   };
   add("GET", "/health", &ManageRoutes::health, &HealthRoutes::show);
   add("POST", "/doctor", &ManageRoutes::health, &HealthRoutes::run_doctor);
+  add("POST", "/restart", &ManageRoutes::health, &HealthRoutes::restart);
   add("GET", "/folders", &ManageRoutes::folders, &RootedFolderRoutes::show);
   add("POST", "/folders", &ManageRoutes::folders, &RootedFolderRoutes::add);
   add("DELETE", "/folders", &ManageRoutes::folders, &RootedFolderRoutes::remove);
@@ -163,8 +164,8 @@ void add_manage_routes(http::Router& router, const std::shared_ptr<ManageRoutes>
 
 }  // namespace
 
-RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup) {
-  return [routes = std::make_shared<ManageRoutes>(home, setup)](http::Router& router) {
+RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep) {
+  return [routes = std::make_shared<ManageRoutes>(home, setup, upkeep)](http::Router& router) {
     add_manage_routes(router, routes);
   };
 }

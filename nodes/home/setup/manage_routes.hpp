@@ -21,6 +21,7 @@ class MediaSource;
 namespace hearth::setup {
 
 class HomeSetup;
+class Upkeep;
 
 /// RunningHome names the parts of a home that its owner looks after. They outlive the routes.
 struct RunningHome {
@@ -37,6 +38,6 @@ using RouteAdder = std::function<void(http::Router&)>;
 
 /// Returns what adds /api/v1/manage to a router: to the local one, and to that of each login.
 /// openapi.json says who may use each route. Destroy them all after the loop has stopped.
-[[nodiscard]] RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup);
+[[nodiscard]] RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep);
 
 }  // namespace hearth::setup

@@ -240,6 +240,15 @@ class SetupRoutes {
     change(exchange, [this] { return setup_.finish(); });
   }
 
+  void stop(const http::ExchangePtr& exchange) {
+    if (exchange->request().is_lan) {  // Nobody there could start it again.
+      exchange->respond(refusal({ErrorCode::not_allowed, "stop the home on its own computer"}));
+      return;
+    }
+    exchange->respond({204, {}, {}});
+    setup_.stop();
+  }
+
  private:
   void change(const http::ExchangePtr& exchange, std::function<Result<void>()> work,
               unsigned code = 200) {
@@ -281,6 +290,7 @@ void add_setup_routes(http::Router& router, http::EventLoop& loop, HomeSetup& se
   add("DELETE", "/recovery-key", &SetupRoutes::confirm_recovery_key);
   add("PUT", "/autostart", &SetupRoutes::set_autostart);
   add("POST", "/finish", &SetupRoutes::finish);
+  add("POST", "/stop", &SetupRoutes::stop);
 }
 
 }  // namespace hearth::setup

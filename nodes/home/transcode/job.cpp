@@ -197,6 +197,12 @@ std::uint64_t Job::furthest_position() const {
 }
 
 Result<void> Job::spawn(const Options& options) {
+  const auto launcher =
+      options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
+  if (::access(launcher.c_str(), X_OK) != 0) {
+    return Error{ErrorCode::converter_missing,
+                 "cannot start " + launcher + ": install Hearth again"};
+  }
   const auto ffmpeg = sandbox::find_bundled_program(options.ffmpeg);
   if (ffmpeg.empty()) {
     return Error{ErrorCode::converter_missing, "the home cannot find FFmpeg: install it there"};
@@ -210,8 +216,6 @@ Result<void> Job::spawn(const Options& options) {
                                                    request_.cuts_ms, is_economical_)
                                 : music_arguments(request_.item, request_.rendition, request_.span);
   logs::debug("transcode.started", fmt::format("{} {}", ffmpeg, fmt::join(command, " ")));
-  const auto launcher =
-      options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
   command.insert(command.begin(), {launcher, std::to_string(::getpid()), ffmpeg, "-progress",
                                    "pipe:2", "-stats_period", "86400"});
 

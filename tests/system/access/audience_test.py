@@ -22,7 +22,8 @@ HOST = "attic.test"
 REFUSALS = re.compile(rb'"status":(401|405)|nothing at this path|This link is incomplete|'
                       rb'this login may not do that|too_many_attempts')
 # They take no body that could be spoiled, and would end the walk.
-FINAL = {("POST", "/api/v1/devices/revoke-others"), ("POST", "/api/v1/setup/finish")}
+FINAL = {("POST", "/api/v1/devices/revoke-others"), ("POST", "/api/v1/setup/finish"),
+         ("POST", "/api/v1/setup/stop")}
 
 JELLYFIN = pathlib.Path(__file__).parents[3] / "nodes/home/jellyfin"
 JELLYFIN_OPEN = re.compile(r"System/(Info/Public|Ping)|Branding/|Users/Public|QuickConnect/[EI]")

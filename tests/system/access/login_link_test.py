@@ -81,16 +81,32 @@ class LoginLinkTest(unittest.TestCase):
         self.assertEqual(json.loads(self.hearth_open("--json", DISPLAY=":99").stdout),
                          {"url": self.link, "opened": False})
 
-    def test_open_hands_the_link_over_in_a_private_file(self):
+    def opened_url(self):
         self.install_opener('printf %s "$*" > "$0.arguments"')
         arguments = self.work / "xdg-open.arguments"
         self.hearth_open("--no-browser", DISPLAY=":99")
         self.assertFalse(arguments.exists())
         self.assertTrue(json.loads(self.hearth_open("--json", DISPLAY=":99").stdout)["opened"])
-        self.assertNotIn(self.cluster.token, arguments.read_text())
-        page = pathlib.Path(arguments.read_text())
-        self.assertEqual(page.stat().st_mode & 0o777, 0o600)
-        self.assertIn(f'url={self.link}"', page.read_text())
+        return wait_for("xdg-open", lambda: arguments.exists() and arguments.read_text())
+
+    def follow(self, url, user=None):
+        """As a snap, this browser reads none of our files."""
+        return subprocess.run(["curl", "-so", os.devnull, "--noproxy", "*", "--proto", "=http",
+                               "-w", "%{http_code} %{redirect_url}", url], user=user, text=True,
+                              capture_output=True, check=False, timeout=PATIENCE).stdout.split()
+
+    def test_open_hands_the_link_over_once_without_a_file_or_an_argument(self):
+        url = self.opened_url()
+        self.assertNotIn(self.cluster.token, url)
+        self.assertEqual(self.follow(url[:-1]), ["403"])
+        self.assertEqual(self.follow(url), ["303", self.link])
+        self.assertEqual(self.follow(url), ["000"])
+
+    @unittest.skipUnless(pathlib.Path("/").stat().st_uid == os.geteuid(), "it needs root")
+    def test_open_hands_the_link_to_no_other_user(self):
+        url = self.opened_url()
+        self.assertEqual(self.follow(url, "nobody"), ["403"])
+        self.assertEqual(self.follow(url), ["303", self.link])
 
     def test_open_prints_no_link_that_would_not_work(self):
         to = self.cluster.ready["gateway"]

@@ -1,5 +1,6 @@
 """The edge's own site, `hearth release publish` with real apt and gpg, and `dns generate`."""
 
+import gzip
 import http.client
 import json
 import os
@@ -61,11 +62,11 @@ class SiteTest(unittest.TestCase):
         answer = connection.getresponse()
         return answer.status, answer.read()
 
-    def package(self, version, content=b"x", name="sample.deb"):
+    def package(self, version, content=b"x", name="sample.deb", of=("sample", "all")):
         root = pathlib.Path(tempfile.mkdtemp(dir=self.work))
         (root / "tree/DEBIAN").mkdir(parents=True, mode=0o755)
         (root / "tree/DEBIAN/control").write_text(
-            f"Package: sample\nVersion: {version}\nArchitecture: all\n"
+            f"Package: {of[0]}\nVersion: {version}\nArchitecture: {of[1]}\n"
             "Maintainer: Test <test@example.net>\nDescription: <script>\n")
         (root / "tree/content").write_bytes(content)
         output_of("dpkg-deb", "-Znone", "--build", root / "tree", root / name)
@@ -93,6 +94,33 @@ class SiteTest(unittest.TestCase):
         output_of("apt-get", "update", "--error-on=any", **alone)
         output_of("apt-get", "download", "sample", cwd=root, **alone)
         return next(root.glob("*.deb")).read_bytes()
+
+    def test_each_pc_is_offered_the_newest_release_for_its_processor(self):
+        self.serve(*(self.package(version, name=f"{arch}-{version}.deb", of=("hearth", arch))
+                     for arch in ("amd64", "arm64") for version in ("0.9.0+1", "0.10.0+1")),
+                   "--replace")
+        for agent, hint, arch in (("Linux x86_64", '"x86"', "amd64"),
+                                  ("Linux aarch64", "", "arm64"),
+                                  ("Linux x86_64", '"arm"', "arm64"),
+                                  ("Linux; Android", '"arm"', "amd64")):
+            page = self.get("/", **{"User-Agent": agent, "Sec-CH-UA-Arch": hint})[1].decode()
+            self.assertRegex(page, f'class="button" href="[^"]*/{arch}-0.10.0')
+            self.assertEqual("needs Linux" in page, "Android" in agent)
+        domain = "hearth.localhost:" + self.address.rsplit(":")[-1]
+        self.assertEqual(json.loads(self.cluster.run("release", "newest", domain, "--json").stdout),
+                         {"version": "0.10.0", "site": f"http://{domain}"})
+
+    def test_a_tarball_is_offered_beside_what_apt_sees(self):
+        tarball = self.work / "hearth-0.6.0-linux-amd64.tar.gz"
+        tarball.write_bytes(gzip.compress(b"tree")[:-1])
+        self.assertIn("not a complete tarball", self.publish(tarball, code=2))
+        tarball.write_bytes(gzip.compress(b"tree"))
+        path, package = self.serve(tarball, "--replace"), self.package("1.0")
+        self.serve(package)
+        self.assertIn(f'{path}">the tarball'.encode(), self.get("/")[1])
+        self.assertEqual(self.get(path), (200, tarball.read_bytes()))
+        self.assertNotIn(b"tarball", self.get("/apt/Packages")[1])
+        self.assertEqual(self.apt_download(), package.read_bytes())
 
     def test_apt_downloads_the_newest_package_and_old_ones_go(self):
         first = self.serve(self.package("1.0"), "--replace")

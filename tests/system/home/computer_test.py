@@ -11,10 +11,12 @@ import sys
 import tempfile
 import time
 import unittest
+import unittest.mock
 import urllib.request
 
 from clocks import Clocks
 from cluster import MEDIA, PROGRAM, timed, wait_for
+from ffmpeg_tools import make
 from home.setup_test import LINK, Browser
 from servers.serve_test import Machine
 from suite import PATIENCE
@@ -23,6 +25,7 @@ NOT_FOUND = 3
 SECCOMP_ALLOW, SECCOMP_ERRNO = 0x7FFF0000, 0x50000
 SWEEP_PERIOD_S = 30
 AWAKE_S = 600
+POLKIT_RULE = pathlib.Path(__file__).parents[3] / "deploy/desktop/polkit.rules"
 
 
 def forbid(call, error):
@@ -107,26 +110,79 @@ class ComputerTest(unittest.TestCase):
             tracer.terminate()
         self.assertIn(str(share), calls.read_text())
 
+    def start_logind(self, *rules):
+        """Starts a private system bus with logind and polkit, and a home of a lingering user."""
+        self.mount("mount", "-t", "tmpfs", "tmpfs", "/run")
+        for folder in ("/etc/polkit-1/rules.d", "/usr/share/polkit-1/rules.d", "/var/lib/systemd",
+                       "/etc/systemd/system", "/sys/class"):
+            self.mount("mount", "-t", "tmpfs", "tmpfs", folder)
+        for folder in ("/run/dbus", "/run/systemd", "/var/lib/systemd/linger"):
+            os.mkdir(folder)
+        own_bus = {"DBUS_SYSTEM_BUS_ADDRESS": "unix:path=/run/dbus/system_bus_socket"}
+        self.enterContext(unittest.mock.patch.dict(os.environ, own_bus))
+        for rule in rules:
+            shutil.copy(rule, "/etc/polkit-1/rules.d")
+        for name, *command in (("DBus", "dbus-daemon", "--system", "--nofork"),
+                               ("login1", "/lib/systemd/systemd-logind"),
+                               ("PolicyKit1", "/usr/lib/polkit-1/polkitd")):
+            daemon = self.enterContext(subprocess.Popen(command, stdout=subprocess.DEVNULL,
+                                                        stderr=subprocess.DEVNULL))
+            self.addCleanup(daemon.kill)
+            wait_for(name, lambda name=name: f"org.freedesktop.{name}" in subprocess.getoutput(
+                "busctl list --acquired"), pause=0.1)
+        pathlib.Path("/var/lib/systemd/linger/nobody").touch()
+        # Polkit grants root everything, so the real client runs as that user.
+        inhibit = self.work / "systemd-inhibit"
+        inhibit.write_text('#!/bin/sh\nexec setpriv --reuid nobody /usr/bin/systemd-inhibit "$@"\n')
+        inhibit.chmod(0o755)
+        self.pc.environment["PATH"] = f"{self.work}:{os.environ['PATH']}"
+        page = self.start("--standalone", "--media", self.music)
+        return page, wait_for("the scan", lambda: page.items("view=tracks"))[0]["mediaUrl"]
+
     def test_the_computer_stays_awake_for_a_while_after_a_stream(self):
         def locks():
-            return {each.name for each in held.iterdir()}
+            return {"sleep", "idle"} & set(subprocess.getoutput("systemd-inhibit --list").split())
 
-        # No test has a logind, so this stands in for its client. It runs the command that it gets.
-        held, inhibit = self.work / "held", self.work / "systemd-inhibit"
-        held.mkdir()
-        inhibit.write_text(f'#!/bin/sh\nlock="{held}/${{1#--what=}}"\nshift 3\n'
-                           'touch "$lock"\n"$@"\nrm "$lock"\n')
-        inhibit.chmod(0o755)
         clocks = Clocks(self.work)
-        self.pc.environment.update(clocks.environment, PATH=f"{self.work}:{os.environ['PATH']}",
-                                   DBUS_SYSTEM_BUS_ADDRESS=f"unix:path={self.work}/bus")
-        page = self.start("--standalone", "--media", self.music)
-        (track,) = wait_for("the scan", lambda: page.items("view=tracks"))
+        self.pc.environment.update(clocks.environment)
+        page, song = self.start_logind(POLKIT_RULE)
         self.assertEqual(locks(), set())
         for end in (lambda: clocks.step(AWAKE_S * 1000), self.pc.process.kill):
-            urllib.request.urlopen(track["mediaUrl"], timeout=PATIENCE).read()
-            wait_for("the locks", lambda: locks() == {"sleep", "idle"})
+            urllib.request.urlopen(song, timeout=PATIENCE).read()
+            wait_for("the locks", lambda: locks() == {"sleep", "idle"}, pause=0.2)
+            self.assertEqual(page.get("manage/health")["findings"], [])
             wait_for("their release", lambda end=end: end() or not locks(), pause=0.5)
+
+    def test_the_owner_is_warned_if_the_computer_may_sleep(self):
+        def checks():
+            return [each["check"] for each in page.get("manage/health")["findings"]]
+
+        page, song = self.start_logind()
+        urllib.request.urlopen(song, timeout=PATIENCE).read()
+        self.pc.said("home.may_sleep")
+        wait_for("the finding", lambda: checks() == ["sleep"], pause=0.2)
+        self.assertRegex(self.pc.attempt("doctor", "--data", self.pc.data).stdout, "warning +sleep")
+        os.symlink(os.devnull, "/etc/systemd/system/sleep.target")
+        wait_for("its end", lambda: not checks(), pause=0.2)
+
+    def test_ffmpeg_reads_an_input_that_cannot_be_opened_again(self):
+        def convert(*launcher):
+            # Two readers of one file seek independently. Root could open any file.
+            return subprocess.run(
+                [*(["setpriv", "--bounding-set=-all"] if os.geteuid() == 0 else []), *launcher,
+                 shutil.which("ffmpeg"), "-nostdin", "-i", "file:/proc/self/fd/0", "-ss", "9", "-i",
+                 "file:/proc/self/fd/0", "-filter_complex", "amerge", "-f", "md5", "-"],
+                stdin=opened, capture_output=True, timeout=PATIENCE, check=False)
+
+        song = self.work / "noise.m4a"
+        shutil.copyfile(make(self.music / song.name, ["anoisesrc=d=20"], "-c:a alac"), song)
+        opened = self.enterContext(song.open("rb"))
+        expected = convert().stdout
+        self.assertIn(b"MD5=", expected)
+        song.chmod(0)
+        self.assertIn(b"Permission denied", convert().stderr)
+        confined = convert(pathlib.Path(PROGRAM).with_name("hearth-sandbox"), str(os.getpid()))
+        self.assertEqual(confined.stdout, expected, confined.stderr)
 
     def join(self):
         server = Machine(self.work / "server")

@@ -42,10 +42,10 @@ class Machine:
     def operate(self, *arguments, code=OK):
         return self.run(*arguments, "--data", self.data, code=code)
 
-    def start(self, *arguments, until):
+    def start(self, *arguments, until, program=PROGRAM):
         with open(self.folder / "log", "wb") as log:
             self.process = subprocess.Popen(
-                [PROGRAM, *map(str, arguments), "--data", self.data], env=self.environment,
+                [program, *map(str, arguments), "--data", self.data], env=self.environment,
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         return self.said(until)
 

@@ -288,7 +288,7 @@ class CommandTest(unittest.TestCase):
         groups = {heading: re.findall(r"(?m)^  (\S+)", lines) for heading, lines in re.findall(
             r"(?m)^(.*commands):\n((?: .*\n)+)", self.run_program("--help").stdout)}
         self.assertEqual([(heading, names[0]) for heading, names in groups.items()],
-                         [("Home commands", "home"), ("Cluster commands", "serve"),
+                         [("Home commands", "start"), ("Cluster commands", "serve"),
                           ("Drill commands", "drill")])
 
     def test_help_is_everywhere(self):

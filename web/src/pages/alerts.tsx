@@ -41,8 +41,17 @@ export function HomeAlerts() {
   if (links.value?.links.some(awaitsCheck)) {
     summaries.set("links", t("The files behind a link have changed. Check what it may share."));
   }
+  const { version } = health.value?.newer ?? {};
+  const news =
+    summaries.get("replaced") ?? (version && t("Hearth {version} is available.", { version }));
+  summaries.delete("replaced");
   return (
     <>
+      {news && (
+        <a class="banner" href="#/settings/health">
+          {news}
+        </a>
+      )}
       {[...summaries].map(([check, summary]) => (
         <div key={check} class="failure" role="alert">
           <Icon path={mdiAlertCircleOutline} />

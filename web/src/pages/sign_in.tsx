@@ -61,6 +61,7 @@ export function SignInScreen({ secret }: { secret?: string }) {
 export function LockedScreen() {
   return (
     <Solo title={t("This library is locked")}>
+      <p>{t("To open Hearth, choose it in the menu of the home's computer.")}</p>
       <p>
         {rich(
           "Run {command} on the computer that serves this page. It prints and opens the link that logs this browser in.",

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { get, withQuery } from "../requests/client";
 import type { Event as AccountEvent, Events, Usage } from "../api/types";
 import { bytes, facts, when } from "../text/format";
+import { linkedInvitation } from "../state/invitation";
 import { useLoad } from "../ui/use_load";
 import { can } from "../state/session";
 import { Button } from "../ui/controls";
@@ -120,6 +121,12 @@ function Unfinished() {
       <Panel title={t("Save your recovery key")}>
         <RecoveryKey text={key} onSaved={reload} />
       </Panel>
+    );
+  if (setup?.joined && linkedInvitation && !setup.account)
+    return (
+      <p role="status">
+        {t("This home has joined a service already, so the invitation is not used.")}
+      </p>
     );
   if (!setup || setup.joined) return null;
   return (

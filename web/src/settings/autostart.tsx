@@ -1,10 +1,14 @@
-// Whether the home starts with its computer.
+// Whether the home starts with its computer, and stopping it.
 
+import { mdiPower } from "@mdi/js";
 import { get, send } from "../requests/client";
 import type { Setup } from "../api/types";
 import { useLoad } from "../ui/use_load";
+import { lastPage } from "../state/session";
+import { Button } from "../ui/controls";
+import { confirm } from "../ui/dialog";
 import { Panel } from "../ui/entry";
-import { Loaded } from "../ui/states";
+import { Loaded, Solo } from "../ui/states";
 import { Switch } from "../ui/switch";
 import { rich, t } from "../words/words";
 
@@ -35,6 +39,26 @@ export function Autostart({ setup, set }: { setup: Setup; set: (setup: Setup) =>
         </p>
       )}
     </>
+  );
+}
+
+export function StopButton() {
+  const stop = async () => {
+    const text = t("Phones can play only while Hearth runs on the home's computer.");
+    if (!(await confirm(t("Stop Hearth"), text, t("Stop Hearth")))) return;
+    await send("POST", "/setup/stop");
+    lastPage.value = (
+      <Solo title={t("Hearth has stopped")}>
+        <p>{t("To open Hearth, choose it in the menu of the home's computer.")}</p>
+      </Solo>
+    );
+  };
+  return (
+    <div class="buttons spaced">
+      <Button icon={mdiPower} onClick={stop}>
+        {t("Stop Hearth")}
+      </Button>
+    </div>
   );
 }
 

@@ -9,7 +9,7 @@ import { saveText } from "../browser/save";
 import { useLoad, type Load } from "../ui/use_load";
 import { rereadMarks } from "../library/changes";
 import { tell } from "../state/notices";
-import { can } from "../state/session";
+import { signedIn } from "../state/session";
 import { Button, Field, Form, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
@@ -17,6 +17,8 @@ import { Failure, Loaded, Loading } from "../ui/states";
 import { pickFolder } from "./folders";
 import { Finding } from "./health";
 import { t } from "../words/words";
+
+const isAtComputer = () => signedIn()?.kind === "local";
 
 const verifyPatienceMs = 300_000;
 
@@ -91,7 +93,7 @@ function Folder({ shown, reload }: { shown: Backups; reload: () => void }) {
         <p class="about">
           {t("It is set by {setting}. Change it there.", { setting: shown.folderFixedBy })}
         </p>
-      ) : !can("setup") ? (
+      ) : !isAtComputer() ? (
         <p class="about">
           {t(
             "To choose another folder, or to download or restore a backup, open Hearth on the home's computer.",
@@ -149,7 +151,7 @@ function Saved(props: Backups["backups"][number] & { restore: (path: string) => 
   );
   return (
     <Entry title={title} about={about}>
-      {can("setup") && madeAt && (
+      {isAtComputer() && madeAt && (
         <>
           <Button
             icon={mdiDownload}
@@ -169,7 +171,7 @@ export function BackupsPage() {
   const backups = useLoad(() => get<Backups>("/manage/backups"), "", 2000);
   // The home does not answer while it is restored, so a failed request keeps the last state.
   const outcome = useLoad(
-    async () => (can("setup") ? get<Restore>("/manage/restore") : undefined),
+    async () => (isAtComputer() ? get<Restore>("/manage/restore") : undefined),
     "",
     2000,
   );
@@ -214,7 +216,7 @@ export function BackupsPage() {
           <Status backups={backups} />
           <Panel title={t("Saved backups")}>
             <Loaded of={backups}>{list}</Loaded>
-            {can("setup") && (
+            {isAtComputer() && (
               <Form submit={t("Restore that file")} onSubmit={(read) => restore(read("path"))}>
                 <Field
                   label={t("Path of another backup on the home's computer")}

@@ -4,6 +4,8 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { send } from "../requests/client";
 import type { Setup } from "../api/types";
 import type { Load } from "../ui/use_load";
+import { linkedInvitation } from "../state/invitation";
+import { replace } from "../state/router";
 import { home } from "../state/session";
 import { Button } from "../ui/controls";
 import { LanguageChoice } from "../ui/language_choice";
@@ -81,7 +83,9 @@ function PublicAddress(props: StepProps) {
 
 function AnywhereStep(props: StepProps) {
   const { setup, reload } = props;
-  const [hasInvitation, setHasInvitation] = useState(setup.join.state !== "idle");
+  const [hasInvitation, setHasInvitation] = useState(
+    !!linkedInvitation || setup.join.state !== "idle",
+  );
   if (setup.join.recoveryKey) return <RecoveryKey text={setup.join.recoveryKey} onSaved={reload} />;
   if (setup.joined) return <PublicAddress {...props} />;
   return (
@@ -115,10 +119,13 @@ function AutostartStep(props: StepProps) {
   );
 }
 
+const wifi = { title: t("Phones on this wifi"), Step: WifiStep };
+const anywhere = { title: t("From anywhere"), Step: AnywhereStep };
+/** Whoever comes with an invitation wants to join first. */
 const steps = [
   { title: t("Where is your media?"), Step: FoldersStep },
-  { title: t("Phones on this wifi"), Step: WifiStep },
-  { title: t("From anywhere"), Step: AnywhereStep },
+  linkedInvitation ? anywhere : wifi,
+  linkedInvitation ? wifi : anywhere,
   { title: t("Keep it running"), Step: AutostartStep },
 ] as const;
 
@@ -127,6 +134,7 @@ type Place = 0 | 1 | 2 | 3;
 /** Where a page that has just been loaded goes on. */
 function firstPlace(setup: Setup): Place {
   if (setup.folders.length === 0) return 0;
+  if (linkedInvitation) return 1;
   return isJoining(setup) || setup.join.recoveryKey ? 2 : 1;
 }
 
@@ -134,7 +142,8 @@ function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDon
   const { error, reload, set } = load;
   const [place, setPlace] = useState(firstPlace(setup));
   const { title, Step } = steps[place];
-  const shown = place === 2 && setup.join.recoveryKey ? t("Save your recovery key") : title;
+  const shown =
+    Step === AnywhereStep && setup.join.recoveryKey ? t("Save your recovery key") : title;
   useLayoutEffect(() => {
     document.querySelector("main")?.focus();
     scrollTo(0, 0);
@@ -166,6 +175,7 @@ function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDon
 export function FirstRun({ onDone }: { onDone: () => void }) {
   const load = useSetup();
   const { value: setup, error } = load;
+  useLayoutEffect(() => void (linkedInvitation && replace("#/")), []);
   if (!setup) return <Solo title="Hearth">{error ? <Failure error={error} /> : <Loading />}</Solo>;
   return <Steps setup={setup} load={load} onDone={onDone} />;
 }

@@ -2,14 +2,14 @@
 
 import { mdiRefresh } from "@mdi/js";
 import { useState } from "preact/hooks";
-import { get, request, sentence } from "../requests/client";
+import { get, request, send, sentence } from "../requests/client";
 import type { HomeHealth } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { isAtLanAddress } from "../state/session";
 import { Button } from "../ui/controls";
 import { Panel } from "../ui/entry";
 import { Failure, Loaded, Loading } from "../ui/states";
-import { homeWords, t } from "../words/words";
+import { homeWords, rich, t } from "../words/words";
 
 const doctorPatienceMs = 120_000;
 
@@ -39,15 +39,49 @@ export function Finding({ summary, detail }: { summary: string; detail: string }
   );
 }
 
+function Version({ version, commit, newer, canRestart }: HomeHealth) {
+  const build = commit ? `${version} (${commit})` : version;
+  const host = newer && new URL(newer.site).host;
+  // Anybody on the way could change a download from a site without a certificate.
+  const site = newer?.site.startsWith("https:") ? (
+    <a href={newer.site} target="_blank" rel="noreferrer">
+      {host}
+    </a>
+  ) : (
+    <code>{host}</code>
+  );
+  return (
+    <>
+      <p>{t("This home runs Hearth {version}.", { version: build })}</p>
+      {newer && (
+        <p>
+          {t("Hearth {version} is available.", { version: newer.version })}{" "}
+          {rich("Install it on the home's computer, with that system's updates or from {site}.", {
+            site,
+          })}
+        </p>
+      )}
+      {canRestart && (
+        <>
+          <p>{t("The home restarts by itself once nothing has played for ten minutes.")}</p>
+          <Button onClick={() => send("POST", "/manage/restart")}>{t("Restart now")}</Button>
+        </>
+      )}
+    </>
+  );
+}
+
 export function HealthPage() {
   const [round, setRound] = useState(0);
-  const known = useLoad(() => get<HomeHealth>("/manage/health"), `${round}`);
+  const known = useLoad(() => get<HomeHealth>("/manage/health"), `${round}`, 3000);
   const { value, error } = useLoad(runDoctor, `${round}`);
+  // These change while the page is open, as the home restarts.
+  const lasting = value?.findings.filter(({ check }) => check !== "replaced") ?? [];
   // The doctor stops at the first broken step, so it may not get to what the home knows already.
   const unreached = known.value?.findings.filter(
-    ({ check }) => !value?.findings.some((found) => found.check === check),
+    ({ check }) => !lasting.some((found) => found.check === check),
   );
-  const findings = [...(value?.findings ?? []), ...(unreached ?? [])];
+  const findings = [...lasting, ...(unreached ?? [])];
   return (
     <>
       <Panel title={t("Health")}>
@@ -62,9 +96,7 @@ export function HealthPage() {
         </Button>
       </Panel>
       <Panel title={t("Version")}>
-        <Loaded of={known}>
-          {({ version }) => <p>{t("This home runs Hearth {version}.", { version })}</p>}
-        </Loaded>
+        <Loaded of={known}>{(health) => <Version {...health} />}</Loaded>
       </Panel>
     </>
   );

@@ -5,6 +5,8 @@ import { useEffect, useState } from "preact/hooks";
 import { get, send } from "../requests/client";
 import type { Setup } from "../api/types";
 import { useLoad, type Load } from "../ui/use_load";
+import { linkedInvitation } from "../state/invitation";
+import { serversOf } from "../text/reach";
 import { loadHomes, loadSession } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { copy } from "../ui/secret";
@@ -63,6 +65,37 @@ const ways: [string, string][] = [
   ["pair", t("Add this home to my account")],
 ];
 
+function InvitationField() {
+  // A link whose servers cannot be named fills in nothing.
+  const linked = serversOf(linkedInvitation ?? "") && linkedInvitation;
+  const [invitation, setInvitation] = useState(linked ?? "");
+  const servers = serversOf(invitation);
+  useEffect(() => {
+    if (linked) document.querySelector<HTMLElement>("[name=account]")?.focus();
+  }, [linked]);
+  return (
+    <>
+      <Field
+        label={t("Invitation")}
+        name="invitation"
+        value={invitation}
+        onInput={(event) => setInvitation(event.currentTarget.value)}
+        hint={t("It starts with hearth://.")}
+        required
+        {...verbatim}
+      />
+      {servers && (
+        <p>
+          {rich(
+            "This invitation is for the service at {servers}. Join only if you trust its operator.",
+            { servers: <strong>{servers}</strong> },
+          )}
+        </p>
+      )}
+    </>
+  );
+}
+
 export function Join({ setup, reload }: { setup: Setup; reload: () => void }) {
   const [way, setWay] = useState(setup.canCreateAccount ? "create" : "pair");
   const { state, code, words, problem } = setup.join;
@@ -95,13 +128,7 @@ export function Join({ setup, reload }: { setup: Setup; reload: () => void }) {
       {state === "failed" && <Failure error={homeWords(problem ?? "")} />}
       <div hidden={isUnderWay}>
         <Form submit={t("Join")} onSubmit={join}>
-          <Field
-            label={t("Invitation")}
-            name="invitation"
-            hint={t("It starts with hearth://.")}
-            required
-            {...verbatim}
-          />
+          <InvitationField />
           {setup.canCreateAccount && (
             <Select label={t("Account")} options={ways} value={way} onChange={setWay} />
           )}

@@ -27,6 +27,7 @@ const reasons: Record<string, string> = {
   symlink: t("A symbolic link, which is followed only with --follow-symlinks"),
   system: t("A bin, snapshot or thumbnail folder"),
   unmounted: t("The drive is not mounted"),
+  no_prober: t("The program hearth-prober is missing, so install Hearth again"),
   unreadable: t("Cannot be opened, so check its permissions"),
 };
 

@@ -35,7 +35,7 @@ import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Heading, Loading } from "../ui/states";
 import { AccountPage } from "./account";
-import { AutostartPage } from "./autostart";
+import { AutostartPage, StopButton } from "./autostart";
 import { BackupsPage } from "./backups";
 import { ConnectionPage } from "./connection";
 import { DataPage } from "./data";
@@ -230,7 +230,9 @@ const groups: Record<string, SettingsPage[]> = {
   ],
 };
 
-const isOffered = ({ needs }: SettingsPage) => needs?.some(can) ?? true;
+/** An embedded home asks no outside service, neither for scrobbling nor for posters. */
+const isOffered = ({ name, needs }: SettingsPage) =>
+  (needs?.some(can) ?? true) && (name !== "posters" || can("scrobbling"));
 
 /** The reload drops whatever the page still holds of the library. */
 async function askToSignOut(): Promise<void> {
@@ -270,6 +272,7 @@ function Menu() {
       {Object.entries(groups).map(([title, pages]) => (
         <Group key={title} title={title} pages={pages.filter(isOffered)} />
       ))}
+      {can("setup") && <StopButton />}
       {login && (
         <div class="buttons spaced">
           <span class="about">

@@ -22,3 +22,9 @@ export function reachOf({ url, lanOnly, lanUrl }: Grant): string {
     ? t("This address can be reached only in the home's network.")
     : t("It works only on the home's computer until phones are let in under Settings.");
 }
+
+/** The hosts that an invitation in its exact form leads to, or else "". */
+export function serversOf(invitation: string): string {
+  const [, addresses = ""] = /^hearth:\/\/([\w.:,[\]-]+)\/\w+\/\w+$/.exec(invitation.trim()) ?? [];
+  return [...new Set(addresses.split(",").map((one) => one.replace(/:\d+$/, "")))].join(", ");
+}

@@ -72,6 +72,8 @@ int hearth_home_create(const char* data_dir, hearth_home** home);
  *   home.name   The name that devices show. The default is the host name.
  *   home.http   HOST:PORT of the page and API, where port 0 picks a free one. The default is
  *               127.0.0.1:24370, or a free port if that is taken.
+ *   home.manage "true" gives the owner the app's pages for health, folders, phones and backups.
+ *               The default is "false". Only the library has this option.
  *
  * docs/configuration.md has the rest. node.data, home.media and log.* are not accepted. */
 int hearth_home_set_option(hearth_home* home, const char* key, const char* value);
@@ -80,7 +82,8 @@ int hearth_home_set_option(hearth_home* home, const char* key, const char* value
  * that the home served at its last run may be on a drive that is unplugged.
  *
  * A new handle has the folders of the last run. If you add folders before you have started the
- * home or removed one, they replace that list, as --media does. */
+ * home or removed one, they replace that list, as --media does. With home.manage, those that the
+ * owner has added in the app stay. */
 int hearth_home_add_folder(hearth_home* home, const char* path);
 
 /* Removes a media folder and its items from the library, at any time. No file is deleted. */
@@ -160,7 +163,7 @@ enum hearth_event_type {
   HEARTH_EVENT_STOPPED = 2,
   /* The home has stopped by itself, as when its disk fails. You may start it again. */
   HEARTH_EVENT_ERROR = 3,
-  /* Something needs attention, and the home goes on. */
+  /* Something needs attention, such as a newer release, and the home goes on. */
   HEARTH_EVENT_WARNING = 4,
   /* The scan at start, or one that was asked for, has ended. */
   HEARTH_EVENT_SCAN_FINISHED = 5,

@@ -1,0 +1,173 @@
+// `hearth start`, which the menu entry and hearth: links run, and `hearth stop`.
+
+#include "messages/base/text.hpp"
+#include "messages/base/user_folders.hpp"
+#include "nodes/cli/command.hpp"
+#include "nodes/cli/library/browser.hpp"
+#include "nodes/cli/library/open_command.hpp"
+#include "nodes/cli/local_nodes.hpp"
+#include "nodes/common/client/api_client.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/sandbox/program_run.hpp"
+#include "nodes/common/support/config/invitation.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/companion_program.hpp"
+#include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/setup/autostart.hpp"
+
+#include <CLI/Config.hpp>
+#include <CLI/Formatter.hpp>
+#include <fcntl.h>
+#include <memory>
+#include <poll.h>
+#include <unistd.h>
+
+namespace hearth::cli {
+namespace {
+
+/// For a home to open or close its log on a slow disk.
+constexpr Millis background_patience{120'000};
+constexpr Millis systemctl_patience{10'000};
+
+/// Neither a folder's lock nor a home that systemd runs has anything to wait on, so it polls.
+template <class Condition>
+bool comes_true(const Condition& condition) {
+  constexpr int period_ms = 100;
+  for (const auto end = steady_now() + background_patience; steady_now() < end;
+       ::poll(nullptr, 0, period_ms)) {
+    if (condition()) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/// The folder that is named, or else the usual one, unless this user runs a home only elsewhere.
+Result<std::filesystem::path> meant_home(const std::string& named) {
+  auto data = named.empty() ? configured_folder("home") : absolute_path(named);
+  if (!named.empty() || !data || is_in_use(data.value())) {
+    return data;
+  }
+  const auto running = running_nodes("home");
+  for (const auto& home : running ? running.value() : std::vector<RunningNode>()) {
+    if (!home.url.empty()) {
+      return home.data;
+    }
+  }
+  return data;
+}
+
+/// It is also found by its announcement, because a home with a full disk writes no address.
+Result<Connection> answering_home(const std::string& named) {
+  const auto data = meant_home(named);
+  if (!data) {
+    return data.error();
+  }
+  ConnectionOptions options;
+  const auto running = running_nodes("home");
+  for (const auto& home : running ? running.value() : std::vector<RunningNode>()) {
+    options.to = home.data == data.value() ? home.url : options.to;
+  }
+  options.data = options.to.empty() ? data.value().string() : "";
+  auto found = find_connection(options, process_variable);
+  const auto answer = found ? ApiClient(found.value()).get("/session") : found.error();
+  return answer ? found : answer.error();
+}
+
+/// The unit has the owner's flags, and outlasts the desktop's session.
+bool has_started_unit() {
+  const auto state = setup::autostart_state();
+  if (state != setup::Autostart::on && state != setup::Autostart::at_login) {
+    return false;
+  }
+  const auto order = start_detached(
+      {"systemctl", ::geteuid() == 0 ? "--system" : "--user", "start", "hearth-home.service"});
+  return order && !has_failed(order.value(), systemctl_patience);
+}
+
+Result<void> start_in_background(const std::filesystem::path& data) {
+  std::vector<std::string> command{companion_program("hearth"), "home", "--data", data};
+  if (!is_there(data / "role")) {
+    command.emplace_back("--standalone");
+  }
+  const auto path = user_folder(UserFolder::data) / "home.log";
+  static_cast<void>(make_folder(path.parent_path()));  // A home also plays without a log.
+  const UniqueFd log(::open(path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+  const auto home = start_detached(command, log ? path.string() : "/dev/null");
+  if (!home) {
+    return home.error();
+  }
+  // After a double click, one of two homes fails because the other has the folder.
+  const auto is_lost = [&] { return has_failed(home.value(), {}) && !is_in_use(data); };
+  if (comes_true([&] { return is_lost() || answering_home(data).ok(); }) && !is_lost()) {
+    return {};
+  }
+  return Error{ErrorCode::unreachable, "the home did not start; " + path.string() + " ends with " +
+                                           sandbox::last_line(log)};
+}
+
+Result<void> start_and_open(const std::string& named, const std::string& link) {
+  // A desktop keeps the output of its menu entries in a log, where the token must not be.
+  OpenOptions page{.is_quiet = ::isatty(STDOUT_FILENO) == 0};
+  if (!link.empty()) {
+    const auto invitation = parse_invitation(percent_decoded(link).value_or(link));
+    if (!invitation) {
+      return invitation.error();
+    }
+    page.fragment = "#/join/" + percent_encoded(invitation_text(invitation.value()));
+  }
+  const auto data = meant_home(named);
+  if (!data) {
+    return data.error();
+  }
+  if (is_in_use(data.value()) || (named.empty() && has_started_unit())) {
+    comes_true([&] { return answering_home(named).ok(); });
+  } else if (auto started = start_in_background(data.value()); !started) {
+    return started;
+  }
+  const auto home = answering_home(named);
+  return home ? open_page(home.value(), page, process_variable) : home.error();
+}
+
+Result<void> stop_and_wait(const std::string& named) {
+  const auto data = meant_home(named);
+  const auto home = data ? answering_home(data.value()) : data.error();
+  const auto answer = home ? ApiClient(home.value()).post("/setup/stop") : home.error();
+  if (home && !answer && answer.error().code == ErrorCode::not_found) {
+    return Error{ErrorCode::not_found,
+                 "this home is embedded, or older than 0.6: stop it where it was started"};
+  }
+  if (!answer) {
+    return answer.error();
+  }
+  if (!comes_true([&] { return !is_in_use(data.value()); })) {
+    return Error{ErrorCode::timed_out, "the home is still stopping: check its disks"};
+  }
+  return {};
+}
+
+}  // namespace
+
+void add_start_commands(CLI::App& app, Invocation& invocation) {
+  const auto data = std::make_shared<std::string>();
+  const auto link = std::make_shared<std::string>();
+  auto* start = app.add_subcommand(
+      "start", "Start the home in the background unless it runs, and open it in a browser");
+  start->add_option("invitation", *link, "Fills in the form with which the home joins a service");
+  start->callback([data, link, &invocation] {
+    const auto done = start_and_open(*data, *link);
+    if (!done && ::isatty(STDERR_FILENO) == 0) {  // Nobody would see the error otherwise.
+      static_cast<void>(
+          show_in_browser("Hearth cannot be opened: " + done.error().detail, process_variable));
+    }
+    report(invocation, done);
+  });
+  auto* stop = app.add_subcommand("stop", "Stop the home");
+  stop->callback([data, &invocation] { report(invocation, stop_and_wait(*data)); });
+  for (auto* command : {start, stop}) {
+    command->add_option("--data", *data, "Data folder of the home [the running or the usual one]");
+  }
+}
+
+}  // namespace hearth::cli
