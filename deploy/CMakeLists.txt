@@ -10,6 +10,26 @@ install(FILES compose.yaml DESTINATION share/doc/hearth/examples COMPONENT heart
 install(FILES drills/ssh-systemd.toml drills/kubectl.toml DESTINATION share/hearth/inventories
   COMPONENT hearth)
 
+install(FILES desktop/hearth.desktop DESTINATION share/applications COMPONENT hearth)
+install(FILES desktop/metainfo.xml DESTINATION share/metainfo
+  RENAME app.hearth.hearth.metainfo.xml COMPONENT hearth)
+install(FILES "${PROJECT_SOURCE_DIR}/web/public/icon.svg"
+  DESTINATION share/icons/hicolor/scalable/apps RENAME hearth.svg COMPONENT hearth)
+install(FILES desktop/polkit.rules DESTINATION share/polkit-1/rules.d RENAME 60-hearth.rules
+  COMPONENT hearth)
+
+# Only the bundled tree has these two: see bundle/bundle.py.
+add_library(hearth-glibc SHARED bundle/arc4random.c)
+target_link_libraries(hearth-glibc PRIVATE
+  -Wl,--no-as-needed m resolv -l:libpthread.so.0 -l:libdl.so.2 -l:librt.so.1)
+add_library(hearth-loader MODULE bundle/loader.c)
+target_include_directories(hearth-loader PRIVATE ../nodes/home/embed)
+target_compile_definitions(hearth-loader PRIVATE _GNU_SOURCE)
+target_link_options(hearth-loader PRIVATE
+  LINKER:-soname,libhearth-home.so.1,-z,nodelete,--no-undefined-version
+  "LINKER:--version-script=${PROJECT_SOURCE_DIR}/nodes/home/embed/exports.map")
+add_dependencies(hearth-home hearth-glibc hearth-loader)
+
 install(TARGETS hearth-home LIBRARY DESTINATION lib
   COMPONENT libhearth-home1 NAMELINK_COMPONENT libhearth-home-dev)
 include(CMakePackageConfigHelpers)

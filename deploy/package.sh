@@ -2,7 +2,7 @@
 # Makes the tarball and the Debian packages from a build of the targets hearth, hearth-drill and
 # hearth-home, and from the site of `./dev docs`.
 # Needs the tools of .ci/packages/package.txt, but not root. DEBFULLNAME and DEBEMAIL name the
-# maintainer.
+# maintainer, and HEARTH_HOMEPAGE the site that software centres show.
 #
 #   deploy/package.sh BUILD_DIR OUT_DIR    replaces the older files of that architecture in OUT_DIR
 set -euo pipefail
@@ -61,6 +61,8 @@ for package in hearth hearth-server libhearth-home1 libhearth-home-dev; do
   DESTDIR="$work/debian/$package" cmake --install "$build" --prefix /usr --component "$package" \
     >/dev/null
 done
+[[ -z ${HEARTH_HOMEPAGE:-} ]] ||
+  sed -i "s|https://hearth.invalid/|$HEARTH_HOMEPAGE|" debian/hearth/usr/share/metainfo/*
 cp -r "$site" debian/hearth/usr/share/doc/hearth/html
 chmod -R u=rwX,go=rX debian/hearth/usr/share/doc/hearth/html
 
@@ -79,13 +81,15 @@ make_tarball() {
   # Units name an absolute path. `hearth autostart` writes one for wherever the tree is.
   rm -r "$tree/lib/systemd"
   cp "$deploy/debian/copyright" "$deploy/../CHANGELOG.md" "$tree/share/doc/hearth"
+  cp "$deploy/desktop/add-to-menu" "$tree"
+  cp "$build"/deploy/libhearth-{loader,glibc}.so .
   "$strip" --strip-unneeded --remove-section=.comment --remove-section=.note "$tree"/bin/* \
-    "$tree"/lib/libhearth-home.so.*.*
-  glibc="$(python3 -B "$deploy/bundle/bundle.py" "$tree" --root "$sysroot/" \
+    "$tree"/lib/libhearth-home.so.*.* libhearth-{loader,glibc}.so
+  glibc="$(python3 -B "$deploy/bundle/bundle.py" "$tree" --root "$sysroot/" --built . \
     --arch "$DEB_HOST_ARCH" --triplet "$triplet" --web "$build/nodes/home/api/page/web")"
   echo "package: these files need glibc $glibc or later" >&2
-  dpkg --compare-versions "$glibc" le 2.36 ||
-    echo "package: to run on Debian 12 and other systems with glibc 2.36, build on Debian 12" >&2
+  dpkg --compare-versions "$glibc" le 2.35 ||
+    echo "package: to run on Debian 12, and on Ubuntu 22.04 with glibc 2.35, build on Debian 12" >&2
   tar --create --sort=name --owner=0 --group=0 --numeric-owner --mode=u+w,go=u-w \
     --mtime="@$SOURCE_DATE_EPOCH" "$tree" | pigz --no-name >"$tree.tar.gz"
 }
@@ -114,7 +118,7 @@ pack_library() {
 
   lib="debian/libhearth-home1/usr/lib/$triplet"
   mv "$tree"/lib/libhearth-home.so.* "$lib"
-  patchelf --force-rpath --set-rpath /usr/lib/hearth/lib "$lib"/libhearth-home.so.*.*
+  patchelf --set-rpath /usr/lib/hearth/lib/embedded "$lib"/libhearth-home.so.*.*
   chmod 0644 "$lib"/libhearth-home.so.*.*
   echo "libhearth-home 1 libhearth-home1 (>= $version)" >debian/libhearth-home1/DEBIAN/shlibs
   echo "activate-noawait ldconfig" >debian/libhearth-home1/DEBIAN/triggers
@@ -137,11 +141,12 @@ pack_programs() {
   ln -sr "$usr/share/hearth" "$usr/lib/hearth/share"
   for program in "$usr"/lib/hearth/bin/*; do
     # The loader needs /proc for a program's $ORIGIN, and a chroot may lack it.
-    patchelf --force-rpath --set-rpath /usr/lib/hearth/lib "$program"
+    patchelf --force-rpath --set-rpath /usr/lib/hearth/lib/bundled "$program"
     ln -sfr "$program" "$usr/bin"
   done
   gzip -9n "$usr"/share/man/man1/*
   mv "$usr"/share/zsh/{site-functions,vendor-completions}
+  install "$deploy/debian/hearth.postinst" debian/hearth/DEBIAN/postinst
   pack hearth
 }
 

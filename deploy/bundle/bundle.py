@@ -7,12 +7,12 @@ of it is run. Prints the oldest glibc version with which the tree works.
 import argparse
 import re
 import shutil
-import subprocess
 import sys
 from collections import defaultdict
 from pathlib import Path
 
 from debian_packages import BundleError, DebianPackages, Package
+from elf_edits import drop_libc_version, needed_by, output_of, read_elf, weaken_unique_symbols
 from licences import write_licences
 
 PROGRAMS = ("ffmpeg", "lego")
@@ -27,10 +27,10 @@ LIBRARY_FOLDERS = ("blas", "lapack", ".", "pulseaudio")
 # OpenSSL's holds openssl.cnf, which names providers. A variable would be inherited by children.
 # Debian 13's compiler has put the end of GIO's path into instructions, so only its start is given.
 HOST_FOLDERS = {"libgio-2.0.so.0": "/usr/lib/{triplet}/gio/", "libcrypto.so.3": "/usr/lib/ssl\0"}
-
-
-def output_of(*command: str | Path) -> str:
-    return subprocess.check_output(command, encoding="utf-8", env={"PATH": "/usr/bin"})
+# It is arc4random.c, and needs these parts of glibc. Its copy in lib/embedded needs none.
+GLIBC_LINK = "libhearth-glibc.so"
+GLIBC_PARTS = r"(ld-linux.*|lib(c|m|resolv|pthread|dl|rt))\.so\.\d"
+RANDOM_FUNCTIONS = {"arc4random", "arc4random_buf"}
 
 
 def hide_folder(library: Path, folder: str) -> None:
@@ -40,6 +40,16 @@ def hide_folder(library: Path, folder: str) -> None:
     if old not in content:
         raise BundleError(f"{library.name} does not name {folder!r}: correct HOST_FOLDERS")
     library.write_bytes(content.replace(old, old.replace(b"/usr/lib/", b"/nowhere/")))
+
+
+def supply_random(file: Path) -> None:
+    """Lets a file do without glibc 2.36, if it needs only the functions of arc4random.c from it."""
+    used = set(read_elf(file, "--dyn-syms", r"(\w+)@GLIBC_2\.36"))
+    if used and used <= RANDOM_FUNCTIONS:
+        drop_libc_version(file, "GLIBC_2.36")
+        for name in sorted(used):
+            output_of("patchelf", "--clear-symbol-version", name, file)
+        output_of("patchelf", "--add-needed", GLIBC_LINK, file)
 
 
 class Bundle:
@@ -69,18 +79,19 @@ class Bundle:
         libraries that have no DT_RUNPATH.
         """
         headers = output_of("readelf", "--wide", "--dynamic", "--version-info", file)
+        needed = {name: self.find_library(name, file) for name in needed_by(file)}
+        if "GLIBC_2.36" in headers:
+            supply_random(file)
         self.glibc_versions.update(tuple(map(int, version.split("."))) for version in
-                                   re.findall(r"Name: GLIBC_([\d.]+) +Flags", headers))
-        needed = {name: self.find_library(name, file)
-                  for name in re.findall(r"\(NEEDED\).*\[(.+)\]", headers)}
+                                   read_elf(file, "--version-info", r"Name: GLIBC_([\d.]+) +Flags"))
         bundled = [name for name in needed if self.packages.owner(needed[name]).name != "libc6"]
         if re.search(r"\((RPATH|RUNPATH)\)", headers):
             output_of("patchelf", "--remove-rpath", file)
         if run_path and bundled:
             output_of("patchelf", "--force-rpath", "--set-rpath", run_path, file)
         for name in bundled:
-            if not (self.tree / "lib" / name).exists():
-                self.add_needed(self.copy(needed[name], f"lib/{name}"))
+            if not (self.tree / "lib/bundled" / name).exists():
+                self.add_needed(self.copy(needed[name], f"lib/bundled/{name}"))
 
     def find_modules(self) -> list[Path]:
         patterns = MODULES + (HEIF_DECODERS if (self.libraries / "libheif").exists() else ())
@@ -91,16 +102,48 @@ class Bundle:
             modules += found
         return modules
 
-    def fill(self) -> None:
-        self.add_needed((self.tree / "lib/libhearth-home.so").resolve(), "$ORIGIN")
+    def make_private(self, library: Path) -> None:
+        """Gives all that `library` needs the form that loader.c wants: a second name that no host
+        program uses, and no other way to glibc than through GLIBC_LINK."""
+        weaken_unique_symbols(library)
+        names, renames = needed_by(library), []
+        for name in sorted(set(names) - {GLIBC_LINK}):
+            needed = self.tree / "lib/bundled" / name
+            alias = needed.with_name(f"hearth-{name}")
+            if not needed.exists():
+                if not re.fullmatch(GLIBC_PARTS, name):
+                    raise BundleError(f"{library.name} needs {name}: add it to loader.c")
+                output_of("patchelf", "--remove-needed", name, library)
+                continue
+            renames += ["--replace-needed", name, alias.name]
+            if not alias.exists():
+                alias.symlink_to(name)
+                output_of("patchelf", "--set-soname", alias.name, needed)
+                self.make_private(needed)
+        if renames:  # patchelf 0.14 damages a file if it gets several kinds of edit at once.
+            output_of("patchelf", *renames, library)
+        if GLIBC_LINK not in names:
+            output_of("patchelf", "--add-needed", GLIBC_LINK, library)
+
+    def fill(self, built: Path) -> None:
+        for part in ("bundled", "embedded"):
+            (self.tree / "lib" / part).mkdir()
+            shutil.copyfile(built / GLIBC_LINK, self.tree / "lib" / part / GLIBC_LINK)
+        for name in needed_by(built / GLIBC_LINK):
+            output_of("patchelf", "--remove-needed", name, self.tree / "lib/embedded" / GLIBC_LINK)
+        library = (self.tree / "lib/libhearth-home.so").resolve()
+        self.add_needed(library, "$ORIGIN:$ORIGIN/../bundled")
         for name in PROGRAMS:
             self.copy(self.packages.root / "usr/bin" / name, f"libexec/{name}").chmod(0o755)
         for program in (*self.tree.glob("bin/*"), *self.tree.glob("libexec/*")):
-            self.add_needed(program, "$ORIGIN/../lib")
+            self.add_needed(program, "$ORIGIN/../lib/bundled")
         for module in self.find_modules():
-            self.add_needed(self.copy(module, f"lib/{module.relative_to(self.libraries)}"))
+            self.add_needed(self.copy(module, f"lib/bundled/{module.relative_to(self.libraries)}"))
         for name, folder in HOST_FOLDERS.items():
-            hide_folder(self.tree / "lib" / name, folder.format(triplet=self.triplet))
+            hide_folder(self.tree / "lib/bundled" / name, folder.format(triplet=self.triplet))
+        self.make_private(library.rename(self.tree / "lib/embedded/libhearth-core.so"))
+        shutil.copyfile(built / "libhearth-loader.so", library)
+        output_of("patchelf", "--set-rpath", "$ORIGIN/embedded", library)
         for header in HEADERS:
             owner = self.packages.owner(self.packages.root / "usr/include" / header)
             self.uses[owner].append("headers")
@@ -113,10 +156,11 @@ def main() -> None:
     parser.add_argument("--arch", required=True, help="Debian's name, such as arm64")
     parser.add_argument("--triplet", required=True, help="such as aarch64-linux-gnu")
     parser.add_argument("--web", type=Path, required=True, help="where the web app was built")
+    parser.add_argument("--built", type=Path, required=True, help="has this folder's C, compiled")
     options = parser.parse_args()
     root = options.root.resolve()
     bundle = Bundle(options.tree, DebianPackages(root, options.arch), options.triplet)
-    bundle.fill()
+    bundle.fill(options.built)
     write_licences(root, bundle.uses, options.web, options.tree / "share/doc/hearth/bundled")
     print(*max(bundle.glibc_versions), sep=".")
 

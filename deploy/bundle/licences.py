@@ -16,8 +16,9 @@ has that of a Debian package, `common-licenses/` the texts that those files cite
 those of the npm packages. The source package of a part that is linked into another one holds its
 licence in `debian/copyright`.
 
-The code of the libraries and programs is Debian's. Only their search paths were changed, by
-`deploy/bundle/bundle.py` of Hearth's source. Debian builds FFmpeg under the GPL, so whoever passes
+The code of the libraries and programs is Debian's. Only their search paths and what they tell the
+dynamic loader were changed, by `deploy/bundle/bundle.py` of Hearth's source.
+Debian builds FFmpeg under the GPL, so whoever passes
 these files on must also offer the source of its GPL and LGPL parts, and of `hearth-prober`.
 
 | part | version | used as | source |
