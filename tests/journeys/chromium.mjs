@@ -3,7 +3,7 @@
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
 
-const { chromium, devices } = createRequire(new URL("../../web/", import.meta.url))(
+export const { chromium, devices } = createRequire(new URL("../../web/", import.meta.url))(
   "playwright-core",
 );
 
@@ -29,7 +29,11 @@ export async function serveSteps(
   const context = profile
     ? await chromium.launchPersistentContext(profile, { ...options, ...devices[device] })
     : await (await chromium.launch(options)).newContext(devices[device]);
-  const page = await context.newPage();
+  await serveStepsOn(await context.newPage(), steps);
+}
+
+/** Likewise for a page of a browser that runs already. */
+export async function serveStepsOn(page, steps) {
   page.setDefaultTimeout(PATIENCE_MS);
   const uncaught = [];
   page.on("pageerror", (error) => uncaught.push(error));
@@ -47,7 +51,7 @@ export async function serveSteps(
       console.log(JSON.stringify({ error: `${error.stack}\nThe page shows:\n${shown}` }));
     }
   }
-  await context.browser().close();
+  await page.context().browser().close();
 }
 
 export function button(scope, name) {

@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import zlib
 from pathlib import Path
 
 from machine import run, step
@@ -19,13 +20,15 @@ def mirror():
     return found[0]
 
 
-def cached_base(suite):
-    base = CACHE / "hearth" / suite
+def cached_base(suite, packages=()):
+    named = ",".join(packages)
+    base = CACHE / "hearth" / (f"{suite}-{zlib.crc32(named.encode()):x}" if named else suite)
     if not base.exists():
         partial = base.with_suffix(".part")
         shutil.rmtree(partial, ignore_errors=True)
         partial.mkdir(parents=True)
-        run("unshare", "--mount", "mmdebstrap", "--variant=minbase", suite, partial, mirror())
+        run("unshare", "--mount", "mmdebstrap", "--variant=minbase", f"--include={named or 'apt'}",
+            suite, partial, mirror())
         partial.rename(base)
     return base
 
@@ -33,10 +36,10 @@ def cached_base(suite):
 class DebianRoot:
     """Create it in a private mount namespace, because it never unmounts its /proc."""
 
-    def __init__(self, path, suite):
+    def __init__(self, path, suite, packages=()):
         self.path, self.name = path, SUITES[suite]
         with step(f"Set up a bare {self.name}"):
-            run("cp", "-a", "--reflink=auto", cached_base(suite), path)
+            run("cp", "-a", "--reflink=auto", cached_base(suite, packages), path)
             run("mount", "-t", "proc", "proc", path / "proc")
             for name in ("hosts", "resolv.conf"):
                 shutil.copyfile(f"/etc/{name}", path / "etc" / name)

@@ -1,77 +1,145 @@
-"""Builds two host programs against the installed packages and plays from them. See README.md."""
+"""Builds host programs against the packages and the tarball in bare roots. See README.md."""
 
-import os
-import subprocess
-import sys
-import tempfile
+import contextlib
+import re
+import shutil
+from functools import partial
 from pathlib import Path
 
 import host_program
 import network
-from built_files import debs
+from built_files import debs, tarball
+from debian_root import SUITES, DebianRoot
 from home_api import download
-from household import MEDIA, TRACK, Household
+from household import TRACK, Household
 from machine import Machine, eventually, run, step
+from outputs import upnp
+from parts import run_parts
+from two_lans import on_host
+
+TOOLS = ("g++", "make", "cmake", "pkgconf", "ca-certificates", "libnotify-dev",
+         "libcurl4-openssl-dev")
+TREE = "/opt/hearth"
+# Linked into a host, this uses the system's libraries before and after Hearth has used its own.
+NEIGHBOURS = """
+#include <curl/curl.h>
+#include <libnotify/notify.h>
+#include <sstream>
+
+static void use() {
+  g_assert_cmpint(glib_minor_version, ==, GLIB_MINOR_VERSION);
+  g_assert_cmpint(curl_version_info(CURLVERSION_NOW)->version_num, ==, LIBCURL_VERSION_NUM);
+  g_object_unref(notify_notification_new("Now playing", nullptr, nullptr));
+  curl_easy_cleanup(curl_easy_init());
+  g_assert_true((std::ostringstream() << 1.5).str() == "1.5");
+}
+static const int registered = (use(), atexit(use));
+"""
+PROJECT = """
+cmake_minimum_required(VERSION 3.16)
+project(host C CXX)
+find_package(hearth-home 0.1 REQUIRED)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(SYSTEM REQUIRED IMPORTED_TARGET libnotify libcurl)
+add_executable(host embed_host.c neighbours.cpp)
+target_link_libraries(host hearth::home PkgConfig::SYSTEM)
+"""
 
 
-def install_packages(work):
-    packages = debs("hearth", "libhearth-home1", "libhearth-home-dev")
-    for name in ("usr", "etc", "var/lib", "var/cache", "var/log"):
-        upper, scratch = work / "upper" / name, work / "scratch" / name
-        upper.mkdir(parents=True)
-        scratch.mkdir(parents=True)
-        run("mount", "-t", "overlay", "overlay", f"/{name}",
-            "-o", f"lowerdir=/{name},upperdir={upper},workdir={scratch}")
-    # Container images exclude /usr/share/doc, where the example is.
-    run("dpkg", "--path-include=*", "--install", *packages)
+class Integrator:
+    def __init__(self, root):
+        self.root, self.as_ann = root, root.add_user("ann")
+        self.user = self.machine("home")
+        shutil.copytree(TRACK.parent, self.user.folder / "Music")
+        shutil.copy(host_program.HOST_SOURCE, self.user.folder)
+        (self.user.folder / "neighbours.cpp").write_text(NEIGHBOURS)
+        (self.user.folder / "CMakeLists.txt").write_text(PROJECT)
+
+    def machine(self, host):
+        folder = Path("/home/ann", host)
+        self.root.run("install", "--directory", "--owner=ann", folder)
+        return Machine(folder, self.root.path, network.enter(host) + self.as_ann)
+
+    def shell(self, prefix, script):
+        search = [f"PKG_CONFIG_PATH={prefix}/lib/pkgconfig", f"CMAKE_PREFIX_PATH={prefix}"]
+        return run(*self.user.as_user, *(search if prefix == TREE else []), "sh", "-ec", script)
+
+    def play_from_example(self, prefix, *options):
+        self.shell(prefix, f"cc {' '.join(options)} {prefix}/{host_program.EXAMPLE} -o embed "
+                           "$(pkg-config --cflags --libs 'hearth-home >= 0.1')")
+        with on_host("home"), host_program.running_example(
+                *self.user.as_user, "ASAN_OPTIONS=detect_leaks=0", "./embed", "example",
+                "Music") as api:
+            track = eventually(lambda: api.find("dawn"))
+            assert download(track["mediaUrl"]) == TRACK.read_bytes()
+            assert download(track["transcodeUrl"] + "?format=flac").startswith(b"fLaC")
+
+    @contextlib.contextmanager
+    def running(self, program):
+        with host_program.running_host(*self.user.as_user, program) as (home, _):
+            home.create("data", "Music")
+            yield home
+
+    def serve_tv(self, program):
+        """DLNA is where the home uses its own GLib."""
+        with self.running(program) as home:
+            home.call("set", "home.dlna", "auto")
+            with on_host("home"):
+                home.start()
+            with on_host("router"):
+                server = upnp.Server(upnp.discover(network.ROUTER_LAN))
+                url = next(each.url for each in server.walk() if each.title == "Dawn")
+                assert server.request(url).body == TRACK.read_bytes()
+
+    def build_all(self, prefix):
+        with step("  The example builds with pkg-config and plays, also under AddressSanitizer"):
+            self.play_from_example(prefix)
+            self.play_from_example(prefix, "-fsanitize=address")
+        with step("  A host with the system's libnotify and libcurl links in either order"):
+            for modules in ("hearth-home libnotify libcurl", "libcurl libnotify hearth-home"):
+                self.shell(prefix, "cc embed_host.c neighbours.cpp -o host "
+                                   f"$(pkg-config --cflags --libs {modules}) -lstdc++")
+                self.serve_tv("./host")
+        with step("  It builds with CMake too"):
+            self.shell(prefix, "rm -rf build; cmake -B build; cmake --build build")
+            self.serve_tv("build/host")
+
+    def play_through_relay(self):
+        machines = map(self.machine, ("server", "home", "laptop", "friend"))
+        with Household(*machines) as household, self.running("build/host") as home:
+            invitation = household.start_server("--public", network.PUBLIC["server"])
+            home.call("start")
+            home.call("join", invitation, "ann")
+            home.wait_for("online")
+            code = household.laptop.start("gateway", "--join", invitation, until=r"code +(\S+)\n")
+            household.home.hearth("pair", code[1], "--yes", "--data", "data/manager")
+            eventually(household.assert_laptop_plays)
+            network.assert_home_is_behind_nat()
 
 
-def play_from_example(work):
-    example = host_program.build_with_pkg_config(Path("/usr", host_program.EXAMPLE), work)
-    user = Machine(work / "developer")
-    with host_program.running_example(*user.as_user, example, "data", MEDIA) as api:
-        track = eventually(lambda: api.find("dawn"))
-        assert download(track["mediaUrl"]) == TRACK.read_bytes()
+def assert_glibc_2_35_suffices(tree):
+    files = [*tree.glob("bin/*"), *tree.glob("libexec/*"), *tree.glob("lib/**/*.so*")]
+    needs = re.findall(r"Name: GLIBC_2\.(\d+)\S* +Flags", run("readelf", "-WV", *files))
+    assert max(map(int, needs)) == 35
+    assert "libc6 (>= 2.35)" in run("dpkg-deb", "--field", *debs("hearth"), "Depends")
 
 
-def play_through_relay(work):
-    program = host_program.build_with_cmake(host_program.HOST_SOURCE, work)
+def embed(suite, work):
+    root = DebianRoot(work / suite, suite, TOOLS)
     network.create()
-    machines = [Machine(work / host, enter=network.enter(host))
-                for host in ("server", "home", "laptop", "friend")]
-    with (Household(*machines) as household,
-          host_program.running_host(*household.home.as_user, program) as (home, _)):
-        invitation = household.start_server("--public", network.PUBLIC["server"])
-        home.create("data", MEDIA)
-        home.call("start")
-        home.call("join", invitation, "ann")
-        home.wait_for("online")
-        code = household.laptop.start("gateway", "--join", invitation, until=r"code +(\S+)\n")[1]
-        household.home.hearth("pair", code, "--yes", "--data", "data/manager")
-        eventually(household.assert_laptop_plays)
-        network.assert_home_is_behind_nat()
-
-
-def main(arguments):
-    if arguments[:1] == ["--inside"] and os.getpid() == 1:
-        work = Path(arguments[1])
-        run("mount", "-t", "tmpfs", "tmpfs", work)
-        run("ip", "link", "set", "lo", "up")
-        with step("dpkg installs the packages into an overlay"):
-            install_packages(work)
-        with step("The installed example builds with pkg-config and plays"):
-            play_from_example(work)
-        with step("A second host builds with CMake, joins, and plays through a relay"):
-            play_through_relay(work)
-    elif arguments:
-        sys.exit("usage: embed.py")
-    elif os.geteuid() != 0:
-        sys.exit("embed.py needs root, for dpkg and network namespaces")
-    else:
-        with tempfile.TemporaryDirectory(prefix="hearth-journey-") as work:
-            isolate = ["unshare", "--mount-proc", "--net", "--pid", "--kill-child"]
-            sys.exit(subprocess.call([*isolate, sys.executable, "-B", __file__, "--inside", work]))
+    integrator, tree = Integrator(root), root.path / TREE[1:]
+    with step("The tarball needs only glibc 2.35"):
+        tree.mkdir()
+        run("tar", "-xf", tarball(), "--strip-components=1", "-C", tree)
+        assert_glibc_2_35_suffices(tree)
+    integrator.build_all(TREE)
+    with step("apt installs the packages in its place"):
+        shutil.rmtree(tree)
+        root.install_files(*debs("hearth", "libhearth-home1", "libhearth-home-dev"))
+    integrator.build_all("/usr")
+    with step("  That host joins, and plays from behind NAT through a relay"):
+        integrator.play_through_relay()
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    run_parts({suite: partial(embed, suite) for suite in SUITES})

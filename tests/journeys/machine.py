@@ -99,7 +99,7 @@ class Machine:
 
     def shift_clocks(self, wall=0, monotonic=0, boottime=0):
         """Adds seconds to the clocks. The first shift must come while no process runs."""
-        assert any(self.offsets_ms) or self.process.poll() is not None
+        assert any(self.offsets_ms) or not self.process or self.process.poll() is not None
         for index, seconds in enumerate((wall, monotonic, boottime)):
             self.offsets_ms[index] += round(seconds * 1000)
         with (self.folder / "clocks").open("r+b") as clocks:

@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import re
 import shutil
 from pathlib import Path
 
@@ -28,6 +29,8 @@ def old_packages(work):
         shutil.copy(Path(os.environ["HEARTH_PROGRAM"]).with_name("hearth-drill"), work / "upper")
         run("mount", "-t", "overlay", "overlay", build, "-o",
             f"lowerdir={build},upperdir={work}/upper,workdir={work}/overlay")
+        if (manual := source / ".ci/docs/build.py").exists():
+            run("python3", "-B", manual)
         time = run("git", "-c", f"safe.directory={SOURCE}", "-C", SOURCE, "log", "-1",
                    "--format=%ct", source.name).strip()
         run(source / "deploy/package.sh", build, packages,
@@ -58,7 +61,8 @@ class Installation:
 
     def paths(self):
         listed = self.root.run("dpkg", "--listfiles", *PACKAGES).splitlines()
-        return [path for path in listed if path and "/doc/hearth/docs/" not in path]
+        private = "/doc/hearth/(docs|html|bundled)/|/lib/hearth/lib/"
+        return [path for path in listed if path and not re.search(private, path)]
 
     def upgrade(self, favourite, *apt_options):
         (self.root.path / "etc/default/hearth").write_text(SETTINGS)
@@ -109,5 +113,10 @@ def run_packages(work):
         thirteen.root.run("dpkg", "--force-depends", "--install", *thirteen.root.copy_in(*old))
         run("cp", "-a", twelve.root.path / DATA, thirteen.root.path / DATA)
         thirteen.upgrade(favourite, "--fix-broken")
-    with step("So does Debian 12"):
+    with step("So does Debian 12, where apt asks for a restart of the old home, which plays on"):
+        with twelve.running_home() as api:
+            said = twelve.root.run("apt-get", "install", "--no-install-recommends",
+                                   *twelve.root.copy_in(*debs(*PACKAGES)))
+            assert "restart it now" in said, said
+            assert api.find("tone")["id"] == favourite
         twelve.upgrade(favourite)

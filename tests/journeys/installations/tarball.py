@@ -26,7 +26,7 @@ def assert_licences_are_complete(tree):
             if "| https://" in line]
     owners = {file: name for name, _, files, _ in rows for file in files.split(", ")}
     for file in (*tree.glob("lib/**/*.so*"), *tree.glob("libexec/*")):
-        if not file.name.startswith("libhearth-home"):
+        if not file.name.startswith("libhearth-") and not file.is_symlink():
             assert (folder / owners[str(file.relative_to(tree))] / "copyright").stat().st_size
     assert {"libcli11-dev", "preact"} <= {row[0] for row in rows}
     assert "GNU GENERAL PUBLIC LICENSE" in (folder / "common-licenses/GPL-2").read_text()
@@ -61,6 +61,11 @@ class TarballUser:
         tree = self.root.path / TREE.relative_to("/")
         assert not list(tree.rglob("*.service"))
         assert_licences_are_complete(tree)
+        run(*self.home.as_user, TREE / "add-to-menu")
+        entry = self.home.folder / ".local/share/applications/hearth.desktop"
+        assert run("desktop-file-validate", entry) == ""
+        program = re.search(r"\nExec=(.*) start %u", entry.read_text())[1]
+        assert run(*self.home.as_user, program, "--version") == printed
 
     def play_alone(self):
         self.home.start("home", "--lan", "auto", "--media", "Music", "--dlna", "auto",
