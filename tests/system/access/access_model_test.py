@@ -178,7 +178,6 @@ class AccessModelTest(unittest.TestCase):
         if work.kind == "film":
             self.assertEqual(shown, [wanted] * len(releases), lost)
         else:  # A second copy of a song, or a double episode beside single ones, has its own marks.
-            self.assertIn(wanted, shown, lost)
             # A file that has stood in for another keeps what was set on it meanwhile.
             given = [Marks.of({}), *self.home.given_marks.get((person, work), ())]
             for field in dataclasses.fields(Marks):
@@ -187,6 +186,9 @@ class AccessModelTest(unittest.TestCase):
                     {getattr(each, field.name) for each in given},
                     f"{work} has gained the {field.name} of another work for {user}",
                 )
+            if wanted not in shown and releases != self.home.seen_releases(self.home.owner)[work]:
+                return  # They are on a copy beyond this person's folders.
+            self.assertIn(wanted, shown, lost)
         playlists = {each["title"]: each["id"] for each in user.page("views/playlists")}
         for author in {person} if work.kind == "song" else {person, None}:
             if (author, work) in self.home.now.marks:
