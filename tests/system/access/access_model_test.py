@@ -186,8 +186,9 @@ class AccessModelTest(unittest.TestCase):
                     {getattr(each, field.name) for each in given},
                     f"{work} has gained the {field.name} of another work for {user}",
                 )
-            if wanted not in shown and releases != self.home.seen_releases(self.home.owner)[work]:
-                return  # They are on a copy beyond this person's folders.
+            sees_all = releases == self.home.seen_releases(self.home.owner)[work]
+            if not sees_all and (wanted not in shown or work.kind == "song"):
+                return  # The marks or the entry may be on a copy beyond this person's folders.
             self.assertIn(wanted, shown, lost)
         playlists = {each["title"]: each["id"] for each in user.page("views/playlists")}
         for author in {person} if work.kind == "song" else {person, None}:
