@@ -140,13 +140,15 @@ std::map<std::uint64_t, Succession> with_later_ones(const Succession& first,
                                                     const SuccessionTable& table) {
   std::map<std::uint64_t, Succession> by_revision{{first.revision, first}};
   for (const auto& [revision, each] : by_revision) {  // It also visits those that it adds.
+    std::vector<const Succession*> others;
     for (const auto& heir : each.heirs) {
-      auto others = table.to(heir.id);
+      const auto mixed = table.to(heir.id);
+      others.insert(others.end(), mixed.begin(), mixed.end());
       others.push_back(table.find(heir.id));
-      for (const auto* other : others) {
-        if (other != nullptr && other->revision > revision) {
-          by_revision.try_emplace(other->revision, *other);
-        }
+    }
+    for (const auto* other : others) {
+      if (other != nullptr && other->revision > revision) {
+        by_revision.try_emplace(other->revision, *other);
       }
     }
   }

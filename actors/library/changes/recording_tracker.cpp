@@ -107,6 +107,17 @@ std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const Catalogue
   return slots;
 }
 
+/// The folder of a moved episode's series is as far above it as before, unless that folder stayed.
+void move_series_folder(CatalogueEntry& moved, std::size_t former_path_size,
+                        std::size_t moved_folder_size) {
+  auto& series = moved.series.path;
+  const bool has_stayed = series.size() < moved_folder_size && moved.path.starts_with(series + '/');
+  if (!moved.series.title.empty() && !has_stayed) {
+    const auto within = former_path_size - std::min(former_path_size, series.size());
+    series = moved.path.substr(0, moved.path.size() - std::min(moved.path.size(), within));
+  }
+}
+
 }  // namespace
 
 void RecordingTracker::track(const ItemId& id, const LibraryItems& items) {
@@ -167,15 +178,7 @@ void RecordingTracker::move_missing(const CatalogueStore& store) {
         const auto below = entry.path.substr(above.path.empty() ? 0 : above.path.size() + 1);
         entry.folder = store.text(store.at(now).folder);
         entry.path = join_path(store.path(now), below);
-        if (auto& series = entry.series.path; !entry.series.title.empty()) {
-          // The folder of its series is as far above it as before.
-          const auto within =
-              known.path(slot).size() - std::min(known.path(slot).size(), series.size());
-          series =
-              series.size() < above.path.size() && entry.path.starts_with(series + '/')
-                  ? series
-                  : entry.path.substr(0, entry.path.size() - std::min(entry.path.size(), within));
-        }
+        move_series_folder(entry, known.path(slot).size(), above.path.size());
         known_.put(std::move(entry));
         break;
       }

@@ -209,13 +209,14 @@ std::vector<Slot> FilmCards::take_lookalikes(std::set<Key>& keys) const {
   for (std::size_t next = 0; next < reached.size(); ++next) {
     const auto key = reached[next];
     keys.erase(key);
+    const auto reach = [&reached, &key](auto other) {
+      if (other != 0 && std::ranges::count(reached, other, &Key::first) == 0) {
+        reached.emplace_back(other, key.second);
+      }
+    };
     for (auto at = by_key_.lower_bound({key, 0}); at != by_key_.end() && at->first == key; ++at) {
       videos.insert(at->second);
-      for (const auto other : lookup_keys(work_at(at->second))) {
-        if (other != 0 && std::ranges::count(reached, other, &Key::first) == 0) {
-          reached.emplace_back(other, key.second);
-        }
-      }
+      std::ranges::for_each(lookup_keys(work_at(at->second)), reach);
     }
   }
   return {videos.begin(), videos.end()};
