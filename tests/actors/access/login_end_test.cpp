@@ -15,7 +15,7 @@ class LoginEnd : public ::testing::Test {
  public:
   LoginEnd() { disk.write(log.record({{{.id = login, .name = "Phone"}}, {}})); }
 
-  AccessMachine restarted() {
+  [[nodiscard]] AccessMachine restarted() const {
     AccessMachine machine(hearth::testing::identity_of(1));
     EXPECT_TRUE(machine.recover(disk.log));
     return machine;
