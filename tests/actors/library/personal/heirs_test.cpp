@@ -285,7 +285,9 @@ struct FilePair {
   std::string first;
   std::string second;
   std::uint64_t first_minutes = 60;
-  friend void PrintTo(const FilePair& pair, std::ostream* to) { *to << pair.first; }
+  friend std::ostream& operator<<(std::ostream& to, const FilePair& pair) {
+    return to << pair.first;
+  }
 };
 
 class OneWorkTest : public HeirsTest, public ::testing::WithParamInterface<FilePair> {};
