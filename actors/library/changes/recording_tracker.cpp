@@ -205,7 +205,10 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
           renumbered_copy(known.at(slot), store) != no_slot) ||
          (was_missing && is_next_picture({known, slot}, {store, now})))) {
       auto former = known.entry(slot);
-      former.item.id = overwritten_id(former.item);
+      // A file that has returned and is overwritten again must not become its own heir.
+      while (known.find(former.item.id) != no_slot) {
+        former.item.id = overwritten_id(former.item);
+      }
       detached.push_back({id, former.item.id});
       known_.put(std::move(former));
       relink_witness(detached.back(), known_);

@@ -165,7 +165,8 @@ void change_a_file(ChangingHome& home, std::vector<ModelFile>& attic, std::mt199
     }
     home.disk[path] = file;
   };
-  const auto anywhere = (chance() % 2 == 0 ? "/a/" : "/b/") + std::to_string(chance() % 8);
+  const auto* const folder = chance() % 2 == 0 ? "/a/" : "/b/";
+  const auto anywhere = folder + std::to_string(chance() % 8);
   const auto action = chance() % 8;
   if (home.disk.empty() || (action < 2 && !attic.empty())) {
     std::swap(attic[chance() % attic.size()], attic.back());
