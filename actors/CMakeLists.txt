@@ -3,6 +3,7 @@ hearth_find_modules(ICU_I18N icu-i18n icu-uc)
 hearth_layer(machines FOLDER actors
   SOURCES
     access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp
+    access/viewers.cpp
     access/login_requests.cpp access/rights.cpp access/screen_policy.cpp
     chain/account_chain.cpp chain/chain_follower.cpp
     client/account_decision.cpp client/client_homes.cpp client/client_machine.cpp
@@ -53,6 +54,7 @@ hearth_layer(machines FOLDER actors
     library/indexes/time_zones.cpp library/indexes/untagged_tracks.cpp
     library/lists/card_files.cpp library/lists/catalogue_index.cpp library/lists/container_files.cpp
     library/lists/film_context.cpp library/lists/film_filter.cpp library/lists/film_lists.cpp
+    library/lists/music_filter.cpp
     library/lists/film_marks.cpp library/lists/followed_files.cpp library/lists/heirs.cpp
     library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
     library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/linked_item.cpp
@@ -99,6 +101,7 @@ hearth_layer(machines FOLDER actors
     runtime/peer_clocks.cpp runtime/placement.cpp runtime/source_table.cpp runtime/step.cpp
   HEADERS
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
+    access/viewers.hpp
     access/login_requests.hpp access/rights.hpp access/screen_policy.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -149,6 +152,7 @@ hearth_layer(machines FOLDER actors
     library/indexes/time_zones.hpp library/indexes/untagged_tracks.hpp
     library/lists/card_files.hpp library/lists/catalogue_index.hpp library/lists/container_files.hpp
     library/lists/film_context.hpp library/lists/film_filter.hpp library/lists/film_lists.hpp
+    library/lists/music_filter.hpp
     library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
     library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/linked_item.hpp

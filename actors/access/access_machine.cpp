@@ -4,6 +4,7 @@
 #include "actors/access/grant_log.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "actors/access/login_requests.hpp"
+#include "actors/access/viewers.hpp"
 #include "actors/directory/guess_limit.hpp"
 #include "messages/base/names.hpp"
 #include "messages/home/library_question.hpp"
@@ -55,7 +56,7 @@ class AccessMachine::Impl {
     if (step.context.is_disk_full && is_change(step.question)) {
       return no_room_for_changes();
     }
-    auto grants = may_ask(step) ? decide(step) : Error{ErrorCode::not_allowed, ""};
+    auto grants = decide(step);
     if (!grants) {
       return grants.error();
     }
@@ -95,6 +96,13 @@ class AccessMachine::Impl {
   }
 
   Result<Grants> decide(const AccessStep& step) {
+    if (is_about_viewers(step.question)) {
+      return manage_viewers(step.question, step.caller, draft(GrantKind::screen, step.caller, step),
+                            log_, step.appends);
+    }
+    if (!may_ask(step)) {
+      return Error{ErrorCode::not_allowed, ""};
+    }
     switch (step.question.action) {
       case AccessAction::list: return list(step);
       case AccessAction::create:
@@ -313,6 +321,7 @@ class AccessMachine::Impl {
     std::vector<GrantId> ids(ended.size());
     std::ranges::transform(ended, ids.begin(), &Grant::id);
     step.appends.push_back(log_.revoke(ids));
+    ended.erase(std::remove_if(ended.begin() + 1, ended.end(), is_viewer), ended.end());
     ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));  // They fit an answer.
     return ended;
   }

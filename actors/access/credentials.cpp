@@ -1,5 +1,6 @@
 #include "actors/access/credentials.hpp"
 
+#include "actors/access/viewers.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/base/names.hpp"
 #include "messages/seal/digest.hpp"
@@ -94,7 +95,7 @@ bool CredentialKey::proves(const Grant& grant, std::string_view secret,
   if (!salt.empty() && grant.kind == GrantKind::app_password) {
     expected = seal::md5_hex(expected.append(salt));
   }
-  return !expected.empty() &&
+  return !expected.empty() && !is_viewer(grant) &&
          seal::equal_in_constant_time(labelled(expected, {}), labelled(secret, {}));
 }
 

@@ -1,6 +1,7 @@
 #include "actors/access/grant_log.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "actors/access/viewers.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -98,12 +99,18 @@ storage::Append GrantLog::end_credentials() {
 
 std::size_t GrantLog::credential_count() const {
   return static_cast<std::size_t>(std::ranges::count_if(grants_, [](const auto& each) {
-    return each.second.kind != GrantKind::person && each.second.kind != GrantKind::invitation;
+    return each.second.kind != GrantKind::person && each.second.kind != GrantKind::invitation &&
+           !is_viewer(each.second);
   }));
 }
 
 void GrantLog::apply(const AccessChanged& change) {
   for (const auto& id : change.removed) {
+    if (const auto* tv = find(id); tv != nullptr && tv->kind == GrantKind::screen) {
+      std::erase_if(grants_, [&id](const auto& each) {
+        return is_viewer(each.second) && each.second.item == id;
+      });
+    }
     grants_.erase(id);
   }
   for (const auto& grant : change.put) {
@@ -132,7 +139,7 @@ const Grant* GrantLog::find_user(std::string_view user) const {
 std::vector<Grant> GrantLog::of(const AccountId& account, GrantKind kind) const {
   std::vector<Grant> found;
   for (const auto& [id, grant] : grants_) {
-    if (grant.account == account && grant.kind == kind) {
+    if (grant.account == account && grant.kind == kind && !is_viewer(grant)) {
       found.push_back(grant);
     }
   }

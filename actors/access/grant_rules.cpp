@@ -3,6 +3,7 @@
 #include "actors/access/access_machine.hpp"
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_log.hpp"
+#include "actors/access/viewers.hpp"
 #include "actors/library/indexes/search_rank.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
@@ -45,7 +46,7 @@ std::int64_t expiry_of(const Grant& grant, const ManageAccess& question) {
 
 bool has_expired(const Grant& grant, WallTime time) {
   const auto now_ms = time.time_since_epoch().count();
-  if (grant.kind == GrantKind::login || grant.kind == GrantKind::screen) {
+  if (grant.kind == GrantKind::login || (grant.kind == GrantKind::screen && !is_viewer(grant))) {
     return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count();
   }
   return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms;

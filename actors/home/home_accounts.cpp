@@ -2,6 +2,7 @@
 // and how it cuts off those whom it trusts no longer.
 
 #include "actors/access/credentials.hpp"
+#include "actors/access/viewers.hpp"
 #include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/home/served_caller.hpp"
@@ -54,6 +55,29 @@ LibraryScope HomeMachine::scope_of(const NodeId& client, Instant now) const {
   }
   return trust_.find(client) != nullptr ? LibraryScope::all()
                                         : library_.scope_of(folders_for(client, now));
+}
+
+/// A viewer gets what both they and the TV may see, so anybody at the TV may choose them.
+LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) const {
+  const auto scope_given_to = [this, now](const std::string& person, const NodeId& device) {
+    if (!person.empty()) {
+      if (const auto given = access_.folders_of(person); !given.is_everything) {
+        return library_.scope_of_items(given.some);
+      }
+    }
+    return device.is_zero() ? LibraryScope::all() : scope_of(device, now);
+  };
+  auto own = scope_given_to(caller.person, caller.device);
+  if (caller.rights.kind != UserKind::screen) {
+    return own;
+  }
+  const auto context = access_context(now);
+  auto tv = access_.holding(caller.grant, context);
+  if (tv && is_viewer(tv.value())) {
+    tv = access_.holding(tv.value().item, context);
+  }
+  return tv ? common_scope(own, scope_given_to(tv.value().person, tv.value().device))
+            : LibraryScope();
 }
 
 FamilyScopes HomeMachine::family_scopes() const {

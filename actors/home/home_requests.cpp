@@ -377,15 +377,6 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   return AccessCaller::of(held.value());
 }
 
-LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) const {
-  if (!caller.person.empty()) {
-    if (const auto given = access_.folders_of(caller.person); !given.is_everything) {
-      return library_.scope_of_items(given.some);
-    }
-  }
-  return caller.device.is_zero() ? LibraryScope::all() : scope_of(caller.device, now);
-}
-
 /// What the owner asks at the home depends on no directory, unless it is about a grant.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
   const bool manages = std::holds_alternative<ManageAccess>(input.question);

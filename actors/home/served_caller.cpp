@@ -3,6 +3,7 @@
 #include "actors/access/credentials.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace hearth::home {
 
@@ -38,6 +39,18 @@ Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller cal
   }
   caller.person = change->person;
   return caller;
+}
+
+LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other) {
+  if (one.is_all() || other.is_all()) {
+    return one.is_all() ? other : one;
+  }
+  auto places = one.places();
+  places.insert(places.end(), other.places().begin(), other.places().end());
+  std::erase_if(places, [&](const LibraryPlace& place) {
+    return !one.contains(place.folder, place.path) || !other.contains(place.folder, place.path);
+  });
+  return LibraryScope(std::move(places));
 }
 
 }  // namespace hearth::home

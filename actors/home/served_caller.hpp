@@ -15,4 +15,7 @@ namespace hearth::home {
 [[nodiscard]] Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller caller,
                                              const AccessMachine& access);
 
+/// What is in both scopes.
+[[nodiscard]] LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other);
+
 }  // namespace hearth::home

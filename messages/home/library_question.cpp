@@ -59,6 +59,8 @@ bool needs_heirs(const LibraryQuestion& question) {
   const auto* change = std::get_if<ChangePersonal>(&question);
   const auto* manage = std::get_if<ManageAccess>(&question);
   return (change != nullptr && change->action >= PersonalAction::hide_series) ||
+         (change != nullptr && change->action == PersonalAction::set_unwatched &&
+          !change->imported.empty()) ||
          (manage != nullptr && manage->action == AccessAction::confirm);
 }
 

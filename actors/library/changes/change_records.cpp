@@ -70,6 +70,26 @@ Result<void> complete_edit(ChangePersonal& change, bool has_family, const Librar
   return {};
 }
 
+/// `set_unwatched` with `imported` gives just those of `files` the progress that they state.
+void restore_progress(const std::vector<Item>& stated, const std::vector<ItemId>& files,
+                      PersonalChanged& event, ChangeOrder& order, const LibraryItems& items) {
+  for (const auto& file : stated) {
+    const auto ref = items.find(file.id);
+    if (!ref || std::ranges::count(files, file.id) == 0 ||
+        !order.claim(MarkAspect::watched, file.id)) {
+      continue;
+    }
+    auto marks = items.marks(*ref);
+    marks.play_count = file.context.marks.play_count;
+    if (order.claim(MarkAspect::position, file.id)) {
+      marks.position_ms = file.context.marks.position_ms;
+      marks.played_at_ms =
+          std::max<std::int64_t>(0, std::min(file.context.marks.played_at_ms, event.at_ms));
+    }
+    event.replaced.push_back({file.id, marks});
+  }
+}
+
 /// Rewrites an action that earlier releases do not know as a record that they pass over.
 Result<void> rewrite_later_action(PersonalChanged& event, ChangeOrder& order,
                                   const LibraryItems& items) {
@@ -109,6 +129,10 @@ Result<void> rewrite_later_action(PersonalChanged& event, ChangeOrder& order,
   const auto files = expand_containers(items, {wanted.item});
   if (!files) {
     return files.error();
+  }
+  if (wanted.action == PersonalAction::set_unwatched && !wanted.imported.empty()) {
+    restore_progress(wanted.imported, files.value(), event, order, items);
+    return {};
   }
   for (const auto& id : files.value()) {
     if (!order.claim(MarkAspect::watched, id)) {

@@ -129,7 +129,7 @@ Successions PersonalLibrary::find_heirs(std::vector<ItemId> ids, const LibraryCa
   }
   auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
-  auto unsought = ids;
+  auto unsought = view.scope_of(caller.account) == caller.scope ? ids : std::vector<ItemId>();
   std::erase_if(unsought, [&](const ItemId& id) {
     return recorded.find(id) != nullptr || !items.find_missing(id);
   });
@@ -178,13 +178,13 @@ Result<ItemsPage> PersonalLibrary::make_change(const ChangePersonal& wanted,
     }
     PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
     event.change.items = std::move(files.value());
-    event.change.imported.clear();
     event.change.revision = 0;
     ChangeOrder order(wanted, event, items);
     if (!order.admit()) {
       return step.index.show({subject_of(wanted)}, view);
     }
     const auto completed = complete_record(event, order, bool(caller.family), items);
+    event.change.imported.clear();
     if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
       return recorded.error();
     }
@@ -366,7 +366,8 @@ bool PersonalLibrary::follow_playlist_files(const PersonalStep& step, WorkBudget
 bool PersonalLibrary::meet(const LibraryCaller& caller, const PersonalStep& step,
                            WorkBudget& budget) {
   now_ = std::max(now_, caller.now);
-  relinker_.meet(caller.account, caller.scope);
+  // A TV may see less than its viewer, whose marks must not leave the files that it lacks.
+  relinker_.meet(caller.account, view_for(caller, step.catalogue).scope_of(caller.account));
   const bool is_done = relinker_.follow_all(caller.account, relinking(step), budget);
   write(step);
   return is_done;

@@ -6,6 +6,7 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/library_lists.hpp"
 #include "actors/library/lists/marked_lists.hpp"
+#include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/whole_film.hpp"
 #include "messages/base/legacy_text.hpp"
@@ -176,6 +177,9 @@ void ItemDescriber::describe_list(Ref ref, Item& item) const {
     describe_queue(items_, item.context);
   } else if (ref.table() != Ref::Table::views) {
     item.context.playlist = playlist_facts(items_, ref, members);
+  }
+  if (is_photo_album(items_, ref)) {
+    item.details.tags["media"] = "photos";
   }
 }
 

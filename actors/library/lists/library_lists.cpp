@@ -8,6 +8,7 @@
 #include "actors/library/lists/film_filter.hpp"
 #include "actors/library/lists/film_lists.hpp"
 #include "actors/library/lists/marked_lists.hpp"
+#include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/music_lists.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/song_choices.hpp"
@@ -375,6 +376,9 @@ std::string sort_name(const std::vector<SortKey>& sort) {
 }
 
 OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
+  if (asks_for_music(choice)) {
+    return open_music_list(items, choice);
+  }
   if (choice.filter != FilmFilter{}) {
     return open_filtered_list(items, choice);
   }

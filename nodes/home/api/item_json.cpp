@@ -129,6 +129,9 @@ void add_playlist(Json& json, const home::Item& item) {
   if (!facts.rules.empty()) {
     json["rules"] = input::json_or_null<Json>(facts.rules);
   }
+  if (item.collection == home::Collection::playlist && item.details.tag("media") == "photos") {
+    json["photoAlbum"] = true;
+  }
   if (facts.is_shared) {
     json["shared"] = true;
   }

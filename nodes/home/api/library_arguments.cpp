@@ -45,18 +45,39 @@ Result<ItemId> container_of(const http::Query& query, const http::PathValues& va
   return !view.empty() ? view_named(view) : parent.empty() ? ItemId{} : item_of(parent);
 }
 
-Result<home::FilmFilter> film_filter_in(const http::Query& query) {
-  const auto text_of = [&query](std::string_view name, const char* absent) {
-    return std::string(http::trimmed(query.find(name).value_or(absent)));
-  };
+Result<bool> listing_flag(const http::Query& query, std::string_view name) {
   constexpr std::array<std::string_view, 4> yes{"", "true", "1", "yes"};
   constexpr std::array<std::string_view, 3> no{"false", "0", "no"};
-  const auto unwatched = ascii_lower(text_of("unwatched", "false"));
-  home::FilmFilter filter{std::ranges::count(yes, unwatched) != 0, text_of("genre", ""),
-                          text_of("collection", "")};
-  if (!filter.is_unwatched && std::ranges::count(no, unwatched) == 0) {
-    return Error{ErrorCode::value_invalid, "unwatched is neither true nor false"};
+  const auto text = ascii_lower(http::trimmed(query.find(name).value_or("false")));
+  const bool is_set = std::ranges::count(yes, text) != 0;
+  if (!is_set && std::ranges::count(no, text) == 0) {
+    return Error{ErrorCode::value_invalid, fmt::format("{} is neither true nor false", name)};
   }
+  return is_set;
+}
+
+Result<ItemId> like_in(const http::Query& query) {
+  const auto is_music = listing_flag(query, "music");
+  const auto like = query.find("like");
+  if (!is_music) {
+    return is_music.error();
+  }
+  if (!like) {
+    return is_music.value() ? home::view_id(home::View::songs) : ItemId{};
+  }
+  return is_music.value() ? Error{ErrorCode::value_invalid, "give music or like, not both"}
+                          : item_of(*like);
+}
+
+Result<home::FilmFilter> film_filter_in(const http::Query& query) {
+  const auto text_of = [&query](std::string_view name) {
+    return std::string(http::trimmed(query.find(name).value_or("")));
+  };
+  const auto unwatched = listing_flag(query, "unwatched");
+  if (!unwatched) {
+    return unwatched.error();
+  }
+  home::FilmFilter filter{unwatched.value(), text_of("genre"), text_of("collection")};
   for (const auto* name : {&filter.genre, &filter.collection}) {
     if (name->size() > limits::name_bytes_max || !is_utf8(*name)) {
       return Error{ErrorCode::value_invalid, "a genre or a collection is up to 256 bytes of UTF-8"};
@@ -75,7 +96,7 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
   if (offset.value() != 0 && !given.cursor.empty()) {
     return Error{ErrorCode::value_invalid, "give a cursor or an offset, not both"};
   }
-  const auto like = given.query.find("like") ? item_of(*given.query.find("like")) : ItemId{};
+  const auto like = like_in(given.query);
   const auto seed = number_in(given.query, "seed", 0, std::numeric_limits<std::uint32_t>::max());
   if (!like || !seed) {
     return !like ? like.error() : seed.error();

@@ -36,6 +36,10 @@ std::vector<PersonalRoute> personal_routes() {
       {"PUT", "items/{item}/rating", PersonalAction::set_rating, {{"rating", Type::number, true}}},
       {"PUT", "items/{item}/watched", PersonalAction::set_watched, {}},
       {"DELETE", "items/{item}/watched", PersonalAction::set_unwatched, {}},
+      {"PUT",
+       "items/{item}/progress",
+       PersonalAction::set_unwatched,
+       {{"files", Type::objects, true}}},
       {"PUT", "items/{item}/hidden", PersonalAction::hide_series, {}},
       {"DELETE", "items/{item}/hidden", PersonalAction::unhide_series, {}},
       {"PUT", "languages", PersonalAction::set_languages, {{"sound"}, {"subtitles"}}},
@@ -71,6 +75,36 @@ std::vector<PersonalRoute> personal_routes() {
   };
 }
 
+Result<std::vector<home::Item>> progress_in(const nlohmann::json& files) {
+  using Type = JsonMember::Type;
+  const std::vector<JsonMember> members{{"id", Type::text, true},
+                                        {"playCount", Type::number},
+                                        {"playedAt"},
+                                        {"positionMs", Type::number}};
+  if (files.empty() || files.size() > home::imported_items_max) {
+    return Error{ErrorCode::value_invalid, "files takes 1 to 200 entries: send more in parts"};
+  }
+  std::vector<home::Item> stated;
+  for (const auto& file : files) {
+    const auto checked = check_members(file, members);
+    const auto id = checked ? item_of(file.value("id", "")) : checked.error();
+    if (!id) {
+      return id.error();
+    }
+    const auto played_at_ms = time_ms_of(file.value("playedAt", "")).value_or(0);
+    if (file.contains("playedAt") && played_at_ms <= 0) {
+      return Error{ErrorCode::value_invalid,
+                   "playedAt must be a time such as 2026-01-31T18:30:00Z"};
+    }
+    auto& item = stated.emplace_back();
+    item.id = id.value();
+    item.context.marks = {.play_count = file.value("playCount", 0U),
+                          .played_at_ms = played_at_ms,
+                          .position_ms = file.value("positionMs", 0U)};
+  }
+  return stated;
+}
+
 /// A remote home sends error codes without their details, so what can be checked here is.
 Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
   home::ChangePersonal change;
@@ -92,6 +126,13 @@ Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
   }
   if (const auto named = check_new_name(change.name); !named && body.contains("name")) {
     return named.error();
+  }
+  if (body.contains("files")) {
+    auto stated = progress_in(body["files"]);
+    if (!stated) {
+      return stated.error();
+    }
+    change.imported = std::move(stated.value());
   }
   change.edit.sets_sharing = body.contains("shared");
   change.edit.is_shared = body.value("shared", false);

@@ -73,9 +73,8 @@ void ProgressRecorder::begin_track() {
 }
 
 void ProgressRecorder::save_queue() {
-  const auto& track = queue_.current();
-  if (track.kind != home::ItemKind::audio && !media::progress_rule(track).counts_plays()) {
-    return;
+  if (queue_.current().kind != home::ItemKind::audio) {
+    return;  // A film keeps a place of its own, and the person's music outlasts it.
   }
   home::ChangePersonal change{.action = home::PersonalAction::set_queue,
                               .items = queue_.list().ids};

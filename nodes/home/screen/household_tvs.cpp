@@ -101,6 +101,21 @@ void remove_household_tv(ScreenService& screens, const home::Grant& login, const
             });
 }
 
+void ask_about_viewers(ScreenService& screens, const home::Grant& login, const home::GrantId& tv,
+                       home::AccessAction action,
+                       const media::Reply<std::vector<home::Grant>>& reply) {
+  if (tv.is_zero()) {
+    reply(Error{ErrorCode::not_found, "no TV of the household has this id"});
+    return;
+  }
+  manage_as(screens, login.id,
+            {.action = action,
+             .grant_kind = GrantKind::screen,
+             .item = tv,
+             .nonce = home::ChangeId{key_of(draw_secret()).bytes}},
+            reply);
+}
+
 void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,
                           const media::Reply<std::string>& reply) {
   auto proof = home::question_for(GrantKind::screen, token);

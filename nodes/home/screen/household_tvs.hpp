@@ -27,6 +27,10 @@ void list_household_tvs(ScreenService& screens,
 /// Errors: `not_found`, `not_allowed`.
 void remove_household_tv(ScreenService& screens, const home::Grant& login, const home::GrantId& id,
                          const media::Reply<home::Grant>& reply);
+/// See `home::manage_viewers`.
+void ask_about_viewers(ScreenService& screens, const home::Grant& login, const home::GrantId& tv,
+                       home::AccessAction action,
+                       const media::Reply<std::vector<home::Grant>>& reply);
 /// Trades a TV's token for the secret of a screen. Error: `login_needed` if it does not hold.
 void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,
                           const media::Reply<std::string>& reply);

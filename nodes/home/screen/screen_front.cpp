@@ -165,7 +165,9 @@ void answer_page(ScreenService& screens, const std::vector<std::string>& path,
   } else if (route == "POST report") {
     const auto taken = take_report(screen, is_household, request);
     exchange->respond(taken ? gateway::json_response(200, "{}") : http::problem_of(taken.error()));
-  } else if (!is_household || !handle_tv_library(screens, *admitted, path, exchange)) {
+  } else if (is_household) {
+    handle_tv_library(screens, *admitted, path, exchange);
+  } else {
     exchange->respond(http::problem(404, "not_found", "There is nothing at this path."));
   }
 }

@@ -177,6 +177,21 @@ void end(ScreenService& screens, const home::Grant& login, const std::string& ty
   }
 }
 
+void answer_viewer(ScreenService& screens, const home::Grant& login, const std::string& typed,
+                   home::AccessAction action, const http::ExchangePtr& exchange) {
+  const auto answer = [person = login.person,
+                       exchange](const Result<std::vector<home::Grant>>& viewers) {
+    if (!viewers) {
+      exchange->respond(http::problem_of(viewers.error()));
+      return;
+    }
+    const bool is_allowed = std::ranges::count(viewers.value(), person, &home::Grant::person) != 0;
+    exchange->respond(gateway::ok({{"allowed", is_allowed}}));
+  };
+  ask_about_viewers(screens, login, home::GrantId::parse(typed).value_or(home::GrantId{}), action,
+                    answer);
+}
+
 Result<ScreenSettings> change(const SettingsPorts& ports, const http::Request& request) {
   const auto body = gateway::json_body(
       request, {{"shortAddress", MemberType::flag}, {"phonesUseRenderers", MemberType::flag}});
@@ -209,6 +224,14 @@ void add_screen_routes(http::Router& router, ScreenService& screens, const home:
              [&screens, login](const http::ExchangePtr& exchange, const http::PathValues& values) {
                end(screens, login, values.at("id"), exchange);
              });
+  for (const auto& route : {std::pair("GET", home::AccessAction::list),
+                            {"PUT", home::AccessAction::create},
+                            {"DELETE", home::AccessAction::revoke}}) {
+    router.add({route.first, "/api/v1/screens/{id}/viewer"},
+               [&screens, login, route](const auto& exchange, const http::PathValues& values) {
+                 answer_viewer(screens, login, values.at("id"), route.second, exchange);
+               });
+  }
 }
 
 void add_settings_routes(http::Router& router, const SettingsPorts& ports) {

@@ -63,6 +63,7 @@ class ScreenService::Running final : public renderer::ListenerSource,
   /// names anything outside that person's folders.
   [[nodiscard]] bool is_also_for_tv(const home::ChangePersonal& change) const {
     return own_login_.kind == home::GrantKind::screen &&
+           listener().login.kind != home::GrantKind::screen &&
            name_key(listener().login.person) != name_key(own_login_.person) &&
            (change.action != home::PersonalAction::count_play ||
             media::progress_rule(player.queue().current()).resume_from);

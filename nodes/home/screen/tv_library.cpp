@@ -2,13 +2,16 @@
 
 #include "actors/library/entries/music_tags.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/text.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/media_routes.hpp"
 #include "nodes/home/media/grant_source.hpp"
 #include "nodes/home/renderer/play_request.hpp"
+#include "nodes/home/screen/household_tvs.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <variant>
@@ -23,8 +26,9 @@ nlohmann::ordered_json tv_item_json(const home::Item& item, const NodeId& home,
                                     const std::string& pictures_url) {
   const gateway::Capabilities unused{{}};
   auto json = gateway::item_json(item, {unused, "", home, {}, "-"});
-  for (const auto* name : {"mediaUrl", "artUrl", "zipUrl", "transcodeUrl", "hlsUrl", "lyricsUrl",
-                           "subtitles", "thumbnailUrl", "posterUrl", "backdropUrl"}) {
+  for (const auto* name :
+       {"mediaUrl", "artUrl", "zipUrl", "transcodeUrl", "hlsUrl", "lyricsUrl", "subtitles",
+        "thumbnailUrl", "posterUrl", "backdropUrl", "rules", "problem"}) {
     json.erase(name);
   }
   for (const auto& [name, id] : {std::pair("thumbnailUrl", item.context.picture),
@@ -66,13 +70,14 @@ void list_for_tv(media::MediaSource& library, const NodeId& home, const Result<Q
     }
     exchange->respond(gateway::ok(json));
   };
-  library.ask(home, question.value(), answer);
+  auto present = question.value();
+  present.options.with_missing = false;  // What a viewer has imported lies in no folder.
+  library.ask(home, present, answer);
 }
 
-}  // namespace
-
-bool handle_tv_library(ScreenService& screens, const home::Screen& tv,
-                       const std::vector<std::string>& path, const http::ExchangePtr& exchange) {
+/// `tv.login` is the TV's own grant, or that of a viewer.
+void answer_tv(ScreenService& screens, const home::Screen& tv, const std::vector<std::string>& path,
+               const http::ExchangePtr& exchange) {
   const auto& context = screens.context();
   const auto& request = exchange->request();
   const auto route = fmt::format("{} {}{}", request.method, path.at(1), path.size() > 2 ? "/" : "");
@@ -111,9 +116,53 @@ bool handle_tv_library(ScreenService& screens, const home::Screen& tv,
       answer(wish.error());
     }
   } else {
-    return false;
+    exchange->respond(http::problem(404, "not_found", "There is nothing at this path."));
   }
-  return true;
+}
+
+/// The TV's own person comes last, and has no id.
+nlohmann::ordered_json viewers_json(const home::Grant& tv,
+                                    const std::vector<home::Grant>& viewers) {
+  auto listed = nlohmann::ordered_json::array();
+  for (const auto& viewer : viewers) {
+    listed.push_back({{"id", to_text(viewer.id)}, {"name", viewer.person}});
+  }
+  if (std::ranges::count(viewers, tv.person, &home::Grant::person) == 0) {
+    listed.push_back({{"id", ""}, {"name", tv.person}});
+  }
+  return {{"viewers", listed}};
+}
+
+}  // namespace
+
+void handle_tv_library(ScreenService& screens, const home::Screen& tv,
+                       const std::vector<std::string>& path, const http::ExchangePtr& exchange) {
+  const auto query = http::Query::parse(exchange->request().query);
+  const auto chosen = query ? query->find("viewer").value_or("") : "";
+  const bool lists = exchange->request().method == "GET" && path.at(1) == "viewers";
+  if (chosen.empty() && !lists) {
+    answer_tv(screens, tv, path, exchange);
+    return;
+  }
+  const auto answer = [&screens, tv, path, exchange, chosen,
+                       lists](const Result<std::vector<home::Grant>>& viewers) {
+    if (!viewers || lists) {
+      exchange->respond(viewers ? gateway::ok(viewers_json(tv.login, viewers.value()))
+                                : http::problem_of(viewers.error()));
+      return;
+    }
+    const auto viewer = std::ranges::find(viewers.value(), chosen,
+                                          [](const home::Grant& each) { return to_text(each.id); });
+    if (viewer == viewers.value().end() || screens.policy().find(tv.id) == nullptr) {
+      exchange->respond(
+          http::problem_of({ErrorCode::not_allowed, "this person does not watch on this TV"}));
+      return;
+    }
+    auto watched = tv;
+    watched.login = *viewer;
+    answer_tv(screens, watched, path, exchange);
+  };
+  ask_about_viewers(screens, home::local_token(), tv.id, home::AccessAction::list, answer);
 }
 
 }  // namespace hearth::screen

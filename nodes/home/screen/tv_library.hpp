@@ -1,6 +1,6 @@
 #pragma once
-// What only the household's TV may ask. All of it is answered as the TV's own grant, whoever has
-// started what it plays: docs/dev/formats/screens.md.
+// What only the household's TV may ask. All of it is answered as the TV's own grant or as the
+// viewer whom it names, whoever has started what it plays: docs/dev/formats/screens.md.
 
 #include "nodes/common/http/exchange.hpp"
 #include "nodes/home/screen/screen_service.hpp"
@@ -10,10 +10,8 @@
 
 namespace hearth::screen {
 
-/// `path` is what follows /tv/, and begins with the secret by which `tv` was admitted. Returns
-/// false for a request that is not for the library.
-[[nodiscard]] bool handle_tv_library(ScreenService& screens, const home::Screen& tv,
-                                     const std::vector<std::string>& path,
-                                     const http::ExchangePtr& exchange);
+/// `path` is what follows /tv/, and begins with the secret by which `tv` was admitted.
+void handle_tv_library(ScreenService& screens, const home::Screen& tv,
+                       const std::vector<std::string>& path, const http::ExchangePtr& exchange);
 
 }  // namespace hearth::screen

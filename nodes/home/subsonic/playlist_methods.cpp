@@ -137,7 +137,9 @@ void change_playlist(const CallPtr& call, const ChangePersonal& change, const st
 void get_playlists(const CallPtr& call) {
   const auto playlists = std::make_shared<ElementList>(call->list("playlist"));
   const auto add = [call, playlists](const home::Item& playlist) {
-    playlists->add(playlist_of(*call, playlist, playlist.context.child_count));
+    if (playlist.details.tag("media") != "photos") {
+      playlists->add(playlist_of(*call, playlist, playlist.context.child_count));
+    }
   };
   read_list(call, {home::view_id(home::View::playlists)}, {Span{}}, add,
             [call, playlists] { call->succeed("playlists", call->element().list(*playlists)); });

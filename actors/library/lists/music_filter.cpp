@@ -1,0 +1,80 @@
+#include "actors/library/lists/music_filter.hpp"
+
+#include "actors/library/entries/film_files.hpp"
+#include "messages/home/views.hpp"
+
+#include <algorithm>
+
+namespace hearth::home {
+
+namespace {
+
+bool group_has_music(const LibraryItems& items, Slot slot) {
+  const auto& group = items.groups().at(slot);
+  if (group.collection == Collection::album) {
+    return !group.is_audiobook;
+  }
+  return std::ranges::any_of(
+      group.albums, [&items](const auto& album) { return group_has_music(items, album.first); });
+}
+
+bool counts_as_music(const LibraryItems& items, Ref ref) {
+  if (ref.is_group()) {
+    return group_has_music(items, ref.slot());
+  }
+  if (items.is_media(ref)) {
+    const auto& file = items.store().at(ref.slot());
+    return file.kind == ItemKind::audio && !file.is_audiobook;
+  }
+  return !is_photo_album(items, ref);
+}
+
+}  // namespace
+
+bool is_photo_album(const LibraryItems& items, Ref ref) {
+  if (ref.table() != Ref::Table::playlists) {
+    return false;
+  }
+  // Entries outside the caller's scope count too, or the album would be an empty list of music.
+  const auto& store = items.store();
+  bool has_slide = false;
+  for (const auto& id : items.playlist(ref).items) {
+    if (const auto slot = store.find(id); slot != no_slot) {
+      const auto& file = store.at(slot);
+      if (file.kind != ItemKind::image && film_facts(file).role != VideoRole::clip) {
+        return false;
+      }
+      has_slide = true;
+    }
+  }
+  return has_slide;
+}
+
+bool asks_for_music(const ListChoice& choice) {
+  const auto view = static_cast<View>(choice.container.slot());
+  return choice.like == view_id(View::songs) && choice.container.table() == Ref::Table::views &&
+         choice.container != Ref::root() && view != View::mix && view != View::top;
+}
+
+OpenList open_music_list(const LibraryItems& items, const ListChoice& choice) {
+  auto unfiltered = choice;
+  unfiltered.like = {};
+  if (items.id(choice.container) == view_id(View::tracks)) {
+    unfiltered.container = Ref(Ref::Table::views, static_cast<Slot>(View::songs));
+    return open_list(items, unfiltered);
+  }
+  const auto whole = open_list(items, unfiltered);
+  auto list = whole;
+  list.source.contains = {};
+  list.source.prepare = [whole](WorkBudget& budget) { return whole.advance(budget); };
+  list.source.candidates = [&items, whole] {
+    auto refs = whole.members();
+    std::erase_if(refs, [&items](Ref ref) { return !counts_as_music(items, ref); });
+    return refs;
+  };
+  list.name.append(" music");
+  list.cached = items.index().lists().containers.get(list.name);
+  return list;
+}
+
+}  // namespace hearth::home

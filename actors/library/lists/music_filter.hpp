@@ -1,0 +1,17 @@
+#pragma once
+// Tells music from what shares its lists: audiobooks, their authors, videos and photo albums.
+
+#include "actors/library/lists/library_lists.hpp"
+
+namespace hearth::home {
+
+/// Whether `ref` is a person's playlist that has photos or clips, and nothing else.
+[[nodiscard]] bool is_photo_album(const LibraryItems& items, Ref ref);
+
+/// A view that is `like` the view of all songs has only music.
+[[nodiscard]] bool asks_for_music(const ListChoice& choice);
+
+/// The music among the members of the chosen list, in the same order.
+[[nodiscard]] OpenList open_music_list(const LibraryItems& items, const ListChoice& choice);
+
+}  // namespace hearth::home
