@@ -138,7 +138,9 @@ class Journey:
         app.shows("h1", [EPISODES[1]])
         app.plays_from(0, pitch=TONES_HZ["ger"], lines=[FORCED_LINE])
         app.tap("Back")
-        app.shows(".shelf:first-of-type h2", ["Next up"])  # A few seconds are not worth continuing.
+        app.shows(".continue .title", [SERIES])
+        # A few seconds are not worth continuing.
+        app.holds("!document.querySelector('.continue progress')")
         app.go("series")
         app.shows("main .mark", ["2 unwatched"])
         app.tap(SERIES)
@@ -163,7 +165,7 @@ class Journey:
         app.tap("Back")
         app.tap(f"More for {FILM}")
         app.tap("Remove from “Continue playing”", "dialog")
-        app.shows(".shelf:first-of-type h2", ["Next up"])
+        app.shows(".continue .title", [SERIES])
 
     @step("Picture subtitles appear when they are chosen")
     def watch_disc(self):

@@ -16,7 +16,9 @@ EPISODES = 5
 
 def make_library(media):
     for name, colour in (("Films/Anchor (2001)", "red"), (f"Films/{FILM} (2019)", "blue"),
-                         ("Private/Diary (2020)", "lime")):
+                         ("Private/Diary (2020)", "lime"),
+                         ("Films/Tales/Tales S01E01 Otter", "teal"),
+                         ("Films/Tales/Tales S01E02 Heron", "gray")):
         make(media / f"{name}.mp4", [f"color={colour}:s=320x180:r=5:d=300", "sine=r=8000:d=300"],
              "-preset ultrafast -pix_fmt yuv420p")
     episode = make(media / "Films/Blink/Blink S01E01.mp4", ["testsrc=s=160x90:r=5:d=4"],
@@ -27,6 +29,28 @@ def make_library(media):
     for number, letter in enumerate("BCDEFGHIJKLMNOP", 1):
         (media / f"Films/Songs/{letter} minor.mp3").write_bytes(song + bytes(number))
     return media
+
+
+def evening_of_two(home, tv, media):
+    episodes = {"Owner": "Heron", "Kim": "Otter"}
+    with step("The owner and a child each begin an episode on their phones, and allow the TV"):
+        home.hearth("renderer", "stop", "--on", "Den")
+        home.hearth("person", "add", "Kim", "--folder", media / "Films/Tales")
+        for name, flags in (("Owner", ()), ("Kim", ("--person", "Kim"))):
+            tv("allow", name, home.json("login", "invite", *flags)["url"])
+            tv("watchOnPhone", name, episodes[name])
+    for name, episode in episodes.items():
+        with step(f"{name} continues on the TV, within its folders, and then on the phone"):
+            on_tv = tv("watchAs", name)
+            assert episode in tv("shelf", "Continue")[0], on_tv
+            tv("reaches", 60)
+            home.hearth("renderer", "seek", "2:30", "--on", "Den")
+            home.hearth("renderer", "stop", "--on", "Den")
+            on_phone, title, seconds = tv("watchOnPhone", name)
+            assert title == episode and seconds >= 145, (title, seconds)
+            assert "Diary" not in on_tv, on_tv
+            seen = (FILM in on_tv, FILM in on_phone, "Diary" in on_phone)
+            assert seen == (name == "Owner",) * 3, (on_tv, on_phone)
 
 
 def with_household_tv(work):
@@ -72,3 +96,4 @@ def with_household_tv(work):
             assert "still watching" in tv("awaitQuestion")
             assert site.home.json("renderer", "status", "--on", "Den")["index"] == 3
             tv("reaches", 0)
+        evening_of_two(site.home, tv, work / "Media")

@@ -1,6 +1,6 @@
 // What the household's TV does in the screen journey. It has the arrow keys and OK, and no others.
 
-import { serveSteps } from "./chromium.mjs";
+import { serveSteps, signIn } from "./chromium.mjs";
 
 const pressesMax = 20;
 let secret = "";
@@ -46,6 +46,8 @@ async function findFilm(page, title) {
 
 /** Returns the title of what plays. */
 async function watch(page) {
+  await page.keyboard.press("Enter");
+  await page.locator(".pill.focused", { hasText: "Play" }).waitFor();
   await page.keyboard.press("Enter");
   await page.waitForFunction(() => {
     const media = document.querySelector("video");
@@ -98,8 +100,55 @@ async function search(page, letters, title) {
   await page.keyboard.press("Enter");
 }
 
+const phones = {};
+
+/** Somebody signs in their own phone, and lets the TV use their history. */
+async function allow(page, name, invitation) {
+  const options = { hasTouch: true, viewport: { width: 412, height: 915 } };
+  const phone = (phones[name] = await page.context().browser().newPage(options));
+  await signIn(phone, invitation);
+  await phone.goto(new URL("/#/settings/screens", invitation).href);
+  const allowed = phone.waitForResponse((answer) => answer.request().method() === "PUT");
+  await phone.getByLabel("Watch as myself on Den").check();
+  await allowed;
+}
+
+/** The TV is turned on, and asks. Returns all that its start page then says. */
+async function watchAs(page, name) {
+  await page.reload();
+  await page.getByText("Who is watching?").waitFor();
+  await pressUntil(page, "ArrowRight", name);
+  await page.keyboard.press("Enter");
+  await page.locator(".page .chosen", { hasText: name }).waitFor();
+  return page.locator("#library").innerText();
+}
+
+/** Plays what a search finds, or else continues. Returns the start screen, title and first second. */
+async function watchOnPhone(_, name, words) {
+  const phone = phones[name];
+  await phone.goto(new URL(words ? `/#/search?q=${words}` : "/#/", phone.url()).href);
+  await phone.reload();
+  const link = phone.locator('main a[href^="#/item"], main a[href^="#/watch"]').first();
+  await link.waitFor();
+  const shown = await phone.getByRole("main").innerText();
+  await link.tap();
+  if (words) await phone.getByRole("link", { name: "Play", exact: true }).tap();
+  await phone.locator("video").waitFor();
+  await passes(phone, 0.5);
+  const title = await phone.locator("h1").textContent();
+  const seconds = await phone.locator("video").evaluate((video) => (video.currentTime += 60) - 60);
+  await passes(phone, seconds + 60.5);
+  const saved = phone.waitForResponse(/\/position/);
+  await phone.goBack();
+  await saved;
+  return [shown, title, seconds];
+}
+
 await serveSteps(
   {
+    allow,
+    watchAs,
+    watchOnPhone,
     showCode,
     seesLibrary,
     findFilm,

@@ -25,7 +25,7 @@ export async function addFolder(page, ...names) {
 
 /** Returns the URL in the person's QR code. */
 export async function addPerson(page, name) {
-  await openSettings(page, "Persons");
+  await openSettings(page, "People");
   await button(page, "Add a person").click();
   await page.getByLabel("Name", { exact: true }).fill(name);
   await button(page.getByRole("dialog"), "Add").click();

@@ -62,6 +62,8 @@ def make_library(work):
     frame = make(work / "frame.mp4", ["color=lime:s=96x64:r=1:d=1"],
                  "-c:v libx265 -x265-params log-level=none:info=0:pools=none -tag:v hvc1")
     (media / f"{PHOTO}.heic").write_bytes(heic_from(frame.read_bytes(), tiff({274: 6})))
+    for number in range(1, 8):
+        make(media / f"Trip/Trip {number}.jpg", [f"gradients=seed={number}"], "-frames 1")
     return media
 
 
@@ -134,6 +136,13 @@ class Journey:
             assert friend("statusOf", source) in (401, 403, 404, 410)
             assert friend("openLink", link, "This link does not work") in (404, 410)
 
+    @step("Five photos are shared as an album, whose guest gets no others")
+    def share_photos(self, phone):
+        five = [f"Trip {number}" for number in (1, 2, 4, 5, 7)]
+        link = phone("sharePhotos", five)
+        with self.chromium("aunt", "stranger") as aunt:
+            assert sorted(aunt("photosOfLink", link)) == five
+
     @step("Firefox signs in, plays a track, and seeks in it and in the film")
     def use_firefox(self):
         def plays_beyond(selector, seconds):
@@ -196,6 +205,7 @@ def main(work):
                 journey.kill_super_peer(phone)
                 journey.watch(phone)
                 journey.share(phone)
+                journey.share_photos(phone)
             journey.use_firefox()
         journey.search_captures(at_edge)
     print(f"The journey took {time.monotonic() - began:.0f} s.")

@@ -101,6 +101,24 @@ async function viewPhoto(page, title) {
 async function shareAlbum(page, title) {
   await openAlbum(page, title);
   await button(page, `More for ${title}`).tap();
+  return createLink(page);
+}
+
+async function sharePhotos(page, titles) {
+  await page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: "Photos" }).tap();
+  await button(page, "Select").tap();
+  for (const name of titles) await page.getByRole("checkbox", { name }).tap();
+  return createLink(page);
+}
+
+/** Returns their titles, once the first has been drawn. */
+async function photosOfLink(page, link) {
+  await page.goto(link);
+  await page.locator(".tile img").first().evaluate((image) => image.decode());
+  return page.locator(".tile").evaluateAll((all) => all.map((tile) => tile.ariaLabel));
+}
+
+async function createLink(page) {
   await button(page, "Share a link").tap();
   await button(page, "Create link").tap();
   const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
@@ -148,6 +166,8 @@ await serveSteps({
   seekInFilm,
   viewPhoto,
   shareAlbum,
+  sharePhotos,
+  photosOfLink,
   revokeLink,
   openLink,
   statusOf: (page, url) =>

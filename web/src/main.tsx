@@ -46,6 +46,7 @@ import "./styles/layout.css";
 import "./styles/library.css";
 import "./styles/row_editor.css";
 import "./styles/music.css";
+import "./styles/continue.css";
 import "./styles/player.css";
 import "./styles/films.css";
 import "./styles/large_text.css";
@@ -120,6 +121,8 @@ const loadOfflineParts = () =>
   Promise.all([
     import("./pages/kept"),
     import("./pages/film"),
+    import("./pages/book"),
+    import("./pages/search"),
     import("./pages/watch"),
     import("./items/keep_dialog"),
     import("./items/dialogs"),

@@ -17,7 +17,6 @@ import { ItemScreen } from "./pages/item";
 import { HomeChooser, MusicScreen, PlaceScreen, StartScreen } from "./pages/lists";
 import { SongsScreen } from "./pages/music";
 import { places } from "./pages/places";
-import { FoundScreen, SearchScreen } from "./pages/search";
 import { route } from "./state/router";
 import { can, connectionError, home, homeId, homes } from "./state/session";
 import { keeps, usesRoom, wasEvicted } from "./store/keeps";
@@ -29,6 +28,9 @@ import { plural, rich, t, tAs } from "./words/words";
 const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
 
 const PhotosScreen = lazy(async () => (await import("./pages/photos")).PhotosScreen);
+
+const SearchScreen = lazy(async () => (await import("./pages/search")).SearchScreen);
+const FoundScreen = lazy(async () => (await import("./pages/search")).FoundScreen);
 
 const KeptScreen = lazy(async () => (await import("./pages/kept")).KeptScreen);
 
@@ -62,7 +64,7 @@ function Screen() {
   if (name === "" || name === "signin") return <StartScreen />;
   if (name === "music" || name === "library") return <MusicScreen />;
   if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
-  if (name === "photos") return <PhotosScreen />;
+  if (name === "photos") return <PhotosScreen part={id} />;
   if (id && (name === "top" || name === "similar"))
     return <SongsScreen home={homeId.value} id={id} isTop={name === "top"} />;
   if (place) return <PlaceScreen place={place} />;

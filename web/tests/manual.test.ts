@@ -105,7 +105,7 @@ test("a friend plays a link without an account", async () => {
 });
 
 test("a child sees only the allowed folder", async () => {
-  await follow(pc, "Settings", "Persons");
+  await follow(pc, "Settings", "People");
   await button(pc, "Add a person").click();
   await dialog.getByLabel("Name").fill("Ben");
   await dialog.getByRole("checkbox", { name: "Children" }).check();

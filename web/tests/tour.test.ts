@@ -108,8 +108,13 @@ const screen = `renderers/${encodeURIComponent(screenId)}`;
 /** Has this device play something that no menu will, so that any change of the queue shows. */
 async function playBackground(tour: Tour): Promise<void> {
   await tour.call("useOutput", "here");
-  const { buttons } = await tour.call("visit", pageOf(background));
-  await tour.press(buttons.find((label) => /^\W*Play\b/.test(label)) ?? "");
+  await tour.call("visit", pageOf(background));
+  for (const wanted of [/^\W*Pause\b/, /^\W*(Play|Continue)\b/]) {
+    const [primary = ""] = (await tour.call("look")).primaries;
+    if (wanted.test(primary)) await tour.press(primary);
+  }
+  // The queue then counts as edited, so a notice tells when it has been replaced.
+  await tour.page.evaluate(() => localStorage.removeItem("started-queue"));
 }
 
 /** The queue, or only the title of the film or photo that this device shows, as it has no queue. */

@@ -5,7 +5,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
-import { button, inspect, open, plays, says, site, until } from "./browser";
+import { button, inspect, open, plays, says, screenshot, site, until } from "./browser";
 
 const program = process.env.HEARTH_PROGRAM ?? "";
 const work = dirname(site.data);
@@ -113,6 +113,11 @@ test("after the home and the TV have restarted, the arrow keys find a film", asy
   await shows(".page h2", "New films");
   await find("Films", "Ferry");
   await press("OK");
+  await shows(".page p", "Cast: Ada Lind");
+  await shows(".page p", "the last crossing");
+  await shows(".hero .facts", "PG");
+  await screenshot(tv, "tv-film");
+  await press("OK");
   await plays(tv, 0.1, "#media");
 });
 
@@ -170,6 +175,53 @@ test("a film that was stopped can be continued", async () => {
   await press("OK");
   await plays(tv, 0.1, "#media").then(({ time }) => assert.ok(time > 29, `it is at ${time} s`));
   await stop();
+});
+
+test("the focus follows a film that moves to the front", async () => {
+  hearth("play", "Anchor", "--on", "Den");
+  hearth("renderer", "seek", "0:40", "--on", "Den");
+  await plays(tv, 39, "#media");
+  await stop();
+  await shows(".page .rows > :first-child .wide:first-child", "Anchor");
+  await shows(".focused", "Ferry");
+});
+
+test("films are narrowed to a genre, and sorted", async () => {
+  const lists = (titles: string) =>
+    until(
+      titles,
+      async () => (await tv.locator(".poster .name").allInnerTexts()).join() === titles,
+    );
+  await find("Films", "Anchor");
+  await press("Up");
+  await pressUntil("Right", "By title");
+  await press("OK");
+  await shows(".page .pill", "By year");
+  await press("Right", "OK");
+  await lists("Ferry,Anchor");
+  await screenshot(tv, "tv-filters");
+  await press("Left", "OK");
+  await shows(".page .pill", "Drama");
+  await press("Right", "OK");
+  await lists("Ferry");
+});
+
+test("a search finds a folder", async () => {
+  await find("Search", "A");
+  for (const letter of "TRIP") await button(tv, letter).dispatchEvent("click");
+  await shows('.rows > :has(h2:text-is("Folders"))', "Trip");
+});
+
+test("an idle TV dims, and a key wakes it", async () => {
+  const hasOpacity = (wanted: string) =>
+    tv.waitForFunction((value) => getComputedStyle(document.body).opacity === value, wanted);
+  await tv.evaluate(() => {
+    const now = Date.now.bind(Date);
+    Date.now = () => now() + 6 * 60_000;
+  });
+  await hasOpacity("0.25");
+  await press("Up");
+  await hasOpacity("1");
 });
 
 test("a series offers its next episode", async () => {
@@ -247,6 +299,27 @@ test("photos and clips are one slide show", async () => {
   await tv.locator(`#photo[src]:visible:not([alt="${first}"])`).waitFor();
   assert.equal(status().length, 3);
   await stop();
+});
+
+test("it asks who is watching once two people have allowed that", async () => {
+  for (const person of [[], ["--person", "Kim"]]) {
+    if (person[1]) hearth("person", "add", person[1], "--folder", "Open/Shore");
+    const phone = await open(hearth<{ url: string }>("login", "invite", ...person).url);
+    await button(phone, "Sign in").click();
+    await phone.getByRole("navigation", { name: "Main" }).waitFor();
+    await phone.goto(`${address}/#/settings/screens`);
+    const allowed = phone.waitForResponse((one) => one.request().method() === "PUT");
+    await phone.getByLabel("Watch as myself on Den").check();
+    await allowed;
+    await phone.close();
+    await tv.reload();
+    await (person[1] ? shows(".hero h1", "Who is watching?") : shows(".page .chosen", "Owner"));
+    assert.doesNotMatch(await tv.innerText("#library"), /Diary/);
+    await screenshot(tv, `tv-viewers-${person.length}`);
+  }
+  await press("Right", "OK");
+  await shows(".focused", "Shore");
+  assert.doesNotMatch(await tv.innerText("#library"), /Ferry/);
 });
 
 test("in Arabic, the rows and the arrow keys are mirrored", async () => {

@@ -30,6 +30,7 @@ test("each plural rule tells apart the numbers that Unicode's does, and has all 
     const tannin = new Tannin({ all: { "": { plural_forms: headers["Plural-Forms"] } } });
     const numbers = Array.from({ length: 1200 }, (_, n) => n);
     const forms = numbers.map((n) => tannin.getPluralForm("all", n));
+    assert.deepEqual(forms.slice(200), forms.slice(100, -100), `${language} repeats every 100`);
     const unicode = new Intl.PluralRules(language);
     const pairs = numbers.map((n) => `${forms[n]} ${unicode.select(n)}`);
     const { size } = new Set(forms);

@@ -1,7 +1,7 @@
 // A Vite plugin that adds licences.txt, with the licence of every package in the bundle.
 
 import { readdirSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import type { Plugin } from "vite";
 
 function licenceOf(folder: string): string {
@@ -17,8 +17,6 @@ export function licences(): Plugin {
     generateBundle() {
       const packageFolder = /^\/.*\/node_modules\/(@[^/]+\/)?[^/]+/;
       const folders = [...this.getModuleIds()].flatMap((id) => packageFolder.exec(id)?.[0] ?? []);
-      // tools/words.ts bundles this one, whose parts under @tannin have the same licence.
-      folders.push(resolve("node_modules/tannin"));
       const source = [...new Set(folders)].sort().map(licenceOf).join("\n");
       this.emitFile({ type: "asset", fileName: "licences.txt", source });
     },

@@ -1,7 +1,7 @@
 // A Vite plugin that builds src/tv into classic scripts for the browsers of TVs from 2018.
 // esbuild rewrites newer syntax or fails, and tests/old_browsers.test.ts checks the APIs.
 
-import { buildSync } from "esbuild";
+import { buildSync, transformSync } from "esbuild";
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
@@ -9,8 +9,8 @@ export const oldestChromium = 56;
 
 /** Every screen loads the first part, and the household's TV both. */
 const parts = [
-  { entry: "main", script: "tv.js", others: ["tv.html", "tv.css", "icon.svg"], bytesMax: 30_000 },
-  { entry: "browse", script: "tv-library.js", others: ["tv-library.css"], bytesMax: 30_000 },
+  { entry: "main", script: "tv.js", others: ["tv.html", "icon.svg"], bytesMax: 30_000 },
+  { entry: "browse", script: "tv-library.js", others: [], bytesMax: 30_000 },
 ];
 /** Both parts, with the largest catalogue and the script that loads it. */
 const allBytesMax = 60_000;
@@ -43,7 +43,14 @@ export function tvPage(): Plugin {
       for (const [at, { script, others, bytesMax }] of parts.entries()) {
         const source = sources[at] ?? "";
         const files = others.map((name) => readFileSync(`public/${name}`, "utf8"));
-        const bytes = Buffer.byteLength(source + files.join(""));
+        const sheet = script.replace(".js", ".css");
+        const { code: style } = transformSync(readFileSync(`src/styles/${sheet}`), {
+          loader: "css",
+          target: `chrome${oldestChromium}`,
+          minify: true,
+        });
+        this.emitFile({ type: "asset", fileName: sheet, source: style });
+        const bytes = Buffer.byteLength(source + style + files.join(""));
         if (bytes > bytesMax) this.error(`${script} loads ${bytes} bytes of at most ${bytesMax}`);
         this.emitFile({ type: "asset", fileName: script, source });
         all += bytes;

@@ -4,6 +4,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import PO from "pofile";
+import Tannin from "tannin";
 import type { Plugin } from "vite";
 import { languages } from "../src/words/languages";
 import { classicScript, tvSources } from "./tv";
@@ -35,9 +36,12 @@ function catalogueScript(language: string, isWanted: (entry: Entry) => boolean):
       keyOf(entry),
       isPseudo ? [] : entry.msgstr.map(isRightToLeft ? marked : String),
     ]);
-  const header = ["", { plural_forms: headers["Plural-Forms"] }];
+  // The rule is worked out here, because its interpreter would cost a TV 2 kB.
+  const tannin = new Tannin({ all: { "": { plural_forms: headers["Plural-Forms"] } } });
+  const forms = Array.from({ length: 200 }, (_, n) => tannin.getPluralForm("all", n));
   return classicScript("src/words/catalogue.ts", {
-    MESSAGES: JSON.stringify(Object.fromEntries([header, ...entries])),
+    MESSAGES: JSON.stringify(Object.fromEntries(entries)),
+    PLURAL_FORMS: JSON.stringify(forms.join("")),
     IS_RIGHT_TO_LEFT: `${isRightToLeft}`,
     IS_PSEUDO: `${isPseudo}`,
   });

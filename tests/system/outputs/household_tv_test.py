@@ -134,6 +134,74 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         self.assertEqual(self.lan.status(page.path + "play", {}, "POST", {"item": diary}), 404)
         self.assertEqual(self.lan.status(self.play(page, "Ferry")), 200)
 
+    def allow(self, page, login, name=""):
+        """Returns the query by which the TV watches as the holder of `login`."""
+        self.public.json(f"/api/v1/screens/{page.id}/viewer", login, "PUT")
+        viewers = self.lan.json(page.path + "viewers")["viewers"]
+        return "viewer=" + next(each["id"] for each in viewers if each["name"] == name)
+
+    def titles(self, page, query):
+        return [each["title"] for each in self.lan.json(f"{page.path}items?{query}")["items"]]
+
+    def test_a_viewer_gets_their_own_history_within_both_sets_of_folders(self):
+        page, diary = self.add_tv(), self.item("Diary")
+        self.home.run("person", "add", "Vera", "--folder", "Open/Films", "--folder", "Private")
+        vera = self.sign_in("--person", "Vera")
+        for item in (diary, self.item("Anchor")):
+            self.public.json(f"/api/v1/homes/{self.home_id}/items/{item}/position", vera, "PUT",
+                             {"positionMs": 40_000})
+        as_vera, as_owner = self.allow(page, vera, "Vera"), self.allow(page, self.sign_in())
+        self.assertEqual(self.titles(page, f"view=resume&{as_vera}"), ["Anchor"])
+        self.assertEqual(self.titles(page, "view=resume"), [])
+        self.assertEqual(self.titles(page, f"view=series&{as_vera}"), [])
+        self.assertEqual(self.titles(page, f"view=series&{as_owner}"), ["Shore"])
+        for viewer in (as_vera, as_owner):
+            self.assertEqual(self.lan.json(f"{page.path}search?q=diary&{viewer}")["items"], [])
+            for path in (f"items/{diary}", f"pictures/{diary}"):
+                self.assertEqual(self.lan.status(f"{page.path}{path}?{viewer}"), 404, path)
+            self.assertEqual(
+                self.lan.status(f"{page.path}play?{viewer}", {}, "POST", {"item": diary}), 404)
+        begun = self.public.json(f"/api/v1/homes/{self.home_id}/views/resume", vera)["items"]
+        self.assertEqual([film["title"] for film in begun], ["Anchor", "Diary"])
+
+    def test_a_viewer_without_a_common_folder_sees_nothing(self):
+        page = self.add_tv()
+        self.home.run("person", "add", "Walt", "--folder", "Private")
+        as_walt = self.allow(page, self.sign_in("--person", "Walt"), "Walt")
+        for query in (as_walt, f"view=films&{as_walt}"):
+            self.assertEqual(self.titles(page, query), [])
+        self.home.run("person", "remove", "Walt")
+        self.assertEqual(self.lan.status(f"{page.path}items?{as_walt}"), 403)
+
+    def test_consent_is_for_one_tv_and_lasts_until_it_is_withdrawn(self):
+        with self.add_tv() as first:
+            owner = self.sign_in()
+            viewer = self.allow(first, owner)
+        self.restart()
+        page = self.enterContext(Page(self.lan, first.token))
+        page.start()
+        wait_for("its orders", lambda: page.orders)
+        other = self.enterContext(Page(self.lan))
+        self.home.run("screen", "approve", other.code, "--name", "Other", "--household",
+                      "--person", "Other", "--folder", self.work / "Media/Private")
+        self.assertEqual(self.lan.status(f"{other.path}items?{viewer}"), 403)
+        self.home.run("screen", "end", "Other")
+        self.assertNotIn(viewer[7:], json.dumps(self.home.run("screen", "ls")))
+        self.lan.json(f"{page.path}play?{viewer}", {}, "POST", {"item": self.item("Ferry")})
+        url = page.orders["track"]["url"]
+        self.assertEqual(self.lan.status(url), 200)
+        self.public.json(f"/api/v1/screens/{first.id}/viewer", owner, "DELETE")
+        self.assertEqual(self.lan.status(f"{page.path}items?{viewer}"), 403)
+        self.assertIn(self.lan.status(url), (401, 403))
+
+    def test_a_film_leaves_the_saved_queue_alone(self):
+        page = self.add_tv()
+        self.play(page, "Dawn")
+        wait_for("the saved queue", lambda: self.titles(page, "view=queue"))
+        self.play(page, "Ferry")
+        self.home.run("renderer", "stop", "--on", page.id)
+        self.assertEqual(self.titles(page, "view=queue"), ["Dawn"])
+
     def test_its_token_is_no_login(self):
         token = self.add_tv().token
         for path in ("/api/v1/homes", "/api/v1/screens"):
@@ -321,6 +389,9 @@ class TvPageTest(unittest.TestCase):
         for number, letter in enumerate("BCEFGHIKLMNÖ", 1):
             (media / f"Open/Short/{letter} minor.mp3").write_bytes(short + bytes(number))
         (media / "Open/Supper.m3u").write_text("Nights/1.flac\n")
+        (media / "Open/Films/Ferry (2019).nfo").write_text(
+            "<movie><title>Ferry</title><genre>Drama</genre><mpaa>PG</mpaa><plot>A night on the "
+            "last crossing.</plot><actor><name>Ada Lind</name></actor></movie>")
         run_steps("tv", media=media, data=work / "data")
 
 

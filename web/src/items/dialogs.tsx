@@ -1,12 +1,19 @@
 // The dialogs behind an item's menu. They are fetched when one is first opened.
 
-import { mdiDownload, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
+import { mdiDownload, mdiImage, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
 import { Fragment } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { get, send, urlOf } from "../requests/client";
-import { childrenOf, fetchAll, fetchFiles, fetchItem, homePath } from "../requests/library";
+import {
+  childrenOf,
+  fetchAll,
+  fetchFiles,
+  fetchItem,
+  fetchPhotoAlbums,
+  homePath,
+} from "../requests/library";
 import type { Item, Link, PlaylistExport } from "../api/types";
-import { bytes, length, listed, takenAt, when } from "../text/format";
+import { bytes, dayOf, length, listed, takenAt, when } from "../text/format";
 import { creditsOf } from "../text/music";
 import { reachOf } from "../text/reach";
 import { saveText, saveUrl } from "../browser/save";
@@ -23,23 +30,44 @@ import { mayAskHome } from "../library/contents";
 import { ownPlaylist } from "../library/playlist_edits";
 import { plural, t } from "../words/words";
 
-function Playlists({ home, items, close }: { home: string; items: string[]; close: () => void }) {
-  const playlists = useLoad(() => fetchAll({ home, view: "playlists" }));
+interface PlaylistsProps {
+  home: string;
+  items: string[];
+  isAlbum: boolean;
+  close: () => void;
+}
+
+function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
+  const playlists = useLoad(() =>
+    isAlbum ? fetchPhotoAlbums(home) : fetchAll({ home, view: "playlists" }),
+  );
   const add = async (name: string, id?: string) => {
     await changePlaylist(home, "POST", id ? `${id}/items` : "", id ? { items } : { name, items });
     close();
     tell(t("Added to “{name}”.", { name }));
   };
   return (
-    <Dialog title={t("Add to playlist")}>
-      <Form submit={t("Create playlist")} onSubmit={(read) => add(read("name"))}>
-        <Field label={t("Name of a new playlist")} name="name" required maxLength={256} />
+    <Dialog title={isAlbum ? t("Add to album") : t("Add to playlist")}>
+      <Form
+        submit={isAlbum ? t("Create album") : t("Create playlist")}
+        onSubmit={(read) => add(read("name"))}
+      >
+        <Field
+          label={isAlbum ? t("Name of a new album") : t("Name of a new playlist")}
+          name="name"
+          required
+          maxLength={256}
+        />
       </Form>
       <Loaded of={playlists}>
         {(all) => (
           <div class="menu">
             {all.filter(ownPlaylist).map(({ id, title }) => (
-              <Button key={id} icon={mdiPlaylistMusic} onClick={() => add(title, id)}>
+              <Button
+                key={id}
+                icon={isAlbum ? mdiImage : mdiPlaylistMusic}
+                onClick={() => add(title, id)}
+              >
                 {title}
               </Button>
             ))}
@@ -52,7 +80,10 @@ function Playlists({ home, items, close }: { home: string; items: string[]; clos
 
 export function addToPlaylist(first: Item, others: Item[] = []): void {
   const items = [first, ...others].filter(({ home }) => home === first.home).map(({ id }) => id);
-  void openDialog((close) => <Playlists home={first.home} items={items} close={close} />);
+  const isAlbum = [first, ...others].every(({ kind, role }) => kind === "image" || role === "clip");
+  void openDialog((close) => (
+    <Playlists isAlbum={isAlbum} home={first.home} items={items} close={close} />
+  ));
 }
 
 export function LinkDetails({ link }: { link: Link }) {
@@ -84,10 +115,20 @@ export const lifetimes: [string, string][] = [
   ["", t("Never")],
 ];
 
-function NewLink({ item }: { item: Item }) {
+/** Photos become an album when their link is created. */
+function NewLink({ item, photos }: { item: Item; photos?: Item[] }) {
+  const album = useRef<Item>();
   const [link, setLink] = useState<Link>();
   const create = async (days: string) => {
-    const body = { item: item.id, expiresInS: days ? Number(days) * 86_400 : undefined };
+    if (photos)
+      album.current ??= await send<Item>("POST", `${homePath(item.home)}/playlists`, {
+        name: item.title,
+        items: photos.map(({ id }) => id),
+      });
+    const body = {
+      item: (album.current ?? item).id,
+      expiresInS: days ? Number(days) * 86_400 : undefined,
+    };
     setLink(await send<Link>("POST", `${homePath(item.home)}/links`, body));
   };
   return (
@@ -97,6 +138,9 @@ function NewLink({ item }: { item: Item }) {
           title: item.title,
         })}
       </p>
+      {photos && (
+        <p class="about">{t("The selected photos are kept as an album, under Photos › Albums.")}</p>
+      )}
       {link ? (
         <LinkDetails link={link} />
       ) : (
@@ -110,6 +154,25 @@ function NewLink({ item }: { item: Item }) {
 
 export function shareLink(item: Item): void {
   void openDialog(() => <NewLink item={item} />);
+}
+
+/** Names photos by their first and last day. */
+function nameOfPhotos(photos: Item[]): string {
+  const days = photos.map(dayOf).filter(Boolean);
+  return [...new Set([days[0], days.pop()])].join(" – ") || t("Photos");
+}
+
+const byTime = (photos: Item[]) =>
+  [...photos].sort((one, other) => (one.takenAt ?? "").localeCompare(other.takenAt ?? ""));
+
+export function sharePhotos(chosen: Item[]): void {
+  const photos = byTime(chosen);
+  const [first, second] = photos;
+  if (!first) return;
+  if (!second) return shareLink(first);
+  void openDialog(() => (
+    <NewLink item={{ ...first, title: nameOfPhotos(photos) }} photos={photos} />
+  ));
 }
 
 const tagNames: Record<string, string> = {
@@ -241,18 +304,18 @@ export function showShotFiles(item: Item): void {
   void openDialog(() => <ShotFiles item={item} />);
 }
 
-function Downloads({ item }: { item: Item }) {
-  const files = useLoad(() =>
-    item.parts
-      ? Promise.all(item.parts.map(({ id }) => fetchItem(item.home, id)))
-      : fetchFiles(childrenOf(item), downloadsMax, () => true),
-  );
-  const zipUrl = urlOf(item, "zip");
+interface DownloadsProps {
+  title: string;
+  load: () => Promise<Item[]>;
+  archive?: string;
+}
 
+function Downloads({ title, load, archive }: DownloadsProps) {
+  const files = useLoad(load);
   const sizeOf = (all: Item[]) => bytes(all.reduce((sum, { size }) => sum + (size ?? 0), 0));
   const action = (all: Item[]) => {
     const [n, size] = [all.length, sizeOf(all)];
-    if (!zipUrl)
+    if (!archive)
       return plural(n, "Download {n} file ({size})", "Download {n} files ({size})", { size });
     return n === downloadsMax
       ? t("Download all files as ZIP")
@@ -261,7 +324,7 @@ function Downloads({ item }: { item: Item }) {
         });
   };
   return (
-    <Dialog title={t("Download “{title}”", { title: item.title })}>
+    <Dialog title={t("Download “{title}”", { title })}>
       <Loaded of={files}>
         {(all) => (
           <>
@@ -272,7 +335,7 @@ function Downloads({ item }: { item: Item }) {
               icon={mdiDownload}
               class="primary"
               disabled={!all.length}
-              onClick={() => (zipUrl ? saveUrl(`${item.title}.zip`, zipUrl) : saveFiles(all))}
+              onClick={() => (archive ? saveUrl(`${title}.zip`, archive) : saveFiles(all))}
             >
               {action(all)}
             </Button>
@@ -285,8 +348,21 @@ function Downloads({ item }: { item: Item }) {
 }
 
 export function download(item: Item): void {
-  if (item.kind === "container" || item.parts) void openDialog(() => <Downloads item={item} />);
+  const load = () =>
+    item.parts
+      ? Promise.all(item.parts.map(({ id }) => fetchItem(item.home, id)))
+      : fetchFiles(childrenOf(item), downloadsMax, () => true);
+  if (item.kind === "container" || item.parts)
+    void openDialog(() => (
+      <Downloads title={item.title} load={load} archive={urlOf(item, "zip")} />
+    ));
   else saveFile(item);
+}
+
+export function downloadPhotos(photos: Item[]): void {
+  void openDialog(() => (
+    <Downloads title={nameOfPhotos(byTime(photos))} load={() => Promise.resolve(photos)} />
+  ));
 }
 
 export async function exportM3u({ home, id }: Item): Promise<void> {

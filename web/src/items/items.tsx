@@ -28,12 +28,13 @@ import { Cover, isFeature } from "./cover";
 import { MoreButton } from "./menu";
 import type { PagedList, Sequence } from "../library/paged_list";
 import { ownPlaylist } from "../library/playlist_edits";
+import { PhotoEditor } from "./photo_editor";
 import { RatingMark } from "./rating";
 import { TrackEditor } from "./track_editor";
 import { lastSeenIn, openViewer } from "./open_viewer";
 import { t } from "../words/words";
 
-interface ItemProps {
+export interface ItemProps {
   item: Item;
   list: PagedList;
   index: number;
@@ -44,7 +45,7 @@ interface ItemProps {
 const isToContinue = ({ listing }: PagedList) => ["resume", "next-up"].includes(listing.view ?? "");
 
 /** Containers and films have screens of their own. Tracks play, and photos open in the viewer. */
-function Opener({
+export function Opener({
   item,
   list,
   index,
@@ -135,7 +136,19 @@ export function Card(props: ItemProps) {
   );
 }
 
-export function Tile({ item, list, index }: { item: Item; list: Sequence; index: number }) {
+interface TileProps {
+  item: Item;
+  list: Sequence;
+  index: number;
+}
+
+export const Tile = (props: TileProps) => (
+  <EditableRow index={props.index}>
+    <TileOpener {...props} />
+  </EditableRow>
+);
+
+function TileOpener({ item, list, index }: TileProps) {
   const cover = <Cover item={item} size={320} />;
   const label = item.kind === "image" ? item.title : `${item.title}, ${about(item)}`;
   if (item.kind === "container" || isFeature(item)) {
@@ -209,6 +222,10 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
         <TrackEditor key={JSON.stringify(list.listing)} list={list} within={within}>
           {cells}
         </TrackEditor>
+      ) : layout === "tiles" && cells ? (
+        <PhotoEditor key={JSON.stringify(list.listing)} list={list} within={within}>
+          {cells}
+        </PhotoEditor>
       ) : (
         cells
       )}
@@ -216,7 +233,7 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
   );
 }
 
-function SectionHead({ title, more }: { title: string; more?: string }) {
+export function SectionHead({ title, more }: { title: string; more?: string }) {
   return (
     <div class="shelf-head">
       <h2 dir="auto">{title}</h2>

@@ -43,11 +43,9 @@ import { Button } from "../ui/controls";
 import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
 import {
   changePlaylist,
-  forgetPosition,
   isFavourite,
   isWatched,
   setHidden,
-  setWatched,
   toggleFavourite,
 } from "../library/changes";
 import {
@@ -68,7 +66,11 @@ export function notFetched(): never {
 }
 
 export const dialogs = () => import("./dialogs").catch(notFetched);
+const progress = () => import("../library/progress").catch(notFetched);
 export const keeping = () => import("./keep_dialog").catch(notFetched);
+
+export const mayShare = (home: string): boolean =>
+  can("links") && mayAskHome() && !homes.value?.some(({ id, owner }) => id === home && owner);
 
 /** Where an item stands in one of the account's own playlists. */
 export interface Place {
@@ -94,7 +96,9 @@ function playlistChoices(playlist: Item): Choice[] {
     if (
       !(await confirm(
         t("Delete “{title}”?", { title }),
-        t("Its tracks stay in the library."),
+        playlist.photoAlbum
+          ? t("Its photos stay in the library.")
+          : t("Its tracks stay in the library."),
         t("Delete"),
       ))
     )
@@ -107,7 +111,13 @@ function playlistChoices(playlist: Item): Choice[] {
     {
       text: t("Rename"),
       icon: mdiPencilOutline,
-      run: () => askName(t("Rename the playlist"), t("Rename"), title, rename),
+      run: () =>
+        askName(
+          playlist.photoAlbum ? t("Rename") : t("Rename the playlist"),
+          t("Rename"),
+          title,
+          rename,
+        ),
     },
     {
       text: t("Edit"),
@@ -116,6 +126,13 @@ function playlistChoices(playlist: Item): Choice[] {
     },
     { text: t("Delete"), icon: mdiDeleteOutline, run: remove },
   ];
+}
+
+function collectChoice(item: Item, hasMusic: boolean): Choice | false {
+  const isPhoto = item.kind === "image" || item.role === "clip";
+  const text = isPhoto ? t("Add to album") : t("Add to playlist");
+  const run = async () => (await dialogs()).addToPlaylist(item);
+  return (hasMusic || isPhoto) && mayAskHome() && { text, icon: mdiPlaylistPlus, run };
 }
 
 function mixChoices(item: Item, hasMusic: boolean): Choice[] {
@@ -151,12 +168,12 @@ function progressChoices(item: Item): (Choice | false)[] {
   if (linkSecret) return [];
   const canWatch = isFeature(item) || item.kind === "video";
   const isPartlyWatched = !!item.playCount || (item.unwatchedCount ?? 0) < (item.episodeCount ?? 0);
-  const mark = (wanted: boolean) => () => setWatched(item, wanted);
+  const mark = (wanted: boolean) => async () => (await progress()).setWatched(item, wanted);
   return [
     !!item.positionMs && {
       text: t("Remove from “Continue playing”"),
       icon: mdiCloseCircleOutline,
-      run: () => forgetPosition(item),
+      run: async () => (await progress()).forgetPosition(item),
     },
     canWatch &&
       (!isWatched(item) || !!item.positionMs) && {
@@ -175,7 +192,7 @@ function keepChoice(item: Item, hasFiles: boolean, hasMusic: boolean): Choice | 
     const run = async () => (await keeping()).remove(item);
     return { text: t("Remove from this device"), icon: mdiCellphoneRemove, run };
   }
-  const isList = /^(album|playlist)/.test(item.collection ?? "");
+  const isList = /^(album|playlist)/.test(item.collection ?? "") && !item.photoAlbum;
   const mayKeep = isFeature(item) || item.kind === "video" || hasMusic || isList;
   const run = async () => (await keeping()).askToKeep(item);
   const choice = { text: t("Keep on this device"), icon: mdiCellphoneArrowDown, run };
@@ -208,13 +225,7 @@ interface MoreProps {
 }
 
 type DialogName =
-  | "addToPlaylist"
-  | "download"
-  | "exportM3u"
-  | "shareLink"
-  | "showCredits"
-  | "showDetails"
-  | "showShotFiles";
+  "download" | "exportM3u" | "shareLink" | "showCredits" | "showDetails" | "showShotFiles";
 
 function openItemMenu(
   { item, place, play = () => playOne(item) }: MoreProps,
@@ -223,7 +234,6 @@ function openItemMenu(
   const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
   const isEmpty = isPlaylist && !item.childCount;
   const canFetch = isPlayable(item) && item.available !== false && !isEmpty && !isOffline.value;
-  const isOfFriend = homes.value?.some(({ id, owner }) => id === item.home && owner);
   const open = (name: DialogName) => async () => (await dialogs())[name](item);
   const favourite = {
     text: isFavourite(item) ? t("Remove from favourites") : t("Add to favourites"),
@@ -237,12 +247,7 @@ function openItemMenu(
     ...progressChoices(item),
     hasMusic && { text: t("Play next"), icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
     hasMusic && { text: t("Add to queue"), icon: mdiTrayPlus, run: () => enqueue(item, "last") },
-    hasMusic &&
-      mayAskHome() && {
-        text: t("Add to playlist"),
-        icon: mdiPlaylistPlus,
-        run: open("addToPlaylist"),
-      },
+    collectChoice(item, hasMusic),
     ...mixChoices(item, hasMusic),
     !linkSecret && favourite,
     !linkSecret && { text: t("Rate"), icon: mdiStarOutline, run: () => askRating(item) },
@@ -260,10 +265,12 @@ function openItemMenu(
         icon: mdiCast,
         run: async () => (await dialogs()).playOn(play),
       },
-    can("links") &&
-      mayAskHome() &&
-      !/^(view|artist|genre|month)$/.test(item.collection ?? "") &&
-      !isOfFriend && { text: t("Share a link"), icon: mdiLinkVariant, run: open("shareLink") },
+    mayShare(item.home) &&
+      !/^(view|artist|genre|month)$/.test(item.collection ?? "") && {
+        text: t("Share a link"),
+        icon: mdiLinkVariant,
+        run: open("shareLink"),
+      },
     keepChoice(item, canFetch, hasMusic),
     canFetch && { text: t("Download"), icon: mdiDownload, run: open("download") },
     canFetch &&
@@ -273,6 +280,7 @@ function openItemMenu(
         run: open("showShotFiles"),
       },
     isPlaylist &&
+      !item.photoAlbum &&
       mayAskHome() && { text: t("Export as M3U"), icon: mdiExport, run: open("exportM3u") },
     item.kind !== "container" && {
       text: t("Details"),

@@ -16,7 +16,7 @@ import { RowEditor, type RowAction } from "../ui/row_editor";
 import { isFavourite, toggleFavourite } from "../library/changes";
 import { isPlayable, knownContents, mayAskHome, searchContents } from "../library/contents";
 import { dialogs } from "./menu";
-import type { PagedList } from "../library/paged_list";
+import type { PagedList, Sequence } from "../library/paged_list";
 import { moveEntry, ownPlaylist, removeEntries } from "../library/playlist_edits";
 import { t } from "../words/words";
 
@@ -41,7 +41,7 @@ async function tracksAmong(items: Item[]): Promise<Item[]> {
   return tracks;
 }
 
-async function addToPlaylist(items: Item[]): Promise<void> {
+export async function addToPlaylist(items: Item[]): Promise<void> {
   const [first, ...others] = items.filter(({ missing }) => !missing);
   if (!first) throw new Error(t("These files are missing from the library."));
   (await dialogs()).addToPlaylist(first, others);
@@ -51,12 +51,16 @@ async function unmark(items: Item[]): Promise<void> {
   for (const item of items.filter(isFavourite)) await toggleFavourite(item);
 }
 
-function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
-  const action = (text: string, icon: string, use: (items: Item[], at: number[]) => unknown) => ({
+export const actionOn =
+  (list: Sequence) =>
+  (text: string, icon: string, use: (items: Item[], at: number[]) => unknown) => ({
     text,
     icon,
     run: async (indices: number[]) => use(await list.pick(indices), indices),
   });
+
+function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
+  const action = actionOn(list);
   const queueAt = (place: "next" | "last") => async (items: Item[]) =>
     enqueue(await tracksAmong(items), place);
   const hasMusic = list.firstPage().some(({ kind }) => kind === "audio");

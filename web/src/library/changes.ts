@@ -5,7 +5,7 @@ import { send } from "../requests/client";
 import { homePath, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { revision } from "../state/session";
-import { keptChildren, keptFiles, markKept, withMarks } from "../store/keeps";
+import { keptChildren, markKept, withMarks } from "../store/keeps";
 import { lateDeliveries, record } from "./outbox";
 
 /** The marks set on this page. They are newer than those of items fetched before. */
@@ -56,26 +56,9 @@ export function isWatched({ episodeCount, unwatchedCount, playCount }: Item): bo
   return episodeCount ? unwatchedCount === 0 : !!playCount;
 }
 
-/** Marks a film, or all episodes of a season or series. Their positions are cleared. */
-export async function setWatched(item: Item, wanted: boolean): Promise<void> {
-  await record(item, [wanted ? "PUT" : "DELETE", "watched"]);
-  for (const file of keptFiles(item)) {
-    const playCount = wanted ? withMarks(file).playCount || 1 : undefined;
-    markKept(file, { playCount, positionMs: undefined });
-  }
-  revision.value += 1;
-}
-
 /** Takes a series off "Next up" until one of its episodes is watched, or puts it back. */
 export async function setHidden(home: string, series: string, wanted: boolean): Promise<void> {
   await send(wanted ? "PUT" : "DELETE", `${homePath(home)}/items/${series}/hidden`);
-  revision.value += 1;
-}
-
-/** Takes an item off "Continue playing". */
-export async function forgetPosition(item: Item): Promise<void> {
-  await record(item, ["PUT", "position"], { positionMs: 0 });
-  markKept(item, { positionMs: undefined });
   revision.value += 1;
 }
 

@@ -42,6 +42,7 @@ function surplusOfSlides(items: Item[]): number {
 /** What the item's own fields say, if they say enough. */
 export function knownContents(item: Item): Contents | undefined {
   const { kind, collection = "" } = item;
+  if (item.photoAlbum) return { hasMusic: false, hasSlides: !!item.childCount };
   const hasMusic = kind === "audio" || ["album", "artist", "genre"].includes(collection);
   if (kind === "container" && ["", "playlist", "playlistFile"].includes(collection)) return;
   return { hasMusic: hasMusic && isPlayable(item), hasSlides: collection === "month" };

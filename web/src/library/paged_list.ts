@@ -33,6 +33,8 @@ export interface Sequence {
   refresh(): void;
   /** Up to `most` items from `first` on, whether they are near the screen or not. */
   fetchFrom(first: number, most: number): Promise<Item[]>;
+  /** The items at `indices`, which ascend. */
+  pick(indices: number[]): Promise<Item[]>;
 }
 
 export function sequenceOf(items: Item[]): Sequence {
@@ -40,6 +42,7 @@ export function sequenceOf(items: Item[]): Sequence {
     total: items.length,
     error: undefined,
     at: (index) => items[index],
+    pick: (indices) => Promise.resolve(indices.flatMap((index) => items[index] ?? [])),
     want: () => {},
     refresh: () => {},
     fetchFrom: (first, most) => Promise.resolve(items.slice(first, first + most)),

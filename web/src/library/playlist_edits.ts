@@ -5,6 +5,7 @@
 import { ApiError } from "../requests/client";
 import { childrenOf, fetchAll, fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
+import { offerUndo, tell } from "../state/notices";
 import { changePlaylist } from "./changes";
 import { mayAskHome } from "./contents";
 import { listOf } from "./paged_list";
@@ -70,12 +71,24 @@ export function moveEntry(playlist: Item, from: number, to: number): Promise<voi
 }
 
 /** Removes `entries`, which stand at `indices`. */
-export function removeEntries(playlist: Item, entries: Item[], indices: number[]): Promise<void> {
-  return save(playlist, (ids) => {
+export async function removeEntries(
+  playlist: Item,
+  entries: Item[],
+  indices: number[],
+): Promise<void> {
+  await save(playlist, (ids) => {
     indices.forEach((index, at) => expectAt(ids, index, entries[at]));
     const removed = new Set(indices);
     return ids.filter((_, index) => !removed.has(index));
   });
+  tell(t("Removed from “{name}”.", { name: playlist.title }));
+  offerUndo(() =>
+    save(playlist, (ids) => {
+      const all = [...ids];
+      entries.forEach(({ id }, at) => all.splice(indices[at] ?? all.length, 0, id));
+      return all;
+    }),
+  );
 }
 
 /** The container, if it is a playlist whose entries the person may edit now. */

@@ -7,9 +7,10 @@ import { isOffline, urlOf, withQuery } from "../requests/client";
 import { childrenOf, fetchAll, fetchItem, linkSecret } from "../requests/library";
 import type { Item, Version } from "../api/types";
 import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../text/film_format";
-import { bytes, clock, count, episodeNumber, facts, length } from "../text/format";
-import { useLoad, type Load } from "../ui/use_load";
-import { isWatched, setWatched } from "../library/changes";
+import { bytes, clock, count, episodeNumber, facts, length, timeLeft } from "../text/format";
+import { useFresh } from "../library/use_fresh";
+import { isWatched, rereadWhenSaved, savePosition } from "../library/changes";
+import { setWatched } from "../library/progress";
 import { Cover } from "../items/cover";
 import { CardRow } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
@@ -20,25 +21,18 @@ import { needsHlsLibrary } from "../player/abilities";
 import { fetchHlsLibrary, prepareFilm } from "../player/film";
 import { freshMs } from "../player/film_lookahead";
 import { Chapters } from "../player_controls/film_chapters";
-import { unlockVideo } from "../player/film_element";
+import { unlockVideo, video } from "../player/film_element";
 import { asVersion, chosenVersions, VersionChoice } from "../player/film_versions";
+import { playRemotely } from "../player/commands";
+import { isRemote } from "../player/output";
+import { offerUndo, tell } from "../state/notices";
 import { go, replace, route, useKeptScroll } from "../state/router";
-import { hrefOf, revision, tapped } from "../state/session";
+import { hrefOf, tapped } from "../state/session";
 import { Button, Icon } from "../ui/controls";
 import { Loaded, useTitle } from "../ui/states";
 import { Credits } from "./film_credits";
 import { FilmMatch } from "./film_match";
 import { plural, t } from "../words/words";
-
-/** As `useLoad`, and again whenever marks may have changed. */
-function useFresh<T>(load: () => Promise<T>, key: string): Load<T> {
-  const loaded = useLoad(load, key);
-  useEffect(() => {
-    const opened = revision.peek();
-    return revision.subscribe((now) => now !== opened && loaded.reload());
-  }, []);
-  return loaded;
-}
 
 function WatchedButton({ item, label = t("Watched") }: { item: Item; label?: string }) {
   if (linkSecret) return null;
@@ -173,6 +167,14 @@ function Streams({ item }: { item: Item }) {
   );
 }
 
+/** Undoes "Start over", whether the film plays here, on a TV, or no longer. */
+function returnTo(item: Item, seconds: number): unknown {
+  if (isRemote.value) return playRemotely(item, { positionMs: Math.round(seconds * 1000) });
+  if (route.value.parts.join() === `watch,${item.id}`) return (video.currentTime = seconds);
+  savePosition(item, seconds);
+  return rereadWhenSaved();
+}
+
 export function FilmScreen({ item }: { item: Item }) {
   const version = asVersion(item, chosenVersions.value[item.id]);
   useEffect(() => prepareFilm(item), [item.id, version.id]);
@@ -181,6 +183,11 @@ export function FilmScreen({ item }: { item: Item }) {
   const { positionMs, durationMs, channels = 0 } = version;
   const pictures = (version === item && !item.cardId && item.versions) || [version];
   const details = facts(episodeNumber(item), item.year, length(durationMs), item.genre);
+  const offerWayBack = () => {
+    const seconds = (positionMs ?? 0) / 1000;
+    tell(t("You were at {time}.", { time: clock(seconds) }));
+    offerUndo(() => returnTo(item, seconds));
+  };
   const surround = channels > 5 ? `${channels - 1}.1` : "";
   const rangeOf = (each: Version) =>
     each.needsDolbyVision ? t("Needs Dolby Vision") : each.hdr && "HDR";
@@ -206,6 +213,7 @@ export function FilmScreen({ item }: { item: Item }) {
             href={withQuery(hrefOf(item, "watch"), { from: 0 })}
             aria-label={t("Start over")}
             title={t("Start over")}
+            onClick={offerWayBack}
           >
             <Icon path={mdiReplay} />
           </a>
@@ -220,10 +228,7 @@ export function FilmScreen({ item }: { item: Item }) {
 }
 
 function Episode({ item, isNext }: { item: Item; isNext: boolean }) {
-  const { positionMs, durationMs = 0 } = item;
-  const time = positionMs
-    ? t("{time} left", { time: length(durationMs - positionMs) })
-    : length(durationMs);
+  const time = timeLeft(item) || length(item.durationMs);
   return (
     <li class="episode" aria-current={isNext || undefined}>
       <a href={hrefOf(item, "watch")}>

@@ -30,6 +30,7 @@ import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
 import { homeWords, t } from "../words/words";
 
 const Picture = lazy(async () => (await import("../items/viewer")).Picture);
+const BookContents = lazy(async () => (await import("./book")).BookContents);
 const FilmScreen = lazy(async () => (await import("./film")).FilmScreen);
 const SeriesScreen = lazy(async () => (await import("./film")).SeriesScreen);
 const WatchScreen = lazy(async () => (await import("./watch")).WatchScreen);
@@ -62,7 +63,9 @@ function Trail({ folder }: { folder: Item }) {
 function kindOf(item: Item): string | undefined {
   const roles = item.roles?.filter((role) => role !== "albumartist" && role !== "artist") ?? [];
   const isPerformer = roles.length < (item.roles?.length ?? 1);
-  const kind = item.audiobook ? t("Audiobook") : kinds[item.collection ?? item.kind];
+  const kind = item.audiobook
+    ? t("Audiobook")
+    : kinds[item.photoAlbum ? "album" : (item.collection ?? item.kind)];
   return facts(isPerformer && kind, ...roles.map(roleName));
 }
 
@@ -91,7 +94,8 @@ function Hero({ item, contents, children }: HeroProps) {
   const { artist, collection } = item;
   const release = collection === "album" && releaseOf(item);
   const isFolder = item.kind === "container" && !collection;
-  const tracks = item.childCount && count(item.childCount, isFolder ? "item" : "track");
+  const tracks =
+    !item.audiobook && item.childCount && count(item.childCount, isFolder ? "item" : "track");
   const isList = collection && collection !== "album";
   const details = isList
     ? about(item)
@@ -123,7 +127,7 @@ function Hero({ item, contents, children }: HeroProps) {
 
 function layoutOf(item: Item, children: Item[]): Layout {
   if (item.collection === "artist" || item.collection === "genre") return "cards";
-  if (item.collection === "month") return "tiles";
+  if (item.collection === "month" || (item.photoAlbum && !item.missingCount)) return "tiles";
   const isVisual = ({ kind }: Item) => kind === "image" || kind === "video";
   const isAlbumOfPhotos = children.every(isVisual) && children.some(({ kind }) => kind === "image");
   return isAlbumOfPhotos && item.collection !== "playlist" ? "tiles" : "rows";
@@ -142,11 +146,12 @@ function Container({ item }: { item: Item }) {
   const hasTracks = children.some((one) => one.kind === "audio" && isPlayable(one));
   const contents = known ?? found;
   const canPlay = hasTracks || contents?.hasMusic;
+  const hasOnlyChapters = item.audiobook && list.total === 1 && !!children[0]?.chapters;
   const Buttons = item.audiobook ? BookButton : PlayButtons;
   return (
     <>
       <Hero item={item} contents={contents}>
-        {canPlay && list.total !== 0 && <Buttons list={list} />}
+        {canPlay && list.total !== 0 && <Buttons list={list} item={item} />}
         {contents?.hasSlides && (
           <Button
             icon={mdiPlayBoxMultiple}
@@ -160,7 +165,8 @@ function Container({ item }: { item: Item }) {
       {["artist", "genre"].includes(item.collection ?? "") && !linkSecret && (
         <TopSongs item={item} />
       )}
-      {hasSections(item, list) ? (
+      {item.audiobook && <BookContents list={list} />}
+      {hasOnlyChapters ? null : hasSections(item, list) ? (
         <AlbumTracks album={item} list={list} />
       ) : (
         <Items

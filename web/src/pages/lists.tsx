@@ -8,21 +8,25 @@ import {
   mdiCog,
   mdiFolder,
   mdiInfinity,
+  mdiPause,
   mdiPlay,
   mdiPlus,
   mdiShuffleVariant,
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
 import { isOffline, lacksView, withQuery } from "../requests/client";
 import { homeName } from "../text/format";
-import { knownContents } from "../library/contents";
+import { isPlayable, knownContents } from "../library/contents";
 import { Items, nothingKept, Shelf, shelfLength } from "../items/items";
 import { dialogs, keeping } from "../items/menu";
 import { useList, useRemembered, type PagedList } from "../library/paged_list";
 import { playAll, playMix, shuffleAll } from "../player/commands";
+import * as player from "../player/output";
 import { HomeAlerts } from "./alerts";
+import { Continue } from "./continue";
 import { chosenHome } from "../state/preferences";
 import { replace, route, useKeptScroll } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
@@ -35,13 +39,43 @@ import { locale, rich, t, tAs } from "../words/words";
 
 const FilmFilters = lazy(async () => (await import("./film_filters")).FilmFilters);
 
-export function PlayButtons({ list }: { list: PagedList }) {
+/** Whether the player is within this album or playlist, and has not merely met one of its songs. */
+function isInPlayer(list: PagedList, { collection, id }: Item): boolean {
+  const now = player.current.value;
+  const tracks = list.firstPage().filter(isPlayable);
+  if (!now || !/^(album|playlist)/.test(collection ?? "")) return false;
+  if (now.audiobook) return now.albumId === id;
+  const queued = new Set(player.queue.value.entries.map(({ item }) => item.id));
+  const isOwn = now.albumId === id || tracks.some((one) => one.id === now.id);
+  return isOwn && tracks.every((one) => queued.has(one.id));
+}
+
+interface PlayButtonsProps {
+  list: PagedList;
+  /** The container that `list` shows. */
+  item?: Item;
+  /** Of a book. */
+  isBegun?: boolean;
+}
+
+export function PlayButtons({ list, item, isBegun }: PlayButtonsProps) {
+  const isOwn = !!item && isInPlayer(list, item);
+  const pauses = isOwn && player.isPlaying.value;
+  // The home knows where a book goes on, also after another app has played it.
+  const play = () =>
+    pauses || (isOwn && !item.audiobook) ? player.toggle() : playAll(list.listing, list.at(0));
   // A shuffle leaves out audiobooks.
-  const isBooks = list.firstPage().every(({ audiobook }) => audiobook) && !!list.total;
+  const isBooks =
+    item?.audiobook || (list.firstPage().every(({ audiobook }) => audiobook) && !!list.total);
   return (
     <>
-      <Button icon={mdiPlay} class="primary" onClick={() => playAll(list.listing, list.at(0))}>
-        {t("Play")}
+      <Button
+        icon={pauses ? mdiPause : mdiPlay}
+        class="primary"
+        label={pauses ? `${t("Pause")}: ${item.title}` : undefined}
+        onClick={play}
+      >
+        {pauses ? t("Pause") : isBegun ? tAs("playback", "Continue") : t("Play")}
       </Button>
       {!isBooks && (
         <Button icon={mdiShuffleVariant} onClick={() => shuffleAll(list.listing, list.total)}>
@@ -227,9 +261,11 @@ function MixButton() {
   );
 }
 
+/** Those without a title make up "Continue playing". */
 const shelves = [
-  ["resume", t("Continue playing")],
-  ["next-up", t("Next up")],
+  ["resume"],
+  ["next-up"],
+  ["played-albums"],
   ["recent-albums", t("Recently added")],
   ["history", t("Recently played")],
   ["playlists", t("Playlists")],
@@ -253,16 +289,22 @@ function Shortcuts() {
   );
 }
 
-export function StartScreen() {
+function useShelves() {
   const lists = shelves.map(([view, title, sort]) => ({
     view,
     title,
     list: useList({ home: homeId.value, view, sort }),
   }));
   lists.forEach(({ list }) => useRemembered(list, shelfLength));
+  return lists;
+}
+
+export function StartScreen() {
+  const lists = useShelves();
   // A home without series is not so old that it needs a warning.
   const known = lists.filter(
-    ({ view, list }) => !(["next-up", "series"].includes(view) && lacksView(list.error)),
+    ({ view, list }) =>
+      !(["next-up", "series", "played-albums"].includes(view) && lacksView(list.error)),
   );
   const error = known.find(({ list }) => list.error)?.list.error;
   const isLoading = !error && known.some(({ list }) => list.total === undefined);
@@ -308,10 +350,12 @@ export function StartScreen() {
         <Loading />
       ) : (
         <>
+          <Continue lists={lists.filter(({ title }) => !title).map(({ list }) => list)} />
           {has(...shelves.map(([view]) => view)) && <Shortcuts />}
-          {lists.map(({ view, title, list }) => (
-            <Shelf key={view} title={title} list={list} more={`#/${view}`} />
-          ))}
+          {lists.map(
+            ({ view, title, list }) =>
+              title && <Shelf key={view} title={title} list={list} more={`#/${view}`} />,
+          )}
           {has("recent-albums") && !has("films", "series", "photos") && <MusicShelves />}
         </>
       )}

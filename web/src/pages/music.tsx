@@ -1,6 +1,6 @@
 // Screens and parts that only music has: an album's discs and works, top songs and similar songs.
 
-import { mdiInfinity, mdiMusicNote, mdiPlay } from "@mdi/js";
+import { mdiInfinity, mdiMusicNote } from "@mdi/js";
 import { Fragment, type JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { fetchItem, mixOf, topOf } from "../requests/library";
@@ -10,7 +10,7 @@ import { useLoad } from "../ui/use_load";
 import { FirstRows, Items, Row } from "../items/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { TrackEditor } from "../items/track_editor";
-import { playAll, playMix } from "../player/commands";
+import { playMix } from "../player/commands";
 import { hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
 import { Failure, Heading } from "../ui/states";
@@ -20,7 +20,7 @@ import { isolated, t } from "../words/words";
 /** A longer album is shown as a plain list, of which only a part is rendered. */
 const sectionedTracksMax = 1000;
 
-function entriesOf(list: PagedList): (Item | undefined)[] {
+export function entriesOf(list: PagedList): (Item | undefined)[] {
   const length = Math.min(list.total ?? 0, sectionedTracksMax);
   return Array.from({ length }, (_, index) => list.at(index));
 }
@@ -71,15 +71,11 @@ export function AlbumTracks({ album, list }: { album: Item; list: PagedList }): 
 }
 
 /** Plays an audiobook from the file that was heard last. */
-export function BookButton({ list }: { list: PagedList }): JSX.Element {
+export function BookButton({ list, item }: { list: PagedList; item: Item }): JSX.Element {
   const tracks = entriesOf(list);
   useEffect(() => list.want(0, Math.max(0, tracks.length - 1)), [list, tracks.length]);
   const isBegun = tracks.some((one) => one?.positionMs);
-  return (
-    <Button icon={mdiPlay} class="primary" onClick={() => playAll(list.listing)}>
-      {isBegun ? t("Continue") : t("Play")}
-    </Button>
-  );
+  return <PlayButtons list={list} item={item} isBegun={isBegun} />;
 }
 
 /** Above the albums of an artist or a genre. A home that has no top songs shows none. */

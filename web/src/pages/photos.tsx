@@ -18,6 +18,9 @@ import { Button, Select } from "../ui/controls";
 import { Empty, Failure, Heading, Loaded } from "../ui/states";
 import { Virtual, type VirtualHandle } from "../ui/virtual";
 import { HowToAdd } from "./lists";
+import { PhotoEditor } from "../items/photo_editor";
+import { dayOf } from "../text/format";
+import { photoLists, PhotoPlaces } from "./photo_lists";
 import { t } from "../words/words";
 
 /** The lists of all months as one. The months' counts give its layout before any photo is known. */
@@ -67,6 +70,26 @@ class Timeline implements Sequence {
     return (await Promise.all(parts)).flat();
   }
 
+  async pick(indices: number[]): Promise<Item[]> {
+    const parts = this.months.map(({ start, end, list }) =>
+      list.pick(indices.filter((at) => at >= start && at < end).map((at) => at - start)),
+    );
+    return (await Promise.all(parts)).flat();
+  }
+
+  /** All that was taken on the days of the photos at `indices`. */
+  async sameDays(indices: number[]): Promise<number[]> {
+    const days = new Set((await this.pick(indices)).map(dayOf).filter(Boolean));
+    const parts = this.months
+      .filter(({ start, end }) => indices.some((at) => at >= start && at < end))
+      .map(async ({ start, end, list }) =>
+        (await list.fetchFrom(0, end - start)).flatMap((item, at) =>
+          days.has(dayOf(item)) ? start + at : [],
+        ),
+      );
+    return (await Promise.all(parts)).flat();
+  }
+
   refresh(): void {
     this.months.forEach(({ list }) => list.expire());
     this.wanted.peek().forEach((list) => list.refresh());
@@ -110,25 +133,31 @@ function Months({ months }: { months: Item[] }) {
           isCompact
         />
       </div>
+      <PhotoPlaces />
       {timeline.error !== undefined && (
         <Failure error={timeline.error} retry={() => timeline.refresh()} />
       )}
-      <Virtual
-        class="tiles"
-        counts={timeline.counts}
-        titles={titles}
-        shape={layouts.tiles.shape}
-        cell={cell}
-        onRange={(first, last) => timeline.want(first, last)}
-        handle={handle}
-        reveal={lastSeenIn(timeline)}
-        idAt={(index) => timeline.at(index)?.id}
-      />
+      <PhotoEditor
+        list={timeline}
+        widen={{ text: t("Whole day"), run: (at) => timeline.sameDays(at) }}
+      >
+        <Virtual
+          class="tiles"
+          counts={timeline.counts}
+          titles={titles}
+          shape={layouts.tiles.shape}
+          cell={cell}
+          onRange={(first, last) => timeline.want(first, last)}
+          handle={handle}
+          reveal={lastSeenIn(timeline)}
+          idAt={(index) => timeline.at(index)?.id}
+        />
+      </PhotoEditor>
     </>
   );
 }
 
-export function PhotosScreen() {
+function TimelineScreen() {
   const home = homeId.value;
   const months = useLoad(() => fetchAll({ home, view: "months" }), home);
   useFollowing({ home, view: "photos" });
@@ -148,6 +177,18 @@ export function PhotosScreen() {
           )
         }
       </Loaded>
+    </>
+  );
+}
+
+export function PhotosScreen({ part }: { part?: string }) {
+  const chosen = photoLists.find(({ name }) => name === part);
+  if (!chosen) return <TimelineScreen />;
+  return (
+    <>
+      <Heading title={t("Photos")} isTop />
+      <PhotoPlaces shown={chosen.name} />
+      <chosen.List />
     </>
   );
 }

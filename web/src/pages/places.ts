@@ -177,6 +177,7 @@ export const places: Place[] = [
     icon: mdiPlayCircle,
     layout: "rows",
     empty: t("Films and audiobooks that you have begun will appear here."),
+    siblings: t("Continue playing"),
     isMinor: true,
   },
   {
@@ -185,6 +186,7 @@ export const places: Place[] = [
     icon: mdiSkipNextCircle,
     layout: "posters",
     empty: t("When you have watched an episode, the next one will appear here."),
+    siblings: t("Continue playing"),
     isMinor: true,
   },
   {

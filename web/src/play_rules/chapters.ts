@@ -26,3 +26,13 @@ export function indexAt(starts: { startMs?: number }[], seconds: number): number
   const coming = starts.findIndex(({ startMs = 0 }) => startMs > seconds * 1000 + 50);
   return (coming < 0 ? starts.length : coming) - 1;
 }
+
+/** The length of a book that has these files, and the place in it. */
+export function bookProgress(files: Item[]): { positionMs: number; durationMs: number } {
+  let [positionMs, durationMs] = [0, 0];
+  for (const file of files) {
+    if (file.positionMs) positionMs = durationMs + file.positionMs;
+    durationMs += file.durationMs ?? 0;
+  }
+  return { positionMs, durationMs };
+}

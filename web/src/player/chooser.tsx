@@ -1,6 +1,6 @@
 // The dialog "Play on". It is fetched when it is first opened.
 
-import { mdiCast, mdiCastOff, mdiCellphone, mdiPlus, mdiRefresh } from "@mdi/js";
+import { mdiCast, mdiCastOff, mdiCastVariant, mdiCellphone, mdiPlus, mdiRefresh } from "@mdi/js";
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { get } from "../requests/client";
@@ -8,10 +8,11 @@ import type { Renderer, Renderers } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { AddScreen } from "../household/add_screen";
 import { complain } from "../state/notices";
-import { can } from "../state/session";
+import { can, signedIn } from "../state/session";
 import { Button } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Failure, Loading } from "../ui/states";
+import { castMusic } from "./cast";
 import { disconnect, playHere, playOn as choose } from "./choice";
 import { current, remote } from "./output";
 import type { Target } from "./remote";
@@ -25,6 +26,16 @@ interface ChooserProps {
   close: () => void;
   /** Replaces the entry of this device. */
   children?: ComponentChildren;
+}
+
+function CastChoice({ close }: ChooserProps) {
+  if (!current.value || !signedIn()?.login || !("remote" in HTMLMediaElement.prototype))
+    return null;
+  return (
+    <Button icon={mdiCastVariant} onClick={() => (close(), castMusic())}>
+      {t("Chromecast or AirPlay")}
+    </Button>
+  );
 }
 
 function Chooser({ play, close, children }: ChooserProps): JSX.Element {
@@ -54,6 +65,7 @@ function Chooser({ play, close, children }: ChooserProps): JSX.Element {
             {t("This device")}
           </Button>
         )}
+        {!play && !chosen && <CastChoice close={close} />}
         {targets.map((one) => (
           <Button
             key={one.id}

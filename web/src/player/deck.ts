@@ -37,6 +37,9 @@ export class Deck {
   /** Seconds into the track. It outlasts the element's own, which a reload resets. */
   position = 0;
 
+  /** Set while the browser casts. It gives a URL that a receiver can fetch without the login. */
+  urlForReceiver: ((item: Item) => Promise<{ url: string; isConverted: boolean }>) | undefined;
+
   /** Without it, the element plays a URL. */
   private stream: GaplessStream | undefined;
   private follower: Item | undefined;
@@ -113,6 +116,7 @@ export class Deck {
     if (!item) return;
     this.loadedAt = position;
     this.closeStream();
+    if (this.urlForReceiver) return void this.loadForReceiver(item);
     const { copy } = this;
     const source = this.needsUrl || (copy && startOfRest(copy)) ? undefined : sourceOf(item);
     if (source) {
@@ -167,6 +171,25 @@ export class Deck {
     if (this.convertsUrl || this.position < this.streamStart) return false;
     this.audio.currentTime = this.position - this.streamStart;
     return true;
+  }
+
+  private async loadForReceiver(item: Item): Promise<void> {
+    this.unload();
+    this.isOpening = true;
+    const found = await this.urlForReceiver?.(item).catch((error: Error) => error);
+    if (!found || !this.isOpening || item !== this.item) return;
+    this.isOpening = false;
+    if (found instanceof Error) {
+      this.enter("paused");
+      return this.events.failed(this, found);
+    }
+    const url = new URL(found.url, location.href);
+    this.convertsUrl = found.isConverted;
+    this.streamStart = found.isConverted ? this.position : 0;
+    if (found.isConverted) url.searchParams.set("startMs", `${Math.round(this.position * 1000)}`);
+    this.audio.src = url.href;
+    if (!found.isConverted) this.audio.currentTime = this.position;
+    if (this.state !== "paused") this.play();
   }
 
   /** While the store opens the file, the element is loaded empty, which iOS accepts as the tap. */
@@ -234,7 +257,9 @@ export class Deck {
 
   get copy(): Copy | undefined {
     const { item } = this;
-    return item && !this.skipsCopy ? (copyOf(item) ?? restOf(item, this.position)) : undefined;
+    return item && !this.skipsCopy && !this.urlForReceiver
+      ? (copyOf(item) ?? restOf(item, this.position))
+      : undefined;
   }
 
   /** A stream also waits for a moment at each seek. */

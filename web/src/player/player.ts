@@ -193,6 +193,7 @@ function startOf(item: Item): number {
  * this device needs neither, and is loaded even if it is joined, so that Next starts at once.
  */
 function preloadNext(): void {
+  if (active.urlForReceiver) return;
   const entry = upcoming();
   const joins = entry && startOf(entry.item) === 0 && active.canJoin(entry.item);
   if (joins && entry !== joined) join(entry);
@@ -260,6 +261,13 @@ function edit(change: Change): void {
 /** Call this in a tap whose tracks are still to be fetched: iOS then lets them play. */
 export function prepare(): void {
   if (!active.audio.getAttribute("src")) active.audio.load();
+}
+
+/** A receiver belongs to one element, so the deck that is returned plays all until it is given back. */
+export function deckForReceiver(): Deck {
+  join(undefined);
+  spare.cue((preloaded = undefined));
+  return active;
 }
 
 export const pause = () => active.pause();

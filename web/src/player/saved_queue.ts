@@ -17,6 +17,7 @@ import { markQueueSaved, readQueue, storeQueue } from "../store/queue";
 import { isRemote } from "./output";
 import * as player from "./player";
 import { queueOf, type Queue } from "../play_rules/queue";
+import { adoptUndoably } from "./undo";
 import { t } from "../words/words";
 
 const tickMs = 10_000;
@@ -179,9 +180,11 @@ async function adopt(): Promise<void> {
       one.positionMs &&
       Date.parse(one.playedAt ?? "") > Date.parse(saved.playedAt ?? "") + freshMs,
   );
-  take(
-    queueOf(tracks, playing ? tracks.indexOf(later ?? playing) : 0),
-    ((later ?? saved).positionMs ?? 0) / 1000,
+  adoptUndoably(() =>
+    take(
+      queueOf(tracks, playing ? tracks.indexOf(later ?? playing) : 0),
+      ((later ?? saved).positionMs ?? 0) / 1000,
+    ),
   );
   if (!mayAdopt.peek()) return;
   changed = momentNow();

@@ -2,6 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
+import { stored } from "../browser/storage";
 import { removeAll, type Queue } from "../play_rules/queue";
 import { notice, offerUndo, tell } from "../state/notices";
 import { t } from "../words/words";
@@ -51,11 +52,24 @@ let change: { on: Output; commands: number; before?: Snapshot } | undefined;
 const idsOf = ({ entries }: Queue<Item>): string =>
   entries.flatMap(({ item }) => (item.missing ? [] : item.id)).join();
 
+/** A checksum of the entries, which a shuffle leaves as it is. */
+function sumOf(queue: Queue<Item>): string {
+  let sum = 0;
+  for (const letter of idsOf({ ...queue, entries: queue.unshuffled ?? queue.entries }))
+    sum = (31 * sum + letter.charCodeAt(0)) | 0;
+  return `${sum}`;
+}
+
+/** Whether the queue is still as one tap has made it, so that nobody will miss it. */
+const isUnedited = (queue: Queue<Item>) => stored.get("started-queue") === sumOf(queue);
+
 /**
  * Runs a command that may replace the queue of `on`, and offers to undo that. On this device it
- * runs at once, because iOS plays only from within the tap.
+ * runs at once, because iOS plays only from within the tap. Give `to` if the command only moves
+ * a queue there, which may have been edited.
  */
-export async function undoably(command: () => unknown, on = output.peek()): Promise<void> {
+export async function undoably(command: () => unknown, to?: Output): Promise<void> {
+  const on = to ?? output.peek();
   const mine = (change = change?.on === on ? change : { on, commands: 0 });
   const told = notice.peek();
   mine.commands += 1;
@@ -66,17 +80,39 @@ export async function undoably(command: () => unknown, on = output.peek()): Prom
   } finally {
     mine.commands -= 1;
     if (mine.commands === 0 && change === mine) change = undefined;
-    if (mine.commands === 0 && mine.before) keep(mine.before, on, notice.peek() !== told);
+    if (mine.commands === 0 && mine.before) {
+      const now = on.queue.peek();
+      const isMissed = now.entries.length === 0 || !isUnedited(mine.before.queue);
+      if (keep(mine.before, on) && isMissed) announce(now, notice.peek() !== told);
+      if (!to && idsOf(now) !== idsOf(mine.before.queue)) stored.set("started-queue", sumOf(now));
+    }
   }
 }
 
-/** `hasTold`: the command has left a message of its own. */
-function keep(before: Snapshot, on: Output, hasTold: boolean): void {
-  const [was, now] = [idsOf(before.queue), idsOf(on.queue.peek())];
-  if (!was || was === now || on !== output.peek()) return;
+/** Keeps `before` for `bringBack` if it has been replaced, and returns whether. */
+function keep(before: Snapshot, on: Output): boolean {
+  const was = idsOf(before.queue);
+  if (!was || was === idsOf(on.queue.peek()) || on !== output.peek()) return false;
   lost.value = { ...before, on };
-  if (!hasTold) tell(now ? t("The queue was replaced.") : t("The queue was cleared."));
+  return true;
+}
+
+/** `hasTold`: the command has left a message of its own. */
+function announce({ entries }: Queue<Item>, hasTold = false): void {
+  if (!hasTold) tell(entries[0] ? t("The queue was replaced.") : t("The queue was cleared."));
   offerUndo(bringBack);
+}
+
+/** `take` loads another device's queue. A page that merely follows that device stays silent. */
+export function adoptUndoably(take: () => void): void {
+  const before = snapshot(player.local);
+  const isOwn = stored.get("adopted-queue") !== sumOf(before.queue);
+  take();
+  const now = player.queue.peek();
+  if (before.queue.entries[0] && idsOf(now) !== idsOf(before.queue))
+    stored.set("adopted-queue", sumOf(now));
+  if ((isOwn || !lost.peek()) && keep(before, player.local) && isOwn && !isUnedited(before.queue))
+    announce(now);
 }
 
 /** The last queue goes on where it was. This can be undone in turn. */
@@ -90,5 +126,5 @@ export async function bringBack(): Promise<void> {
     else (isOn ? player.start : player.load)(queue, seconds);
     lost.value = undefined;
     tell(t("The last queue is back."));
-  });
+  }, on);
 }

@@ -55,6 +55,10 @@ export function itemOf(home: string, item: Omit<Item, "home">): Item {
   return { ...item, home, title, artist, genre: listed(item.genre), ...month };
 }
 
+/** Books, films and photo albums have lists of their own. A search finds them everywhere. */
+const musicViews =
+  /^((recent-|played-)?albums|(album-)?artists|composers|genres|tracks|history|most-played|playlists)$/;
+
 async function askPage(listing: Listing, paging: Query): Promise<Page> {
   const { home, view, parent, words, sort, like, seed, filter } = listing;
   const route = words ? "search" : view ? `views/${view}` : "items";
@@ -63,6 +67,7 @@ async function askPage(listing: Listing, paging: Query): Promise<Page> {
     sort,
     like,
     seed,
+    music: !words && !like && musicViews.test(view ?? "") ? "true" : undefined,
     ...filter,
     ...(words && { q: words, view }),
     ...paging,
@@ -112,6 +117,11 @@ export async function fetchAll(listing: Listing, most = Infinity, offset = 0): P
     paging = { cursor: page.next };
   }
   return items;
+}
+
+export async function fetchPhotoAlbums(home: string): Promise<Item[]> {
+  const all = await fetchAll({ home, view: "playlists", filter: { music: undefined } });
+  return all.filter(({ photoAlbum }) => photoAlbum);
 }
 
 const viewIds = new Map<string, string>();

@@ -28,7 +28,7 @@ interface StepProps {
 
 function Buttons({ next, onBack, onNext }: StepProps & { next?: string }) {
   return (
-    <div class="buttons">
+    <div class="buttons step-buttons">
       <Button onClick={onBack}>{t("Back")}</Button>
       <Button class={next && "primary"} onClick={onNext}>
         {next ?? t("Skip for now")}

@@ -18,7 +18,7 @@ const answers: [title: string, text: string, page: string, link: string][] = [
       "Add each family member as a person, and let them scan their QR code. For anybody else, choose “Share a link” in the menu of an album, film or folder.",
     ),
     "persons",
-    t("Persons"),
+    t("People"),
   ],
   [
     t("Play on a TV"),

@@ -1,7 +1,7 @@
 // Screens: the browsers of TVs and computers that this login plays on, and the household's TVs.
 
 import { get, send } from "../requests/client";
-import type { Screen, Screens, ScreenSettings } from "../api/types";
+import type { Screen, Screens, ScreenSettings, Viewer } from "../api/types";
 import { facts, when } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
@@ -68,8 +68,23 @@ function ScreenEntry({ screen, reload }: { screen: Screen; reload: () => void })
   );
 }
 
+function ViewerChoice({ tv: { id, name } }: { tv: Screen }) {
+  const path = `/screens/${id}/viewer`;
+  const viewer = useLoad(() => get<Viewer>(path), id);
+  const turn = async (isOn: boolean) =>
+    viewer.set(await send<Viewer>(isOn ? "PUT" : "DELETE", path));
+  return (
+    <Loaded of={viewer}>
+      {({ allowed }) => (
+        <Switch label={t("Watch as myself on {name}", { name })} isOn={allowed} turn={turn} />
+      )}
+    </Loaded>
+  );
+}
+
 export function ScreensPage() {
   const screens = useLoad(() => get<Screens>("/screens"), "", 2000);
+  const tvs = screens.value?.screens.filter(({ household }) => household) ?? [];
   const [first, code] = route.value.parts;
   const onAdded = ({ name }: Screen) => {
     tell(
@@ -92,6 +107,18 @@ export function ScreensPage() {
       {screens.value?.screens.length !== 0 && (
         <Panel title={t("Screens in use")}>
           <Loaded of={screens}>{list}</Loaded>
+        </Panel>
+      )}
+      {tvs.length > 0 && (
+        <Panel title={t("Who is watching?")}>
+          {tvs.map((tv) => (
+            <ViewerChoice key={tv.id} tv={tv} />
+          ))}
+          <p class="about">
+            {t(
+              "Anybody at that TV can then choose you, and use your history and playlists. It shows only what both you and the TV may see.",
+            )}
+          </p>
         </Panel>
       )}
       {signedIn()?.kind === "local" && <OwnersChoices />}

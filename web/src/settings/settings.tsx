@@ -125,7 +125,7 @@ const groups: Record<string, SettingsPage[]> = {
   [t("Family")]: [
     {
       name: "persons",
-      title: t("Persons"),
+      title: t("People"),
       about: t("A place for each family member"),
       icon: mdiAccountGroup,
       needs: ["persons"],

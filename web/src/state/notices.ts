@@ -36,7 +36,11 @@ export function tell(text: string): void {
 /** Adds a button to what has just been told. */
 export function offerUndo(undo: () => unknown): void {
   const shown = notice.peek();
-  if (shown && !shown.isFailure) show({ ...shown, undo }, undoMs);
+  const once = () => {
+    notice.value = undefined;
+    return undo();
+  };
+  if (shown && !shown.isFailure) show({ ...shown, undo: once }, undoMs);
 }
 
 export function complain(error: unknown): void {

@@ -107,7 +107,8 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
     return wanted.every((word) => text.includes(word));
   };
   // As at the home, only a search finds audiobooks among the music.
-  const isMusic = !words && ["albums", "recent-albums", "tracks"].includes(view ?? "");
+  const isMusic =
+    !words && ["albums", "recent-albums", "tracks", "history", "most-played"].includes(view ?? "");
   const found = all
     .filter((item) => isListed(withMarks(item)))
     .filter((item) => item.home === home && !item.missing && !(isMusic && item.audiobook))

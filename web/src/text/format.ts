@@ -52,6 +52,20 @@ export function takenAt(item: Item): string {
   });
 }
 
+/** The day on the camera's clock. TVs lack `dateStyle`. */
+export function dayOf({ takenAt, takenOffsetMinutes = 0 }: Item): string {
+  if (!takenAt) return "";
+  const local = new Date(Date.parse(takenAt) + takenOffsetMinutes * 60_000);
+  const parts = { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" } as const;
+  return local.toLocaleDateString(locale, parts);
+}
+
+/** Of what has been begun. */
+export function timeLeft({ positionMs = 0, durationMs = 0 }: Partial<Item>): string {
+  const isBegun = positionMs > 0 && durationMs > positionMs;
+  return isBegun ? t("{time} left", { time: length(durationMs - positionMs) }) : "";
+}
+
 /** "2024-07" as "July 2024". */
 export function monthName(title: string, language = locale): string {
   const date = new Date(`${title}-01T00:00:00Z`);
@@ -123,7 +137,7 @@ export function about(item: Item): string {
   if (item.available === false) return t("Drive not connected");
   if (item.kind === "audio") return facts(item.artist, item.album ?? item.albumTitle);
   if (item.kind === "image")
-    return facts(t("Photo"), item.width && `${item.width} × ${item.height}`);
+    return dayOf(item) || facts(t("Photo"), item.width && `${item.width} × ${item.height}`);
   if (item.kind === "video") return aboutVideo(item);
   const children = item.childCount ?? 0;
   switch (item.collection) {
@@ -148,9 +162,9 @@ export function about(item: Item): string {
             ? t("From {person}", { person: item.sharedBy })
             : t("From the owner"),
         item.rules && (item.problem ? t("Check its rules") : t("Smart")),
-        count(children, "track"),
+        count(children, item.photoAlbum ? "photo" : "track"),
         item.missingCount && plural(item.missingCount, "{n} missing", "{n} missing"),
-        length(item.durationMs),
+        !item.photoAlbum && length(item.durationMs),
       );
     default:
       return facts(t("Folder"), children && count(children, "item"));

@@ -9,6 +9,7 @@ import { nothingHere, type Page, type PlayWish } from "./pages";
 import { placesOf, type Place } from "./places";
 import { backKeys, post, type Library, type Screen, type Track } from "./protocol";
 import { isMirrored, make, onFocus, pill, Rows, type Cell } from "./rows";
+import { Viewers, type Viewer } from "./viewers";
 
 /** Rows down and columns onward. The page and channel keys jump. */
 const moves: Record<number, [number, number] | undefined> = {
@@ -40,6 +41,10 @@ class TvLibrary implements Library {
   private readonly nowPlaying = pill(t("Now playing"), () => this.setOpen(false));
   private readonly places: Place[];
   private readonly tabCells: Cell[];
+  private readonly viewers = new Viewers(
+    () => this.openPlace(0, false),
+    (texts) => this.hero.say(texts),
+  );
   private placeAt = 0;
   /** The open page is the last. It has no rows until they have arrived. */
   private stack: { page: Page; rows?: Rows }[] = [];
@@ -58,7 +63,7 @@ class TvLibrary implements Library {
     [this.root.id, this.menuBox.id] = ["library", "menu"];
     this.menuBox.setAttribute("aria-label", t("Menu"));
     this.places = placesOf({
-      get: (verb) => read(fetch(screen.path(verb))),
+      get: (verb) => read(fetch(screen.path(this.viewers.named(verb)))),
       play: (wish, file) => this.play(wish, file),
       open: (page) => {
         this.isOnTabs = false;
@@ -68,6 +73,7 @@ class TvLibrary implements Library {
       reload: () => void this.load(),
       say: (texts) => this.hero.say(texts),
       describe: (item) => this.hero.describe(item),
+      addViewers: (rows) => this.viewers.addRow(rows),
     });
     this.tabCells = this.places.map(([name], at) => pill(name, () => this.openPlace(at, false)));
     this.tabs.add([...this.tabCells, this.nowPlaying]);
@@ -198,10 +204,12 @@ class TvLibrary implements Library {
     if (!top) return;
     let rows = new Rows();
     try {
-      await top.page(rows);
+      const { viewers } = this;
+      viewers.all = (await read<{ viewers: Viewer[] }>(fetch(this.screen.path("viewers")))).viewers;
+      if (viewers.current) await top.page(rows);
+      else viewers.addRow(rows);
       while (rows.more && rows.length <= (top.rows?.place[0] ?? 0)) await rows.more();
-      const like = top.rows ? rows.rowLike(top.rows) : -1;
-      if (like >= 0) rows.select(like, top.rows?.place[1] ?? 0);
+      if (top.rows) rows.selectAsIn(top.rows);
     } catch (error) {
       const explain = () => this.hero.say([t("This cannot be shown"), (error as Error).message]);
       const again = pill(t("Try again"), () => void this.load());
@@ -239,7 +247,7 @@ class TvLibrary implements Library {
   private play(wish: PlayWish, file?: Item): void {
     this.film = file?.role === "film" ? file.title : undefined;
     this.isStarting = true;
-    read(post(this.screen.path("play"), wish)).catch(({ message }: Error) => {
+    read(post(this.screen.path(this.viewers.named("play")), wish)).catch(({ message }: Error) => {
       this.isStarting = false;
       if (!this.root.hidden) this.hero.say([t("This cannot be played"), "", message]);
     });

@@ -2,6 +2,7 @@
 
 import { homeWords, t } from "../words/words";
 import { Deck } from "./deck";
+import { dimIfIdle } from "./dimming";
 import { jumpMs, Jumps } from "./jumps";
 import { followLyrics } from "./lyrics";
 import { answerOffer, showOffer } from "./offer";
@@ -210,5 +211,6 @@ setInterval(() => {
   showPlace();
   followLyrics(deck.positionMs);
   showOffer(deck);
+  dimIfIdle(deck.track, deck.state);
 }, 200);
 void run();

@@ -6,6 +6,24 @@ import { t } from "../words/words";
 import type { Screen, Track } from "./protocol";
 import { pill, Rows, type Cell } from "./rows";
 
+/** The home names tracks in English, and the browsers of most TVs know no names of languages. */
+const trackWords: Record<string, string> = {
+  Arabic: t("Arabic"),
+  Dutch: t("Dutch"),
+  English: t("English"),
+  French: t("French"),
+  German: t("German"),
+  Italian: t("Italian"),
+  Japanese: t("Japanese"),
+  Portuguese: t("Portuguese"),
+  Russian: t("Russian"),
+  Spanish: t("Spanish"),
+  Turkish: t("Turkish"),
+  forced: t("forced"),
+};
+const translated = (name: string) =>
+  name.replace(/[A-Z]\w+|forced/g, (word) => trackWords[word] ?? word);
+
 /** The buttons show the style, which they change here first, so that quick presses add up. */
 function styleCells(screen: Screen): Cell[] {
   let { sizePercent = 100, delayMs = 0 } = screen.now().orders?.subtitleStyle ?? {};
@@ -54,12 +72,12 @@ export function menuFor(track: Track, isAlone: boolean, screen: Screen, browse: 
   if (subtitleTracks.length > 0) {
     const choice = (name: string, at: number) =>
       pill(name, () => ask({ key: "tracks", subtitles: `${at || "off"}` }), at === subtitleNumber);
-    rows.add([t("Off"), ...subtitleTracks].map(choice), { title: t("Subtitles") });
+    rows.add([t("Off"), ...subtitleTracks.map(translated)].map(choice), { title: t("Subtitles") });
   }
   if (soundTracks.length > 1) {
     const choice = (name: string, at: number) =>
       pill(name, () => ask({ key: "tracks", sound: `${at + 1}` }), at + 1 === soundNumber);
-    rows.add(soundTracks.map(choice), { title: t("Sound") });
+    rows.add(soundTracks.map(translated).map(choice), { title: t("Sound") });
   }
   if (track.subtitlesUrl) rows.add(styleCells(screen), { title: t("Subtitle size and delay") });
   const { chapters = [] } = track;

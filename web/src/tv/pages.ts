@@ -4,7 +4,7 @@ import type { Item } from "../api/types";
 import { clock, episodeNumber } from "../text/format";
 import { t } from "../words/words";
 import { alphabet, alphabetKey, keys, offsetOf } from "./letters";
-import { onFocus, pill, type Cell, type Rows } from "./rows";
+import { make, onFocus, pill, type Cell, type Rows } from "./rows";
 import { columns, shapeOf, tile, type Shape } from "./tiles";
 
 /** Adds the rows of a page. It is called again whenever the page may be out of date. */
@@ -32,6 +32,8 @@ export interface Actions {
   say(texts: string[]): void;
   /** Shows the item's title, facts and plot above the rows. */
   describe(item: Item): void;
+  /** Adds the choice of who is watching, if there is one. */
+  addViewers(rows: Rows): void;
 }
 
 interface Listing {
@@ -45,6 +47,7 @@ interface Listing {
 
 export const nothingHere = t("There is nothing here in the folders that this TV sees.");
 
+const castMax = 8;
 const shelfSize = 20;
 /** A shorter list needs no letters. */
 const letteredFrom = 15;
@@ -65,7 +68,14 @@ export class Pages {
 
   /** Fetches `verb` with each view appended, and returns what adds their shelves. */
   async shelves(verb: string, views: string[][]): Promise<(rows: Rows) => void> {
-    const lists = await Promise.all(views.map(([view]) => this.first(verb + view)));
+    // Without a view, a search finds every file again. Only folders and extras are new among them.
+    const isNew = ({ kind, collection, role }: Item) =>
+      (kind === "container" && !collection) || role === "extra";
+    const lists = await Promise.all(
+      views.map(async ([view]) =>
+        (await this.first(verb + view)).filter((item) => view || isNew(item)),
+      ),
+    );
     return (rows) =>
       lists.forEach((items, at) => {
         const shape = shapeOf(items);
@@ -102,12 +112,16 @@ export class Pages {
 
   /** One of the lists of music, below its buttons. */
   view(name: string, title: string, isSorted: boolean): Page {
-    const query = `view=${name}`;
+    const query = `view=${name}${/audiobooks|favourites|rated/.test(name) ? "" : "&music=1"}`;
     const page = isSorted ? this.lettered(query) : this.list(query);
     return async (rows) => {
       const { id, total } = await this.one(query, 0);
       const buttons = total && (!isSorted || name === "tracks") ? this.playButtons(id) : [];
-      const show = () => this.actions.say([title, "", total ? "" : nothingHere]);
+      const empty =
+        name === "playlists"
+          ? t("For your own playlists, allow this TV on your phone, in Settings › Screens.")
+          : nothingHere;
+      const show = () => this.actions.say([title, "", total ? "" : empty]);
       this.addButtons(rows, buttons, show);
       await page(rows);
       if (buttons.length === 0) rows.select(1, total < letteredFrom ? 0 : 1);
@@ -118,7 +132,7 @@ export class Pages {
   /** `shown` is what the heading describes while the cell has the focus. */
   cell(item: Item, shape: Shape, run: () => void, shown = item): Cell {
     const look = tile(item, shape, shown !== item);
-    return Object.assign(look, { run, onFocus: () => this.actions.describe(shown) });
+    return Object.assign(look, { id: item.id, run, onFocus: () => this.actions.describe(shown) });
   }
 
   private container(id: string): Page {
@@ -127,27 +141,40 @@ export class Pages {
       const next = item.nextId ? episodeNumber(await this.item(item.nextId)) : "";
       const { collection = "", audiobook } = item;
       const first = next ? t("Play {episode}", { episode: next }) : undefined;
-      const buttons = this.playButtons(id, collection === "month" ? t("Slide show") : first);
+      const buttons = this.playButtons(
+        id,
+        collection === "month" || item.photoAlbum ? t("Slide show") : first,
+      );
       if (audiobook || !/album|artist|genre|playlist/.test(collection)) buttons.pop();
       this.addButtons(rows, buttons, () => this.actions.describe(item));
       await this.addGrid(rows, `parent=${id}`, item);
     };
   }
 
-  /** A film that was begun. */
-  private begun(id: string): Page {
+  /** A film, or an episode that was begun, with its whole plot and its credits. */
+  private film(id: string): Page {
     return async (rows) => {
       const item = await this.item(id);
       const play = (text: string, resume: boolean) =>
         pill(text, () => this.actions.play({ item: id, resume }, item));
       const place = clock((item.positionMs ?? 0) / 1000);
-      const again = play(t("Play from the beginning"), false);
+      const again = play(item.positionMs ? t("Play from the beginning") : t("Play"), false);
       const resume = item.positionMs ? [play(t("Continue at {place}", { place }), true)] : [];
-      this.addButtons(rows, [...resume, again], () => this.actions.describe(item));
+      this.addButtons(rows, [...resume, again], () =>
+        this.actions.describe(Object.assign({}, item, { plot: "" })),
+      );
+      const cast = item.cast?.slice(0, castMax).map(({ name }) => name);
+      const credit = (label: string, names?: string[]) => names && `${label}: ${names.join(", ")}`;
+      for (const text of [
+        item.plot,
+        credit(t("Director"), item.directors),
+        credit(t("Cast"), cast),
+      ])
+        if (text) make("p", "", text, rows.element);
     };
   }
 
-  private one(query: string, offset: number): Promise<Listing> {
+  one(query: string, offset: number): Promise<Listing> {
     return this.actions.get<Listing>(`items?limit=1&${query}&offset=${offset}`);
   }
 
@@ -183,11 +210,12 @@ export class Pages {
   }
 
   /** A song, photo or clip plays among its neighbours. The home says what follows anything else. */
-  private choose(item: Item, listed: Item[], parent?: Item): void {
+  choose(item: Item, listed: Item[], parent?: Item): void {
     const isFeature = item.kind === "video" && item.role !== "clip";
     const items = listed.filter(({ kind }) => kind === item.kind).map(({ id }) => id);
     if (item.kind === "container") this.actions.open(this.container(item.id));
-    else if (isFeature && item.positionMs) this.actions.open(this.begun(item.id));
+    else if (item.role === "film" || (isFeature && item.positionMs))
+      this.actions.open(this.film(item.id));
     else if (isFeature) this.actions.play({ item: item.id }, item);
     else if (parent) this.actions.play({ item: parent.id, from: item.id });
     else if (item.audiobook) this.actions.play({ item: item.id, resume: true });

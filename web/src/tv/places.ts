@@ -2,6 +2,7 @@
 
 import type { Item } from "../api/types";
 import { chooseLanguage, languages } from "../words/languages";
+import { filteredPage } from "./filters";
 import { alphabet, alphabetKey, keys } from "./letters";
 import { Pages, type Actions, type Page } from "./pages";
 import { pause } from "./protocol";
@@ -15,7 +16,7 @@ type View = [view: string, title: string];
 const typingMs = 250;
 const queueId = `${"0".repeat(31)}f`;
 
-const newAlbums: View = ["recent-albums", t("New albums")];
+const newAlbums: View = ["recent-albums&music=1", t("New albums")];
 const series: View = ["series", t("Series")];
 const sortedMusic: View[] = [
   ["albums", t("Albums")],
@@ -38,10 +39,10 @@ export function placesOf(actions: Actions): Place[] {
   return [
     [tAs("the start screen", "Home"), () => startPage(pages, actions)],
     [t("Search"), () => searchPage(pages, actions)],
-    [t("Films"), () => pages.lettered("view=films")],
-    [t("Series"), () => pages.lettered("view=series")],
+    [t("Films"), () => filteredPage(pages, actions, "films", t("Films"))],
+    [t("Series"), () => filteredPage(pages, actions, ...series)],
     [t("Music"), () => musicPage(pages, actions)],
-    [t("Photos"), () => pages.list("view=months")],
+    [t("Photos"), () => photosPage(pages, actions)],
     [t("Folders"), () => pages.list("")],
   ];
 }
@@ -70,9 +71,18 @@ function startPage(pages: Pages, actions: Actions): Page {
     if (song) due.splice(begun.filter((one) => one.playedAt! > song.playedAt!).length, 0, song);
     const resume = (item: Item) =>
       actions.play({ item: item === song ? queueId : item.id, resume: true }, item);
-    const cells = due.map((item) => pages.cell(item, "wide", () => resume(item)));
-    rows.add(cells, { title: t("Continue") });
+    // The focus stays with a series when its next episode takes the place of the last.
+    const cells = due.map((item) =>
+      Object.assign(
+        pages.cell(item, "wide", () => resume(item)),
+        { id: item.seriesId ?? item.id },
+      ),
+    );
+    actions.addViewers(rows);
+    const firstShelf = rows.length;
+    rows.add(cells, { title: tAs("playback", "Continue") });
     addShelves(rows);
+    rows.select(firstShelf, 0);
     if (rows.length === 0) return;
     const title = t("Language");
     const choices = (Object.keys(languages) as (keyof typeof languages)[]).map((code) =>
@@ -82,6 +92,18 @@ function startPage(pages: Pages, actions: Actions): Page {
       onFocus(choices, () => actions.say([title])),
       { title },
     );
+  };
+}
+
+function photosPage(pages: Pages, actions: Actions): Page {
+  return async (rows) => {
+    const { items } = await actions.get<{ items: Item[] }>("items?view=playlists&limit=500");
+    const albums = items.filter(({ photoAlbum, childCount }) => photoAlbum && childCount);
+    rows.add(
+      albums.map((item) => pages.cell(item, "wide", () => pages.choose(item, albums))),
+      { title: t("Albums") },
+    );
+    await pages.list("view=months")(rows);
   };
 }
 
@@ -98,7 +120,15 @@ function musicPage(pages: Pages, actions: Actions): Page {
 }
 
 function searchPage(pages: Pages, actions: Actions): Page {
-  const views: View[] = [["films", t("Films")], series, ["episodes", t("Episodes")]];
+  const views: View[] = [
+    ["films", t("Films")],
+    series,
+    ["episodes", t("Episodes")],
+    ...sortedMusic.slice(0, 4),
+    ["", t("Folders")],
+    ["photos", t("Photos")],
+    ["clips", t("Clips")],
+  ];
   let words = "";
   let isFruitless = false;
   const show = () =>
@@ -124,7 +154,7 @@ function searchPage(pages: Pages, actions: Actions): Page {
     await pause(typingMs);
     if (typed !== words) return;
     const search = `search?q=${encodeURIComponent(typed)}&view=`;
-    (await pages.shelves(search, views.concat(sortedMusic.slice(0, 4))))(rows);
+    (await pages.shelves(search, views))(rows);
     isFruitless = typed === words && rows.length === 3;
   };
 }

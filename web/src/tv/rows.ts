@@ -2,6 +2,8 @@
 
 export interface Cell {
   element: HTMLElement;
+  /** Of what it shows. The focus follows it when a page is made anew. */
+  id?: string;
   run(): void;
   /** Is told whether the cell is near enough to the focus to need its picture. */
   onNear?(isNear: boolean): void;
@@ -65,10 +67,16 @@ export class Rows {
     return this.rows[this.at]?.cells[this.place[1]];
   }
 
-  /** The number of the row that stands here for the one that has the focus in `old`. */
-  rowLike(old: Rows): number {
+  /** Goes to the item that has the focus in `old`, within its shelf or grid, or else to its place. */
+  selectAsIn(old: Rows): void {
     const { title } = old.rows[old.at] ?? {};
-    return title ? this.rows.findIndex((row) => row.title === title) : old.at;
+    const id = old.cell?.id;
+    const like = title ? this.rows.findIndex((row) => row.title === title) : old.at;
+    if (like >= 0) this.select(like, old.place[1]);
+    this.rows.forEach((row, at) => {
+      const column = row.cells.findIndex((cell) => cell.id === id);
+      if (id && this.cell?.id !== id && row.title === title && column >= 0) this.select(at, column);
+    });
   }
 
   /** The rows of a grid share their column, and any other remembers its own. */

@@ -4,14 +4,15 @@ import type { Item } from "../api/types";
 import {
   about,
   clock,
+  dayOf,
   episodeNumber,
   facts,
   length,
   listed,
   madeUp,
   monthName,
+  timeLeft,
 } from "../text/format";
-import { locale, t } from "../words/words";
 import { make, type Cell } from "./rows";
 
 export const columns = { poster: 7, square: 6, wide: 5, song: 1 };
@@ -27,26 +28,22 @@ export function shapeOf(items: Item[]): Shape {
 
 /** A camera's names for its files say nothing, so photos and clips go by their day. */
 export function titleOf(item: Item): string {
-  const { collection, role, title, takenAt, takenOffsetMinutes = 0 } = item;
+  const { collection, role, title, takenAt } = item;
   if (collection === "month") return monthName(title);
   if (!takenAt || role === "film" || !/\d{4}/.test(title) || /\s/.test(title))
     return madeUp(title, collection ?? role);
-  const local = new Date(Date.parse(takenAt) + takenOffsetMinutes * 60_000);
-  const parts = { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" } as const;
-  return local.toLocaleDateString(locale, parts);
+  return dayOf(item);
 }
 
 export function factsOf(item: Item): string {
-  const { kind, role, positionMs = 0, durationMs = 0 } = item;
-  const left =
-    positionMs > 0 &&
-    durationMs > positionMs &&
-    t("{time} left", { time: length(durationMs - positionMs) });
+  const { kind, role, durationMs } = item;
+  if (kind === "image" && titleOf(item) !== item.title) return item.title;
   return facts(
     about({ ...item, artist: item.artist && madeUp(item.artist) }),
     role === "episode" && length(durationMs),
     kind === "video" && item.genre,
-    left,
+    item.ageRating,
+    timeLeft(item),
   ).replace(/; /g, ", ");
 }
 

@@ -21,12 +21,14 @@ export interface RowAction {
   run: (indices: number[]) => unknown;
 }
 
-interface RowEditorProps {
+export interface RowEditorProps {
   total: number;
   /** Gives nothing for a row that has not been fetched. */
   itemAt: (index: number) => { id: string; title: string } | undefined;
   /** Without any, rows cannot be selected. */
   actions: RowAction[];
+  /** A button that adds related rows to the selected ones. */
+  widen?: { text: string; run: (indices: number[]) => Promise<number[]> };
   /** Gives the row at `from` the index `to`. Without it, rows cannot be moved. */
   onMove?: (from: number, to: number) => unknown;
   children: ComponentChildren;
@@ -43,9 +45,9 @@ function useSelection({ total, itemAt }: RowEditorProps) {
     ([index, id]) => index < total && (!id || id === (itemAt(index)?.id ?? id)),
   );
   const selected = ids && new Map(kept);
-  const set = (first: number, last: number, isOn: boolean) => {
+  const setEach = (indices: number[], isOn: boolean) => {
     const next = new Map(kept);
-    for (let index = first; index <= last; index += 1) {
+    for (const index of indices) {
       if (isOn) next.set(index, itemAt(index)?.id);
       else next.delete(index);
       if (next.size > selectedMax)
@@ -55,6 +57,11 @@ function useSelection({ total, itemAt }: RowEditorProps) {
     }
     setIds(next);
   };
+  const set = (first: number, last: number, isOn: boolean) =>
+    setEach(
+      Array.from({ length: last - first + 1 }, (_, at) => first + at),
+      isOn,
+    );
   const toggle = (index: number, isRange: boolean) => {
     const other = (isRange ? anchor.current : undefined) ?? index;
     anchor.current = index;
@@ -64,7 +71,7 @@ function useSelection({ total, itemAt }: RowEditorProps) {
     anchor.current = undefined;
     setIds(isOn ? new Map() : undefined);
   };
-  return { selected, set, toggle, turn };
+  return { selected, set, setEach, toggle, turn };
 }
 
 type Selection = ReturnType<typeof useSelection>;
@@ -88,7 +95,7 @@ interface Editor extends RowEditorProps {
 const EditorContext = createContext<Editor | undefined>(undefined);
 
 function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
-  const { selection, total, actions } = editor;
+  const { selection, total, actions, widen } = editor;
   const indices = [...(selection.selected?.keys() ?? [])].sort((a, b) => a - b);
   const isAll = indices.length === total;
   const run = (action: RowAction) => async () => {
@@ -101,7 +108,15 @@ function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
       <span class="words title" role="status">
         {plural(indices.length, "{n} selected", "{n} selected")}
       </span>
-      {total <= selectedMax && (
+      {widen && (
+        <Button
+          disabled={indices.length === 0}
+          onClick={async () => selection.setEach(await widen.run(indices), true)}
+        >
+          {widen.text}
+        </Button>
+      )}
+      {!widen && total <= selectedMax && (
         <Button onClick={() => selection.set(0, total - 1, !isAll)}>
           {isAll ? t("Select none") : t("Select all")}
         </Button>

@@ -1,15 +1,15 @@
 // The script of one language, which tools/words.ts builds for each. If it cannot be fetched, the
 // page stays English.
 
-import Tannin, { type TanninLocaleDomain } from "tannin";
 import type { Catalogue } from "./words";
 
 /** Set by tools/words.ts. */
-declare const MESSAGES: TanninLocaleDomain;
+declare const MESSAGES: Record<string, string[]>;
+/** A digit for the plural form of each number below 200. The second hundred repeats for ever. */
+declare const PLURAL_FORMS: string;
 declare const IS_RIGHT_TO_LEFT: boolean;
 declare const IS_PSEUDO: boolean;
 
-const tannin = new Tannin({ all: MESSAGES });
 const ofHome = "home\u0004";
 
 function translate(text: string, context?: string, many?: string, n?: number): string | undefined {
@@ -17,8 +17,8 @@ function translate(text: string, context?: string, many?: string, n?: number): s
     const english = many && n !== 1 ? many : text;
     return `\u200f⟦${english}${" نص".repeat(Math.ceil(english.length / 8))}⟧`;
   }
-  const isKnown = MESSAGES[context ? `${context}\u0004${text}` : text];
-  return isKnown && tannin.dcnpgettext("all", context, text, many, n);
+  const form = n === undefined ? 0 : +PLURAL_FORMS.charAt(n < 100 ? n : 100 + (n % 100));
+  return MESSAGES[context ? `${context}\u0004${text}` : text]?.[form];
 }
 
 function recognise(sentence: string): string | undefined {

@@ -1,0 +1,76 @@
+// The top of the start screen: what has been begun, the next episodes, and the last albums.
+
+import { Cover } from "../items/cover";
+import { Opener, SectionHead, type ItemProps } from "../items/items";
+import { MoreButton } from "../items/menu";
+import { obstacleOf } from "../library/contents";
+import type { PagedList } from "../library/paged_list";
+import { bookProgress } from "../play_rules/chapters";
+import { playListed } from "../player/commands";
+import { fetchAll } from "../requests/library";
+import { episodeNumber, length, timeLeft } from "../text/format";
+import { useLoad } from "../ui/use_load";
+import { t } from "../words/words";
+
+const shownMax = 8;
+
+/** The lists take turns, so that many begun films leave room for music. A series appears once. */
+function choose(lists: PagedList[]): ItemProps[] {
+  const all = lists.flatMap((list) =>
+    list
+      .firstPage()
+      .slice(0, 2 * shownMax)
+      .map((item, index) => ({ item, list, index })),
+  );
+  const workOf = ({ item }: ItemProps) => item.seriesId ?? item.albumId ?? item.id;
+  return all
+    .filter((one) => one === all.find((other) => workOf(other) === workOf(one)))
+    .sort((one, other) => one.index - other.index)
+    .slice(0, shownMax);
+}
+
+function Entry(props: ItemProps) {
+  const { item, list, index } = props;
+  const book = item.audiobook && item.albumId;
+  const { value: whole } = useLoad(
+    async () =>
+      book ? bookProgress(await fetchAll({ home: item.home, parent: book })) : undefined,
+    `${item.positionMs}`,
+  );
+  const isAlbum = item.kind === "container";
+  const left = book ? whole && timeLeft(whole) : timeLeft(item) || length(item.durationMs);
+  return (
+    <li>
+      <Opener {...props} class="row-main">
+        <Cover item={{ ...item, ...whole }} size={128} hasMarks />
+        <span class="words">
+          <span class="title" dir="auto">
+            {item.series ?? ((book && item.album) || item.title)}
+          </span>
+          {!!item.episode && <span class="about">{episodeNumber(item)}</span>}
+          <span class="about" dir="auto">
+            {obstacleOf(item) ?? (isAlbum ? item.artist : left)}
+          </span>
+        </span>
+      </Opener>
+      {!isAlbum && <MoreButton item={item} play={() => playListed(list, index, item)} />}
+    </li>
+  );
+}
+
+export function Continue({ lists }: { lists: PagedList[] }) {
+  const entries = choose(lists);
+  const first = entries[0];
+  if (!first) return null;
+  const more = first.item.kind === "container" ? "history" : first.list.listing.view;
+  return (
+    <section class="continue">
+      <SectionHead title={t("Continue playing")} more={`#/${more}`} />
+      <ul>
+        {entries.map((entry) => (
+          <Entry key={entry.item.id} {...entry} />
+        ))}
+      </ul>
+    </section>
+  );
+}

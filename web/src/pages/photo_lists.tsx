@@ -1,0 +1,113 @@
+// What the Photos tab has beside its timeline: albums, folders and favourites.
+
+import { mdiHeart, mdiImage } from "@mdi/js";
+import type { Item } from "../api/types";
+import { Cover } from "../items/cover";
+import { layouts, Tile, Words } from "../items/items";
+import { PhotoEditor } from "../items/photo_editor";
+import { sequenceOf, type Sequence } from "../library/paged_list";
+import { useFresh } from "../library/use_fresh";
+import { fetchAll, fetchItem, fetchPhotoAlbums } from "../requests/library";
+import { homeId, hrefOf } from "../state/session";
+import { about } from "../text/format";
+import { Empty, Loaded } from "../ui/states";
+import { Virtual } from "../ui/virtual";
+import { t } from "../words/words";
+
+/** The home has no list of the folders with photos, so they are taken from the newest photos. */
+const [searchedPhotos, foldersMax] = [1000, 48];
+
+function Cards({ items }: { items: Item[] }) {
+  const card = (item?: Item) =>
+    item && (
+      <a class="card" href={hrefOf(item)}>
+        <Cover item={item} size={320} />
+        <Words title={item.title} about={about(item)} />
+      </a>
+    );
+  return (
+    <Virtual
+      class="cards"
+      counts={[items.length]}
+      shape={layouts.cards.shape}
+      cell={(at) => card(items[at])}
+    />
+  );
+}
+
+function Albums() {
+  const albums = useFresh(() => fetchPhotoAlbums(homeId.value), homeId.value);
+  const none = (
+    <Empty icon={mdiImage}>
+      {t("There is no album yet. Select some photos, and choose “Add to album”.")}
+    </Empty>
+  );
+  return <Loaded of={albums}>{(all) => (all[0] ? <Cards items={all} /> : none)}</Loaded>;
+}
+
+function Folders() {
+  const home = homeId.value;
+  const folders = useFresh(async () => {
+    const photos = await fetchAll({ home, view: "photos" }, searchedPhotos);
+    const ids = [...new Set(photos.flatMap(({ parent }) => parent ?? []))].slice(0, foldersMax);
+    return Promise.all(ids.map((id) => fetchItem(home, id)));
+  }, home);
+  return (
+    <>
+      <Loaded of={folders}>{(all) => <Cards items={all} />}</Loaded>
+      <a class="button" href="#/folders">
+        {t("All folders")}
+      </a>
+    </>
+  );
+}
+
+function Tiles({ list }: { list: Sequence }) {
+  const cell = (index: number) => {
+    const item = list.at(index);
+    return item && <Tile key={item.id} item={item} list={list} index={index} />;
+  };
+  if (!list.total)
+    return (
+      <Empty icon={mdiHeart}>{t("Mark a photo with the heart, and it will appear here.")}</Empty>
+    );
+  return (
+    <PhotoEditor list={list}>
+      <Virtual class="tiles" counts={[list.total]} shape={layouts.tiles.shape} cell={cell} />
+    </PhotoEditor>
+  );
+}
+
+function Favourites() {
+  const home = homeId.value;
+  const isPhoto = ({ kind, role, missing }: Item) =>
+    !missing && (kind === "image" || role === "clip");
+  const marked = useFresh(
+    async () => sequenceOf((await fetchAll({ home, view: "favourites" })).filter(isPhoto)),
+    home,
+  );
+  return <Loaded of={marked}>{(list) => <Tiles list={list} />}</Loaded>;
+}
+
+export const photoLists = [
+  { name: "albums", title: t("Albums"), List: Albums },
+  { name: "folders", title: t("Folders"), List: Folders },
+  { name: "favourites", title: t("Favourites"), List: Favourites },
+];
+
+export function PhotoPlaces({ shown = "" }: { shown?: string }) {
+  return (
+    <nav class="chips photo-places" aria-label={t("Photos")}>
+      {[{ name: "", title: t("Timeline") }, ...photoLists].map(({ name, title }) => (
+        <a
+          key={name}
+          class="button"
+          href={`#/photos${name && `/${name}`}`}
+          aria-current={name === shown && "page"}
+        >
+          {title}
+        </a>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,276 @@
+// The start screen, undo, books and photo albums, and the recorded layout of the main screens.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Homes, Item, Page as Listed } from "../src/api/types";
+import {
+  ask,
+  button,
+  desktop,
+  go,
+  inspect,
+  open,
+  playback,
+  plays,
+  says,
+  screenshot,
+  site,
+  until,
+} from "./browser";
+import { checkLayout, layoutChanges } from "./layout";
+import { Tour } from "./tour";
+
+const upright = { width: 412, height: 915 };
+const sideways = { width: 915, height: 412 };
+
+const page = await Tour.install(await open("about:blank", upright));
+await page.goto(site.login);
+await button(page, "Sign in").click();
+await page.getByRole("navigation", { name: "Main" }).waitFor();
+const main = page.getByRole("main");
+const tour = new Tour(page, { kinds: new Map() });
+const home = `homes/${(await ask<Homes>(page, "homes")).homes[0]?.id}`;
+
+const view = async (name: string) => (await ask<Listed>(page, `${home}/views/${name}`)).items;
+const titlesIn = async (name: string) => (await view(name)).map(({ title }) => title);
+const items = (
+  await Promise.all(["albums", "tracks", "films", "series", "episodes"].map(view))
+).flat();
+const idOf = (name: string) => items.find(({ title }) => title === name)?.id ?? assert.fail(name);
+const visit = (hash: string) => tour.follow({ hash, labels: [] });
+const pageOf = (title: string) => `#/item/${idOf(title)}`;
+const play = (title: string) => ask(page, `${home}/items/${idOf(title)}/plays`, "POST");
+const queue = (...titles: string[]) =>
+  ask(page, `${home}/queue`, "PUT", { items: titles.map(idOf) });
+
+for (const title of ["Episode 1", "Episode 1", "Anchor", "Daisy", "Fern"]) await play(title);
+for (const title of ["Salt", "Voyage, read aloud", "Episode 2"])
+  await ask(page, `${home}/items/${idOf(title)}/position`, "PUT", { positionMs: 120_000 });
+await queue("Anchor", "Buoy");
+await page.reload();
+await button(page, /^Open the player/).waitFor();
+
+/** The offer lasts only seconds, so the page itself keeps hold of it. Returns what takes it. */
+async function offerOfUndo(act: () => Promise<unknown>): Promise<() => Promise<void>> {
+  await page.locator(".notice .icon-button").evaluateAll((all: HTMLElement[]) => all[0]?.click());
+  const offered = page.waitForFunction(() =>
+    document.querySelector<HTMLElement>(".notice .button"),
+  );
+  await act();
+  const undo = await offered;
+  return () => undo.evaluate((one) => one?.click());
+}
+
+test("a phone's first screen has six things to go on with, and the time left", async () => {
+  await visit("#/");
+  const entries = main.locator(".continue li");
+  assert.deepEqual((await entries.locator(".title").allInnerTexts()).sort(), [
+    "Harbour",
+    "Meadow",
+    "Salt",
+    "Tides",
+    "Voyage",
+    "Wood",
+  ]);
+  assert.equal(await entries.getByText("8 min left").count(), 3);
+  assert.ok(((await entries.last().boundingBox())?.y ?? Infinity) < 400);
+  await inspect(page, "start");
+});
+
+test("the main screens have their recorded layouts", async () => {
+  const screens = {
+    start: "#/",
+    music: "#/music",
+    films: "#/films",
+    photos: "#/photos",
+    album: pageOf("Harbour"),
+    book: pageOf("Voyage"),
+    film: pageOf("Salt"),
+    series: pageOf("Tides"),
+  };
+  for (const size of [upright, desktop, sideways]) {
+    await page.setViewportSize(size);
+    for (const [name, hash] of Object.entries(screens)) {
+      await visit(hash);
+      await checkLayout(page, name);
+      await screenshot(page, `layout-${name}`);
+    }
+    await tour.call("readQueue");
+    await checkLayout(page, "player");
+    await screenshot(page, "layout-player");
+  }
+});
+
+test("a doubled Pause button is noticed", async () => {
+  const toggle = page.locator(".now .toggle");
+  const { y, height } = (await toggle.boundingBox()) ?? assert.fail();
+  assert.deepEqual([height, y + height <= sideways.height], [64, true]);
+  await toggle.evaluate(({ style }) => (style.width = style.height = "128px"));
+  assert.match((await layoutChanges(page, "player")).join(), /64 64 .* 128 128 /);
+  await page.setViewportSize(upright);
+});
+
+test("the household's TV has its recorded layouts", async () => {
+  const tv = await open(new URL("/tv", site.login).href, { width: 1920, height: 1080 });
+  await tv.locator("#code").waitFor();
+  await ask(page, "screens", "POST", {
+    code: await tv.innerText("#code"),
+    household: true,
+    folders: [],
+  });
+  for (const [tab, awaited] of Object.entries({
+    Home: "Language",
+    Search: "Space",
+    Films: "Unwatched",
+    Music: "Composers",
+  })) {
+    await button(tv.locator(".tabs"), tab).click();
+    await tv.locator(".page", { hasText: awaited }).waitFor();
+    await checkLayout(tv, `tv-${tab.toLowerCase()}`);
+  }
+  await tv.context().close();
+});
+
+test("a tick on a series or a begun film is undone exactly", async () => {
+  const progressOf = ({ playCount, playedAt, positionMs }: Item) => [
+    playCount,
+    playedAt,
+    positionMs,
+  ];
+  const progress = async () =>
+    JSON.stringify([...(await view("episodes")), ...(await view("films"))].map(progressOf));
+  const before = await progress();
+  for (const title of ["Tides", "Salt"]) {
+    await visit(pageOf(title));
+    const undo = await offerOfUndo(() => button(main, "Watched").click());
+    assert.notEqual(await progress(), before);
+    await undo();
+    await until("the marks are back", async () => (await progress()) === before);
+  }
+});
+
+test("a film that was started over returns to its place", async () => {
+  await visit(pageOf("Salt"));
+  const undo = await offerOfUndo(() => main.getByRole("link", { name: "Start over" }).click());
+  await plays(page, 0.1, "video");
+  await undo();
+  await plays(page, 120, "video");
+});
+
+test("the lists of music have no books or films, unless the API is asked as before", async () => {
+  assert.deepEqual(await titlesIn("albums"), ["Harbour", "Meadow", "Voyage", "Wood"]);
+  for (const [list, titles] of Object.entries({
+    albums: "Harbour,Meadow,Wood",
+    artists: "Ann",
+    history: "Fern,Daisy,Anchor",
+  })) {
+    await visit(`#/${list}`);
+    assert.equal((await main.locator(".title").allInnerTexts()).join(), titles);
+  }
+  await play("Buoy");
+  assert.equal((await titlesIn("history?music=true"))[0], "Buoy");
+});
+
+test("an album's button pauses and resumes it, and another album needs no notice", async () => {
+  await visit(pageOf("Meadow"));
+  await button(main, /^Elder/).click();
+  await plays(page);
+  await button(main, "Pause: Meadow").click();
+  await until("it has paused", async () => !(await playback(page)).isPlaying);
+  await button(main, "Play").click();
+  await plays(page);
+  await button(page, /^Open the player.*Elder/).waitFor();
+  const shown = await tour.follow({ hash: pageOf("Wood"), labels: ["Play"] });
+  assert.deepEqual(shown?.notices, []);
+});
+
+test("an edited queue that another device replaces can be brought back", async () => {
+  await tour.follow({
+    hash: pageOf("Harbour"),
+    labels: ["More for Buoy", "Add to queue", "Pause"],
+  });
+  await until("it is saved", async () => (await titlesIn("queue")).join() === "Fern,Buoy");
+  // After a reload, no save of this page is on its way.
+  await page.reload();
+  await button(page, /^Open the player.*Fern/).waitFor();
+  await tour.call("look");
+  const undo = await offerOfUndo(() => queue("Daisy"));
+  await undo();
+  await until("it is back", async () => (await titlesIn("queue")).join() === "Fern,Buoy");
+});
+
+test("a book lists its chapters, and a jump to one can be undone", async () => {
+  await visit(pageOf("Voyage"));
+  await says(page, "8 min left");
+  await inspect(page, "book");
+  const undo = await offerOfUndo(() => main.locator(".chapters button").first().click());
+  assert.ok((await plays(page)).time < 120);
+  await undo();
+  await plays(page, 120);
+});
+
+test("cast music comes from URLs that need no login, also after the first song", async () => {
+  // No receiver is here, so the browser's list is replaced by one that accepts.
+  await page.evaluate(() => void (RemotePlayback.prototype.prompt = () => Promise.resolve()));
+  await tour.follow({ hash: pageOf("Harbour"), labels: ["Play"] });
+  await tour.call("readQueue");
+  await button(page.getByRole("dialog"), "Play on …").click();
+  await button(page, "Chromecast or AirPlay").click();
+  for (const title of ["Anchor", "Buoy"]) {
+    await button(page.locator(".queue"), new RegExp(`^${title}`)).click();
+    const isCast = new RegExp(`/cast/media/.*${idOf(title)}`);
+    await until(`${title} is cast`, async () => isCast.test((await playback(page)).source));
+    const answer = await fetch((await plays(page)).source);
+    assert.equal(answer.status, 200);
+    await answer.body?.cancel();
+  }
+  await tour.press("Pause");
+});
+
+test("eight taps make a link to five photos, whose guest gets no others", async () => {
+  const five = [1, 2, 3, 5, 7].map((number) => `IMG_${number}`);
+  await visit("#/photos");
+  await button(main, "Select").click();
+  for (const name of five) await main.getByRole("checkbox", { name }).click();
+  await inspect(page, "photo-selection");
+  await button(main, "Share a link").click();
+  await button(page, "Create link").click();
+  const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
+  const guest = await open(link);
+  await button(guest, "Slide show").waitFor();
+  await button(guest, "IMG_7").waitFor();
+  assert.deepEqual(
+    await guest.locator(".tile").evaluateAll((all) => all.map((one) => one.ariaLabel)),
+    five,
+  );
+  await guest.context().close();
+  for (const { id, title } of await view("photos")) {
+    const { status } = await fetch(`${link.replace("/s/", "/api/v1/shared/")}/items/${id}`);
+    assert.equal(status, five.includes(title) ? 200 : 404, title);
+  }
+});
+
+test("a day becomes an album, which is among the photos and not among the playlists", async () => {
+  await tour.follow({ hash: "#/photos", labels: ["Select", "IMG_2", "Whole day", "Add to album"] });
+  await page.getByLabel("Name of a new album").fill("Beach");
+  await button(page, "Create album").click();
+  await main.getByRole("link", { name: "Albums" }).click();
+  await inspect(page, "photo-albums");
+  await main.getByRole("link", { name: /^Beach.*3 photos/ }).click();
+  await button(main, "Select").click();
+  await main.getByRole("checkbox", { name: "IMG_2" }).click();
+  const undo = await offerOfUndo(() => button(main, "Remove").click());
+  await says(page, "2 photos");
+  await undo();
+  await says(page, "3 photos");
+  await go(page, "#/playlists");
+  await says(page, "There is no playlist yet.");
+});
+
+test("the Photos tab leads to folders and favourites", async () => {
+  await ask(page, `${home}/items/${(await view("photos"))[0]?.id}/favourite`, "PUT");
+  await visit("#/photos/folders");
+  assert.deepEqual(await main.locator(".title").allInnerTexts(), ["Portugal"]);
+  await main.getByRole("link", { name: "Favourites" }).click();
+  await button(main, "IMG_7").waitFor();
+});
