@@ -26,6 +26,7 @@ function(hearth_layer name)
 
   add_library(hearth_${name} STATIC ${ARG_SOURCES})
   add_library(hearth::${name} ALIAS hearth_${name})
+  set_property(GLOBAL APPEND PROPERTY HEARTH_LAYERS ${name})
   set_target_properties(hearth_${name} PROPERTIES HEARTH_INTERNAL_ROOT "${internal_root}")
   target_sources(hearth_${name} PUBLIC
     FILE_SET HEADERS BASE_DIRS "${root}" FILES ${ARG_HEADERS})

@@ -1,12 +1,13 @@
 # Which layers are compiled together (HearthUnity.cmake). Layers that include the same libraries
-# gain most. A layer that no row names is compiled source by source.
+# gain most. Every layer needs a row.
 #
 # A row must not make a program load what it has no use for: hearth-drill no CAF io,
 # hearth-sandbox and hearth-prober no CAF or RocksDB, and libhearth-home no libcurl.
 hearth_unity(messages LAYERS messages)
+hearth_unity(bounds LAYERS input_bounds)
 hearth_unity(storage LAYERS storage input)
 hearth_unity(rocks LAYERS storage_rocks node_storage)
-hearth_unity(machines LAYERS machines edge_machines event_machines fleet_machines)
+hearth_unity(machines LAYERS machines edge_machines event_machines fleet_machines visit_policy)
 hearth_unity(shells CAF LAYERS actors)
 
 hearth_unity(sandbox LAYERS node_sandbox)
@@ -33,9 +34,18 @@ hearth_unity(commands COLD CAF LAYERS
   node_cluster cluster_roles node_fleet node_publish node_query node_site
   node_launch node_network node_stress node_stress_report account_prober cli cli_library)
 
+hearth_unity(random LAYERS sim_base)
 hearth_unity(sim CAF LAYERS sim_world sim_promises sim_run sim_disk sim_check)
 hearth_unity(drill COLD LAYERS drill sim_swarm)
 hearth_unity(drill_commands COLD CAF LAYERS sim_program cli_drill node_drill)
+
+get_property(layers GLOBAL PROPERTY HEARTH_LAYERS)
+foreach(layer IN LISTS layers)
+  get_target_property(libraries hearth_${layer} LINK_LIBRARIES)
+  if(NOT libraries MATCHES "hearth_units_")
+    message(FATAL_ERROR "The layer ${layer} is in no unit: add it to ${CMAKE_CURRENT_LIST_FILE}")
+  endif()
+endforeach()
 
 set(core messages storage rocks machines shells)
 set(home sandbox support http sockets process scan media api fronts jellyfin dlna)
