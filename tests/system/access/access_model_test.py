@@ -186,9 +186,8 @@ class AccessModelTest(unittest.TestCase):
                     {getattr(each, field.name) for each in given},
                     f"{work} has gained the {field.name} of another work for {user}",
                 )
-            sees_all = releases == self.home.seen_releases(self.home.owner)[work]
-            if not sees_all and (wanted not in shown or work.kind == "song"):
-                return  # The marks or the entry may be on a copy beyond this person's folders.
+            if self.home.may_hide_marks(person, releases):
+                return
             self.assertIn(wanted, shown, lost)
         playlists = {each["title"]: each["id"] for each in user.page("views/playlists")}
         for author in {person} if work.kind == "song" else {person, None}:

@@ -40,6 +40,7 @@ class ManagedHousehold(Household):
         # The files that each link may give, and their folders. Likewise for each work's playlist.
         self.reaches = {}
         self.given_marks = {}  # All that each (person, work) has ever had.
+        self.holders = {}  # The releases on which those marks, or their playlist's entry, may be.
         self.upgraded = []  # The files that the last step has replaced in their place.
         self.opening = [self.stock, lambda: self.limit(counts=[1]), self.mark_all]
 
@@ -258,7 +259,9 @@ class ManagedHousehold(Household):
             return None
         position_ms = 0 if work.kind == "episodes" else self.chance.randrange(1, 900)
         marks = Marks(self.chance.random() < 0.7, self.chance.randint(1, 5), 1, position_ms)
-        ids = [self.ids[file] for file in self.chance.choice(seen).cards]
+        release = self.chance.choice(seen)
+        self.holders.setdefault((person, work), set()).add(release)
+        ids = [self.ids[file] for file in release.cards]
         for item in ids:
             assert user.call(f"items/{item}/favourite", "PUT" if marks.is_favourite else "DELETE")
             assert user.call(f"items/{item}/rating", "PUT", {"rating": marks.rating})
@@ -272,6 +275,13 @@ class ManagedHousehold(Household):
         self.now.marks[person, work] = marks
         self.given_marks.setdefault((person, work), []).append(marks)
         return f"{user} marks {work}"
+
+    def may_hide_marks(self, person, seen):
+        """Whether a copy that the person has marked, or its heir, has left their folders."""
+        holders = self.holders.get((person, seen[0].work), set())
+        if holders - set(self.releases):
+            holders.update(seen)
+        return bool(holders & set(self.releases) - set(seen))
 
     def mark_all(self):
         told = [self.mark(person, work) for person in self.readers() for work in self.works]
