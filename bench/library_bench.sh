@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The home's library beside minidlna, Supysonic and HEARTH_OLD_PROGRAM, which is release e1f06621.
+# The home's library beside minidlna, Supysonic and HEARTH_OLD_PROGRAM, which is the last release.
 # It runs in a network namespace of its own, which needs root or user namespaces. The generated
 # libraries take 5 GB and are kept in ${XDG_CACHE_HOME:-~/.cache}/hearth/bench.
 #

@@ -1,4 +1,4 @@
-"""A collector's library beside release e1f06621 on the same files, and beside the peers.
+"""A collector's library beside the last release on the same files, and beside the peers.
 
 Times are CPU times of the server and its children, except a seek's wait. A list counts with the
 slowest of three requests: the first follows a start, and a play comes before each.
@@ -247,7 +247,7 @@ def check_upgrade(work: Path, media: Path) -> None:
     for _ in range(2):
         after = ids_and_marks(work, media, "")
         assert after == before, [name for name in before if after[name] != before[name]]
-    print(f"a data folder of e1f06621 keeps its {len(before['tracks']):,} tracks, their albums and "
+    print(f"the release's data keeps its {len(before['tracks']):,} tracks, their albums and "
           f"artists, {len(before['marks']):,} marks and {len(before['playlists'])} playlists")
 
 
@@ -275,7 +275,7 @@ def compare(work: Path, count: int, checks_upgrade: bool) -> None:
     if count <= SUPYSONIC_TRACKS_MAX:
         peers |= {name: f"{figure:.2f} Supysonic"
                   for name, figure in measure_supysonic(work / "supysonic", count).items()}
-    print(f"\n{f'{count:,} tracks of a collector':44}{'ours':>9}{'e1f06621':>9}{'ratio':>7}  peer")
+    print(f"\n{f'{count:,} tracks of a collector':44}{'ours':>9}{'release':>9}{'ratio':>7}  peer")
     for name, figure in ours.items():
         beside = f"{release[name]:9.2f}{figure / release[name]:7.2f}"
         print(f"{name:44}{figure:9.2f}{beside}  {peers.get(name, '')}".rstrip(), flush=True)
