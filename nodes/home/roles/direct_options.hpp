@@ -1,5 +1,5 @@
 #pragma once
-// What the owner of a home or gateway allows of direct paths (docs/https.md).
+// What the owner of a home or gateway allows of direct paths (docs/laptop.md).
 
 #include "messages/base/result.hpp"
 #include "nodes/common/support/config/config.hpp"

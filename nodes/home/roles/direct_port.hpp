@@ -16,7 +16,7 @@ namespace hearth::cli {
 
 class NodeProcess;
 
-/// DirectPort is where a home's devices connect without a relay (docs/https.md): the listener, and
+/// DirectPort is where a home's devices connect without a relay (docs/laptop.md): the listener, and
 /// the addresses at which it can be reached.
 class DirectPort final {
  public:
