@@ -8,6 +8,7 @@ what it prints and by the samples of docs/operating/networks.md.
 The router has no NAT loopback. Beside a proxy, the server is on the host `edge` instead.
 """
 
+import contextlib
 import json
 import re
 
@@ -25,6 +26,17 @@ DEGRADED = 7
 
 def curl(*arguments):
     return run(*network.enter("guest"), "curl", "-sS", "--noproxy", "*", "-m", "20", *arguments)
+
+
+@contextlib.contextmanager
+def no_record(name):
+    def tell(order):
+        run(*network.enter("ca"), "curl", "-sSf", "--noproxy", "*", "--data",
+            json.dumps({"host": name}), f"http://{NAME_SERVER_ADMIN}/{order}-servfail")
+
+    tell("set")
+    yield
+    tell("clear")
 
 
 def with_hosts(machine, line):
@@ -104,6 +116,13 @@ def run_router(work):
             assert warnings.count("NAT loopback") == 2, warnings
             assert "NAT loopback" in server.hearth("doctor")
             assert "answers at each of its addresses" in far.hearth("doctor")
+        with step("The doctor names a router that silently drops large packets"):
+            run(*network.enter("friend"), "nft", "table ip narrow { chain pass { "
+                "type filter hook forward priority filter; meta length > 1492 drop; }; }")
+            assert "MSS clamping" in far.hearth("doctor", code=DEGRADED)
+            run(*network.enter("friend"), "nft", "delete table ip narrow")
+        with step("The home warns if the short address has no DNS record"), no_record(DOMAIN):
+            assert "has no DNS record" in far.hearth("screen", "address")
         near = servers.machine("near", "home")
         use_service(servers, near, "ben")
         with step("The checks pass at that home, which is on the server's machine"):

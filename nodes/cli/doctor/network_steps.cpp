@@ -23,6 +23,8 @@
 #include <memory>
 #include <poll.h>
 #include <set>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
 #include <utility>
 
 namespace hearth::cli::doctor {
@@ -35,6 +37,27 @@ constexpr Millis loopback_patience{1500};
 constexpr std::string_view directory_port = "directory";
 constexpr std::string_view control_port = "super-peer control";
 constexpr std::string_view data_port = "super-peer data";
+
+/// Whether so many bytes on a new connection get an acknowledgement or a reset. Empty if there is
+/// no connection.
+std::optional<bool> carries_bytes(const SocketAddress& address, std::size_t count) {
+  constexpr int patience_ms = 1500;
+  const auto socket = start_connect(address);
+  pollfd ready{socket ? socket.value().get() : -1, POLLOUT, 0};
+  if (!socket || ::poll(&ready, 1, patience_ms) != 1 ||
+      ::send(ready.fd, Bytes(count).data(), count, MSG_NOSIGNAL) < 0) {
+    return std::nullopt;
+  }
+  ready.events = POLLIN;
+  int unacknowledged = 0;
+  return ::poll(&ready, 1, patience_ms) != 0 || ::ioctl(ready.fd, TIOCOUTQ, &unacknowledged) != 0 ||
+         unacknowledged == 0;
+}
+
+bool drops_large_packets(const SocketAddress& address) {
+  return !carries_bytes(address, 1500).value_or(true) &&
+         carries_bytes(address, 500).value_or(false);
+}
 
 }  // namespace
 
@@ -206,6 +229,15 @@ Verdict NetworkSteps::ports() {
             "the operator must sign a list with both"};
   }
   const auto closed = closed_ports();
+  const auto data = std::ranges::find_if(
+      ports_, [](const Port& port) { return port.is_open && port.purpose == data_port; });
+  if (data != ports_.end() && drops_large_packets(data->addresses.front())) {
+    return {Status::warning,
+            "small packets reach the servers, but a router drops large ones, so nothing plays from "
+            "afar",
+            "switch on MSS clamping in your router, or set the MTU of this computer's network "
+            "connection to 1400"};
+  }
   if (closed.empty()) {
     return router_note().value_or(
         Verdict{Status::ok, fmt::format("all {} ports accept connections", open.size())});

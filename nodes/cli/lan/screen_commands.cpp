@@ -3,6 +3,8 @@
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
+#include "nodes/common/client/http_transfer.hpp"
+#include "nodes/common/support/network/address.hpp"
 #include "nodes/common/support/text/typed_duration.hpp"
 
 #include <CLI/Config.hpp>
@@ -136,6 +138,15 @@ Result<Json> switch_short_address(const ApiClient& api, const ScreenFlags& flags
   const auto account = api.get("/account");
   settings.value()["address"] = fmt::format("{}/{}", url.substr(url.find('.') + 1),
                                             account ? text_at(account.value(), "name") : "NAME");
+  const auto host = host_and_port_of(url).first;
+  // If the home's own name has no address here either, this machine's name server is at fault.
+  if (const auto domain = host.substr(host.find('.') + 1);
+      look_up({domain, 80}).empty() && !look_up({host, 443}).empty()) {
+    settings.value()["warning"] = fmt::format(
+        "{} has no DNS record, so a TV will not find it. Ask the service's operator for one, and "
+        "type {}/tv meanwhile.",
+        domain, url);
+  }
   return settings;
 }
 
@@ -148,6 +159,9 @@ LanLines short_address_lines(const Json& settings) {
     return {
         "The short address is on, but it needs HTTPS through the service's edge: run `hearth "
         "https on`, and this command again."};
+  }
+  if (settings.contains("warning")) {
+    return {"The short address is on, but " + text_at(settings, "warning")};
   }
   // Only a home with a manager beside it can ask for its account's name.
   return {"The short address is on. Type this on the TV: " + address +
