@@ -51,12 +51,12 @@ void AccountHistory::take(const AccountLine& line) {
       commands_[line.command] = {line.account, line.kind == AccountLine::Kind::reads, line.name,
                                  line.at, std::nullopt};
       waiting_.insert(line.command);
-      meter_.began({Wait::Kind::command, 0, line.command}, line.at);
+      meter_.began(wait_for(line), line.at);
       return;
     case AccountLine::Kind::answered: return answered(line);
     case AccountLine::Kind::failed:
       waiting_.erase(line.command);
-      meter_.ended({Wait::Kind::command, 0, line.command}, line.at, std::nullopt);
+      meter_.ended(wait_for(line), line.at, std::nullopt);
       return;
     case AccountLine::Kind::kept: accounts_[line.account].kept[line.length] = line.name; return;
     case AccountLine::Kind::whole: accounts_[line.account].is_whole = true; return;
@@ -70,7 +70,7 @@ void AccountHistory::answered(const AccountLine& line) {
   }
   auto& command = found->second;
   command.answer = line;
-  meter_.ended({Wait::Kind::command, 0, line.command}, line.at, whole_ms(line.at - command.asked));
+  meter_.ended(wait_for(line), line.at, whole_ms(line.at - command.asked));
   auto& acknowledged = accounts_[command.account].acknowledged;
   if (!command.reads) {
     acknowledged.emplace(line.length, line);

@@ -22,14 +22,15 @@ namespace hearth::drill {
 /// Any thread.
 class AccountHistory final {
  public:
-  explicit AccountHistory(const std::vector<SteadyState>& bounds = {}) {
+  explicit AccountHistory(const std::vector<SteadyState>& bounds = {}, std::uint64_t users = 1)
+      : users_(users) {
     meter_.set_bounds(bounds);
   }
 
   void take(const AccountLine& line);
   /// How long the cluster took to come up is no part of its steady state.
   void begin(Instant count_users_from = {});
-  /// All commands are those of the first user.
+  /// The accounts are dealt out to the users.
   [[nodiscard]] UserWaits users_at(Instant now) const;
 
   /// Of the probes `directory.*`; nothing where there is nothing to measure yet.
@@ -59,10 +60,14 @@ class AccountHistory final {
   };
   using Event = std::pair<std::uint64_t, std::uint64_t>;  ///< Account and length.
 
+  [[nodiscard]] Wait wait_for(const AccountLine& line) const {
+    return {Wait::Kind::command, line.account % users_, line.command};
+  }
   void answered(const AccountLine& line);
   [[nodiscard]] std::set<Event> lost() const;
   [[nodiscard]] std::string disorder() const;
 
+  std::uint64_t users_;
   mutable std::mutex mutex_;
   std::map<std::uint64_t, Command> commands_;
   std::set<std::uint64_t> waiting_;  ///< Commands without an answer.

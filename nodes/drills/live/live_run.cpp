@@ -57,7 +57,7 @@ class LiveRun final {
         drill_(setting.plan.drill),
         driver_(setting.plan, setting.cluster, setting.seed),
         record_(drill_.steady_state),
-        accounts_(drill_.steady_state),
+        accounts_(drill_.steady_state, std::max(drill_.topology.clients, 1U)),
         moments_(is_observed() ? std::vector<Moment>{} : moments_of(drill_.method)) {
     for (auto* rate : {&drill_.workload.browse_per_s, &drill_.workload.commands_per_s,
                        &drill_.workload.browsers_per_s}) {
