@@ -98,6 +98,7 @@ hearth_layer(machines FOLDER actors
     replication/row_hash.cpp replication/snapshot_chunk.cpp replication/snapshot_source.cpp
     replication/staged_rows.cpp
     runtime/compared_clock.cpp runtime/edge_sessions.cpp runtime/log_writer_machine.cpp
+    runtime/lateness.cpp
     runtime/peer_clocks.cpp runtime/placement.cpp runtime/source_table.cpp runtime/step.cpp
   HEADERS
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
@@ -199,7 +200,7 @@ hearth_layer(machines FOLDER actors
     runtime/answer_header.hpp runtime/clock.hpp runtime/compared_clock.hpp runtime/edge_sessions.hpp
     runtime/effect_queue.hpp runtime/log_door.hpp runtime/log_writer_machine.hpp
     runtime/peer_clocks.hpp runtime/placement.hpp runtime/server_time.hpp runtime/source_table.hpp
-    runtime/step.hpp runtime/telemetry_event.hpp
+    runtime/durations.hpp runtime/lateness.hpp runtime/step.hpp runtime/telemetry_event.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE hearth::input_bounds PkgConfig::ICU_I18N nlohmann_json::nlohmann_json)
 

@@ -132,7 +132,8 @@ ClientEffects ClientMachine::step(const PeerHealth& input, Instant now) {
   if (input.is_silent) {
     reads_.fell_silent(input.node);
   }
-  if (input.is_silent ? silent_.insert(input.node).second : silent_.erase(input.node) > 0) {
+  if (input.is_silent || input.is_late ? silent_.insert(input.node).second
+                                       : silent_.erase(input.node) > 0) {
     advance(now, effects);
   }
   return effects;

@@ -137,7 +137,7 @@ class ClientMachine {
   std::vector<NodeId> directories_;  ///< Nearest first.
   std::map<NodeId, Remembered> homes_;
   std::map<NodeId, PeerInfo> directories_up_;
-  std::set<NodeId> silent_;  ///< Servers that are connected and answer no pings.
+  std::set<NodeId> silent_;  ///< Servers that are connected, and answer pings late or never.
   HedgedReads reads_;
   LanSearch lan_{stream};
   link::ParkingWishes parking_;

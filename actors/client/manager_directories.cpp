@@ -75,6 +75,11 @@ ManagerMachine::Effects ManagerMachine::step(const PeerDown& input, Instant /*no
 /// are the same and changes keep their request ids, so neither is applied twice.
 ManagerMachine::Effects ManagerMachine::step(const PeerHealth& input, Instant /*now*/) {
   Effects effects;
+  if (input.is_late) {
+    late_.insert(input.node);
+  } else {
+    late_.erase(input.node);
+  }
   if (!input.is_silent) {
     silent_.erase(input.node);
   } else if (connected_.contains(input.node)) {
@@ -136,7 +141,11 @@ bool ManagerMachine::is_usable(const NodeId& directory) const {
 }
 
 void ManagerMachine::prefer_nearest(Instant now) {
-  if (directory_ == 0 || directories_.empty() || !is_usable(directories_.front())) {
+  if (late_.contains(directory())) {
+    leave(directory_);
+  }
+  if (directory_ == 0 || directories_.empty() || !is_usable(directories_.front()) ||
+      late_.contains(directories_.front())) {
     nearest_at_ = now;
   } else if (now - nearest_at_ >= nearest_again_after) {
     directory_ = 0;

@@ -158,6 +158,7 @@ class ManagerMachine {
   unsigned refusals_ = 0;                      ///< Rounds without one, of the directory asked now.
   unsigned retries_ = 0;                       ///< Likewise, of any directory.
   std::set<NodeId> silent_;                    ///< Lost, or answering no pings.
+  std::set<NodeId> late_;
   chain::ChainFollower known_;
   /// `known_` and the events signed since. Empty before a fetch, and after one of them failed.
   std::optional<chain::ChainFollower> draft_;

@@ -26,6 +26,11 @@ bool RelayHealth::is_silent(const NodeId& super_peer) const {
   return found != reports_.end() && found->second.is_silent;
 }
 
+bool RelayHealth::is_leaving(const NodeId& super_peer) const {
+  const auto found = reports_.find(super_peer);
+  return leaving_.contains(super_peer) || (found != reports_.end() && found->second.is_late);
+}
+
 std::vector<const PeerInfo*> RelayHealth::usable(const std::vector<NodeId>& named,
                                                  const SuperPeersUp& up) const {
   std::vector<const PeerInfo*> healthy;

@@ -22,9 +22,8 @@ class RelayHealth {
   void expire(Instant now);
 
   [[nodiscard]] bool is_silent(const NodeId& super_peer) const;
-  [[nodiscard]] bool is_leaving(const NodeId& super_peer) const {
-    return leaving_.contains(super_peer);
-  }
+  /// It has asked to be left, or it is late.
+  [[nodiscard]] bool is_leaving(const NodeId& super_peer) const;
   [[nodiscard]] bool is_avoided(const NodeId& super_peer) const {
     return is_leaving(super_peer) || is_silent(super_peer);
   }

@@ -184,11 +184,12 @@ Result<Envelope> DirectoryMachine::answer(const Delivered& input, Instant now,
       return taken ? Result(pack(answer_header(header.value()), Accepted{})) : taken.error();
     }
     case MessageKind::introduce_edge:
+    case MessageKind::list_troubles:
     case MessageKind::locate_home:
     case MessageKind::describe_edge: {
-      auto answered =
-          edges_.answer(input, header.value(), config_.nodes, presence_,
-                        [&](const std::string& typed) { return homes_named(typed, now); });
+      auto answered = edges_.answer(
+          input, header.value(), config_.nodes, presence_,
+          [&](const std::string& typed) { return homes_named(typed, now); }, now);
       if (answered && header.value().kind == MessageKind::introduce_edge) {
         review_service(now, effects);
       }

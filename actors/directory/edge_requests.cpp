@@ -11,7 +11,7 @@ namespace hearth::directory {
 
 Result<Envelope> EdgeRequests::answer(const Delivered& request, const Header& header,
                                       const seal::NodeList& nodes, const PresenceTable& presence,
-                                      const HomesNamed& homes_named) {
+                                      const HomesNamed& homes_named, Instant now) {
   if (header.kind == MessageKind::describe_edge) {
     const auto told = unpack<edge::DescribeEdge>(request.envelope);
     if (told && told.value().takes_name && request.role == Role::home) {
@@ -36,10 +36,12 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const Header& he
                 edge::EdgeDescribed{service, policy, !agreement_.hears_majority()});
   }
   if (header.kind == MessageKind::introduce_edge) {
-    if (const auto introduced = edges_.introduce(request, nodes); !introduced) {
+    if (const auto introduced = edges_.introduce(request, nodes, now); !introduced) {
       return introduced.error();
     }
-    return pack(answer_header(header), Accepted{});
+  }
+  if (header.kind != MessageKind::locate_home) {
+    return edges_.answer(request.from, header, now);
   }
   if (!edges_.has(request.from, request.session)) {
     return Error{ErrorCode::not_allowed, "only an edge locates homes by their label"};
@@ -64,7 +66,7 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const Header& he
 
 void EdgeRequests::note(const edge::CertificateOrder& order,
                         const edge::CertificatePolicy& policy) {
-  constexpr std::array actions{"", "first", "renewed", "rate_limited"};
+  constexpr std::array actions{"", "first", "renewed", "rate_limited", "failed", "expiring"};
   const auto outcome = static_cast<std::size_t>(order.outcome);
   if (outcome == 0 || outcome >= actions.size()) {
     return;

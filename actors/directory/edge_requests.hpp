@@ -14,7 +14,7 @@
 
 namespace hearth::directory {
 
-/// EdgeRequests answers `IntroduceEdge`, `LocateHome` and `DescribeEdge`. They need no account and
+/// EdgeRequests answers the requests of edge_messages.hpp at a directory. They need no account and
 /// no quorum, and all that it knows ends with the session that told it. Pure.
 class EdgeRequests {
  public:
@@ -27,7 +27,7 @@ class EdgeRequests {
   /// Errors: those that edge_messages.hpp names at each request.
   [[nodiscard]] Result<Envelope> answer(const Delivered& request, const Header& header,
                                         const seal::NodeList& nodes, const PresenceTable& presence,
-                                        const HomesNamed& homes_named);
+                                        const HomesNamed& homes_named, Instant now);
   /// What homes have reported of their certificates since the last call.
   [[nodiscard]] std::vector<TelemetryEvent> take_events() { return std::exchange(events_, {}); }
   void forget(const NodeId& node, std::uint64_t session);

@@ -54,7 +54,7 @@ relay::EngineCounts EdgeEngineMachine::counts() const {
 
 EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& source, Instant now) {
   EdgeEffects out;
-  const bool has_room = make_room(source, out);
+  const bool has_room = make_room(source, limits_.spare, out);
   const auto& browser =
       browsers_.emplace(id, Browser{source, std::make_unique<Pending>()}).first->second;
   if (!has_room) {
@@ -71,10 +71,10 @@ EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& sour
 
 /// Old pending connections give way first, so a flood of silent ones keeps nobody out. A joined one
 /// gives way only if the edge is full and its source has clearly more than the newcomer's.
-bool EdgeEngineMachine::make_room(const std::string& source, EdgeEffects& out) {
+bool EdgeEngineMachine::make_room(const std::string& source, std::size_t spare, EdgeEffects& out) {
   const auto own_pending = pending_.count_of(source);
   const bool is_source_full = all_.count_of(source) >= limits_.browsers_per_source;
-  const bool is_full = all_.size() >= limits_.browsers;
+  const bool is_full = all_.size() >= limits_.browsers + spare;
   if (own_pending >= limits_.pending_per_source || (is_source_full && own_pending > 0)) {
     refuse(pending_.oldest_of(source), Refusal::too_many, out);
   } else if (is_source_full) {
@@ -88,6 +88,17 @@ bool EdgeEngineMachine::make_room(const std::string& source, EdgeEffects& out) {
     refuse(all_.victim(), Refusal::too_many, out);
   }
   return true;
+}
+
+/// Call it for a connection that is no health check. Returns false if it is refused.
+bool EdgeEngineMachine::leave_spare_room(ConnectionId id, EdgeEffects& out) {
+  browsers_.at(id).is_admitted = true;
+  if (++admitted_ <= limits_.browsers) {
+    return true;
+  }
+  const bool displaces = all_.count_of(all_.heaviest()) > all_.count_of(browsers_.at(id).source);
+  refuse(displaces ? all_.victim() : id, Refusal::too_many, out);
+  return displaces;
 }
 
 EdgeEffects EdgeEngineMachine::bytes(ConnectionId id, BytesView bytes, Instant now) {
@@ -120,7 +131,7 @@ void EdgeEngineMachine::read_proxy_header(ConnectionId id, BytesView bytes, Inst
   browser.source = client ? client->source().address() : "unknown";
   all_.remove(id);
   pending_.remove(id);
-  if (!make_room(browser.source, out)) {
+  if (!make_room(browser.source, limits_.spare, out)) {
     return refuse(id, Refusal::too_many, out);
   }
   all_.add(id, browser.source);
@@ -147,6 +158,9 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
   const auto& name = hello.value()->server_name;
   const bool is_agreed = name == agreed_domain_ || name.ends_with("." + agreed_domain_);
   const auto& domain = is_agreed && !label_in(name, domain_) ? agreed_domain_ : domain_;
+  if (!name.starts_with(check_label) && !leave_spare_room(id, out)) {
+    return;
+  }
   if (site_.tls != 0 && (name == domain || name == "www." + domain)) {
     return pass_to_site(id, site_.tls, now, out);
   }
@@ -181,6 +195,9 @@ void EdgeEngineMachine::pass_to_site(ConnectionId id, std::uint16_t port, Instan
   set_deadline(id, now + limits_.first_attempt_deadline);
   const auto& received = browser.pending->reader.received();
   const bool is_check = std::string(received.begin(), received.end()).starts_with("GET /healthz");
+  if (port == site_.plain && !is_check && !leave_spare_room(id, out)) {
+    return;
+  }
   out.emplace_back(Connect{begin_attempt(id),
                            {{"127.0.0.1", port}},
                            is_check ? std::optional(browser.source) : std::nullopt});
@@ -235,6 +252,15 @@ void EdgeEngineMachine::on(const RouteFound& route, Instant now, EdgeEffects& ou
                              limits_.route_deadline}});
 }
 
+void EdgeEngineMachine::on(const TrySuperPeer& trial, Instant /*now*/, EdgeEffects& out) {
+  const auto& route = trial.route;
+  relay::OpenStream open{route.home, {}, {}, "::"};
+  open.purpose = relay::StreamPurpose::extra;
+  trials_.emplace(++last_attempt_, route.super_peer);
+  out.emplace_back(
+      OpenData{last_attempt_, {{route.data, route.key}, route.super_peer, open, trial.budget}});
+}
+
 void EdgeEngineMachine::on(const NoRoute& none, Instant /*now*/, EdgeEffects& out) {
   if (browsers_.contains(none.browser)) {
     refuse(none.browser, Refusal::home_unreachable, out);
@@ -275,11 +301,17 @@ EdgeEffects EdgeEngineMachine::connected(std::uint64_t attempt,
   browser.upstream = *upstream;
   browser_by_upstream_.emplace(*upstream, entry.mapped());
   routing_.end(entry.mapped(), now);
+  if (browser.pending->route) {
+    routed_->add(now - (browser.pending->gives_up_at - limits_.route_deadline));
+  }
   join(entry.mapped(), out);
   return out;
 }
 
 EdgeEffects EdgeEngineMachine::refused(std::uint64_t attempt, ErrorCode why, Instant now) {
+  if (const auto trial = trials_.extract(attempt)) {
+    return {SuperPeerTried{trial.mapped(), why == ErrorCode::home_offline}};
+  }
   const auto found = browser_by_attempt_.find(attempt);
   if (found != browser_by_attempt_.end() && !shows_an_absent_home(why)) {
     auto& browser = browsers_.at(found->second);
@@ -382,6 +414,7 @@ void EdgeEngineMachine::forget(ConnectionId id) {
   routing_.end(id, std::nullopt);
   all_.remove(id);
   pending_.remove(id);
+  admitted_ -= browsers_.at(id).is_admitted ? 1U : 0U;
   browsers_.erase(id);
 }
 

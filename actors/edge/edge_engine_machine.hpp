@@ -6,6 +6,7 @@
 #include "actors/edge/routing_limit.hpp"
 #include "actors/link/data_pool_machine.hpp"
 #include "actors/relay/relay_engine_machine.hpp"
+#include "actors/runtime/durations.hpp"
 #include "actors/runtime/source_table.hpp"
 
 #include <array>
@@ -37,6 +38,7 @@ struct EdgeLimits {
   Millis later_attempt_deadline{8000};  ///< Longer, because the home's own line may be slow.
   Millis route_deadline{20'000};        ///< From the hello until no further attempt begins.
   Millis linger_deadline{30'000};       ///< From the home's end to the browser's.
+  std::size_t spare = 0;  ///< Pending ones beyond `browsers`, so that health checks get in.
 };
 
 /// The loopback ports at which the edge's own web site listens. 0: it does not.
@@ -79,9 +81,9 @@ struct OpenData {
 struct Abandon {
   std::uint64_t attempt = 0;
 };
-using EdgeEffect =
-    std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, relay::ShutDown, relay::Close,
-                 Connect, OpenData, Abandon, RouteWanted, Refusal, link::ParkingWish>;
+using EdgeEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, relay::ShutDown,
+                                relay::Close, Connect, OpenData, Abandon, RouteWanted, Refusal,
+                                link::ParkingWish, SuperPeerTried>;
 using EdgeEffects = std::vector<EdgeEffect>;
 
 /// EdgeEngineMachine decides what happens to the connections of an edge, without any system call.
@@ -111,6 +113,8 @@ class EdgeEngineMachine {
 
   /// `connections` counts browsers, and `unproven` the pending ones among them.
   [[nodiscard]] relay::EngineCounts counts() const;
+  /// From a hello until its home is joined. Any thread.
+  [[nodiscard]] const Durations& routed() const { return *routed_; }
 
  private:
   /// What a browser needs only until it is joined.
@@ -130,9 +134,11 @@ class EdgeEngineMachine {
     ConnectionId upstream = 0;  ///< To that super-peer.
     ConnectionId drained = 0;   ///< The side that has finished sending.
     std::optional<Instant> deadline = {};
+    bool is_admitted = false;  ///< It counts against `EdgeLimits::browsers`.
   };
 
-  [[nodiscard]] bool make_room(const std::string& source, EdgeEffects& out);
+  [[nodiscard]] bool make_room(const std::string& source, std::size_t spare, EdgeEffects& out);
+  [[nodiscard]] bool leave_spare_room(ConnectionId id, EdgeEffects& out);
   void read_proxy_header(ConnectionId id, BytesView bytes, Instant now, EdgeEffects& out);
   void read_hello(ConnectionId id, BytesView bytes, Instant now, EdgeEffects& out);
   void pass_to_site(ConnectionId id, std::uint16_t port, Instant now, EdgeEffects& out);
@@ -142,6 +148,7 @@ class EdgeEngineMachine {
   void on(const NoRoute& none, Instant now, EdgeEffects& out);
   void on(const SuperPeerLost& lost, Instant now, EdgeEffects& out);
   void on(const ServeDomain& agreed, Instant now, EdgeEffects& out);
+  void on(const TrySuperPeer& trial, Instant now, EdgeEffects& out);
   void try_next(ConnectionId id, Instant now, EdgeEffects& out);
   void expire(ConnectionId id, Instant now, EdgeEffects& out);
   void refuse(ConnectionId id, Refusal why, EdgeEffects& out);
@@ -160,9 +167,12 @@ class EdgeEngineMachine {
   RoutingLimit routing_{limits_.accept_lag};
   std::uint64_t last_attempt_ = 0;
   std::uint64_t refused_ = 0;
+  std::size_t admitted_ = 0;
   std::map<ConnectionId, Browser> browsers_;
   std::map<ConnectionId, ConnectionId> browser_by_upstream_;
   std::map<std::uint64_t, ConnectionId> browser_by_attempt_;
+  std::map<std::uint64_t, NodeId> trials_;  ///< By attempt.
+  std::unique_ptr<Durations> routed_ = std::make_unique<Durations>();
   SourceTable all_;
   SourceTable pending_;
   std::set<std::pair<Instant, ConnectionId>> deadlines_;

@@ -17,12 +17,23 @@ constexpr Millis introduction_pause{2000};
 constexpr Millis domain_pause{1000};
 /// For this long, a super-peer that failed to bring a home is that home's last choice.
 constexpr Millis failure_memory{30'000};
+/// For this long, a late super-peer is told that the edge leaves, so that kept connections move.
+constexpr Millis leave_late_for{12'000};
 
 bool has(const std::vector<NodeId>& nodes, const NodeId& node) {
   return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
 }  // namespace
+
+std::string_view EdgeStatus::objection(const std::optional<std::string>& region) const {
+  if (is_withdrawn) {
+    return "This edge serves worse than the others.";
+  }
+  const bool is_closed =
+      region && (!regions.contains(*region) || regions.at(*region).super_peers_open == 0);
+  return is_closed ? "That region has no super-peer that takes homes." : "";
+}
 
 EdgeMachine::Effects EdgeMachine::start(Instant /*now*/) {
   Effects out;
@@ -34,8 +45,10 @@ EdgeMachine::Effects EdgeMachine::start(Instant /*now*/) {
 EdgeMachine::Effects EdgeMachine::step(const TimerFired& /*fired*/, Instant now) {
   Effects out;
   out.timers.push_back(edge_tick);
+  ticked_at_ = now;
   introduce(now, out);
   ask_for_domain(now, out);
+  run_trials(now, out);
   serve_waiting(std::nullopt, now, out);
   for (const auto& wanted : held_.take_due(now)) {
     admit(wanted, now, out);
@@ -52,6 +65,10 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
     look_up(*wanted, out);
   } else if (std::holds_alternative<EdgeLeaving>(input)) {
     is_leaving_ = true;
+  } else if (const auto* load = std::get_if<EdgeCrowded>(&input)) {
+    fitness_.is_crowded = load->is_crowded;
+  } else if (const auto* trial = std::get_if<SuperPeerTried>(&input)) {
+    fitness_.tried(trial->super_peer, trial->has_worked);
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
   }
@@ -93,6 +110,7 @@ EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
     if (std::ranges::none_of(servers_, has_its_role)) {
       held_.expect_all(now);
     }
+    fitness_.lose(up.peer.node);
     servers_.insert_or_assign(
         up.peer.node, Server{.info = up.peer, .data = listed->data, .region = listed->region});
     introduce(now, out);
@@ -111,6 +129,7 @@ EdgeMachine::Effects EdgeMachine::step(const PeerDown& down, Instant /*now*/) {
     out.commands.emplace_back(EdgeCommand(SuperPeerLost{down.node}));
   }
   servers_.erase(server);
+  fitness_.lose(down.node);
   show_status(out);
   return out;
 }
@@ -126,13 +145,19 @@ Header EdgeMachine::header_to(const PeerInfo& server) const {
 /// super-peer is asked again in any case, and answers `stopping` while it drains.
 void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
-    const bool is_wanted = !server.is_ready || server.info.role == Role::super_peer;
+    const bool compares = (server.info.features & link::feature_troubles) != 0;
+    const bool is_wanted = !server.is_ready || server.info.role == Role::super_peer || compares;
     if (is_wanted && server.introduction == 0 && now >= server.introduce_at) {
       server.introduction = ++last_token_;
-      out.asks.push_back(
-          {.token = server.introduction,
-           .to = id,
-           .envelope = pack(header_to(server.info), IntroduceEdge{config_.permit, is_leaving_})});
+      server.introduce_at = now;
+      const bool is_late = fitness_.is_late(id, now);
+      server.timely_at = is_late ? server.timely_at : now;
+      const IntroduceEdge report{
+          config_.permit, is_leaving_ || (is_late && now - server.timely_at < leave_late_for),
+          server.is_ready ? fitness_.trouble() : Trouble::untold, is_late};
+      out.asks.push_back({.token = server.introduction,
+                          .to = id,
+                          .envelope = pack(header_to(server.info), report)});
     }
   }
 }
@@ -197,21 +222,49 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
   for (auto& [id, server] : servers_) {
     if (server.introduction == answer.token) {
       server.introduction = 0;
-      server.introduce_at = now + introduction_pause;
+      const auto took = now - std::exchange(server.introduce_at, now + introduction_pause);
       const auto is = [&answer](ErrorCode code) {
         return !answer.answer && answer.answer.error().code == code;
       };
       server.is_refused = is(ErrorCode::certificate_invalid);
       server.is_draining = is(ErrorCode::stopping) || (server.is_draining && !answer.answer);
       server.is_ready = answer.answer.ok() || (server.is_ready && !server.is_refused);
+      if (server.is_ready) {
+        // A server whose disk is behind refuses at once.
+        fitness_.timed(id, server.info.role,
+                       is(ErrorCode::overloaded) ? patience : std::chrono::ceil<Millis>(took), now);
+      } else {
+        fitness_.lose(id);
+      }
+      if (const auto listed = answer.answer ? unpack<TroublesListed>(answer.answer.value())
+                                            : answer.answer.error()) {
+        fitness_.compare(listed.value(), config_.self, now);
+      }
     }
   }
   show_status(out);
   serve_waiting(std::nullopt, now, out);
 }
 
+/// Both kinds of trial ask for the edge itself, which is no home.
+void EdgeMachine::run_trials(Instant now, Effects& out) {
+  for (const auto& id : fitness_.take_trials(now)) {
+    const auto& server = servers_.at(id);
+    if (server.info.role == Role::directory) {
+      ask_location(label_of(config_.self), server, out);
+    } else {
+      out.commands.emplace_back(EdgeCommand(
+          TrySuperPeer{{0, config_.self, id, server.data, seal::data_key(server.info.exported)},
+                       EdgeFitness::trial_time}));
+    }
+  }
+}
+
 void EdgeMachine::show_status(Effects& out) {
-  EdgeStatus status;
+  fitness_.super_peers_listed = static_cast<std::size_t>(
+      std::ranges::count(config_.nodes.nodes, Role::super_peer, &seal::ListedNode::role));
+  EdgeStatus status{.trouble = fitness_.trouble(),
+                    .is_withdrawn = fitness_.is_withdrawn(ticked_at_)};
   status.service = agreed_;
   for (const auto& node : config_.nodes.nodes) {
     ++status.regions[node.region].listed;
@@ -220,6 +273,7 @@ void EdgeMachine::show_status(Effects& out) {
     auto& count = server.info.role == Role::directory ? status.directories : status.super_peers;
     count += server.is_ready ? 1 : 0;
     status.is_refused = status.is_refused || server.is_refused;
+    status.servers_late += fitness_.is_late(id, ticked_at_) ? 1U : 0U;
     auto& region = status.regions[server.region];
     region.reached += server.is_ready ? 1 : 0;
     if (server.is_ready && server.info.role == Role::super_peer) {
@@ -239,6 +293,7 @@ EdgeMachine::Effects EdgeMachine::step(const RouteWanted& wanted, Instant now) {
   if (auto* route = routes_.find(wanted.label); route != nullptr && !wanted.tried.empty()) {
     route->failed = wanted.tried.back();
     route->failed_at = now;
+    fitness_.suspect(route->failed);
   }
   admit(wanted, now, out);
   return out;
@@ -261,7 +316,7 @@ bool EdgeMachine::serve(const RouteWanted& wanted, Instant now, Effects& out) {
   const bool is_stale =
       route == nullptr || now - route->heard_at >= (server == nullptr ? lookup_pause : route_fresh);
   if (is_stale) {
-    look_up(wanted.label, out);
+    look_up(wanted.label, now, out);
   }
   if (server != nullptr) {
     out.commands.emplace_back(EdgeCommand(
@@ -301,9 +356,10 @@ void EdgeMachine::serve_waiting(const std::optional<HomeLabel>& only, Instant no
 const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
                                                         const RouteWanted& wanted,
                                                         Instant now) const {
-  const auto rank = [&route, now](const Server& server) {
+  const auto rank = [this, &route, now](const Server& server) {
     return std::tuple(server.info.node == route.failed && now - route.failed_at < failure_memory,
-                      server.is_draining, server.info.round_trip);
+                      fitness_.is_avoided(server.info.node, now), server.is_draining,
+                      server.info.round_trip);
   };
   const Server* best = nullptr;
   for (const auto& id : route.super_peers) {
@@ -318,27 +374,34 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
 }
 
 /// Asks the nearest of the directories that have gone longest without failing.
-void EdgeMachine::look_up(const HomeLabel& label, Effects& out) {
+void EdgeMachine::look_up(const HomeLabel& label, Instant now, Effects& out) {
   const auto is_for_label = [&label](const auto& entry) { return entry.second.label == label; };
-  if (lookups_.size() >= lookups_max ||
+  if (lookups_.size() >= lookups_max || label == label_of(config_.self) ||
       std::any_of(lookups_.begin(), lookups_.end(), is_for_label)) {
     return;
   }
+  const auto rank = [this, now](const Server& server) {
+    return std::tuple(fitness_.is_avoided(server.info.node, now), server.failed_at,
+                      server.info.round_trip);
+  };
   const Server* best = nullptr;
   for (const auto& [id, server] : servers_) {
     if (server.is_ready && server.info.role == Role::directory &&
-        (best == nullptr || std::tie(server.failed_at, server.info.round_trip) <
-                                std::tie(best->failed_at, best->info.round_trip))) {
+        (best == nullptr || rank(server) < rank(*best))) {
       best = &server;
     }
   }
   if (best != nullptr) {
-    lookups_.emplace(++last_token_, Lookup{label, best->info.node});
-    out.asks.push_back({.token = last_token_,
-                        .to = best->info.node,
-                        .budget = lookup_budget,
-                        .envelope = pack(header_to(best->info), LocateHome{label})});
+    ask_location(label, *best, out);
   }
+}
+
+void EdgeMachine::ask_location(const HomeLabel& label, const Server& directory, Effects& out) {
+  lookups_.emplace(++last_token_, Lookup{label, directory.info.node});
+  out.asks.push_back({.token = last_token_,
+                      .to = directory.info.node,
+                      .budget = lookup_budget,
+                      .envelope = pack(header_to(directory.info), LocateHome{label})});
 }
 
 void EdgeMachine::look_up(const NameWanted& wanted, Effects& out) {
@@ -361,6 +424,13 @@ void EdgeMachine::take_location(const Lookup& lookup, const Answered& answer, In
                                 Effects& out) {
   const auto located =
       answer.answer ? unpack<HomeLocated>(answer.answer.value()) : answer.answer.error();
+  const bool is_unanswered = !located && located.error().code == ErrorCode::timed_out;
+  if (lookup.label == label_of(config_.self)) {
+    return fitness_.tried(lookup.directory, !is_unanswered);
+  }
+  if (is_unanswered) {
+    fitness_.suspect(lookup.directory);
+  }
   if (located && label_of(located.value().home) == lookup.label) {
     routes_.heard(lookup.label, located.value(), now);
     return serve_waiting(lookup.label, now, out);

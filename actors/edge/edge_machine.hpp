@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/edge/edge_fitness.hpp"
 #include "actors/edge/edge_ports.hpp"
 #include "actors/edge/held_browsers.hpp"
 #include "actors/edge/name_lookups.hpp"
@@ -33,6 +34,12 @@ struct EdgeStatus {
   bool is_refused = false;  ///< A server has refused the permit, and none has accepted it.
   std::map<std::string, RegionStatus> regions = {};
   EdgeService service = {};  ///< What the directories have agreed on. No domain: not known.
+  Trouble trouble = Trouble::none;
+  bool is_withdrawn = false;  ///< It has a fault, and other edges do better.
+  std::size_t servers_late = 0;
+
+  /// Why DNS should not give this edge to the phones of `region`. Empty if it should.
+  [[nodiscard]] std::string_view objection(const std::optional<std::string>& region) const;
   friend bool operator==(const EdgeStatus&, const EdgeStatus&) = default;
 };
 
@@ -44,12 +51,18 @@ struct NewPermit {
 /// The edge drains. Super-peers hear of it with each introduction, and pass it on to the homes.
 struct EdgeLeaving {};
 
+/// Whether the edge is near its limit on connections.
+struct EdgeCrowded {
+  bool is_crowded = false;
+};
+
 /// EdgeMachine is the actor "edge". It keeps a session with every directory and super-peer, shows
 /// them its permit, and tells the engine through which super-peer a home can be reached. It stores
 /// nothing.
 class EdgeMachine {
  public:
-  using External = std::variant<RouteWanted, NewPermit, NameWanted, EdgeLeaving>;
+  using External =
+      std::variant<RouteWanted, NewPermit, NameWanted, EdgeLeaving, EdgeCrowded, SuperPeerTried>;
   using Command = std::variant<EdgeCommand, EdgeStatus, NameFound>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edge";
@@ -89,8 +102,9 @@ class EdgeMachine {
     bool is_ready = false;  ///< It has accepted the permit.
     bool is_refused = false;
     bool is_draining = false;
-    std::uint64_t introduction = 0;  ///< The token of the one under way.
-    Instant introduce_at{};
+    std::uint64_t introduction = 0;     ///< The token of the one under way.
+    Instant introduce_at{};             ///< When that one left, or when the next is due.
+    Instant timely_at{};                ///< When it was last not late.
     std::uint64_t domain_question = 0;  ///< Of a directory: the token of the one under way.
     Instant ask_domain_at{};
     Instant failed_at{};  ///< Of a directory: when it last gave no answer, or knew no home.
@@ -118,8 +132,10 @@ class EdgeMachine {
   void serve_waiting(const std::optional<HomeLabel>& only, Instant now, Effects& out);
   [[nodiscard]] const Server* best_super_peer(const Route& route, const RouteWanted& wanted,
                                               Instant now) const;
-  void look_up(const HomeLabel& label, Effects& out);
+  void look_up(const HomeLabel& label, Instant now, Effects& out);
   void look_up(const NameWanted& wanted, Effects& out);
+  void ask_location(const HomeLabel& label, const Server& directory, Effects& out);
+  void run_trials(Instant now, Effects& out);
   void show_status(Effects& out);
   [[nodiscard]] std::vector<NodeId> listed_nodes() const;
   [[nodiscard]] Header header_to(const PeerInfo& server) const;
@@ -131,6 +147,8 @@ class EdgeMachine {
   NameLookups names_;
   std::vector<Waiting> waiting_;
   HeldBrowsers held_;
+  EdgeFitness fitness_;
+  Instant ticked_at_{};
   std::uint64_t last_token_ = 0;
   EdgeStatus shown_;
   EdgeService agreed_;

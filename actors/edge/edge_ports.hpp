@@ -46,6 +46,17 @@ struct ServeDomain {
   std::string domain;
 };
 
-using EdgeCommand = std::variant<RouteFound, NoRoute, SuperPeerLost, ServeDomain>;
+/// Open a data connection for a home that does not exist. The answer is one `SuperPeerTried`.
+struct TrySuperPeer {
+  RouteFound route;
+  Millis budget{0};
+};
+
+struct SuperPeerTried {
+  NodeId super_peer;
+  bool has_worked = false;
+};
+
+using EdgeCommand = std::variant<RouteFound, NoRoute, SuperPeerLost, ServeDomain, TrySuperPeer>;
 
 }  // namespace hearth::edge

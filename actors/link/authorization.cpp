@@ -70,6 +70,8 @@ constexpr std::array table{
     Permission{Role::client, accounts, MessageKind::introduce_edge},
     Permission{Role::client, accounts, MessageKind::locate_home},
     Permission{Role::client, relay, MessageKind::introduce_edge},
+    Permission{Role::client, accounts, MessageKind::list_troubles},
+    Permission{Role::client, relay, MessageKind::list_troubles},
     Permission{Role::home, accounts, MessageKind::describe_edge},
     Permission{Role::client, accounts, MessageKind::describe_edge},
     Permission{Role::home, relay, MessageKind::vouch_for_pair},

@@ -65,7 +65,9 @@ Instant DialPlan::due_at(const Target& target) const {
     return Instant::max();
   }
   const auto is_busy_neighbour = [&target](const auto& each) {
-    return each.second.has_refused && each.second.role == target.role;
+    const Target& other = each.second;
+    return other.role == target.role &&
+           (other.has_refused || (other.has_hung_up && other.phase == Phase::trying));
   };
   const bool was_just_lost = target.since != Instant{} && target.tries < tries_of_an_outage;
   if (has_budget_ && !target.has_refused && !was_just_lost &&
@@ -109,13 +111,14 @@ void DialPlan::came(const NodeId& node, Instant now) {
   }
 }
 
-void DialPlan::went(const NodeId& node, Instant now) {
+void DialPlan::went(const NodeId& node, Instant now, bool has_hung_up) {
   const auto found = targets_.find(node);
   if (found == targets_.end()) {
     return;
   }
   auto& target = found->second;
   target.phase = Phase::waiting;
+  target.has_hung_up = has_hung_up;
   HEARTH_PROBE(now - target.since < held_after, "link: a connection breaks at once");
   if (now - target.since >= held_after) {
     target.tries = 0;
@@ -124,11 +127,12 @@ void DialPlan::went(const NodeId& node, Instant now) {
   find_next();
 }
 
-void DialPlan::failed(const NodeId& node) {
+void DialPlan::failed(const NodeId& node, bool has_hung_up) {
   const auto found = targets_.find(node);
   if (found != targets_.end() && found->second.phase == Phase::trying) {
     found->second.phase = Phase::waiting;
     found->second.has_refused = false;
+    found->second.has_hung_up = has_hung_up;
     find_next();
   }
 }

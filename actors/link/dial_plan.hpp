@@ -15,7 +15,8 @@ namespace hearth::link {
 ///
 /// With a budget, all nodes together get a dozen retries, and then less than one a second. A node
 /// that has refused is called at the time that it named. While two of one role have, the others of
-/// that role are left alone, since they are probably as busy.
+/// that role are left alone, since they are probably as busy. So is a node that has hung up, and
+/// now lets a try wait.
 class DialPlan {
  public:
   explicit DialPlan(std::uint64_t seed, bool has_budget = false)
@@ -36,10 +37,10 @@ class DialPlan {
 
   /// A connection of `node` is proven, whoever dialled it.
   void came(const NodeId& node, Instant now);
-  /// The connection of `node` is lost.
-  void went(const NodeId& node, Instant now);
+  /// The connection of `node` is lost. `has_hung_up`: it did not fall silent, so its machine runs.
+  void went(const NodeId& node, Instant now, bool has_hung_up = false);
   /// The try came to nothing.
-  void failed(const NodeId& node);
+  void failed(const NodeId& node, bool has_hung_up = false);
   /// The try was refused, and the next one is due at `until`.
   void refused(const NodeId& node, Instant until);
 
@@ -55,6 +56,7 @@ class DialPlan {
     Instant since{};  ///< Connected.
     std::uint32_t tries = 0;
     bool has_refused = false;  ///< Its last try.
+    bool has_hung_up = false;
   };
 
   [[nodiscard]] Millis pause_after(std::uint32_t tries);

@@ -14,6 +14,11 @@ bool opens_a_tunnel(const Envelope& request) {
   return header && header.value().kind == MessageKind::open_tunnel;
 }
 
+PeerHealth health_now(const LinkSession& session, const PeerProbe& probe) {
+  return {session.peer->node, session.number,  probe.round_trip(),
+          probe.is_silent(),  session.is_late, session.finds_us_late};
+}
+
 }  // namespace
 
 void FailureDetector::add(const LinkSession& session) {
@@ -22,6 +27,18 @@ void FailureDetector::add(const LinkSession& session) {
   const bool to_a_server = role_ == Role::client && is_listed(session.peer->role);
   if (between_directories || to_a_server) {
     probes_.emplace(session.number, PeerProbe(session.peer->round_trip));
+    peers_.emplace(session.number, session.peer->node);
+    lateness_[session.peer->role].observe(session.peer->node, session.peer->round_trip,
+                                          session.heard);
+  }
+}
+
+void FailureDetector::remove(std::uint64_t session) {
+  probes_.erase(session);
+  if (const auto peer = peers_.extract(session)) {
+    for (auto& [role, lateness] : lateness_) {
+      lateness.lose(peer.mapped());
+    }
   }
 }
 
@@ -47,14 +64,22 @@ void FailureDetector::on_ping(const LinkSession& session, Instant now) {
   }
 }
 
-std::optional<PeerHealth> FailureDetector::on_pong(const LinkSession& session,
-                                                   std::uint64_t correlation, Instant now) {
+std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const FrameHeader& pong,
+                                                   Instant now) {
   const auto probe = probes_.find(session.number);
   if (probe == probes_.end()) {
     return std::nullopt;
   }
-  probe->second.answered(correlation, now);
-  return report(session, probe->second, now);
+  probe->second.answered(pong.correlation, now);
+  const auto before = std::pair(session.is_late, session.finds_us_late);
+  auto& lateness = lateness_[session.peer->role];
+  lateness.observe(session.peer->node, probe->second.round_trip(), now);
+  session.is_late = lateness.is_late(session.peer->node, now);
+  session.finds_us_late = pong.error == ErrorCode::timed_out;
+  const auto changed = report(session, probe->second, now);
+  return before == std::pair(session.is_late, session.finds_us_late)
+             ? changed
+             : health_now(session, probe->second);
 }
 
 FailureDetector::Finding FailureDetector::check(const LinkSession& session, bool is_at_rest,
@@ -124,7 +149,7 @@ std::optional<PeerHealth> FailureDetector::report(const LinkSession& session, Pe
     return std::nullopt;
   }
   HEARTH_PROBE(is_silent, "link: a pong is overdue");
-  return PeerHealth{session.peer->node, session.number, probe.round_trip(), is_silent};
+  return health_now(session, probe);
 }
 
 }  // namespace hearth::link

@@ -3,6 +3,7 @@
 #include "actors/link/peer_probe.hpp"
 #include "actors/link/request_table.hpp"
 #include "actors/link/session_table.hpp"
+#include "actors/runtime/lateness.hpp"
 
 #include <cstdint>
 #include <map>
@@ -23,14 +24,14 @@ class FailureDetector {
 
   /// Ignores a session that no failover depends on.
   void add(const LinkSession& session);
-  void remove(std::uint64_t session) { probes_.erase(session); }
+  void remove(std::uint64_t session);
 
   void on_request(LinkSession& session, const RequestTable::Departure& request, Instant now);
   /// Call it before the ping is sent.
   void on_ping(const LinkSession& session, Instant now);
   /// Returns the peer's health if that has changed.
-  [[nodiscard]] std::optional<PeerHealth> on_pong(const LinkSession& session,
-                                                  std::uint64_t correlation, Instant now);
+  [[nodiscard]] std::optional<PeerHealth> on_pong(LinkSession& session, const FrameHeader& pong,
+                                                  Instant now);
 
   struct Finding {
     std::optional<PeerHealth> health;  ///< Set if it has changed.
@@ -56,6 +57,8 @@ class FailureDetector {
   SessionTable& sessions_;
   const RequestTable& requests_;
   std::map<std::uint64_t, PeerProbe> probes_;
+  std::map<std::uint64_t, NodeId> peers_;  ///< By session.
+  std::map<Role, Lateness> lateness_;
 };
 
 }  // namespace hearth::link

@@ -44,7 +44,9 @@ void FrameSender::send(LinkSession& session, OutFrame frame) {
 void FrameSender::send_control(LinkSession& session, FrameKind kind, std::uint64_t correlation,
                                TrafficClass traffic) {
   spares_.hurry(session.number);  // A late ping or pong would make a peer seem silent.
-  send(session, {{.kind = kind, .traffic = traffic, .correlation = correlation}});
+  const auto error =
+      kind == FrameKind::pong && session.is_late ? ErrorCode::timed_out : ErrorCode::none;
+  send(session, {{.kind = kind, .traffic = traffic, .error = error, .correlation = correlation}});
 }
 
 void FrameSender::say_closed(const TunnelEnd& end) {

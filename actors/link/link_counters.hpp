@@ -2,6 +2,7 @@
 
 #include "actors/link/link_output.hpp"
 #include "actors/link/rejection.hpp"
+#include "actors/runtime/durations.hpp"
 #include "actors/runtime/peer_clocks.hpp"
 
 #include <array>
@@ -28,6 +29,10 @@ class LinkCounters {
   }
 
   PeerClocks clocks;
+  /// Requests of homes and clients that were served, and those that the service has failed.
+  Durations served;
+  std::atomic<std::uint64_t> failed = 0;
+  std::atomic<std::size_t> peers = 0;
 
   /// The newest signed node list that the link has adopted. Null while it has its first one.
   std::atomic<std::shared_ptr<const Bytes>> node_list;

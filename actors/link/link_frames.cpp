@@ -163,7 +163,7 @@ void LinkMachine::on_frame(LinkSession& session, const FrameReceived& frame, con
                 Error{header.error, std::string(explanation_of(header.error))}, at.now);
       break;
     case FrameKind::ping: on_ping(session, header.correlation); break;
-    case FrameKind::pong: on_pong(session, header.correlation, at); break;
+    case FrameKind::pong: on_pong(session, header, at); break;
     case FrameKind::beat: on_beat(session, at); break;
     case FrameKind::wake: on_wake(session, frame.body, at); break;
     case FrameKind::detour: on_detour(session, frame, at); break;
@@ -319,8 +319,9 @@ void LinkMachine::on_ping(LinkSession& session, std::uint64_t correlation) {
   sender_.on_ping(session, correlation);
 }
 
-void LinkMachine::on_pong(LinkSession& session, std::uint64_t correlation, const LinkTime& at) {
-  if (const auto health = detector_.on_pong(session, correlation, at.now)) {
+void LinkMachine::on_pong(LinkSession& session, const FrameHeader& pong, const LinkTime& at) {
+  const auto correlation = pong.correlation;
+  if (const auto health = detector_.on_pong(session, pong, at.now)) {
     outputs_.emplace_back(*health);
   }
   if (session.asked == correlation) {

@@ -155,7 +155,7 @@ class LinkMachine final {
                  Instant now);
   void on_time(LinkSession& session, const FrameReceived& frame, const LinkTime& at);
   void on_ping(LinkSession& session, std::uint64_t correlation);
-  void on_pong(LinkSession& session, std::uint64_t correlation, const LinkTime& at);
+  void on_pong(LinkSession& session, const FrameHeader& pong, const LinkTime& at);
   /// To which actor, `actor_unknown`, or why the session must end.
   struct Verdict {
     std::string actor;
@@ -196,7 +196,7 @@ class LinkMachine final {
   void reject(std::uint64_t number, Rejection reason, const LinkTime& at);
   void drop(std::uint64_t number, const LinkTime& at);
   void forget(std::uint64_t number, bool tell_far_end, const LinkTime& at);
-  void end_peer(const LinkSession& session, const LinkTime& at);
+  void end_peer(const LinkSession& session, bool has_hung_up, const LinkTime& at);
   void sweep_strangers(const LinkTime& at);
   void sweep_sessions(const LinkTime& at);
   void watch_clock(const LinkTime& at);

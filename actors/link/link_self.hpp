@@ -22,6 +22,7 @@ struct LinkSelf {
   Instant started{};
   std::uint64_t features = 0;  ///< Announced in introductions; the link machine sets them.
   std::optional<Signature> binding = {};  ///< Of its keys to its role. It saves signing that again.
+  std::uint32_t release = 0;              ///< Of a home: see `release_shift`.
 };
 
 /// The time of an input.

@@ -49,7 +49,9 @@ struct LinkSession {
   bool paused = false;
   bool tells_time = false;         ///< The peer is a server that answers a `time_request`.
   bool awaits_keep_alive = false;  ///< It was pinged after a long rest, and has not answered.
-  bool beats = false;              ///< Between an unused home and its super-peer.
+  bool is_late = false;            ///< As in `PeerHealth`. Pongs tell the peer.
+  bool finds_us_late = false;
+  bool beats = false;  ///< Between an unused home and its super-peer.
 
   /// Bytes that the wire, or the peer at a tunnel's far end, has not yet taken.
   std::size_t unsent = 0;

@@ -279,15 +279,15 @@ void LinkMachine::forget(std::uint64_t number, bool tell_far_end, const LinkTime
   for (const auto& end : tunnels_.of_session(number)) {
     on_tunnel_closed(end, at);
   }
-  end_peer(*session, at);
+  end_peer(*session, !tell_far_end, at);
   detours_.remove(number);
   take_over(session->heir, at);
 }
 
-void LinkMachine::end_peer(const LinkSession& session, const LinkTime& at) {
+void LinkMachine::end_peer(const LinkSession& session, bool has_hung_up, const LinkTime& at) {
   if (!session.peer) {
     if (session.expected && !detour(session, at.now)) {
-      plan_.failed(*session.expected);
+      plan_.failed(*session.expected, has_hung_up);
       if (sessions_.of_peer(*session.expected) == nullptr && !is_coming(*session.expected)) {
         answer_all(requests_.give_up(*session.expected));
       }
@@ -299,7 +299,7 @@ void LinkMachine::end_peer(const LinkSession& session, const LinkTime& at) {
   }
   const auto& node = session.peer->node;
   if (sessions_.release_peer(session)) {
-    plan_.went(node, at.now);
+    plan_.went(node, at.now, has_hung_up);
     outputs_.emplace_back(PeerDown{node, session.number});
   }
   HEARTH_PROBE(requests_.usage_of(node).in_flight > 0, "link: a session is lost under requests");

@@ -1,5 +1,7 @@
 #include "actors/link/link_shell.hpp"
 
+#include "messages/envelope/codec.hpp"
+
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
 
@@ -15,6 +17,23 @@ namespace {
 LinkOptions with_clock(LinkOptions options, const WallClock* wall) {
   options.is_clock_trusted = [wall] { return wall->trusted().ok(); };
   return options;
+}
+
+/// Servers and edges also ask each other regularly, which would hide how users fare.
+bool is_for_a_user(const Delivered& request) {
+  if (!request.reply_to || is_listed(request.role)) {
+    return false;
+  }
+  const auto header = header_of(request.envelope);
+  return header && header.value().kind != MessageKind::introduce_edge &&
+         header.value().kind != MessageKind::describe_edge;
+}
+
+/// Any other refusal is a correct answer.
+bool is_service_failure(ErrorCode code) {
+  using enum ErrorCode;
+  return code == overloaded || code == timed_out || code == outcome_unknown || code == no_quorum ||
+         code == not_leader || code == clock_wrong;
 }
 
 }  // namespace
@@ -84,6 +103,11 @@ void LinkShell::take(const Tell& tell) {
 }
 
 void LinkShell::take(const Reply& reply) {
+  if (reply.to.received && !reply.answer && is_service_failure(reply.answer.error().code)) {
+    ++parts_.counters->failed;
+  } else if (reply.to.received) {
+    parts_.counters->served.add(now().now - *reply.to.received);
+  }
   machine_.reply(reply, now());
   settle();
 }
@@ -176,6 +200,9 @@ void LinkShell::arm() {
 }
 
 void LinkShell::deliver(DeliverTo& message) {
+  if (is_for_a_user(message.delivered)) {
+    message.delivered.reply_to->received = now().now;
+  }
   const auto found = actors_.find(message.actor);
   if (found != actors_.end()) {
     caf::anon_send(found->second, std::move(message.delivered));
@@ -199,6 +226,7 @@ void LinkShell::announce(const PeerUp& up) {
     parts_.counters->clocks.heard(up.peer.session, up.peer.wall, now().now);
   }
   up_[up.peer.node] = up.peer;
+  parts_.counters->peers = up_.size();
   publish_server(up.peer, true);
   for (const auto& watcher : watchers_) {
     caf::anon_send(watcher, up);
@@ -250,6 +278,7 @@ void LinkShell::announce(const PeerDown& down) {
   if (found != up_.end() && found->second.session == down.session) {
     publish_server(found->second, false);
     up_.erase(found);
+    parts_.counters->peers = up_.size();
   }
   for (const auto& watcher : watchers_) {
     caf::anon_send(watcher, down);

@@ -211,7 +211,10 @@ std::size_t RelayMachine::streams_of(const NodeId& node) const {
 RelayCounts RelayMachine::counts() const {
   RelayCounts counts;
   for (const auto& [id, peer] : peers_) {
-    counts.homes += peer.certified_until ? 1 : 0;
+    if (peer.certified_until) {
+      ++counts.homes;
+      ++counts.homes_by_release[peer.info.features >> link::release_shift];
+    }
     counts.clients += peer.info.role == Role::client && !edges_.has(id, peer.info.session) ? 1 : 0;
   }
   for (const auto& [parties, standing] : standings_) {
@@ -253,7 +256,7 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
     if (done) {
       return out;  // Answered when the home has answered.
     }
-  } else {
+  } else if (header.value().kind != MessageKind::list_troubles) {
     done = Error{ErrorCode::message_malformed, "not for a relay"};
   }
   review_parking(message.from, now, out);
@@ -264,7 +267,11 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
     out.replies.push_back({*message.reply_to, done.error()});
     return out;
   }
-  out.replies.push_back({*message.reply_to, pack(answer_header(header.value()), Accepted{})});
+  const bool is_about_edges = header.value().kind == MessageKind::introduce_edge ||
+                              header.value().kind == MessageKind::list_troubles;
+  out.replies.push_back({*message.reply_to, is_about_edges
+                                                ? edges_.answer(message.from, header.value(), now)
+                                                : pack(answer_header(header.value()), Accepted{})});
   return out;
 }
 
@@ -322,7 +329,7 @@ Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now,
 
 Result<void> RelayMachine::introduce_edge(const Delivered& message, Instant now, Effects& out) {
   const bool is_repeated = edges_.has(message.from, message.session);
-  auto introduced = edges_.introduce(message, admission_.nodes());
+  auto introduced = edges_.introduce(message, admission_.nodes(), now);
   if (introduced && unpack<edge::IntroduceEdge>(message.envelope).value().is_leaving) {
     release_edge(message.from, now, out);
   }

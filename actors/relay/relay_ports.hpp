@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <variant>
 #include <vector>
@@ -65,6 +66,7 @@ struct RelayCounts {
   bool is_ejected = false;         ///< See `Ejection`.
   std::size_t suspended_accounts = 0;
   std::size_t streams_cut = 0;  ///< By the last drain, when its time was over.
+  std::map<std::uint64_t, std::size_t> homes_by_release = {};  ///< See `link::release_shift`.
 };
 
 /// Answered with `DrainShown`.

@@ -4,10 +4,20 @@
 
 namespace hearth::replication {
 
+bool DirectoryHealth::is_found_late() const {
+  const auto says_so = [](const auto& each) { return each.second.finds_us_late; };
+  return 2 * std::ranges::count_if(lines_, says_so) > std::ssize(lines_);
+}
+
 void DirectoryHealth::learn_from(const NodeId& self, const RaftMachine& raft, Instant now) {
   std::erase_if(avoided_until_, [now](const auto& each) { return each.second <= now; });
-  if (raft.is_disk_slow(now)) {
+  if (raft.is_disk_slow(now) || is_found_late()) {
     avoided_until_[self] = now + avoid_self_for;
+  }
+  for (const auto& [node, line] : lines_) {
+    if (line.is_late) {
+      avoided_until_[node] = now + avoid_peer_for;
+    }
   }
   for (const auto& peer : raft.peers()) {
     if (peer.lagged_at && now < *peer.lagged_at + avoid_peer_for) {
@@ -20,9 +30,9 @@ void DirectoryHealth::learn_from(const NodeId& self, const RaftMachine& raft, In
 void DirectoryHealth::inform(GroupReplica& replica) const {
   Millis longest{0};
   for (const auto& peer : replica.raft().peers()) {
-    const auto known = round_trips_.find(peer.member.node);
-    if (peer.member.votes && known != round_trips_.end()) {
-      longest = std::max(longest, known->second);
+    const auto known = lines_.find(peer.member.node);
+    if (peer.member.votes && known != lines_.end()) {
+      longest = std::max(longest, known->second.round_trip);
     }
   }
   replica.set_round_trip(longest);

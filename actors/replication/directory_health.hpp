@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/replication/group_replica.hpp"
+#include "actors/runtime/step.hpp"
 
 #include <map>
 
@@ -16,15 +17,18 @@ class DirectoryHealth {
   /// How long after a slow sync this directory hands its leaderships over.
   static constexpr Millis avoid_self_for{1000};
 
-  void set_round_trip(const NodeId& node, Millis round_trip) { round_trips_[node] = round_trip; }
+  void take(const PeerHealth& line) { lines_[line.node] = line; }
   /// The connection to `node` is lost. Returns whether its round trip was known.
-  bool forget(const NodeId& node) { return round_trips_.erase(node) > 0; }
+  bool forget(const NodeId& node) { return lines_.erase(node) > 0; }
+  /// Whether most of the other directories find this one late. It cannot tell that by itself,
+  /// because to it, all of them are delayed, as they are when the whole network is slow.
+  [[nodiscard]] bool is_found_late() const;
 
   void learn_from(const NodeId& self, const RaftMachine& raft, Instant now);
   void inform(GroupReplica& replica) const;
 
  private:
-  std::map<NodeId, Millis> round_trips_;
+  std::map<NodeId, PeerHealth> lines_;
   std::map<NodeId, Instant> avoided_until_;
 };
 

@@ -110,6 +110,10 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
     findings.push_back("directory " + label +
                        " has not heard yet whether its disk is what it was: it does not vote");
   }
+  if (health.report->replica->is_late) {
+    findings.push_back("directory " + label +
+                       " answers late, so the others lead: look at its network and its processor");
+  }
   if (health.lag.value_or(0) > lag_max) {
     findings.push_back("directory " + label + " is " + std::to_string(*health.lag) +
                        " entries behind the leader: look at its disk and its network");

@@ -237,6 +237,7 @@ Result<Member*> find_group(Replicas* self, GroupId group) {
 ReplicaDescribed describe(Replicas* self, GroupId group, const Member& member) {
   auto described = describe(group, *member.replica, self->clock().now());
   described.clock_ahead = self->state.ports.clock_ahead();
+  described.is_late = self->state.health.is_found_late();
   return described;
 }
 
@@ -349,7 +350,7 @@ void on_delivered(Replicas* self, const Delivered& input) {
 }
 
 void on_health(Replicas* self, const PeerHealth& report) {
-  self->state.health.set_round_trip(report.node, report.round_trip);
+  self->state.health.take(report);
   for_all(self, [self](GroupReplica& replica) { self->state.health.inform(replica); });
 }
 

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/runtime/step.hpp"
+#include "messages/edge/edge_messages.hpp"
+#include "messages/envelope/codec.hpp"
 #include "messages/seal/edge_permit.hpp"
 
 #include <cstdint>
@@ -9,11 +11,20 @@
 
 namespace hearth {
 
-/// EdgeSessions knows which clients of a directory or super-peer have shown an edge's permit.
+/// EdgeSessions knows which clients of a directory or super-peer have shown an edge's permit. It
+/// also compares their reports, because edges have no sessions with each other.
 class EdgeSessions {
  public:
+  /// Edges notice a shared fault, and its end, at different times. So a report counts only when it
+  /// has been the same for this long.
+  static constexpr Millis lasting_after{8000};
+  static constexpr Millis report_life{7000};
+
   /// Takes an `IntroduceEdge`. Errors: `message_malformed`, `certificate_invalid`.
-  [[nodiscard]] Result<void> introduce(const Delivered& message, const seal::NodeList& nodes);
+  [[nodiscard]] Result<void> introduce(const Delivered& message, const seal::NodeList& nodes,
+                                       Instant now);
+  /// The answer to a `ListTroubles`, or to an `IntroduceEdge` that was taken.
+  [[nodiscard]] Envelope answer(const NodeId& asker, const Header& request, Instant now) const;
   void forget(const NodeId& node, std::uint64_t session);
   /// Forgets the edges whose issuer is not in `nodes`, and drops their sessions.
   void keep_permitted(const seal::NodeList& nodes, std::vector<LinkOrder>& orders);
@@ -26,7 +37,13 @@ class EdgeSessions {
   struct Edge {
     std::uint64_t session = 0;
     seal::EdgePermit permit;
+    edge::IntroduceEdge report;
+    Instant reported_at;
+    Instant same_since;  ///< Since when it has had a fault, or has had none.
   };
+
+  [[nodiscard]] edge::TroublesListed troubles(Instant now) const;
+
   std::map<NodeId, Edge> edges_;
 };
 

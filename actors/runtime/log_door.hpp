@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/runtime/durations.hpp"
 #include "messages/base/types.hpp"
 
 #include <atomic>
@@ -26,6 +27,8 @@ class LogDoor {
     const Instant oldest{Instant::duration{oldest_.load(std::memory_order_relaxed)}};
     return bytes == 0 || (bytes < uncommitted_bytes_max && now - oldest < oldest_age_max);
   }
+
+  Durations commits;
 
  private:
   std::atomic<std::size_t> bytes_{0};

@@ -10,6 +10,7 @@ namespace {
 /// From the thread of the commit engine to the actor.
 struct Committed {
   hearth::Result<void> outcome;
+  hearth::Instant begun;
 };
 
 /// To itself: what is derived has waited long enough.
@@ -40,10 +41,11 @@ void acknowledge(LogWriter* self, const LogWriterMachine::Settled& settled) {
 }
 
 void commit(LogWriter* self, storage::Batch batch) {
-  self->state.ports.log->commit(std::move(batch),
-                                [me = caf::actor_cast<caf::actor>(self)](Result<void> outcome) {
-                                  caf::anon_send(me, Committed{std::move(outcome)});
-                                });
+  self->state.ports.log->commit(
+      std::move(batch),
+      [me = caf::actor_cast<caf::actor>(self), begun = self->clock().now()](Result<void> outcome) {
+        caf::anon_send(me, Committed{std::move(outcome), begun});
+      });
 }
 
 void move_door(LogWriter* self) {
@@ -89,6 +91,7 @@ caf::behavior log_writer(LogWriter* self, LogWriterPorts ports) {
       // By reference that may change: CAF hands over the only copy, so records are moved.
       [self](storage::Append& append) { on_append(self, std::move(append)); },
       [self](const Committed& committed) {
+        self->state.ports.door->commits.add(self->clock().now() - committed.begun);
         run(self, self->state.machine->committed(committed.outcome));
       },
       [self](const GoAlone&) {

@@ -27,6 +27,7 @@ struct ReplyTo {
   NodeId node;
   std::uint64_t session = 0;  ///< The asker's connection: answers never cross it.
   std::uint64_t correlation = 0;
+  std::optional<Instant> received = {};  ///< Of a request whose duration the link counts.
   friend bool operator==(const ReplyTo&, const ReplyTo&) = default;
 };
 
@@ -84,6 +85,8 @@ struct PeerHealth {
   std::uint64_t session = 0;
   Millis round_trip{0};
   bool is_silent = false;
+  bool is_late = false;        ///< Among the servers of its role: see `Lateness`.
+  bool finds_us_late = false;  ///< A directory's verdict on this one.
 };
 /// A super-peer tells a home that its account, or that of a guest, is being changed. Nothing proves
 /// it. For machines that have a `step` for it.

@@ -30,10 +30,11 @@ struct Authority {
   friend bool operator==(const Authority&, const Authority&) = default;
 };
 
-/// How a home's order ended, as far as that bears on a CA's limits.
+/// How a home's order ended.
 struct CertificateOrder {
   /// `first`: the home had no certificate for its name. A receiver ignores what it does not know.
-  enum class Outcome : std::uint8_t { none, first, renewed, rate_limited };
+  /// `expiring`: it failed, and less than a sixth of the old certificate's life is left.
+  enum class Outcome : std::uint8_t { none, first, renewed, rate_limited, failed, expiring };
 
   Outcome outcome = Outcome::none;
   std::uint8_t authority = 0;  ///< Its place in the policy, from 1. 0: it is not of the policy.

@@ -18,13 +18,46 @@ namespace hearth::edge {
 /// The longest text of an IPv6 address.
 inline constexpr std::size_t address_bytes_max = 45;
 
-/// From an edge to a directory or super-peer, first in each session. Answer: `Accepted`.
+/// What keeps a server from serving as its peers do. A receiver ignores what it does not know.
+enum class Trouble : std::uint8_t { untold, none, crowded, late, no_directory, few_super_peers };
+/// Strangers can crowd an edge, so that is no reason to take it away.
+[[nodiscard]] constexpr bool is_fault(Trouble trouble) {
+  return trouble >= Trouble::late && trouble <= Trouble::few_super_peers;
+}
+inline constexpr std::size_t troubles_max = 256;
+
+/// From an edge to a directory or super-peer, first in each session. Answer: `Accepted`, or
+/// `TroublesListed` if `trouble` is told.
 /// Refused: `certificate_invalid`. A super-peer that drains answers a repetition with `stopping`.
 struct IntroduceEdge {
   static constexpr MessageKind kind = MessageKind::introduce_edge;
   Bytes permit;
   bool is_leaving = false;  ///< The edge drains, and exits with its last connection.
+  Trouble trouble = Trouble::untold;
+  bool finds_late = false;  ///< The edge finds the receiver late.
   friend bool operator==(const IntroduceEdge&, const IntroduceEdge&) = default;
+};
+
+/// From any client to a server with `link::feature_troubles`. Answer: `TroublesListed`.
+struct ListTroubles {
+  static constexpr MessageKind kind = MessageKind::list_troubles;
+  friend bool operator==(const ListTroubles&, const ListTroubles&) = default;
+};
+
+struct TroubledEdge {
+  NodeId edge;
+  NodeId issuer;  ///< Of its permit.
+  Trouble trouble = Trouble::none;
+  bool is_lasting = false;
+  bool is_outdone = false;  ///< Other edges do better, so it should leave DNS.
+  friend bool operator==(const TroubledEdge&, const TroubledEdge&) = default;
+};
+
+struct TroublesListed {
+  static constexpr MessageKind kind = MessageKind::troubles_listed;
+  std::vector<TroubledEdge> edges;
+  bool is_late = false;  ///< Most edges find the sender late.
+  friend bool operator==(const TroublesListed&, const TroublesListed&) = default;
 };
 
 /// From an introduced edge to a directory. Refused: `home_offline`, `not_allowed`.

@@ -103,6 +103,8 @@ constexpr std::array names{
     Name{order_browser_dial, "order_browser_dial"},
     Name{vouch_for_pair, "vouch_for_pair"},
     Name{compare_service, "compare_service"},
+    Name{list_troubles, "list_troubles"},
+    Name{troubles_listed, "troubles_listed"},
     Name{change_fleet, "change_fleet"},
     Name{fleet_changed, "fleet_changed"},
 };

@@ -111,6 +111,8 @@ enum class MessageKind : std::uint16_t {
   order_browser_dial = 505,
   vouch_for_pair = 506,
   compare_service = 507,
+  list_troubles = 508,
+  troubles_listed = 509,
 
   // fleet
   change_fleet = 600,

@@ -65,6 +65,10 @@ inline constexpr std::uint64_t feature_names = 1'048'576;
 inline constexpr std::uint64_t feature_agreement = 2'097'152;  ///< `directory::CompareService`.
 /// `home::PersonalAction::hide_series` and `unhide_series`, and `home::AccessAction::confirm`.
 inline constexpr std::uint64_t feature_heirs = 33'554'432;
+/// `edge::ListTroubles`, and the reports in `edge::IntroduceEdge`.
+inline constexpr std::uint64_t feature_troubles = 67'108'864;
+/// From this bit upward, a home names its release: patch, minor and major, in a byte each.
+inline constexpr unsigned release_shift = 39;
 /// This bit names no frames. The server is sending callers away.
 inline constexpr std::uint64_t sign_of_overload = std::uint64_t{1} << 63U;
 

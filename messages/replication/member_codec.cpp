@@ -39,6 +39,7 @@ void Codec<ReplicaDescribed>::write(Wire::Builder to, const ReplicaDescribed& fr
   to.setClockAheadMs(from.clock_ahead.count());
   to.setSnapshotStaged(from.snapshot_staged);
   to.setSnapshotChunks(from.snapshot_chunks);
+  to.setIsLate(from.is_late);
 }
 
 ReplicaDescribed Codec<ReplicaDescribed>::read(Wire::Reader from, FieldReader& in) {
@@ -61,6 +62,7 @@ ReplicaDescribed Codec<ReplicaDescribed>::read(Wire::Reader from, FieldReader& i
   replica.clock_ahead = Millis{std::max(from.getClockAheadMs(), -clock_ahead_most)};
   replica.snapshot_staged = from.getSnapshotStaged();
   replica.snapshot_chunks = from.getSnapshotChunks();
+  replica.is_late = from.getIsLate();
   return replica;
 }
 

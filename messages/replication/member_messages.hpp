@@ -45,6 +45,7 @@ struct ReplicaDescribed {
   Millis clock_ahead{0};  ///< Of the other nodes' clocks, as the directory finds; negative: behind.
   std::uint32_t snapshot_staged = 0;  ///< Chunks that it has of a snapshot that comes in.
   std::uint32_t snapshot_chunks = 0;  ///< Of so many; 0: none comes in.
+  bool is_late = false;               ///< Most other directories find it so.
   friend bool operator==(const ReplicaDescribed&, const ReplicaDescribed&) = default;
 };
 

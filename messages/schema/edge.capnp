@@ -10,6 +10,24 @@ $Codec.include("edge/edge_messages.hpp");
 struct IntroduceEdge $Codec.message {
   permit @0 :Data $Codec.max("limits::ticket_bytes_max");  # Signed by a listed node. Opaque here.
   isLeaving @1 :Bool;
+  trouble @2 :UInt8 $Codec.type("edge::Trouble");
+      # 0 untold, 1 none, 2 crowded, 3 late, 4 no directory, 5 few super-peers.
+  findsLate @3 :Bool;
+}
+
+struct ListTroubles $Codec.message {}
+
+struct TroubledEdge {
+  edge @0 :Data $Codec.id("NodeId");
+  issuer @1 :Data $Codec.id("NodeId");
+  trouble @2 :UInt8 $Codec.type("edge::Trouble");
+  isLasting @3 :Bool;
+  isOutdone @4 :Bool;
+}
+
+struct TroublesListed $Codec.message {
+  edges @0 :List(TroubledEdge) $Codec.max("edge::troubles_max");
+  isLate @1 :Bool;
 }
 
 struct LocateHome $Codec.message {
@@ -27,7 +45,7 @@ struct DescribeEdge $Codec.message {
   takesName @0 :Bool;
   orderOutcome @1 :UInt8 $Codec.type("edge::CertificateOrder::Outcome")
       $Codec.member("order.outcome");
-      # Of a certificate: 0 none, 1 first, 2 renewed, 3 rate-limited.
+      # Of a certificate: 0 none, 1 first, 2 renewed, 3 rate-limited, 4 failed, 5 expiring.
   orderAuthority @2 :UInt8 $Codec.member("order.authority");
       # Its place in the policy, from 1, or 0.
 }

@@ -170,6 +170,7 @@ struct ReplicaDescribed $Codec.message $Codec.handWritten {
   clockAheadMs @13 :Int64;           # Of the other nodes' clocks; negative: behind.
   snapshotStaged @14 :UInt32;        # Chunks that it has of a snapshot that comes in.
   snapshotChunks @15 :UInt32;        # Of so many; 0: none comes in.
+  isLate @16 :Bool;                  # Most other directories find it so.
 }
 
 struct ChangeMembers $Codec.message $Codec.handWritten {

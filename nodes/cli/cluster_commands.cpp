@@ -172,7 +172,7 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto known = newest_list_at(client.value().folders().front().string(), "");
   if (known) {
     add_address_problems(known.value().nodes.list, others, warnings);
-    std::ranges::move(doctor::overloaded_servers(known.value().nodes.list),
+    std::ranges::move(doctor::troubled_servers(known.value().nodes.list),
                       std::back_inserter(others));
   }
   const auto folder = client.value().folders().front();

@@ -146,6 +146,13 @@ constexpr CatalogueEntry entries[] = {
      "All super-peers of the capacity plan restart, with a fiftieth of its homes and of its "
      "processors' speed.",
      within},
+    {59, "superpeer-late",
+     "Everything to and from one super-peer of six takes 400 ms longer, while phones connect.",
+     within},
+    {60, "directory-leader-late",
+     "Everything to and from the directory that leads takes 400 ms longer.", within},
+    {61, "edge-serves-nobody",
+     "An edge restarts and reaches no directory, but still answers the checks of DNS.", within},
 };
 
 }  // namespace

@@ -20,6 +20,7 @@ const std::vector<Probe>& probes() {
       {"directory.commit_p99", ProbeUnit::duration_ms, "time to a command's acknowledgement"},
       {"directory.acked_lost", ProbeUnit::count, "acknowledged commands without effect"},
       {"home.reachable_ratio", ProbeUnit::ratio, "homes with a lease that a client could use"},
+      {"home.attached_ratio", ProbeUnit::ratio, "running homes that a super-peer holds"},
       {"presence.age_p99", ProbeUnit::duration_ms, "how old what directories know of homes is"},
       {"session.connected_ratio", ProbeUnit::ratio, "clients with a session at their home"},
       {"stream.success_ratio", ProbeUnit::ratio, "streams whose bytes arrive in time"},

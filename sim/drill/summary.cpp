@@ -12,7 +12,7 @@ namespace {
 
 std::string bound_text(const SteadyState& bound) {
   const auto* probe = find_probe(bound.probe);
-  const bool has_window = bound.probe != "home.reachable_ratio" &&
+  const bool has_window = !bound.probe.starts_with("home.") &&
                           bound.probe != "session.connected_ratio" &&
                           (probe == nullptr || probe->unit != ProbeUnit::count);
   return fmt::format("{} {}{}", bound.side == Side::at_least ? "at least" : "at most",

@@ -37,6 +37,14 @@ class Checker : public Observer {
 
   /// The files of `home` are as they are from now on; what they were stays playable.
   virtual void media_changed(SimNode&) {}
+  struct BrowserAnswer {
+    NodeId home;
+    NodeId edge;  ///< Zero if it has reached none.
+    Millis took{0};
+    bool is_served = false;
+    bool was_connected = false;  ///< The browser had kept a connection.
+  };
+  virtual void browser_answered(const BrowserAnswer&) {}
   /// Bytes are sent over a wire.
   virtual void crossed(HostId, HostId, BytesView) {}
   /// Comes every second from the world's beginning on.

@@ -1,8 +1,10 @@
 // P6 under overload: a server that gets more calls than it can answer spends most of its time on
-// useful work, keeps the homes that it has, and serves their listeners within 5 s.
+// useful work, keeps the homes that it has, and serves their listeners within 5 s. An overloaded
+// edge may refuse new phones, but not those that it has.
 
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/fault_reach.hpp"
+#include "sim/world/sim_edge.hpp"
 
 #include <range/v3/algorithm/all_of.hpp>
 #include <range/v3/view/iota.hpp>
@@ -37,7 +39,7 @@ class Overload final : public Checker {
     if (!has_only_overload()) {
       return;
     }
-    for (const auto role : {drill::Role::directory, drill::Role::super_peer}) {
+    for (const auto role : {drill::Role::directory, drill::Role::super_peer, drill::Role::edge}) {
       for (const auto* server : scene_.world().nodes(role)) {
         look_at(*server);
       }
@@ -60,6 +62,19 @@ class Overload final : public Checker {
   void playback_began(PlaybackId playback, Millis took) override {
     const auto& start = scene_.playing.at(playback).start;
     judge(start.client, start.home, took, true, "a stream");
+  }
+
+  void browser_answered(const BrowserAnswer& answer) override {
+    browsers_served_[answer.edge] += answer.is_served && !answer.was_connected ? 1 : 0;
+    const auto* edge = scene_.world().find(answer.edge);
+    if (edge != nullptr && (answer.was_connected || !was_slow(answer.edge)) &&
+        is_let_down(answer.home, answer.took, answer.is_served)) {
+      violate(
+          edge->name(),
+          fmt::format(
+              "let a browser wait {} ms in vain for an attached home while a server was overloaded",
+              answer.took.count()));
+    }
   }
 
  private:
@@ -86,9 +101,11 @@ class Overload final : public Checker {
     auto& backlog = scene_.world().network().backlog_of(server.host());
     const auto& processor = backlog.processor;
     auto& looks = looks_[server.id()];
-    looks.push_back({backlog.calls[control_port],
-                     server.link_counters().of(link::LinkCount::proven), processor.other_work,
-                     processor.service.factor});
+    const bool is_edge = server.spec().role == drill::Role::edge;
+    looks.push_back({backlog.calls[is_edge ? edge_port : control_port],
+                     is_edge ? browsers_served_[server.id()]
+                             : server.link_counters().of(link::LinkCount::proven),
+                     processor.other_work, processor.service.factor});
     if (std::ssize(looks) > useful_window.count() + 1) {
       looks.pop_front();
     }
@@ -134,21 +151,33 @@ class Overload final : public Checker {
     }
   }
 
-  void judge(const NodeId& client, const NodeId& home, Millis took, bool is_served,
-             const char* what) {
+  [[nodiscard]] bool was_slow(const NodeId& server) const {
+    const auto looks = looks_.find(server);
+    return looks == looks_.end() ||
+           std::ranges::any_of(looks->second, [](const Look& look) { return look.factor > 1; });
+  }
+
+  [[nodiscard]] bool is_let_down(const NodeId& home, Millis took, bool is_served) const {
     const auto asked_at = scene_.now() - took;
     const auto attached = attached_since_.find(home);
-    if ((!is_served || took > listener_bound) && overloaded_at_ > asked_at &&
-        attached != attached_since_.end() && attached->second + attachment_known_after < asked_at &&
-        scene_.are_of_one_household(client, home) && !scene_.is_revoked(client)) {
+    return (!is_served || took > listener_bound) && overloaded_at_ > asked_at &&
+           attached != attached_since_.end() &&
+           attached->second + attachment_known_after < asked_at;
+  }
+
+  void judge(const NodeId& client, const NodeId& home, Millis took, bool is_served,
+             const char* what) {
+    if (is_let_down(home, took, is_served) && scene_.are_of_one_household(client, home) &&
+        !scene_.is_revoked(client)) {
       violate(scene_.name_of(client),
               fmt::format("waited {} ms {}for {} of an attached home while a server was overloaded",
                           took.count(), is_served ? "" : "in vain ", what));
     }
   }
 
-  std::map<NodeId, std::deque<Look>> looks_;  ///< By running server, one a second.
-  std::map<NodeId, Instant> attached_since_;  ///< By home.
+  std::map<NodeId, std::deque<Look>> looks_;         ///< By running server, one a second.
+  std::map<NodeId, Instant> attached_since_;         ///< By home.
+  std::map<NodeId, std::uint64_t> browsers_served_;  ///< On new connections, by edge.
   Instant overloaded_at_ = Instant::min();
   Instant server_died_at_ = Instant::min();
 };

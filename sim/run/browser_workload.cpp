@@ -64,6 +64,7 @@ class BrowserWorkload::Browser final {
   void ask() {
     began_ = now();
     has_reconnected_ = false;
+    was_connected_ = socket_ != nullptr;
     if (!is_retry()) {
       people_.record().meter().began(wait_, now());
     }
@@ -105,9 +106,12 @@ class BrowserWorkload::Browser final {
     }
     auto& world = people_.world();
     const auto address = host_name_of(untried_.back()->spec());
-    untried_.pop_back();
     SocketHandlers handlers;
-    handlers.connected = [this, address] { connected(address); };
+    handlers.connected = [this, address, edge = untried_.back()->id()] {
+      edge_ = edge;
+      connected(address);
+    };
+    untried_.pop_back();
     handlers.closed = [this, address] { refused(address); };
     attempts_[address] =
         std::make_unique<SimSocket>(world.network(), world.engine(), target_.host,
@@ -165,6 +169,10 @@ class BrowserWorkload::Browser final {
     const auto began = std::exchange(began_, std::nullopt).value_or(now());
     const bool may_refuse =
         !is_served && (scene.is_closing_asked(home_.id()) || may_be_over_quota(scene, home_.id()));
+    if (!may_refuse) {
+      record.browser_answered({home_.id(), edge_, std::chrono::duration_cast<Millis>(now() - began),
+                               is_served, was_connected_});
+    }
     if (may_refuse) {
       record.meter().dropped(wait_);
       record.meter().users().excuse(wait_.client, wait_.subject);
@@ -195,6 +203,8 @@ class BrowserWorkload::Browser final {
   GeoDns::Edges untried_;
   std::uint64_t rounds_ = 0;                                    ///< Calls of `connect`.
   std::map<std::string, std::unique_ptr<SimSocket>> attempts_;  ///< By address.
+  NodeId edge_;
+  bool was_connected_ = false;
   bool is_reused_ = false;
   bool has_reconnected_ = false;
   Bytes awaited_;
@@ -227,6 +237,7 @@ BrowserWorkload::Target BrowserWorkload::draw_target(bool is_screen) {
         world.network().add_host("phone." + host_name_of(home.spec()), home.spec().region, true);
     targets_.push_back({&home, people_.record().number_of(home.id()), host, place % 2 == 0});
   }
+  targets_[index->second].was_asked |= !is_screen;
   auto target = targets_[index->second];
   target.signs_in = target.signs_in || is_screen;
   if (target.signs_in) {
@@ -249,9 +260,11 @@ void BrowserWorkload::add_phone(const Target& target, std::uint64_t user) {
   });
 }
 
+/// Any phone shows that a home serves again, and needless retries would add to the stated load.
 void BrowserWorkload::keep_retrying() {
-  for (const auto& target : targets_) {
-    if (people_.record().meter().users().awaits(retrying_phone, target.number)) {
+  for (auto& target : targets_) {
+    if (!std::exchange(target.was_asked, false) &&
+        people_.record().meter().users().awaits(retrying_phone, target.number)) {
       add_phone(target, retrying_phone);
     }
   }

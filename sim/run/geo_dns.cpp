@@ -33,8 +33,7 @@ bool GeoDns::is_healthy(SimNode& edge) {
   if (!edge.up() || people_.world().network().routes().way(edge.host(), host_).blocked) {
     return false;
   }
-  auto& status = edge.edge()->status;
-  return status.directories > 0 && status.regions[edge.spec().region].super_peers_open > 0;
+  return edge.edge()->status.objection(edge.spec().region).empty();
 }
 
 void GeoDns::check() {

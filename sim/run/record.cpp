@@ -1,5 +1,7 @@
 #include "sim/run/record.hpp"
 
+#include "sim/run/load_watch.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <utility>
@@ -143,6 +145,10 @@ void Record::page_shown(const NodeId& client, const NodeId& home, const home::It
   if (!scene_->are_of_one_household(client, home)) {
     note(client, "shared page", page.items.size());
   }
+}
+
+void Record::browser_answered(const Checker::BrowserAnswer& answer) {
+  tell(&Checker::browser_answered, answer);
 }
 
 // ---- streams ----
@@ -313,6 +319,11 @@ drill::Reading Record::read(std::string_view name, std::optional<Millis> window)
   }
   if (name == "error.lines") {
     return drill::Reading::of_total(static_cast<double>(failures_));
+  }
+  if (name == "home.attached_ratio") {
+    const auto homes = std::max<std::size_t>(world_->nodes(drill::Role::home).size(), 1);
+    return drill::Reading::of_total(
+        1 - (static_cast<double>(homes_short_of(1, *scene_)) / static_cast<double>(homes)));
   }
   return meter_.read(name, now(), window);
 }

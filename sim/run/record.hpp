@@ -51,6 +51,7 @@ class Record final : public Observer {
   void asked_page(const NodeId& client, const NodeId& home, ErrorCode outcome,
                   Millis took) override;
   void page_shown(const NodeId& client, const NodeId& home, const home::ItemsPage& page) override;
+  void browser_answered(const Checker::BrowserAnswer& answer);
   void playback_asked(const PlaybackStart& start) override;
   void playback_began(PlaybackId playback, Millis took) override;
   void bytes_played(PlaybackId playback, const ItemVersion& version, std::uint64_t offset,

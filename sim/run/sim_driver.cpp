@@ -181,10 +181,15 @@ void SimDriver::on(const drill::PauseProcess& fault, Undo& undo) {
   }
 }
 
+Instant SimDriver::fault_end() const {
+  return lasts_ > Millis{0} ? world_.engine().now() + lasts_ : Instant::max();
+}
+
 void SimDriver::on(const drill::SlowProcess& fault, Undo& undo) {
   for (auto* node : chosen(fault.nodes)) {
     auto slow = world_.service_times();
     slow.factor = fault.factor;
+    slow.slow_until = fault_end();
     world_.network().set_service(node->host(), slow);
     undo.push_back(
         [this, node] { world_.network().set_service(node->host(), world_.service_times()); });

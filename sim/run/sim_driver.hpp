@@ -58,6 +58,8 @@ class SimDriver final : public drill::FaultDriver {
   void wipe(SimNode& node);
   void start_again(SimNode& node);
   void drain(SimNode& node, bool draining);
+  /// Of the fault that is being injected.
+  [[nodiscard]] Instant fault_end() const;
   void on_links(const drill::LinkChoice& choice, const std::function<void(Way&)>& change,
                 Undo& undo);
 

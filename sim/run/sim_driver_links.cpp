@@ -116,7 +116,12 @@ void SimDriver::on(const drill::ReorderFrames& fault, Undo& undo) {
 void SimDriver::on(const drill::LimitBandwidth& fault, Undo& undo) {
   const auto rate = drill::draw_rate(fault, [this](auto bound) { return random_.below(bound); });
   on_links(
-      fault.links, [rate](Way& way) { way.bytes_per_ns = std::min(way.bytes_per_ns, rate / 8000); },
+      fault.links,
+      [rate, end = fault_end()](Way& way) {
+        way.narrowed_by *= std::max(way.bytes_per_ns / (rate / 8000), 1.0);
+        way.narrow_until = std::max(way.narrow_until, end);
+        way.bytes_per_ns = std::min(way.bytes_per_ns, rate / 8000);
+      },
       undo);
 }
 

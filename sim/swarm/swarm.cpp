@@ -145,6 +145,28 @@ void draw_overload(Random random, Millis horizon, drill::Drill& drill) {
   }
 }
 
+/// A server is late, or an edge cannot find homes, for long enough that the others act on it.
+void draw_grey_failure(Random random, Millis horizon, drill::Drill& drill) {
+  if (random.chance(0.75)) {
+    return;
+  }
+  constexpr std::array servers{"/directory/1", "/super-peer/1", "/edge/1"};
+  const auto kind = random.below(drill.topology.edges_per_region > 0 ? 3 : 2);
+  drill::LinkChoice links;
+  links.from.names = {drill.topology.regions.front() + servers.at(kind)};
+  drill::Fault fault;
+  fault.at = Millis(random.below(1000));
+  fault.lasts = horizon - fault.at;
+  if (kind == 2) {
+    links.to.role = drill::Role::directory;
+    fault.action = drill::PartitionLinks{links};
+  } else {
+    fault.action = drill::DelayLinks{links, Millis(random.between(150, 500))};
+  }
+  drill.method.insert(std::ranges::upper_bound(drill.method, fault.at, {}, &drill::Fault::at),
+                      fault);
+}
+
 /// What a run is about, besides its short faults.
 enum class Theme : std::uint8_t {
   revocation,
@@ -270,6 +292,7 @@ drill::Drill draw_swarm(std::uint64_t seed) {
                                     drill.topology, options);
   draw_direct_paths(all.fork("swarm paths"), options.horizon, drill);
   draw_overload(all.fork("swarm overload"), options.horizon, drill);
+  draw_grey_failure(all.fork("swarm grey failure"), options.horizon, drill);
   drill.objectives.rpo_events = 0;
   drill.objectives.hold = 1s;
   drill.verify.converge_within = 5s;

@@ -214,9 +214,9 @@ void Network::transmit(SocketId from, SocketEvent event) {
   const bool is_kernels = event.kind == SocketEvent::Kind::connected;
   const auto handled = is_kernels ? now : std::max(now, processor_of(end.host).busy_until);
   const auto pause = std::max(end.line_free, handled) - end.line_free;
-  end.line_free = std::max(end.line_free, handled) +
-                  std::chrono::nanoseconds(static_cast<std::int64_t>(
-                      doubled * static_cast<double>(size) / way.bytes_per_ns));
+  const std::chrono::nanoseconds sending(
+      static_cast<std::int64_t>(doubled * static_cast<double>(size) / way.bytes_per_ns));
+  end.line_free = end_of_work(end.line_free + pause, sending, way.narrowed_by, way.narrow_until);
   end.last_arrival =
       std::max(end.last_arrival, end.line_free + travel_time(way, size, random_, pause));
   if (event.kind == SocketEvent::Kind::accepted) {

@@ -16,7 +16,17 @@ struct ServiceTimes {
   std::chrono::nanoseconds connection{};  ///< On top, for a call that is answered.
   double nanoseconds_per_byte = 0;
   double factor = 1;  ///< Of a machine that is slow.
+  Instant slow_until = Instant::max();
 };
+
+/// When work ends that would take `slowed` if it stayed `factor` times slower than usual. What is
+/// left of it at `slow_until` goes at the usual speed.
+[[nodiscard]] inline Instant end_of_work(Instant begin, std::chrono::nanoseconds slowed,
+                                         double factor, Instant slow_until) {
+  const auto end = begin + slowed;
+  const auto freed = std::clamp(slow_until, begin, end);
+  return freed + std::chrono::duration_cast<std::chrono::nanoseconds>((end - freed) / factor);
+}
 
 /// Processor adds up the work of one host. An answer leaves when all earlier work is done.
 struct Processor {
@@ -32,7 +42,8 @@ struct Processor {
   }
 
   void charge_call(std::chrono::nanoseconds work, Instant now) {
-    busy_until = std::max(busy_until, now) + time_for(work);
+    busy_until =
+        end_of_work(std::max(busy_until, now), time_for(work), service.factor, service.slow_until);
   }
   void charge(std::chrono::nanoseconds work, Instant now) {
     other_work += time_for(work);

@@ -29,6 +29,8 @@ struct Way {
   double reordered = 0;
   std::chrono::nanoseconds reordering{100'000'000};  ///< How late, at most.
   bool blocked = false;
+  double narrowed_by = 1;  ///< The factor by which faults have lowered `bytes_per_ns`.
+  Instant narrow_until = Instant::min();
 };
 
 /// A fault on all ways from a host that `from` holds for to one that `to` holds for.

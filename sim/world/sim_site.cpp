@@ -39,6 +39,12 @@ void SimSite::take(const edge::BrowserDialMachine::Command& command) {
     pool_.want(*wish);
   } else if (const auto* service = std::get_if<edge::EdgeService>(&command)) {
     service_ = service->domain.empty() ? service_ : *service;
+  } else if (const auto* leave = std::get_if<edge::WindDownBrowsers>(&command)) {
+    std::erase_if(connections_, [leave](const auto& each) {
+      const auto& route = each.second->vouch;
+      return each.second->is_judged && route.super_peer == leave->super_peer &&
+             (leave->pair == 0 || route.pair == leave->pair);
+    });
   }
 }
 

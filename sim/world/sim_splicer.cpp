@@ -39,7 +39,7 @@ std::vector<IdleConnection> SimSplicer::idle() const {
 
 void SimSplicer::charge_connection() {
   auto& processor = network_.processor_of(host_);
-  processor.charge(processor.service.connection, timers_.now());
+  processor.charge_call(processor.service.connection, timers_.now());
 }
 
 void SimSplicer::post(Task task) {
@@ -202,7 +202,8 @@ void SimSplicer::perform(const relay::Join& effect) {
     return;
   }
   if (!home->adopted) {  // An edge has paid when it began to call.
-    charge_connection();
+    auto& processor = network_.processor_of(host_);
+    processor.charge(processor.service.connection, timers_.now());
   }
   client->other = effect.home;
   home->other = effect.client;

@@ -33,7 +33,7 @@ class SimSplicer final {
   /// Takes over a connection of a pool.
   void adopt(OpenedData opened, const Adopted& adopted);
 
-  /// Charges the host for bringing two connections together.
+  /// Charges an edge for routing a browser, which may have left by the end of it.
   void charge_connection();
 
   /// The connections that are not joined.

@@ -62,6 +62,7 @@ hearth_test(edge
   SOURCES
     actors/directory/service_agreement_test.cpp
     actors/edge/edge_engine_machine_test.cpp actors/edge/edge_hello_test.cpp
+    actors/edge/edge_fitness_test.cpp
     actors/edge/edge_machine_test.cpp actors/edge/proxy_header_test.cpp
     actors/relay/relay_browsers_test.cpp
     support/golden_file.cpp

@@ -14,6 +14,7 @@ from machine import SOURCE, run, step
 from service_domain import mistyped_domain
 from service_drill import run_drill
 from service_networks import run_beside, run_router
+from service_outcomes import run_outcomes
 from service_phones import run_phones
 from service_regions import run_regions
 from service_upgrade import run_upgrade
@@ -32,6 +33,7 @@ def run_engine_tests(_work):
 
 PARTS = {"engines": run_engine_tests, "regions": run_regions, "upgrade": run_upgrade,
          "phones": run_phones, "domain": mistyped_domain, "drill": run_drill, "router": run_router,
+         "outcomes": run_outcomes,
          "nginx": functools.partial(run_beside, "nginx"),
          "haproxy": functools.partial(run_beside, "haproxy")}
 

@@ -143,6 +143,7 @@ class Directory {
       case MessageKind::introduce_edge: return made(introduction());
       case MessageKind::locate_home:
         return made(edge::LocateHome{edge::label_of(identity(Standing::home).id)});
+      case MessageKind::list_troubles: return made(edge::ListTroubles{});
       case MessageKind::describe_edge: return made(edge::DescribeEdge{});
       case MessageKind::compare_service: return made(directory::CompareService{});
       default: return made(passed_on());
@@ -276,6 +277,7 @@ class SuperPeer {
       case MessageKind::present_ticket: return made(relay::PresentTicket{home, ticket()});
       case MessageKind::introduce_edge: return made(introduction());
       case MessageKind::vouch_for_pair: return made(edge::VouchForPair{1});
+      case MessageKind::list_troubles: return made(edge::ListTroubles{});
       case MessageKind::describe_edge: return made(edge::DescribeEdge{});
       default: return made(relay::OpenTunnel{home, 1, ticket()});
     }

@@ -127,6 +127,8 @@ inline const Standings outside_households{Standing::stranger, Standing::super_pe
       {Role::client, "accounts", locate_home, {gateway}},
       {Role::client, "relay", introduce_edge, {gateway}},
       // The domain is public, and a vouch counts only for a pair of the sender.
+      {Role::client, "accounts", list_troubles, everybody},
+      {Role::client, "relay", list_troubles, everybody},
       {Role::home, "accounts", describe_edge, everybody},
       {Role::client, "accounts", describe_edge, everybody},
       {Role::home, "relay", vouch_for_pair, everybody},

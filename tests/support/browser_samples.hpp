@@ -70,6 +70,20 @@ inline void fill(Filler& f, edge::OrderBrowserDial& to) {
   to.is_acme = true;
 }
 
+inline void fill(Filler& /*f*/, edge::ListTroubles& /*to*/) {}
+
+inline void fill(Filler& f, edge::TroubledEdge& to) {
+  f.id(to.edge);
+  f.id(to.issuer);
+  to.trouble = edge::Trouble::no_directory;
+  to.is_lasting = to.is_outdone = true;
+}
+
+inline void fill(Filler& f, edge::TroublesListed& to) {
+  f.list(to.edges, edge::troubles_max);
+  to.is_late = true;
+}
+
 inline void fill(Filler& f, edge::VouchForPair& to) {
   f.number(to.pair);
 }

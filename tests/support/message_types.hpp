@@ -53,8 +53,8 @@ using Messages = TypeList<
     home::ChangePersonal, home::ManageAccess, home::AccessShown, home::FetchObject,
     home::ObjectFetched, home::ShowAddresses, home::AddressesShown, edge::IntroduceEdge,
     edge::LocateHome, edge::HomeLocated, edge::DescribeEdge, edge::EdgeDescribed,
-    edge::OrderBrowserDial, edge::VouchForPair, fleet::ChangeFleet, fleet::FleetChanged,
-    directory::CompareService>;
+    edge::OrderBrowserDial, edge::VouchForPair, edge::ListTroubles, edge::TroublesListed,
+    fleet::ChangeFleet, fleet::FleetChanged, directory::CompareService>;
 
 /// What log records and snapshots hold, and what is said on sockets of the same machine.
 using Records =

@@ -7,8 +7,9 @@
 
 namespace hearth::cli::doctor {
 
-/// Calls every server of `list` as a client does. Returns a cause and a remedy for each that says
-/// it is overloaded. It blocks for up to 3 s if one does not answer.
-[[nodiscard]] std::vector<std::string> overloaded_servers(const seal::NodeList& list);
+/// Calls every server of `list` as a client does. Returns a cause and a remedy for each that is
+/// overloaded or late, and for each edge in trouble. It blocks for up to 4 s if one does not
+/// answer.
+[[nodiscard]] std::vector<std::string> troubled_servers(const seal::NodeList& list);
 
 }  // namespace hearth::cli::doctor

@@ -45,6 +45,7 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
   void waited(Millis time) override { machine().waited(time); }
 
   void carry_out(RouteWanted wanted) const { ports_.route_wanted(std::move(wanted)); }
+  void carry_out(const SuperPeerTried& trial) const { ports_.tried(trial); }
   void carry_out(Refusal why) const { ports_.refused(why); }
 
   /// It follows an order, so `thread_` is set by now.
@@ -82,6 +83,7 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
   }
 
   [[nodiscard]] const DataPool& pool() const { return pool_; }
+  [[nodiscard]] const Durations& routed() { return machine().routed(); }
 
   void carry_out(const Abandon& order) {
     if (const auto job = pool_jobs_.extract(order.attempt)) {
@@ -108,7 +110,7 @@ EdgeEngine::~EdgeEngine() = default;
 
 Result<std::unique_ptr<EdgeEngine>> EdgeEngine::start(std::vector<UniqueFd> listeners,
                                                       std::string domain, std::size_t descriptors,
-                                                      Ports ports) {
+                                                      std::size_t browsers, Ports ports) {
   auto options = fitting({}, descriptors);
   options.buffer_bytes = 0;  // Browsers' lines differ too much for one size.
   if (ports.is_proxied) {
@@ -117,7 +119,8 @@ Result<std::unique_ptr<EdgeEngine>> EdgeEngine::start(std::vector<UniqueFd> list
     };
   }
   EdgeLimits limits;
-  limits.browsers = std::min(limits.browsers, descriptors / 3);  // Each has two sockets.
+  limits.browsers = browsers;
+  limits.spare = browsers / 32 + 1;
   limits.pending = std::min(limits.pending, limits.browsers / 2);
   EdgeEngineMachine machine(std::move(domain), limits, ports.site);
   auto rules = std::make_unique<Rules>(std::move(machine), std::move(ports));
@@ -139,6 +142,10 @@ void EdgeEngine::stop() {
 
 link::PoolCounts EdgeEngine::parking() const {
   return rules_->pool().counts();
+}
+
+const Durations& EdgeEngine::routed() const {
+  return rules_->routed();
 }
 
 const SpliceCounters& EdgeEngine::counters() const {

@@ -23,14 +23,15 @@ class EdgeEngine final {
     SitePorts site = {};
     /// Whether an accepted socket must begin with a PROXY header. Empty: none does.
     std::function<bool(int socket)> is_proxied = {};
+    std::function<void(SuperPeerTried)> tried = [](const SuperPeerTried& /*trial*/) {};
   };
 
-  /// Listens on the bound `listeners`. The limits shrink to fit a process that may open
+  /// Listens on the bound `listeners`. It takes so many `browsers`, in a process that may open
   /// `descriptors` files. Errors: as `SpliceEngine::start`.
   [[nodiscard]] static Result<std::unique_ptr<EdgeEngine>> start(std::vector<UniqueFd> listeners,
                                                                  std::string domain,
                                                                  std::size_t descriptors,
-                                                                 Ports ports);
+                                                                 std::size_t browsers, Ports ports);
   EdgeEngine(const EdgeEngine&) = delete;
   EdgeEngine& operator=(const EdgeEngine&) = delete;
   ~EdgeEngine();
@@ -41,6 +42,7 @@ class EdgeEngine final {
   void stop();
   [[nodiscard]] const SpliceCounters& counters() const;
   [[nodiscard]] link::PoolCounts parking() const;
+  [[nodiscard]] const Durations& routed() const;
 
  private:
   class Rules;

@@ -99,6 +99,9 @@ void StreamEvents::end(const relay::PairEnded& ended, Instant now) {
 }
 
 void StreamEvents::refuse(const Connection& connection, ErrorCode reason) const {
+  if (connection.is_browser && connection.purpose == relay::StreamPurpose::extra) {
+    return;  // An edge has tried the data port.
+  }
   tally_({"refused", {{"kind", kind_of(connection)}, {"reason", std::string(name_of(reason))}}});
 }
 

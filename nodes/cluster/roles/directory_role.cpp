@@ -5,6 +5,7 @@
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/fleet/admission.hpp"
 #include "nodes/cluster/roles/certificate_file.hpp"
+#include "nodes/cluster/roles/certificate_orders.hpp"
 #include "nodes/cluster/roles/export_health.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/cluster/roles/roles.hpp"
@@ -46,18 +47,10 @@ Error with_way_back(const Error& error, const DirectoryOptions& options) {
               "node list, and let it take this one's place with `hearth cluster member replace`"};
 }
 
-void count_certificate(const TelemetryEvent& event, Metrics& metrics) {
-  if (event.type == "certificate") {
-    const auto* name = "hearth_home_certificates_total";
-    metrics.describe(name, "Certificate orders that homes have reported.");
-    metrics.count(name, {{"outcome", std::get<std::string>(event.fields.at(0).second)},
-                         {"authority", std::get<std::string>(event.fields.at(1).second)}});
-  }
-}
-
 /// The service's findings name hosts, so only the operator's socket has them, and /readyz does not.
 HealthChecks operators_checks(const NodeProcess& process, const CertificateFile& certificates,
-                              const directory::ServiceView& service) {
+                              const directory::ServiceView& service,
+                              const CertificateOrders& orders) {
   auto all = process.link_checks();
   std::ranges::copy(certificates.checks(), std::back_inserter(all));
   auto found = service_findings(service.state());
@@ -65,6 +58,7 @@ HealthChecks operators_checks(const NodeProcess& process, const CertificateFile&
   if (!exports::server_above(process.data())) {
     found.warnings.clear();
   }
+  std::ranges::move(orders.warnings(), std::back_inserter(found.warnings));
   for (const auto& warning : found.warnings) {
     found.problems.push_back(std::string(OperatorSocket::warning_prefix) + warning);
   }
@@ -85,8 +79,9 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   if (!dump) {
     return dump.error();
   }
-  const auto emit = [events = dump.value(), &process](TelemetryEvent event) {
-    count_certificate(event, process.metrics());
+  const auto orders = std::make_shared<CertificateOrders>();
+  const auto emit = [events = dump.value(), orders, &process](TelemetryEvent event) {
+    orders->take(event, process.metrics());
     events->emit(std::move(event));
   };
   const ServiceFiles files(process.identity().id, process.data(),
@@ -96,8 +91,8 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
                    directory::quota_setting(process.membership().quota_bytes));
   const auto certificates = std::make_shared<CertificateFile>(options.node.cluster, service);
   process.watch(certificates);
-  const auto checks = [&process, certificates, service] {
-    return operators_checks(process, *certificates, *service);
+  const auto checks = [&process, certificates, service, orders] {
+    return operators_checks(process, *certificates, *service, *orders);
   };
   ActorInput<replication::OperatorInput> input;
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };

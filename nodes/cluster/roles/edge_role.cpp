@@ -6,80 +6,24 @@
 #include "nodes/cluster/edge/edge_engine.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/fleet/member.hpp"
+#include "nodes/cluster/roles/edge_health.hpp"
 #include "nodes/cluster/roles/edge_site.hpp"
-#include "nodes/common/link/data_pool.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tunnel_server.hpp"
+#include "nodes/common/process/connection_tracking.hpp"
 #include "nodes/common/process/node_process.hpp"
-#include "nodes/common/process/overload_health.hpp"
+#include "nodes/common/process/server_room.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/network/tunnel_routes.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <mutex>
 #include <utility>
 
 namespace hearth::cli {
 
 namespace {
-
-constexpr std::string_view permit_remedy = "issue a new one with `hearth cluster permit-edge`";
-constexpr Millis overload_shown_for{30'000};
-
-/// EdgeHealth reports whether an edge can pass browsers on.
-class EdgeHealth final : public HealthSource {
- public:
-  void take(const edge::EdgeStatus& status) {
-    const std::lock_guard lock(mutex_);
-    status_ = status;
-  }
-  void on_refused(edge::Refusal why) {
-    if (why == edge::Refusal::overloaded) {
-      overloaded_until_ = std::chrono::steady_clock::now() + overload_shown_for;
-    }
-  }
-  [[nodiscard]] bool is_overloaded() const { return overload_.fails(); }
-
-  [[nodiscard]] HealthChecks checks() const override {
-    const std::lock_guard lock(mutex_);
-    HealthCheck check{"super_peers", {}, true};
-    if (status_.is_refused) {
-      check.problems.push_back(fmt::format("the servers refuse the permit: {}", permit_remedy));
-    } else if (status_.super_peers == 0) {
-      check.problems.emplace_back(
-          "no super-peer has accepted this edge, so no browser reaches its home: check that the "
-          "servers run, can be reached and are up to date");
-    }
-    return {check, overload_.checks().front()};
-  }
-
-  void publish(Metrics& metrics) const override {
-    const std::lock_guard lock(mutex_);
-    publish_gauge(metrics, "hearth_edge_super_peers", "Super-peers that have accepted this edge.",
-                  status_.super_peers);
-    publish_gauge(metrics, "hearth_edge_directories", "Directories that have accepted this edge.",
-                  status_.directories);
-  }
-
- private:
-  mutable std::mutex mutex_;
-  edge::EdgeStatus status_;
-  std::atomic<Instant> overloaded_until_ = Instant{};
-  OverloadHealth overload_{"edge", overloaded_until_};
-};
-
-void show_edge_traffic(Metrics& metrics, const SpliceCounters& counters) {
-  publish_gauge(metrics, "hearth_edge_connections", "Browsers that are joined to their home.",
-                counters.pairs.load());
-  publish_gauge(metrics, "hearth_edge_connections_pending", "Browsers that are not joined yet.",
-                counters.unproven.load());
-  metrics.set_counter("hearth_edge_bytes_total", {{"direction", "to_browser"}},
-                      static_cast<double>(counters.bytes_to_clients.load()));
-  metrics.set_counter("hearth_edge_bytes_total", {{"direction", "to_home"}},
-                      static_cast<double>(counters.bytes_to_homes.load()));
-}
 
 /// A proxy that passes plain HTTP on, as nginx's `http` module does, cannot send the header. So
 /// the ports of `site_listen` never expect one.
@@ -107,7 +51,9 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   auto listeners = listen_as_edge(options);
   ActorInput<edge::EdgeMachine> input;
   const auto is_ready = [&process] { return process.is_ready(); };
-  const auto health = std::make_shared<EdgeHealth>();
+  const auto browsers = browsers_within(descriptor_limit(), memory_limit(), conntrack_limit());
+  const auto health = std::make_shared<EdgeHealth>(
+      browsers, [&input](edge::EdgeCrowded load) { input.post(load); });
   const auto is_overloaded = [health] { return health->is_overloaded(); };
   const auto tunnels = listeners ? TunnelServer::start(is_listed_server, is_ready, is_overloaded)
                                  : listeners.error();
@@ -127,17 +73,14 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
     events.tally({"refused", {{"kind", "browser"}, {"reason", std::string(reason)}}});
   };
   const auto started_engine = edge::EdgeEngine::start(
-      std::move(listeners.value().sockets), service.domain, descriptor_limit(),
+      std::move(listeners.value().sockets), service.domain, descriptor_limit(), browsers,
       {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal, ports,
-       proxy_rule(options)});
+       proxy_rule(options), [&input](edge::SuperPeerTried trial) { input.post(trial); }});
   if (!started_engine) {
     return started_engine.error();
   }
   auto& engine = *started_engine.value();
-  process.metrics().observe([&engine](Metrics& metrics) {
-    show_edge_traffic(metrics, engine.counters());
-    show_parking(metrics, engine.parking());
-  });
+  health->watch(engine);
   process.watch(health);
   const auto command = [&engine, &site, health](edge::EdgeMachine::Command order) {
     if (auto* for_engine = std::get_if<edge::EdgeCommand>(&order)) {

@@ -1,7 +1,10 @@
 #include "nodes/cluster/roles/relay_gauges.hpp"
 
+#include "nodes/common/process/outcome_metrics.hpp"
+
 #include <algorithm>
 #include <chrono>
+#include <fmt/format.h>
 #include <utility>
 
 namespace hearth::cli {
@@ -12,6 +15,17 @@ RelayGauges::RelayGauges(const relay::RelayLimits& limits, std::uint64_t bandwid
 void RelayGauges::take(const relay::RelayCounts& counts) {
   const std::lock_guard lock(mutex_);
   counts_ = counts;
+  constexpr std::size_t releases_max = 64;  // A home can claim any.
+  for (auto& [name, homes] : releases_) {
+    homes = 0;
+  }
+  for (const auto& [number, homes] : counts.homes_by_release) {
+    const auto name =
+        number == 0 ? "0.5 or older"
+                    : fmt::format("{}.{}.{}", number >> 16U, number >> 8U & 0xFFU, number & 0xFFU);
+    releases_[releases_.size() < releases_max || releases_.contains(name) ? name : "other"] +=
+        homes;
+  }
 }
 
 void RelayGauges::poll(Instant now) {
@@ -26,11 +40,28 @@ void RelayGauges::poll(Instant now) {
       static_cast<double>(sent - std::exchange(bytes_sent_, sent)) / elapsed.count();
 }
 
-void RelayGauges::publish(Metrics& metrics) const {
+double RelayGauges::load() const {
   const auto share = [](auto used, std::uint64_t limit) {
     return limit == 0 ? 0 : static_cast<double>(used) / static_cast<double>(limit);
   };
+  return std::max({share(counts_.homes, limits_.homes), share(counts_.streams, limits_.streams),
+                   share(counts_.restless_homes, limits_.restless_homes),
+                   share(bytes_per_second_, bandwidth_)});
+}
+
+HealthChecks RelayGauges::checks() const {
   const std::lock_guard lock(mutex_);
+  return {capacity_check("capacity", load(), "homes, streams or bandwidth")};
+}
+
+void RelayGauges::publish(Metrics& metrics) const {
+  const std::lock_guard lock(mutex_);
+  metrics.describe("hearth_relay_homes_by_release",
+                   "Attached homes, by the release that they run.");
+  for (const auto& [name, homes] : releases_) {
+    metrics.set_gauge("hearth_relay_homes_by_release", {{"release", name}},
+                      static_cast<double>(homes));
+  }
   publish_gauge(metrics, "hearth_relay_homes", "Homes that are attached here.", counts_.homes);
   publish_gauge(metrics, "hearth_relay_homes_max", "The limit on homes.", limits_.homes);
   publish_gauge(metrics, "hearth_relay_ejected",
@@ -39,12 +70,8 @@ void RelayGauges::publish(Metrics& metrics) const {
   publish_gauge(metrics, "hearth_relay_suspended_accounts",
                 "Suspended accounts that this super-peer knows of and refuses.",
                 counts_.suspended_accounts);
-  publish_gauge(
-      metrics, "hearth_relay_load_ratio",
-      "The largest share in use of the limits on homes, streams and bandwidth.",
-      std::max({share(counts_.homes, limits_.homes), share(counts_.streams, limits_.streams),
-                share(counts_.restless_homes, limits_.restless_homes),
-                share(bytes_per_second_, bandwidth_)}));
+  publish_gauge(metrics, "hearth_relay_load_ratio",
+                "The largest share in use of the limits on homes, streams and bandwidth.", load());
 }
 
 }  // namespace hearth::cli

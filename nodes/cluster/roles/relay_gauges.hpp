@@ -27,11 +27,13 @@ class RelayGauges final : public HealthSource {
   /// Any thread.
   void take(const relay::RelayCounts& counts);
 
-  [[nodiscard]] HealthChecks checks() const override { return {}; }
+  [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& metrics) const override;
   void poll(Instant now) override;
 
  private:
+  [[nodiscard]] double load() const;
+
   relay::RelayLimits limits_;
   std::uint64_t bandwidth_;
   Ports ports_;
@@ -39,6 +41,7 @@ class RelayGauges final : public HealthSource {
   std::uint64_t bytes_sent_ = 0;
   mutable std::mutex mutex_;  ///< For the members below.
   relay::RelayCounts counts_;
+  std::map<std::string, std::size_t> releases_;  ///< Also those that no home has any more.
   double bytes_per_second_ = 0;
 };
 

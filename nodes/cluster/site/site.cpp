@@ -58,7 +58,7 @@ class Site::Impl {
 
   void show(const edge::EdgeStatus& status) {
     loop_.post([this, status] {
-      view_.regions = status.regions;
+      view_.status = status;
       view_.service = status.service.domain.empty() ? options_.service : status.service;
     });
   }

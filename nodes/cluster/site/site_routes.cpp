@@ -43,8 +43,8 @@ http::Response health_of(const http::Request& request, const SiteView& view) {
   if (!view.is_ready) {
     return site_response(503, "text/plain", "This edge is not ready.\n");
   }
-  if (name && (!view.regions.contains(*name) || view.regions.at(*name).super_peers_open == 0)) {
-    return site_response(503, "text/plain", "That region has no super-peer that takes homes.\n");
+  if (const auto objection = view.status.objection(name); !objection.empty()) {
+    return site_response(503, "text/plain", std::string(objection) + "\n");
   }
   return site_response(200, "text/plain", "ok\n");
 }
@@ -84,7 +84,7 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
                : unknown_page();
   }
   if (request.path == "/status.json") {
-    return site_response(200, "application/json", status_json(view.regions));
+    return site_response(200, "application/json", status_json(view.status.regions));
   }
   if (request.path == "/site/join.js") {
     return site_response(200, "text/javascript", std::string(join_script()));
@@ -103,8 +103,8 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
   // Chromium's User-Agent says x86_64 on every processor. It repeats the request with this hint.
   const auto browser = ascii_lower(request.fields.find("user-agent").value_or("") +
                                    request.fields.find("sec-ch-ua-arch").value_or(""));
-  auto page = site_response(200, "text/html",
-                            site_page(origin, view.regions, view.repository->packages, browser));
+  auto page = site_response(
+      200, "text/html", site_page(origin, view.status.regions, view.repository->packages, browser));
   page.fields.set("Accept-CH", "Sec-CH-UA-Arch");
   page.fields.set("Critical-CH", "Sec-CH-UA-Arch");
   return page;

@@ -17,7 +17,7 @@ struct SiteView {
   edge::EdgeService service;
   bool has_tls = false;
   bool is_ready = false;  ///< The edge is, as its /readyz says.
-  Regions regions;
+  edge::EdgeStatus status;
   std::shared_ptr<const Repository> repository;
   std::string acme_thumbprint = {};
 };

@@ -1,6 +1,7 @@
 #include "nodes/common/process/link_health.hpp"
 
 #include "actors/link/link_self.hpp"
+#include "nodes/common/process/outcome_metrics.hpp"
 #include "nodes/common/support/config/node_list_expiry.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
@@ -91,6 +92,9 @@ void LinkHealth::publish(Metrics& metrics) const {
                                       [role](const auto& node) { return node.role == role; });
     metrics.set_gauge("hearth_servers_listed", labels, static_cast<double>(listed));
     metrics.set_gauge("hearth_servers_connected", labels, static_cast<double>(connected(role)));
+  }
+  if (role_ != Role::client) {
+    publish_requests(metrics, link_.served, link_.failed);
   }
   metrics.describe("hearth_link_calls_total", "Connections that came, and what became of them.");
   for (const auto& [stage, count] : {std::pair{"accepted", link::LinkCount::accepted},

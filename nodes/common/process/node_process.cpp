@@ -2,6 +2,7 @@
 
 #include "actors/link/link_messages.hpp"
 #include "actors/runtime/compared_clock.hpp"
+#include "messages/base/split.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/nearest_region.hpp"
 #include "nodes/common/link/socket.hpp"
@@ -13,6 +14,7 @@
 #include "nodes/common/process/link_health.hpp"
 #include "nodes/common/process/log_options.hpp"
 #include "nodes/common/process/node_list_keeper.hpp"
+#include "nodes/common/process/outcome_metrics.hpp"
 #include "nodes/common/process/overload_health.hpp"
 #include "nodes/common/process/runtime_door.hpp"
 #include "nodes/common/process/server_room.hpp"
@@ -180,6 +182,10 @@ void NodeProcess::State::purge_log(std::atomic<bool>& cancelled) {
 LinkMaker NodeProcess::State::link_maker() {
   TcpLinkOptions tcp;
   tcp.link.self = {identity, role, link::is_listed(role) ? region : std::string{}};
+  for (const auto& part : split_at_any(role == Role::home ? cli::version : "", ".")) {
+    tcp.link.self.release =
+        tcp.link.self.release << 8U | static_cast<std::uint8_t>(std::stoi(part));
+  }
   if (role != Role::client) {  // whose keys commands may use as well
     tcp.link.self.run = seal::random_u64();
     tcp.link.self.started = std::chrono::steady_clock::now();
@@ -273,7 +279,11 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
           std::make_shared<OverloadHealth>(name_of(role), state->counters->overloaded_until));
     }
   }
-  state->metrics.observe([&health = state->health](Metrics& metrics) { health.publish(metrics); });
+  state->metrics.observe([&health = state->health, &door = state->door](Metrics& metrics) {
+    health.publish(metrics);
+    publish_durations(metrics, "hearth_log_commit_duration_seconds",
+                      "Writes to the event log, with their sync.", door.commits);
+  });
   if (options.store) {
     state->metrics.describe("hearth_store_requests_total", "Calls to the object store.");
     state->metrics.observe([store = options.store](Metrics& metrics) {
@@ -366,6 +376,10 @@ const storage::RocksEventLog& NodeProcess::log() const {
 
 Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   auto& state = *state_;
+  if (link::is_listed(state.role)) {
+    watch(std::make_shared<SessionHealth>(state.counters->peers,
+                                          state.room.value_or(room_here()).sessions));
+  }
   if (state.is_server()) {
     watch(std::make_shared<ConnectionTracking>(state.room ? state.room->sessions : 0));
     const auto& store = state.options.store;

@@ -45,6 +45,13 @@ ServerRoom room_for_homes(std::size_t homes, std::size_t descriptors) {
   return {homes, std::min(link - strangers, homes / 3 * 4 + 1024), strangers, link};
 }
 
+std::size_t browsers_within(std::size_t descriptors, std::uint64_t memory_bytes,
+                            std::size_t tracked) {
+  constexpr std::uint64_t bytes_per_browser = 64U << 10U;
+  const auto fitting = std::min<std::uint64_t>(memory_bytes / bytes_per_browser, tracked / 8);
+  return std::min<std::uint64_t>(std::max<std::uint64_t>(fitting, 8192), descriptors / 3);
+}
+
 std::uint64_t memory_limit(const std::filesystem::path& root) {
   auto limit = static_cast<std::uint64_t>(::sysconf(_SC_PHYS_PAGES)) *
                static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));

@@ -28,6 +28,10 @@ struct ServerRoom {
 /// The room for exactly so many homes. It may exceed the descriptors that there are.
 [[nodiscard]] ServerRoom room_for_homes(std::size_t homes, std::size_t descriptors);
 
+/// How many browsers an edge takes. Each has two sockets, and their buffers.
+[[nodiscard]] std::size_t browsers_within(std::size_t descriptors, std::uint64_t memory_bytes,
+                                          std::size_t tracked);
+
 /// The machine's memory, or the lowest limit of the control groups that this process is in.
 /// `root` stands for "/".
 [[nodiscard]] std::uint64_t memory_limit(const std::filesystem::path& root = "/");

@@ -148,6 +148,13 @@ void AcmeCertificate::fail(const LegoFailure& failure, WallTime now) {
   if (failure.kind == FailureKind::rate_limited) {
     report(Outcome::rate_limited);
   }
+  const bool is_news = failure.kind != FailureKind::local || state.problem != failure.problem;
+  if (is_news && current_ &&
+      6 * (current_->not_after() - now) < current_->not_after() - current_->not_before()) {
+    report(Outcome::expiring);
+  } else if (failure.kind == FailureKind::refused || failure.kind == FailureKind::unreachable) {
+    report(Outcome::failed);
+  }
   schedules_.at(turn_).fail(failure.kind, now, std::random_device()(), failure.retry_after);
   state.retry = schedules_.at(next_turn(schedules_));
   context_.metrics.count(orders_metric, {{"outcome", label_of(failure.kind)}});

@@ -339,5 +339,20 @@ TEST(RoutingLimit, RoutesAtOnceTwoThirdsOfThoseThatWereJustJoined) {
   EXPECT_EQ(begun, 50U);
 }
 
+TEST_F(EdgeEngine, StillAnswersHealthChecksWhenItIsFull) {
+  machine = edge::EdgeEngineMachine("homes.test", {.browsers = 2, .spare = 1}, {.plain = 80});
+  const auto kept = {listen("192.0.2.1"), listen("192.0.2.2")};
+  EXPECT_FALSE(open.contains(listen("192.0.2.3")));
+  const auto gets = [this](const std::string& path) {
+    const auto id = arrive("192.0.2.4");
+    const auto request = "GET " + path + " HTTP/1.0\r\n\r\n";
+    apply(machine.bytes(id, Bytes(request.begin(), request.end()), now));
+    return open.contains(id);
+  };
+  EXPECT_FALSE(gets("/"));
+  EXPECT_TRUE(gets("/healthz?region=eu"));
+  EXPECT_TRUE(std::ranges::all_of(kept, [this](auto id) { return open.contains(id); }));
+}
+
 }  // namespace
 }  // namespace hearth::test

@@ -1,5 +1,6 @@
 #include "nodes/common/support/monitoring/metrics.hpp"
 
+#include <cmath>
 #include <mutex>
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>
@@ -12,6 +13,7 @@ namespace {
 struct Family {
   prometheus::MetricType type = prometheus::MetricType::Counter;
   std::map<Metrics::Labels, double> values;
+  prometheus::ClientMetric::Histogram histogram;
 };
 
 prometheus::MetricFamily exported(const std::string& name, const std::string& help,
@@ -27,6 +29,7 @@ prometheus::MetricFamily exported(const std::string& name, const std::string& he
     }
     metric.counter.value = value;
     metric.gauge.value = value;
+    metric.histogram = family.histogram;
     out.metric.push_back(std::move(metric));
   }
   return out;
@@ -65,6 +68,17 @@ void Metrics::set_counter(const std::string& name, const Labels& labels, double 
 void Metrics::set_gauge(const std::string& name, const Labels& labels, double value) {
   const std::lock_guard lock(state_->mutex);
   state_->value(name, labels, prometheus::MetricType::Gauge) = value;
+}
+
+void Metrics::set_histogram(const std::string& name, std::span<const double> bounds,
+                            std::span<const std::uint64_t> counts, double sum) {
+  const std::lock_guard lock(state_->mutex);
+  state_->value(name, {}, prometheus::MetricType::Histogram);
+  auto& histogram = state_->families[name].histogram = {0, sum, {}};
+  for (std::size_t i = 0; i < counts.size(); ++i) {
+    histogram.sample_count += counts[i];
+    histogram.bucket.push_back({histogram.sample_count, i < bounds.size() ? bounds[i] : HUGE_VAL});
+  }
 }
 
 void Metrics::describe(const std::string& name, const std::string& help) {

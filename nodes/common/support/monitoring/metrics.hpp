@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <span>
 #include <string>
 
 namespace hearth {
@@ -35,6 +36,10 @@ class Metrics {
 
   /// Sets a counter that is counted elsewhere. Precondition: it does not fall.
   void set_counter(const std::string& name, const Labels& labels, double value);
+
+  /// Likewise a histogram. `counts` has one more entry than `bounds`, and is not cumulative.
+  void set_histogram(const std::string& name, std::span<const double> bounds,
+                     std::span<const std::uint64_t> counts, double sum);
 
   [[nodiscard]] std::string text();
 

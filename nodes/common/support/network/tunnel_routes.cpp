@@ -48,7 +48,7 @@ TunnelKnowledge& tunnel_knowledge() {
 
 std::string_view either_variable(const char* lower, const char* upper) {
   const auto* value = std::getenv(lower);
-  value = value != nullptr ? value : std::getenv(upper);
+  value = value != nullptr && *value != 0 ? value : std::getenv(upper);
   return value != nullptr ? value : "";
 }
 

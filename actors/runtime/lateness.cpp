@@ -1,0 +1,35 @@
+#include "actors/runtime/lateness.hpp"
+
+#include <algorithm>
+
+namespace hearth {
+
+void Lateness::observe(const NodeId& peer, Millis took, Instant now) {
+  auto& known = known_[peer];
+  auto& present = present_[peer];
+  known.best = std::min(known.best, took);
+  present.is_delayed = took > known.best + std::max(margin, known.best);
+  if (!present.is_delayed || 2 * delayed() > present_.size()) {
+    present.outlier_since.reset();
+  } else if (!present.outlier_since) {
+    present.outlier_since = now;
+  } else if (now - *present.outlier_since >= late_after) {
+    known.late_until = now + late_for;
+  }
+}
+
+bool Lateness::is_late(const NodeId& peer, Instant now) const {
+  const auto found = known_.find(peer);
+  return found != known_.end() && now < found->second.late_until;
+}
+
+bool Lateness::are_all_delayed() const {
+  return !present_.empty() && delayed() == present_.size();
+}
+
+std::size_t Lateness::delayed() const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(present_, [](const auto& each) { return each.second.is_delayed; }));
+}
+
+}  // namespace hearth

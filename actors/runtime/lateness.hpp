@@ -1,0 +1,47 @@
+#pragma once
+
+#include "messages/base/ids.hpp"
+#include "messages/base/types.hpp"
+
+#include <map>
+#include <optional>
+
+namespace hearth {
+
+/// Lateness finds the peers that answer much later than they used to, while most others do not.
+/// Each is compared with its own best time, so distance is no fault. A delay that most of them
+/// share is the observer's or the network's, and makes no peer late. It is pure.
+class Lateness {
+ public:
+  /// An answer is delayed if it takes this much longer than the best one, and twice as long.
+  static constexpr Millis margin{200};
+  /// Stands in for the best time of a peer that has been delayed from the start.
+  static constexpr Millis best_max{300};
+  static constexpr Millis late_after{3000};
+  /// A peer stays late for this long after its last delayed answer, so that work does not flap.
+  static constexpr Millis late_for{20'000};
+
+  void observe(const NodeId& peer, Millis took, Instant now);
+  /// The peer is no longer compared with. Its best time is kept for its return.
+  void lose(const NodeId& peer) { present_.erase(peer); }
+
+  [[nodiscard]] bool is_late(const NodeId& peer, Instant now) const;
+  [[nodiscard]] bool are_all_delayed() const;
+
+ private:
+  struct Present {
+    bool is_delayed = false;
+    std::optional<Instant> outlier_since;
+  };
+  struct Known {
+    Millis best = best_max;
+    Instant late_until = Instant::min();
+  };
+
+  [[nodiscard]] std::size_t delayed() const;
+
+  std::map<NodeId, Present> present_;
+  std::map<NodeId, Known> known_;
+};
+
+}  // namespace hearth

@@ -1,0 +1,63 @@
+#pragma once
+// The metrics and the check that have the same names in every role.
+
+#include "actors/runtime/durations.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+
+#include <string>
+
+namespace hearth::cli {
+
+inline void publish_durations(Metrics& metrics, const char* name, const char* help,
+                              const Durations& durations) {
+  std::array<std::uint64_t, Durations::bounds.size() + 1> counts{};
+  std::ranges::copy(durations.buckets, counts.begin());
+  metrics.describe(name, help);
+  metrics.set_histogram(name, Durations::bounds, counts, durations.sum);
+}
+
+inline void publish_requests(Metrics& metrics, const Durations& served, std::uint64_t failed) {
+  publish_durations(metrics, "hearth_request_duration_seconds", "Users' requests that were served.",
+                    served);
+  metrics.describe("hearth_request_failures_total", "Users' requests that the service failed.");
+  metrics.set_counter("hearth_request_failures_total", {}, static_cast<double>(failed));
+}
+
+/// From this share of a limit on, a server warns.
+inline constexpr double crowded_share = 0.8;
+
+/// It never gates readiness, because taking the server away would fill the others.
+[[nodiscard]] inline HealthCheck capacity_check(const char* name, double share,
+                                                const std::string& limit) {
+  HealthCheck check{name};
+  if (share >= crowded_share) {
+    check.problems.push_back("this server is near its limit on " + limit +
+                             ", beyond which it turns people away: add another of its role, or "
+                             "give it more memory and descriptors");
+  }
+  return check;
+}
+
+/// SessionHealth is the health check `sessions` of a directory or super-peer.
+class SessionHealth final : public HealthSource {
+ public:
+  /// `open` outlives it.
+  SessionHealth(const std::atomic<std::size_t>& open, std::size_t limit)
+      : open_(open), limit_(static_cast<double>(limit)) {}
+
+  [[nodiscard]] HealthChecks checks() const override {
+    return {capacity_check("sessions", share(), "sessions")};
+  }
+  void publish(Metrics& metrics) const override {
+    publish_gauge(metrics, "hearth_link_load_ratio", "The share in use of the limit on sessions.",
+                  share());
+  }
+
+ private:
+  [[nodiscard]] double share() const { return static_cast<double>(open_.load()) / limit_; }
+
+  const std::atomic<std::size_t>& open_;
+  double limit_;
+};
+
+}  // namespace hearth::cli
