@@ -2,6 +2,69 @@
 groups:
   - name: hearth
     rules:
+      # A super-peer's answers wait for homes, so they say little about the service.
+      - record: role:hearth_requests:rate5m
+        expr: |
+          sum by (environment, role) (
+            (rate(hearth_request_duration_seconds_count[5m]) + rate(hearth_request_failures_total[5m]))
+            * on (instance) group_left (role) hearth_build_info{role=~"edge|directory"})
+
+      - record: role:hearth_requests_in_time:rate5m
+        expr: |
+          sum by (environment, role) (
+            rate(hearth_request_duration_seconds_bucket{le="1.5"}[5m])
+            * on (instance) group_left (role) hearth_build_info{role=~"edge|directory"})
+
+      # A series begins with its first report, which `increase` would not count.
+      - record: outcome:hearth_home_certificates:increase6h
+        expr: |
+          sum by (authority, outcome) (
+            hearth_home_certificates_total unless hearth_home_certificates_total offset 6h
+            or increase(hearth_home_certificates_total[6h]))
+
+      - alert: HearthPeopleNotServed
+        expr: |
+          role:hearth_requests_in_time:rate5m < 0.95 * role:hearth_requests:rate5m
+          and 300 * (role:hearth_requests:rate5m - role:hearth_requests_in_time:rate5m) > 20
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Less than 95 % of the requests at the role {{ $labels.role }} are served in time."
+          runbook: docs/operating/alerts.md#hearthpeoplenotserved
+
+      - alert: HearthEdgeWithdrawn
+        expr: hearth_edge_withdrawn == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} serves worse than the other edges, and has left DNS."
+          runbook: docs/operating/alerts.md#hearthedgewithdrawn
+
+      - alert: HearthServerLate
+        expr: max by (environment) (hearth_edge_servers_late) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Edges avoid a server that answers late."
+          runbook: docs/operating/alerts.md#hearthserverlate
+
+      - alert: HearthCertificateOrdersFail
+        expr: |
+          sum by (authority) (outcome:hearth_home_certificates:increase6h{outcome="failed"}) > 2
+          unless sum by (authority) (outcome:hearth_home_certificates:increase6h{outcome=~"first|renewed"})
+            >= sum by (authority) (outcome:hearth_home_certificates:increase6h{outcome="failed"})
+        labels: {severity: warning}
+        annotations:
+          summary: "Homes get no certificates from {{ $labels.authority }}."
+          runbook: docs/operating/alerts.md#hearthcertificateordersfail
+
+      - alert: HearthCertificatesExpiring
+        expr: |
+          sum by (authority) (outcome:hearth_home_certificates:increase6h{outcome="expiring"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A home cannot renew its certificate at {{ $labels.authority }}, and it ends soon."
+          runbook: docs/operating/alerts.md#hearthcertificatesexpiring
+
       - alert: HearthRegionDown
         expr: |
           count by (environment, region)
@@ -67,13 +130,8 @@ groups:
           summary: "{{ $labels.instance }} does not answer a browser."
           runbook: docs/operating/alerts.md#hearthphonescannotconnect
 
-      # A series begins with its first report, which `increase` would not count.
       - alert: HearthCertificatesRefused
-        expr: |
-          sum by (authority) (
-            increase(hearth_home_certificates_total{outcome="rate_limited"}[6h]) > 0
-            or hearth_home_certificates_total{outcome="rate_limited"}
-              unless hearth_home_certificates_total offset 6h)
+        expr: sum by (authority) (outcome:hearth_home_certificates:increase6h{outcome="rate_limited"}) > 0
         labels: {severity: warning}
         annotations:
           summary: "The certificate authority {{ $labels.authority }} is rate-limiting homes."

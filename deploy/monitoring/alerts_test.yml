@@ -364,3 +364,79 @@ tests:
             exp_annotations:
               summary: "The exports of a fail."
               runbook: docs/operating/alerts.md#hearthexportfailing
+
+  - interval: 1m
+    input_series:
+      - series: hearth_build_info{instance="a",role="edge"}
+        values: "1x30"
+      - series: hearth_request_duration_seconds_bucket{instance="a",le="1.5"}
+        values: "0+99x30"
+      - series: hearth_request_duration_seconds_count{instance="a"}
+        values: "0+100x30"
+      - series: hearth_request_failures_total{instance="a"}
+        values: "0x4 20+20x25"
+    alert_rule_test:
+      - {alertname: HearthPeopleNotServed, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthPeopleNotServed
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, role: edge}
+            exp_annotations:
+              summary: "Less than 95 % of the requests at the role edge are served in time."
+              runbook: docs/operating/alerts.md#hearthpeoplenotserved
+
+  - interval: 1m
+    input_series:
+      - series: hearth_edge_withdrawn{instance="a"}
+        values: "0x4 1x25"
+    alert_rule_test:
+      - {alertname: HearthEdgeWithdrawn, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthEdgeWithdrawn
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a serves worse than the other edges, and has left DNS."
+              runbook: docs/operating/alerts.md#hearthedgewithdrawn
+
+  - interval: 1m
+    input_series:
+      - series: hearth_edge_servers_late{instance="a"}
+        values: "0x4 1x25"
+    alert_rule_test:
+      - {alertname: HearthServerLate, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthServerLate
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Edges avoid a server that answers late."
+              runbook: docs/operating/alerts.md#hearthserverlate
+
+  - interval: 1m
+    input_series:
+      - series: hearth_home_certificates_total{authority="a",outcome="failed"}
+        values: "_x5 3x25"
+    alert_rule_test:
+      - {alertname: HearthCertificateOrdersFail, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthCertificateOrdersFail
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, authority: a}
+            exp_annotations:
+              summary: "Homes get no certificates from a."
+              runbook: docs/operating/alerts.md#hearthcertificateordersfail
+
+  - interval: 1m
+    input_series:
+      - series: hearth_home_certificates_total{authority="a",outcome="expiring"}
+        values: "_x5 3x25"
+    alert_rule_test:
+      - {alertname: HearthCertificatesExpiring, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthCertificatesExpiring
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, authority: a}
+            exp_annotations:
+              summary: "A home cannot renew its certificate at a, and it ends soon."
+              runbook: docs/operating/alerts.md#hearthcertificatesexpiring

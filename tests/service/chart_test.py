@@ -143,8 +143,9 @@ class RenderingTest(unittest.TestCase):
 
         metrics = {each["metadata"]["name"]: each["spec"]["metrics"][1:]
                    for each in of_kind(self.rendered["production"], "HorizontalPodAutoscaler")}
-        self.assertEqual(metrics, {"hearth-edge": average("hearth_edge_bytes", "75000k"),
-                                   "hearth-super-peer": average("hearth_relay_load_ratio", "600m")})
+        self.assertEqual(metrics, {"hearth-edge": average("hearth_edge_load_ratio", "600m")
+                                   + average("hearth_edge_bytes", "75000k"),
+                                   "hearth-super-peer": average("hearth_relay_load_ratio", "300m")})
 
     def test_edges_that_scale_with_their_traffic_share_no_node(self):
         edge = named(workloads(self.rendered["production"]), "edge")["spec"]

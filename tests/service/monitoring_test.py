@@ -35,9 +35,9 @@ class MonitoringTest(unittest.TestCase):
         panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
         queries = [target["expr"].replace("$environment", "test")
                    for panel in panels for target in panel["targets"]]
-        queries += set(re.findall(r"\b(?:hearth|process)_\w+(?:\{[^}!]*\})?", RULES))
-        # This series begins only when a CA limits a home's order.
-        queries = [query for query in queries if 'outcome="rate_limited"' not in query]
+        queries += set(re.findall(r"(?<![\w:])(?:hearth|process)_\w+(?:\{[^}!]*\})?", RULES))
+        # This series begins only when a home reports an order.
+        queries = [query for query in queries if "home_certificates" not in query]
         self.assertGreater(len(queries), len(panels))
         for query in queries:
             wait_for(query, lambda query=query: prometheus.query(query), pause=0.5)

@@ -15,7 +15,7 @@ directory:
 
 superPeer:
   drainSeconds: 300
-  autoscaling: {minReplicas: 2, maxReplicas: 50, loadPercent: 60}
+  autoscaling: {minReplicas: 2, maxReplicas: 50, loadPercent: 30}
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 4Gi}
@@ -24,6 +24,6 @@ edge:
   domain: homes.example.net
   drainSeconds: 120
   service: {type: LoadBalancer}
-  autoscaling: {minReplicas: 2, maxReplicas: 20, megabitsPerSecond: 600}
+  autoscaling: {minReplicas: 2, maxReplicas: 20, megabitsPerSecond: 600, loadPercent: 60}
   resources:
     requests: {cpu: 500m, memory: 512Mi}

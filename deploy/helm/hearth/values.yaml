@@ -116,6 +116,7 @@ edge:
     # node of its own. It needs an adapter that serves the rate of hearth_edge_bytes_total as the
     # custom metric hearth_edge_bytes. 0 turns it off.
     megabitsPerSecond: 0
+    loadPercent: 0  # Likewise for hearth_edge_load_ratio, the share of the limit on connections.
     extraMetrics: []
   resources:
     requests: {cpu: 250m, memory: 256Mi, ephemeral-storage: 2Gi}

@@ -145,10 +145,10 @@ spec:
       resource:
         name: cpu
         target: {type: Utilization, averageUtilization: {{ $scaling.cpuPercent }}}
-    {{- if and $scaling.loadPercent (eq .role "super-peer") }}
+    {{- if $scaling.loadPercent }}
     - type: Pods
       pods:
-        metric: {name: hearth_relay_load_ratio}
+        metric: {name: hearth_{{ eq .role "edge" | ternary "edge" "relay" }}_load_ratio}
         target: {type: AverageValue, averageValue: {{ mul 10 $scaling.loadPercent }}m}
     {{- end }}
     {{- if and $scaling.megabitsPerSecond (eq .role "edge") }}
