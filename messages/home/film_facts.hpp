@@ -187,6 +187,8 @@ struct FilmContext {
   bool has_filter = false;  ///< Of a view that takes a `FilmFilter`, with these values:
   std::vector<FilmFacet> genres = {};
   std::vector<FilmFacet> collections = {};
+  std::vector<FilmFacet> years = {};
+  std::vector<FilmFacet> age_ratings = {};
   friend bool operator==(const FilmContext&, const FilmContext&) = default;
 };
 

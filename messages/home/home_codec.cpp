@@ -56,7 +56,8 @@ std::size_t credits_bytes(const FilmCredits& credits) {
 
 std::size_t film_lists_bytes(const FilmContext& context) {
   auto bytes = context.other_files.size() * (sizeof(capnp::word) + blob_bytes(ItemId::size));
-  for (const auto* facets : {&context.genres, &context.collections}) {
+  for (const auto* facets :
+       {&context.genres, &context.collections, &context.years, &context.age_ratings}) {
     bytes += sizeof(capnp::word);
     for (const auto& facet : *facets) {
       bytes += struct_bytes<wire::FilmFacet>() + blob_bytes(facet.name.size());

@@ -178,6 +178,9 @@ struct ItemContext {
   std::vector<ItemId> namesakes = {};
   PlaylistFacts playlist = {};
   std::uint16_t picture_stamp = 0;  ///< It changes when `picture` looks different. Zero: unknown.
+  /// Of a film that the home converts too slowly: that speed, in percent of the speed of playing.
+  /// Only the home's own process knows it, so it is not on the wire.
+  std::uint8_t slow_percent = 0;
   friend bool operator==(const ItemContext&, const ItemContext&) = default;
 };
 

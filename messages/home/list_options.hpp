@@ -37,6 +37,13 @@ struct FilmFilter {
   bool is_unwatched = false;
   std::string genre = {};
   std::string collection = {};
+  /// The `stable_hash` of an actor's or director's name. Homes up to 0.5 ignore this and the rest.
+  std::uint64_t person = 0;
+  /// The sort name begins with the first, is not before the second, and is before the third. These
+  /// three narrow any list.
+  std::string name_start = {};
+  std::string name_from = {};
+  std::string name_below = {};
   friend bool operator==(const FilmFilter&, const FilmFilter&) = default;
 };
 
@@ -58,6 +65,7 @@ struct ListOptions {
   /// scope. An older home ignores this, and has no ids that depend on the scope.
   bool only_filters = false;
   FilmFilter filter = {};  ///< An older home ignores this: see `FilmContext::has_filter`.
+  bool shuffles = false;   ///< The order is drawn from `seed`. An older home ignores this.
   friend bool operator==(const ListOptions&, const ListOptions&) = default;
 };
 

@@ -165,6 +165,8 @@ struct FilmContext {
   hasFilter @11 :Bool;
   genres @12 :List(FilmFacet) $Codec.max("home::film_facets_max") $Codec.omitEmpty;
   collections @13 :List(FilmFacet) $Codec.max("home::film_facets_max") $Codec.omitEmpty;
+  years @14 :List(FilmFacet) $Codec.max("home::film_facets_max") $Codec.omitEmpty;
+  ageRatings @15 :List(FilmFacet) $Codec.max("home::film_facets_max") $Codec.omitEmpty;
 }
 
 struct CardKeys {
@@ -351,6 +353,10 @@ struct FilmFilter {
   isUnwatched @0 :Bool;
   genre @1 :Text $Codec.max("limits::name_bytes_max");
   collection @2 :Text $Codec.max("limits::name_bytes_max");
+  person @3 :UInt64;
+  nameStart @4 :Text $Codec.max("limits::name_bytes_max");
+  nameFrom @5 :Text $Codec.max("limits::name_bytes_max");
+  nameBelow @6 :Text $Codec.max("limits::name_bytes_max");
 }
 
 struct ListOptions {
@@ -364,6 +370,7 @@ struct ListOptions {
   seed @7 :UInt32;
   onlyFilters @8 :Bool;
   filter @9 :FilmFilter $Codec.omitEmpty;
+  shuffles @10 :Bool;
 }
 
 struct SkipCount {
