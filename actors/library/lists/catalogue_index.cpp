@@ -141,7 +141,8 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
   request.choice.like = options.like;
   request.choice.seed = options.seed;
   request.choice.filter = options.filter;
-  if (options.filter != FilmFilter{} && !takes_film_filter(parent.value())) {
+  request.choice.shuffles = options.shuffles;
+  if (is_about_films(options.filter) && !takes_film_filter(parent.value())) {
     return Error{
         ErrorCode::value_invalid,
         "unwatched, genre and collection narrow only the views films, series and episodes"};

@@ -1,16 +1,20 @@
 #pragma once
-// Narrows the lists of films, series and episodes to unwatched ones, a genre or a collection.
+// Lists that are made from another list, by a filter or by shuffling.
 
 #include "actors/library/lists/library_lists.hpp"
 
 namespace hearth::home {
 
 [[nodiscard]] bool takes_film_filter(Ref container);
+/// Whether it asks for more than names, which any list has.
+[[nodiscard]] bool is_about_films(const FilmFilter& filter);
 
 /// The members of the chosen list that pass `choice.filter`, in the same order.
 [[nodiscard]] OpenList open_filtered_list(const LibraryItems& items, const ListChoice& choice);
+/// Its members in an order that `choice.seed` decides.
+[[nodiscard]] OpenList open_shuffled_list(const LibraryItems& items, const ListChoice& choice);
 
-/// Lists the genres and collections in `view`. Precondition: it takes a filter.
+/// Lists the genres, collections, years and age ratings in `view`. Precondition: it takes a filter.
 void describe_film_filter(const LibraryItems& items, Ref view, FilmContext& context);
 
 }  // namespace hearth::home

@@ -376,6 +376,9 @@ std::string sort_name(const std::vector<SortKey>& sort) {
 }
 
 OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
+  if (choice.shuffles) {
+    return open_shuffled_list(items, choice);
+  }
   if (asks_for_music(choice)) {
     return open_music_list(items, choice);
   }

@@ -27,6 +27,7 @@ struct ListChoice {
   ItemId like = {};  ///< As in `ListOptions`.
   std::uint32_t seed = 0;
   FilmFilter filter = {};
+  bool shuffles = false;
 };
 
 /// A list with its cache entry. It refers to the `LibraryItems` that it was opened with.
