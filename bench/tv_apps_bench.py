@@ -110,7 +110,14 @@ def measure_api(home: TvHome) -> None:
     own_page = [f"{own}films?offset=5000&limit=100"]
     client.compare("100 films", [page], own_page, 30)
     client.compare("100 films with their tracks", [f"{page}&fields=MediaSources"], own_page, 30)
-    client.compare("100 films of one letter", [f"{page}&nameStartsWith=F"], own_page, 3)
+    client.compare("100 films of one letter", [f"{page}&nameStartsWith=F"], own_page, 30)
+    every = f"/Items?parentId={films['Id']}&limit=100"
+    # The library keeps 32 filtered lists, so none of these is found there.
+    starts = [f"{every}&nameStartsWith=Film+{number:03}" for number in range(1, 41)]
+    client.compare("40 first pages of a letter", starts, own_page * 40, 1)
+    client.compare("100 random films", [f"{every}&sortBy=Random"], own_page, 30)
+    client.compare("100 films of one year", [f"{every}&years=1960"], own_page, 3)
+    client.compare("the menu of filters", [f"/Items/Filters?parentId={films['Id']}"], own_page, 10)
     client.compare(
         "the start page",
         ["/UserViews", "/UserItems/Resume?mediaTypes=Video&limit=20", "/Shows/NextUp?limit=20",

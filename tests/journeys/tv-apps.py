@@ -57,7 +57,7 @@ class Tv:
         url = source.get("TranscodingUrl", f"/Videos/{film}/stream?static=true")
         assert_colour(self.colour(url), RED)
         assert_colour(self.colour(url, "-ss", "45"), BLUE)
-        subtitles = source["MediaStreams"][-1]["DeliveryUrl"]
+        subtitles = source["MediaStreams"][0]["DeliveryUrl"]
         assert b"Land" in self.play(subtitles, "-f webvtt")
         return [url, subtitles]
 
@@ -133,8 +133,10 @@ def with_slow_home(work):
     with (step("A film stalls, and the web app names the cause"),
           chromium(None, work / "phone", STEPS, None) as phone):
         phone("signIn", home.call("logins/invitations", "POST", {"lan": True})["url"])
+        began = time.monotonic()
         phone("watch", home.item("Mill")["id"])
         assert "more slowly than it plays" in phone("warning")
+        print(f"The warning came {time.monotonic() - began:.0f} s after the film was opened.")
     home.pc.stop()
 
 

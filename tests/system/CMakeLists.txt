@@ -52,8 +52,8 @@ set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED
 add_test(NAME system_jellyfin_npm COMMAND npm ci --ignore-scripts --no-audit --no-fund
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/tv_apps")
 set_tests_properties(system_jellyfin_npm PROPERTIES LABELS system FIXTURES_SETUP jellyfin_npm)
-set_property(TEST system_jellyfin_test system_jellyfin_access_test
-  APPEND PROPERTY FIXTURES_REQUIRED jellyfin_npm)
+set_property(TEST system_jellyfin_test system_jellyfin_access_test system_jellyfin_apps_test
+  system_slow_conversion_test APPEND PROPERTY FIXTURES_REQUIRED jellyfin_npm)
 # The tools of the browser tests, likewise installed by a fixture.
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)

@@ -41,6 +41,8 @@ class App {
   media::GrantSource source;
   /// The play session and the item that were last counted as played.
   std::pair<std::string, ItemId> counted;
+  /// The genres of films that it was shown. The library knows them only by name.
+  std::map<ItemId, std::string> genres;
 
  private:
   seal::AesBlock encrypt_;

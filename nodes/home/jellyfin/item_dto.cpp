@@ -2,17 +2,18 @@
 
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
-#include "messages/seal/digest.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
 
 #include <algorithm>
+#include <cstring>
 #include <fmt/format.h>
 
 namespace hearth::jellyfin {
 namespace {
 
-constexpr std::array<std::uint8_t, 6> person_prefix{'p', 'e', 'r', 's', 'o', 'n'};
+constexpr std::array<std::uint8_t, 8> person_prefix{'p', 'e', 'r', 's', 'o', 'n'};
 
 /// An ordered object copies all its members whenever it grows.
 Json object_with_room(std::size_t members) {
@@ -164,6 +165,9 @@ std::string_view type_of(const home::Item& item) {
   if (item.kind == home::ItemKind::video) {
     return videos.at(static_cast<std::size_t>(item.details.film.role));
   }
+  if (item.collection == home::Collection::playlist && item.details.tag("media") == "photos") {
+    return "";
+  }
   return item.kind == home::ItemKind::audio
              ? "Audio"
              : containers.at(static_cast<std::size_t>(item.collection));
@@ -209,13 +213,17 @@ ItemId genre_id(std::string_view name) {
 }
 
 ItemId person_id(std::string_view name) {
-  auto id = seal::digest_as<ItemId>(Bytes(name.begin(), name.end()));
+  ItemId id;
+  const auto hash = home::stable_hash(name);
+  std::memcpy(&id.bytes[person_prefix.size()], &hash, sizeof hash);
   std::ranges::copy(person_prefix, id.bytes.begin());
   return id;
 }
 
-bool is_person_id(const ItemId& id) {
-  return std::ranges::equal(id.view().first(person_prefix.size()), person_prefix);
+std::uint64_t person_hash(const ItemId& id) {
+  std::uint64_t hash = 0;
+  std::memcpy(&hash, &id.bytes[person_prefix.size()], sizeof hash);
+  return std::ranges::equal(id.view().first(person_prefix.size()), person_prefix) ? hash : 0;
 }
 
 std::vector<home::CastMember> people_of(const home::Item& item) {

@@ -47,7 +47,8 @@ struct Parts {
 // The library has no items for actors and the genres of films, so their names give their ids.
 [[nodiscard]] ItemId genre_id(std::string_view name);
 [[nodiscard]] ItemId person_id(std::string_view name);
-[[nodiscard]] bool is_person_id(const ItemId& id);
+/// As in `home::FilmFilter`, or zero for an id that is no person's.
+[[nodiscard]] std::uint64_t person_hash(const ItemId& id);
 /// The cast, and then the directors.
 [[nodiscard]] std::vector<home::CastMember> people_of(const home::Item& item);
 

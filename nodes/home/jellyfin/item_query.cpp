@@ -3,7 +3,6 @@
 #include "actors/library/entries/list_key.hpp"
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
-#include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
@@ -67,7 +66,10 @@ std::vector<Order> read_orders(const Parameters& in, const Sources& sources) {
   for (std::size_t at = 0; at < names.size() && orders.size() < home::sort_keys_max; ++at) {
     if (const auto* known = std::ranges::find(known_orders, names[at], &Order::name);
         known != known_orders.end()) {
-      orders.push_back(*known);
+      // Within an album, "SortName" means disc and track.
+      const bool is_track =
+          known->name == "sortname" && !orders.empty() && orders.back().name == "album";
+      orders.push_back(is_track ? Order{"track", SortField::track} : *known);
       orders.back().is_descending =
           !directions.empty() && directions[at < directions.size() ? at : 0] == "descending";
     }
@@ -107,7 +109,9 @@ class Filter {
         in_.text("ids").empty() && is_view(sources, {View::films, View::series, View::episodes});
     read_marks(is_native);
     read_genres(is_native);
-    read_names();
+    native.name_start = in_.text("nameStartsWith");
+    native.name_from = in_.text("nameStartsWithOrGreater");
+    native.name_below = in_.text("nameLessThan");
     one_of("years", [](const Item& item) { return std::to_string(item.details.year); });
     one_of("officialRatings",
            [](const Item& item) { return item.details.film.credits.age_rating; });
@@ -115,7 +119,10 @@ class Filter {
     if (const auto ids = id_set("excludeItemIds"); !ids.empty()) {
       tests.emplace_back([ids](const Item& item) { return !ids.contains(item.id); });
     }
-    if (const auto ids = id_set("personIds"); !ids.empty()) {
+    if (const auto ids = id_set("personIds");
+        is_native && ids.size() == 1 && person_hash(*ids.begin()) != 0) {
+      native.person = person_hash(*ids.begin());
+    } else if (!ids.empty()) {
       tests.emplace_back([ids](const Item& item) {
         return std::ranges::any_of(people_of(item), [&ids](const auto& each) {
           return ids.contains(person_id(each.name));
@@ -178,8 +185,12 @@ class Filter {
   }
 
   void read_genres(bool is_native) {
-    const auto names = in_.words("genres");
+    auto names = in_.words("genres");
     auto ids = id_set("genreIds");
+    if (ids.size() == 1 && call_.app->genres.contains(*ids.begin())) {
+      names.push_back(call_.app->genres.at(*ids.begin()));
+      ids.clear();
+    }
     if (is_native && names.size() == 1 && ids.empty()) {
       native.genre = names.front();
       return;
@@ -189,18 +200,6 @@ class Filter {
       tests.emplace_back([ids](const Item& item) {
         return std::ranges::any_of(home::genres_in(item.details.genre),
                                    [&ids](auto name) { return ids.contains(genre_id(name)); });
-      });
-    }
-  }
-
-  void read_names() {
-    const auto start = home::fold_letters(in_.text("nameStartsWith"));
-    const auto from = home::fold_letters(in_.text("nameStartsWithOrGreater"));
-    const auto below = home::fold_letters(in_.text("nameLessThan"));
-    if (!start.empty() || !from.empty() || !below.empty()) {
-      tests.emplace_back([start, from, below](const Item& item) {
-        const auto name = home::fold_letters(home::sort_name_of(item));
-        return name.starts_with(start) && name >= from && (below.empty() || name < below);
       });
     }
   }
@@ -221,9 +220,10 @@ class ItemQuery : public std::enable_shared_from_this<ItemQuery> {
         sources_(sources.begin(), sources.end()),
         each_(std::move(each)),
         done_(std::move(done)) {
-    is_native_ =
-        filter_.tests.empty() && first_.is_zero() && middle_.is_zero() &&
-        std::ranges::all_of(orders_, [](const Order& order) { return order.value == nullptr; });
+    is_native_ = filter_.tests.empty() && first_.is_zero() && middle_.is_zero() &&
+                 (shuffles_ || std::ranges::all_of(orders_, [](const Order& order) {
+                    return order.value == nullptr;
+                  }));
     is_direct_ = is_native_ && sources.size() == 1 && sources.front().depth == 0;
     if (!ids_.empty()) {
       sources_.clear();
@@ -269,9 +269,11 @@ class ItemQuery : public std::enable_shared_from_this<ItemQuery> {
                               .ranks = true,
                               .like = source.like,
                               .seed = seed_,
-                              .filter = filter_.native};
+                              .filter = source.depth == 0 ? filter_.native : home::FilmFilter{},
+                              .shuffles = is_native_ && shuffles_};
     options.offset = is_direct_ && cursor.empty() ? static_cast<std::uint32_t>(start_) : 0;
-    for (std::size_t at = 0; is_native_ && source.depth == 0 && at < orders_.size(); ++at) {
+    for (std::size_t at = 0; is_native_ && !shuffles_ && source.depth == 0 && at < orders_.size();
+         ++at) {
       options.sort.push_back({orders_[at].field, orders_[at].is_descending});
     }
     const auto count = static_cast<std::uint32_t>(
@@ -371,6 +373,7 @@ class ItemQuery : public std::enable_shared_from_this<ItemQuery> {
   ItemId first_ = call_->id("startItemId");
   ItemId middle_ = call_->id("adjacentTo");
   std::uint32_t seed_ = static_cast<std::uint32_t>(seal::random_u64());
+  bool shuffles_ = !orders_.empty() && orders_.front().name == "random";
   bool is_native_ = false;  ///< The library filters and sorts each source.
   bool is_direct_ = false;  ///< It also cuts out the page.
   std::vector<Match> matches_;

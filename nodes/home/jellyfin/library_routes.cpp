@@ -36,6 +36,11 @@ constexpr std::array type_lists{
     TypeList{"playlist", View::playlists, View::playlists},
 };
 
+/// The `like` that leaves photo albums out of the playlists.
+ItemId without_photos(View view) {
+  return view == View::playlists ? view_id(View::songs) : ItemId{};
+}
+
 /// Whether the request is for more than the children of its parent.
 bool is_recursive(Parameters& in) {
   return in.flag("recursive")
@@ -55,7 +60,7 @@ Sources sources_in(Parameters& in, const Library* library) {
     // Apps look for playlists in the library of music too.
     if (is_wanted &&
         (library == nullptr || library->view == list.library || types == Words{"playlist"})) {
-      sources.push_back({view_id(list.view), list.depth, list.type});
+      sources.push_back({view_id(list.view), list.depth, list.type, without_photos(list.view)});
       found_types.append(list.type).append(",");
     }
   }
@@ -98,8 +103,9 @@ void send_libraries(const CallPtr& call, std::size_t next = 0, const Json& found
     return;
   }
   // A page beyond the end counts the list without describing an item.
+  const auto view = libraries.at(next).view;
   const home::BrowseItems count{
-      view_id(libraries.at(next).view), "", 1, {.offset = INT32_MAX, .counts = true}};
+      view_id(view), "", 1, {.offset = INT32_MAX, .counts = true, .like = without_photos(view)}};
   call->ask(count, [call, next, all = found](const home::ItemsPage& page) mutable {
     if (page.total != 0) {
       all.emplace_back(library_dto(*call->app, libraries.at(next)))["ChildCount"] = page.total;
@@ -183,6 +189,11 @@ Handler list_below(const char* types) {
 
 Handler list_view(View view, std::string_view type, Shape shape = Shape::page) {
   return [view, type, shape](const CallPtr& call) {
+    if (view == View::artists && wanted_mark(call->in, "isfavorite") == true) {
+      call->in.set("includeItemTypes", "MusicArtist");
+      query_items(call, shape);  // Roku's start page asks for these, and need not read all artists.
+      return;
+    }
     call->in.set("includeItemTypes", "");
     send_items(call, {{view_id(view), 0, type, call->id("id")}}, shape);
   };
@@ -195,7 +206,7 @@ void list_further_parts(const CallPtr& call) {
   });
 }
 
-/// An actor's name is found in the first film or series that has them.
+/// An actor's name is found in the first film, series or episode that has them.
 void send_person(const CallPtr& call, const ItemId& id) {
   const auto name = std::make_shared<std::string>();
   const auto look = [name, id](const home::Item& item) {
@@ -206,14 +217,15 @@ void send_person(const CallPtr& call, const ItemId& id) {
     }
   };
   call->in.set("personIds", call->app->sealed(id));
-  find_items(call, {{view_id(View::films)}, {view_id(View::series)}}, look,
-             [call, name, id](std::size_t total) {
-               if (total == 0) {
-                 call->fail({ErrorCode::item_unknown, ""});
-               } else {
-                 call->send(named_dto(*call->app, id, *name, "Person"));
-               }
-             });
+  call->in.set("limit", "1");
+  call->in.set("includeItemTypes", "Movie,Series,Episode");
+  find_items(call, sources_in(call->in, nullptr), look, [call, name, id](std::size_t total) {
+    if (total == 0) {
+      call->fail({ErrorCode::item_unknown, ""});
+    } else {
+      call->send(named_dto(*call->app, id, *name, "Person"));
+    }
+  });
 }
 
 void send_item(const CallPtr& call) {
@@ -222,7 +234,7 @@ void send_item(const CallPtr& call) {
     call->send(library_dto(*call->app, *library));
     return;
   }
-  if (is_person_id(id)) {
+  if (person_hash(id) != 0) {
     send_person(call, id);
     return;
   }
@@ -252,18 +264,33 @@ View view_of_genres(Call& call) {
   return View::films;
 }
 
-void with_genres(const CallPtr& call, const std::function<void(const Words&)>& then) {
+/// The values that occur in a library. That of music has only genres.
+struct Facets {
+  Words genres;
+  Words age_ratings;
+  std::vector<std::int64_t> years;
+};
+
+void with_facets(const CallPtr& call, const std::function<void(const Facets&)>& then) {
   const auto view = view_of_genres(*call);
-  const auto take = [then](const home::ItemsPage& page) {
-    Words names;
+  const auto take = [call, then](const home::ItemsPage& page) {
+    Facets facets;
     for (const auto& item : page.items) {
+      const auto& film = item.context.film;
       if (item.collection == home::Collection::genre) {
-        names.push_back(item.title);
+        facets.genres.push_back(item.title);
       }
-      std::ranges::transform(item.context.film.genres, std::back_inserter(names),
+      for (const auto& genre : film.genres) {
+        facets.genres.push_back(genre.name);
+        call->app->genres[genre_id(genre.name)] = genre.name;
+      }
+      std::ranges::transform(film.age_ratings, std::back_inserter(facets.age_ratings),
                              &home::FilmFacet::name);
+      for (const auto& year : film.years) {
+        facets.years.push_back(std::stoll(year.name));
+      }
     }
-    then(names);
+    then(facets);
   };
   if (view == View::genres) {
     call->ask(home::BrowseItems{view_id(view), "", limits::page_items_max}, take);
@@ -277,7 +304,8 @@ void list_genres(const CallPtr& call) {
     list_view(View::genres, "musicgenre")(call);
     return;
   }
-  with_genres(call, [call](const Words& names) {
+  with_facets(call, [call](const Facets& facets) {
+    const auto& names = facets.genres;
     const std::size_t start = call->in.count("startIndex");
     const auto end = std::min(names.size(), start + call->in.count("limit", answer_items_max));
     auto items = Json::array();
@@ -288,56 +316,38 @@ void list_genres(const CallPtr& call) {
   });
 }
 
-/// The values that occur in a library, which has no list of them.
-struct Facets {
-  std::set<std::uint32_t> years;
-  std::set<std::string> age_ratings;
-};
-
-void with_facets(const CallPtr& call, const std::function<void(const Facets&)>& then) {
-  const auto facets = std::make_shared<Facets>();
-  const auto note = [facets](const home::Item& item) {
-    facets->years.insert(item.details.year);
-    facets->age_ratings.insert(item.details.film.credits.age_rating);
-  };
+void list_years(const CallPtr& call) {
+  const auto years = std::make_shared<std::set<std::uint32_t>>();
   const auto view = view_of_genres(*call);
   for (const auto* name : {"includeItemTypes", "startIndex", "limit"}) {
     call->in.set(name, "");
   }
-  find_items(call, {{view_id(view == View::genres ? View::albums : view), 0, "any"}}, note,
-             [facets, then](std::size_t /*total*/) {
-               facets->years.erase(0);
-               facets->age_ratings.erase("");
-               then(*facets);
-             });
-}
-
-void list_years(const CallPtr& call) {
-  with_facets(call, [call](const Facets& facets) {
+  const auto send = [call, years](std::size_t /*total*/) {
+    years->erase(0);
     auto items = Json::array();
-    for (const auto year : facets.years) {
+    for (const auto year : *years) {
       const auto name = std::to_string(year);
       items.push_back(named_dto(*call->app, genre_id(name), name, "Year"));
     }
     call->send(page_dto(items));
-  });
+  };
+  const auto note = [years](const home::Item& item) { years->insert(item.details.year); };
+  find_items(call, {{view_id(view == View::genres ? View::albums : view), 0, "any"}}, note, send);
 }
 
 void send_filter_names(const CallPtr& call) {
-  with_genres(call, [call](const Words& names) {
-    with_facets(call, [call, names](const Facets& facets) {
-      call->send({{"Genres", names},
-                  {"Tags", Words()},
-                  {"OfficialRatings", facets.age_ratings},
-                  {"Years", facets.years}});
-    });
+  with_facets(call, [call](const Facets& facets) {
+    call->send({{"Genres", facets.genres},
+                {"Tags", Words()},
+                {"OfficialRatings", facets.age_ratings},
+                {"Years", facets.years}});
   });
 }
 
 void send_filter_ids(const CallPtr& call) {
-  with_genres(call, [call](const Words& names) {
+  with_facets(call, [call](const Facets& facets) {
     auto genres = Json::array();
-    for (const auto& name : names) {
+    for (const auto& name : facets.genres) {
       genres.push_back({{"Name", name}, {"Id", call->app->sealed(genre_id(name))}});
     }
     call->send({{"Genres", genres}, {"Tags", Words()}});

@@ -13,6 +13,7 @@
 #include "nodes/home/media/hls_variants.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
+#include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -41,6 +42,41 @@ media::PlaybackChoices read_choices(Parameters& in, const home::Item& file) {
   return choices;
 }
 
+std::optional<std::uint32_t> first_sound_in(const home::Item& file, const std::string& language) {
+  for (std::uint32_t at = 0; at < std::max<std::size_t>(file.details.sounds.size(), 1); ++at) {
+    if (media::sound_of(file, at).language == language) {
+      return at;
+    }
+  }
+  return std::nullopt;
+}
+
+/// TV apps name a film's first version even if nobody chose it. So where that needs an encoder, its
+/// stream is made from the version that suits best, if that has the same cut and the chosen sound.
+Json offer_version(Call& call, const DeviceProfile& profile, home::Item film,
+                   const home::Item& file) {
+  const auto choices = read_choices(call.in, file);
+  auto plan = plan_for(profile, file, choices);
+  film.context.marks = {};  // They would lead to the cut that was begun.
+  const auto best = media::version_named(film, version_for(profile, film));
+  const auto track = plan.sound.track.value_or(0);
+  const auto language = media::sound_of(file, track).language;
+  const auto sound = first_sound_in(best, language);
+  if (file.id != film.id || best.id == file.id ||
+      plan.picture.handling != media::Handling::convert || plan.rendition.burnt_subtitle ||
+      !sound || first_sound_in(file, language) != track) {
+    return source_dto(*call.app, file, profile, plan);
+  }
+  const media::PlaybackChoices same{
+      .sound = best.details.sounds.empty() ? std::nullopt : sound,
+      .wants_forced_only = true,
+      .handling_min = std::max(choices.handling_min, media::Handling::remux)};
+  plan.rendition = plan_for(profile, best, same).rendition;
+  auto source = source_dto(*call.app, file, profile, plan);
+  source["TranscodingUrl"] = stream_url(*call.app, best, plan.rendition);
+  return source;
+}
+
 void send_playback_info(const CallPtr& call) {
   auto read = read_profile(member_of(call->in.body(), "DeviceProfile"));
   if (!read) {
@@ -63,8 +99,7 @@ void send_playback_info(const CallPtr& call) {
     versions.resize(named.is_zero() ? versions.size() : 1);
     auto sources = Json::array();
     for (const auto& file : versions) {
-      sources.push_back(source_dto(*call->app, file, profile,
-                                   plan_for(profile, file, read_choices(call->in, file))));
+      sources.push_back(offer_version(*call, profile, item, file));
     }
     call->send(
         {{"MediaSources", sources}, {"PlaySessionId", to_text(seal::random_id<SessionId>())}});

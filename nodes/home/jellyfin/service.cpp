@@ -4,6 +4,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
 
 #include <algorithm>
@@ -182,6 +183,9 @@ class Service {
                        if (item && item.value().id == id) {
                          call->item = item.value();
                          admit(route, call, app);
+                       } else if (person_hash(id) != 0 || app->genres.contains(id)) {
+                         // Apps ask for the picture of every actor, which is no wrong guess.
+                         call->fail({ErrorCode::item_unknown, ""});
                        } else {
                          otherwise();
                        }

@@ -27,7 +27,8 @@ const home::Subtitle& subtitle_at(const home::ItemDetails& details, std::uint32_
   return index < texts ? details.subtitles[index] : details.picture_subtitles.at(index - texts);
 }
 
-/// Apps find a track in the original by counting, so the file's own order is kept.
+/// Apps find a track in the original by counting, so the file's own order is kept. Tracks beside
+/// the file come first, because Swiftfin subtracts their number from each index.
 std::vector<Track> tracks_of(const home::Item& file) {
   const auto& details = file.details;
   std::vector<Track> tracks;
@@ -46,7 +47,9 @@ std::vector<Track> tracks_of(const home::Item& file) {
     tracks.push_back(
         {TrackKind::subtitle, at, subtitle.is_external ? beside_the_file : subtitle.stream});
   }
-  std::ranges::stable_sort(tracks, {}, &Track::position);
+  std::ranges::stable_sort(tracks, {}, [](const Track& track) {
+    return std::pair(track.position != beside_the_file, track.position);
+  });
   return tracks;
 }
 
@@ -107,7 +110,10 @@ void describe_subtitle(const home::Item& film, std::uint32_t index, const Device
                        const std::string& url, Json& json) {
   const auto& subtitle = subtitle_at(film.details, index);
   const bool is_text = index < film.details.subtitles.size();
-  const auto codec = is_text ? "srt" : picture_subtitle_codec(film);
+  // Swiftfin restarts the film for a name that its profile lacks. Kodi makes it a file's extension.
+  const bool is_subrip = reader != nullptr && reader->embeds("subrip") && !reader->embeds("srt");
+  const auto* text_codec = is_subrip ? "subrip" : "srt";
+  const auto codec = is_text ? text_codec : picture_subtitle_codec(film);
   describe_track(subtitle, json);
   json["Type"] = "Subtitle";
   json["Codec"] = codec;
@@ -117,8 +123,7 @@ void describe_subtitle(const home::Item& film, std::uint32_t index, const Device
   json["IsTextSubtitleStream"] = is_text;
   json["SupportsExternalStream"] = is_text;
   // Extracting a track reads the whole film, so an app that can read it there does so.
-  if (reader != nullptr && !subtitle.is_external &&
-      (reader->embeds(codec) || (is_text && reader->embeds("subrip")))) {
+  if (reader != nullptr && !subtitle.is_external && reader->embeds(codec)) {
     json["DeliveryMethod"] = "Embed";
   } else if (is_text) {
     json["DeliveryMethod"] = "External";

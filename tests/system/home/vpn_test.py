@@ -136,6 +136,23 @@ class VpnTest(LanTest):
         self.assert_plays(self.away, link)
         self.assertRaises(ConnectionRefusedError, self.send, self.devices, WIFI)
 
+    def test_a_tv_app_signs_in_and_plays_through_the_vpn(self):
+        self.connect()
+        self.start("--lan", "auto", "--lan", "tailscale0")
+
+        def ask(path, body=None):
+            return json.loads(self.send(self.away, f"{VPN}/{path}", body)[2])
+
+        self.assertEqual(ask("System/Info/Public")["LocalAddress"], VPN)
+        asked = ask("QuickConnect/Initiate", {})
+        self.pc.run("login", "approve", asked["Code"])
+        token = ask("Users/AuthenticateWithQuickConnect", asked)["AccessToken"]
+        songs = f"Items?includeItemTypes=Audio&ApiKey={token}"
+        (song,) = wait_for("the scan", lambda: ask(songs)["Items"])
+        for where, origin in ((self.away, VPN), (self.devices, WIFI)):
+            self.assertEqual(self.send(where, f"{origin}/Audio/{song['Id']}/stream")[2],
+                             (self.work / "media/Song.mp3").read_bytes())
+
     def test_both_are_served_and_remembered(self):
         self.connect()
         log = self.start("--lan", "auto", "--lan", "tailscale0")

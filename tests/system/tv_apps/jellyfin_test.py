@@ -94,6 +94,28 @@ class JellyfinTest(TvSite):
                 self.assertEqual(self.app.names(parentId=self.ids["Films"], **query), expected)
         self.assertCountEqual(self.app.names(includeItemTypes="Movie", sortBy="Random"), FILMS)
 
+    def test_every_film_can_be_the_random_pick(self):
+        picks = {self.app.names(includeItemTypes="Movie", sortBy="Random", limit=1)[0]
+                 for _ in range(100)}
+        self.assertEqual(picks, set(FILMS))
+
+    def test_a_letter_follows_marks_and_new_files(self):
+        query = {"includeItemTypes": "Movie", "nameStartsWith": "O", "isPlayed": False}
+        self.assertEqual(self.app.names(**query), ["Old Mill"])
+        self.addCleanup(self.home.rescan)
+        self.addCleanup(make(self.home.media / "Öl (2003).mp4", ["color=s=64x36:d=9"], "").unlink)
+        self.home.rescan()
+        self.assertEqual(self.app.names(**query), ["Öl", "Old Mill"])
+        self.app.call(f"UserPlayedItems/{self.ids['Old Mill']}", "POST")
+        self.assertEqual(self.app.names(**query), ["Öl"])
+
+    def test_a_photo_album_is_no_playlist(self):
+        make(self.home.media / "Beach.jpg", ["color=s=640x480"], "-frames 1")
+        self.home.rescan()
+        photo = self.home.item("Beach", "photos")["id"]
+        self.home.call("playlists", "POST", {"name": "Summer", "items": [photo]})
+        self.assertEqual(self.home.app().names(includeItemTypes="Playlist", nameStartsWith="S"), [])
+
     def test_the_menus_of_filters_have_the_librarys_values(self):
         self.assertEqual(self.app.call("Items/Filters", parentId=self.ids["Films"]), {
             "Genres": ["Drama"], "Tags": [], "OfficialRatings": ["PG"],
@@ -177,7 +199,7 @@ class JellyfinTest(TvSite):
         for profile, options, copied in (
                 (PROFILE, {}, "file"), ({}, {}, "file"), (None, {}, "file"),
                 ({"directplayprofiles": [{"type": "video"}]}, {}, "file"),
-                (PROFILE, {"AudioStreamIndex": 2, "SubtitleStreamIndex": 3}, "file"),
+                (PROFILE, {"AudioStreamIndex": 3, "SubtitleStreamIndex": 0}, "file"),
                 (limited("VideoProfile EqualsAny main|High"), {}, "file"),
                 (limited("VideoLevel LessThanEqual "), {}, "file"),
                 (limited("RefFrames LessThanEqual 4"), {}, "file"),
@@ -197,7 +219,7 @@ class JellyfinTest(TvSite):
                 self.assertEqual(source["SupportsDirectPlay"], copied == "file")
 
     def test_a_stream_has_the_chosen_sound_and_the_apps_size(self):
-        source = self.source("The Ferry", limited("Width LessThanEqual 96"), AudioStreamIndex=2)
+        source = self.source("The Ferry", limited("Width LessThanEqual 96"), AudioStreamIndex=3)
         film = self.played(source["TranscodingUrl"])
         self.assertEqual((probe(film)["video"]["width"], pitch_of(samples_of(film))), (96, 1000))
         self.assertEqual(source["MediaStreams"][source["DefaultAudioStreamIndex"]]["Language"],
@@ -207,23 +229,29 @@ class JellyfinTest(TvSite):
         film = self.played(f"/Videos/{self.ids['Old Mill']}/master.m3u8?VideoBitrate=900000")
         self.assertEqual(probe(film)["video"]["codec_name"], "h264")
 
-    def test_the_version_that_plays_as_it_is_comes_first_unless_one_is_named(self):
+    def test_the_version_that_plays_as_it_is_comes_first_and_saves_the_encoder(self):
         narrow = limited("Width LessThanEqual 200")
         large, small = self.source("Zoo"), self.source("Zoo", narrow)
         self.assertEqual([each["MediaStreams"][0]["Width"] for each in (large, small)], [320, 160])
-        self.assertIn("TranscodingUrl", self.source("Zoo", narrow, MediaSourceId=large["Id"]))
+        # Either version may have the film's own id, which apps name even if nobody chose it.
+        wide = limited("Width GreaterThanEqual 200")
+        for named, profile, other in ((large, narrow, small), (small, wide, large)):
+            url = self.source("Zoo", profile, MediaSourceId=named["Id"])["TranscodingUrl"]
+            self.assertRegex(url, f"{other['Id']}.*copy=picture" if named["Id"] == self.ids["Zoo"]
+                             else f"{named['Id']}.*copy=none")
+            self.assertEqual(probe(self.played(url))["video"]["codec_name"], "h264")
         for each in (large, small):
             file = self.app.fetch(f"/Videos/{self.ids['Zoo']}/stream?mediaSourceId={each['Id']}")
             self.assertEqual(len(file[2]), each["Size"])
 
     def test_subtitles_come_in_both_formats(self):
-        url = self.source("The Ferry")["MediaStreams"][3]["DeliveryUrl"]
+        url = self.source("The Ferry")["MediaStreams"][0]["DeliveryUrl"]
         self.assertIn(b"00:00:41,000", self.app.fetch(url)[2])
         shifted = url.replace("/0/Stream.srt", f"/{40 * SECOND}/Stream.vtt")
         self.assertRegex(self.app.fetch(shifted)[2], rb"(?s)^WEBVTT.*00:01\.000")
-        self.assertEqual(self.app.fetch(url.replace("/3/", "/1/"))[0], 404)
+        self.assertEqual(self.app.fetch(url.replace("/0/0/", "/1/0/"))[0], 404)
         roku = {**PROFILE, "SubtitleProfiles": [{"Format": "vtt", "Method": "External"}]}
-        self.assertRegex(self.source("The Ferry", roku)["MediaStreams"][3]["DeliveryUrl"], "vtt$")
+        self.assertRegex(self.source("The Ferry", roku)["MediaStreams"][0]["DeliveryUrl"], "vtt$")
 
     def test_a_discs_subtitles_and_sound_cost_no_encoder_where_the_app_has_them(self):
         extra = self.home.media / f"{FERRY}-featurette.mkv"
