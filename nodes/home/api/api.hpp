@@ -4,7 +4,6 @@
 #include "nodes/common/http/router.hpp"
 #include "nodes/home/api/capability.hpp"
 #include "nodes/home/media/media_source.hpp"
-#include "nodes/home/media/slow_films.hpp"
 
 #include <functional>
 #include <nlohmann/json_fwd.hpp>
@@ -29,9 +28,8 @@ struct ApiContext {
   std::string capability = {};
   /// Returns the home's origin in its own network, or nothing. Empty at a gateway.
   std::function<std::string()> lan_url = {};
-  const RemotePlay* remote_play = nullptr;       ///< Null at a gateway.
-  home::GrantId login = {};                      ///< That `library` is bound to, if any.
-  const media::SlowFilms* slow_films = nullptr;  ///< Null at a gateway.
+  const RemotePlay* remote_play = nullptr;  ///< Null at a gateway.
+  home::GrantId login = {};                 ///< That `library` is bound to, if any.
 };
 
 struct MediaUrls;

@@ -48,14 +48,7 @@ class ApiServer::Impl {
         capabilities_(options_.capability_secret),
         library_(source),
         front_(loop,
-               {library_,
-                capabilities_,
-                wall_now,
-                {},
-                options_.lan_url,
-                options_.remote_play,
-                {},
-                options_.slow_films},
+               {library_, capabilities_, wall_now, {}, options_.lan_url, options_.remote_play},
                options_.is_home) {}
 
   Result<void> listen() {
@@ -72,7 +65,6 @@ class ApiServer::Impl {
     server_ = std::move(server.value());
     access_.emplace(options_.token, options_.capability_secret, server_->port());
     ApiContext context{library_, capabilities_, wall_now, {}, options_.lan_url};
-    context.slow_films = options_.slow_films;
     add_api_routes(router_, context);
     if (options_.account) {
       add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now,

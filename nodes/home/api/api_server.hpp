@@ -6,7 +6,6 @@
 #include "nodes/home/api/account_port.hpp"
 #include "nodes/home/api/capability.hpp"
 #include "nodes/home/media/media_source.hpp"
-#include "nodes/home/media/slow_films.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -39,7 +38,6 @@ struct ApiOptions {
   bool is_home = true;       ///< False if the source is a gateway's.
   std::function<std::string()> lan_url = {};  ///< As in `ApiContext`.
   const RemotePlay* remote_play = nullptr;    ///< Likewise. It outlives the server's last request.
-  const media::SlowFilms* slow_films = nullptr;  ///< Likewise.
   /// Is offered each request at the public and LAN addresses, and returns whether it answers it.
   std::function<bool(const http::ExchangePtr&)> handle_tv_app = {};
 };

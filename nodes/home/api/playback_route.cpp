@@ -2,7 +2,6 @@
 
 #include "messages/base/language.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/playback_request.hpp"
@@ -49,20 +48,9 @@ std::string subtitle_url(const std::string& base, std::size_t track) {
   return fmt::format("{}/subtitle.vtt?track={}", base, track);
 }
 
-std::optional<std::uint32_t> slow_speed(const media::SlowFilms* slow, const home::Item& film) {
-  return slow == nullptr ? std::nullopt : slow->speed_if_too_slow(film.id, steady_now());
-}
-
-Result<home::Item> version_for(const home::Item& item, const PlaybackRequest& asked,
-                               const media::SlowFilms* slow) {
+Result<home::Item> version_for(const home::Item& item, const PlaybackRequest& asked) {
   if (asked.version.is_zero()) {
-    std::int64_t slow_pixels = INT64_MAX;
-    for (const auto& each : item.versions) {
-      if (slow_speed(slow, each)) {
-        slow_pixels = std::min(slow_pixels, std::int64_t{each.width} * each.height);
-      }
-    }
-    return media::choose_version(item, asked.device, asked.choices, slow_pixels);
+    return media::choose_version(item, asked.device, asked.choices);
   }
   auto named = media::version_named(item, asked.version);
   if (named.id != asked.version) {
@@ -151,9 +139,9 @@ http::RouteHandler playback_route(const ApiContext& context) {
       return;
     }
     const auto usual = urls_for(context, exchange->request(), home.value());
-    const auto answer = [exchange, asked = request.value(), usual, login = context.login,
-                         slow = context.slow_films](const Result<home::Item>& shown) {
-      const auto item = shown ? version_for(shown.value(), asked, slow) : shown;
+    const auto answer = [exchange, asked = request.value(), usual,
+                         login = context.login](const Result<home::Item>& shown) {
+      const auto item = shown ? version_for(shown.value(), asked) : shown;
       const auto checked = item ? check_playback(item.value(), asked.choices) : item.error();
       if (!checked) {
         exchange->respond(http::problem_of(checked.error()));
@@ -162,9 +150,9 @@ http::RouteHandler playback_route(const ApiContext& context) {
       const bool is_signed = asked.is_for_receiver && !login.is_zero();
       auto json = plan_json(item.value(), asked,
                             is_signed ? for_receiver(usual, login, item.value().id) : usual);
-      if (const auto speed = slow_speed(slow, item.value());
-          speed && json["picture"]["action"] == "convert") {
-        json["conversionSpeedPercent"] = *speed;
+      if (const auto speed = item.value().context.slow_percent;
+          speed != 0 && json["picture"]["action"] == "convert") {
+        json["conversionSpeedPercent"] = speed;
       }
       if (!shown.value().versions.empty()) {
         json["version"] = to_text(item.value().id);

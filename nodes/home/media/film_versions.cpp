@@ -72,13 +72,20 @@ home::Item version_named(const home::Item& film, const ItemId& version) {
   named.context = film.context;
   named.context.file_name = found->context.file_name;
   named.context.is_unavailable = found->context.is_unavailable;
+  named.context.slow_percent = found->context.slow_percent;
   return named;
 }
 
 home::Item choose_version(const home::Item& film, const DeviceAbilities& device,
-                          const PlaybackChoices& choices, std::int64_t slow_pixels) {
+                          const PlaybackChoices& choices) {
   if (film.versions.empty() || !film.card.is_zero() || choices.sound || choices.subtitle) {
     return film;
+  }
+  std::int64_t slow_pixels = INT64_MAX;
+  for (const auto& each : film.versions) {
+    if (each.context.slow_percent != 0) {
+      slow_pixels = std::min(slow_pixels, std::int64_t{each.width} * each.height);
+    }
   }
   const auto& begun = version_begun(film);
   return version_named(

@@ -10,10 +10,9 @@ namespace hearth::media {
 [[nodiscard]] home::Item version_named(const home::Item& film, const ItemId& version);
 
 /// The version of the card `film` that suits `device` and the limits in `choices` best. A file that
-/// is no card was asked for by itself, and so is one whose tracks `choices` name. Versions of
-/// `slow_pixels` or more are converted only if there is no other.
+/// is no card was asked for by itself, and so is one whose tracks `choices` name. A version that
+/// the home converts too slowly, or a larger one, is converted only if there is no other.
 [[nodiscard]] home::Item choose_version(const home::Item& film, const DeviceAbilities& device,
-                                        const PlaybackChoices& choices = {},
-                                        std::int64_t slow_pixels = INT64_MAX);
+                                        const PlaybackChoices& choices = {});
 
 }  // namespace hearth::media

@@ -6,7 +6,8 @@ void SlowFilms::record(const ItemId& film, bool was_economical, std::uint32_t sp
   const std::lock_guard lock(mutex_);
   std::erase_if(films_, [now](const auto& each) { return each.second.forgotten_at <= now; });
   if (speed < 100) {
-    films_[film] = {now + memory, was_economical ? std::optional(speed) : std::nullopt};
+    films_[film] = {now + memory,
+                    was_economical || speed < hopeless_speed ? std::optional(speed) : std::nullopt};
   } else if (const auto known = films_.find(film); known != films_.end()) {
     known->second.speed.reset();
   }

@@ -16,6 +16,8 @@ class SlowFilms {
  public:
   /// It outlasts an evening's film. The computer may have been busy with something else.
   static constexpr Millis memory = std::chrono::hours(6);
+  /// Economy saves about a third of the CPU, so below this speed the first measurement decides.
+  static constexpr std::uint32_t hopeless_speed = 50;
 
   void record(const ItemId& film, bool was_economical, std::uint32_t speed, Instant now);
 

@@ -4,6 +4,7 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -76,6 +77,24 @@ std::string log_alarm(const Error& why) {
   logs::error("account.alarm", forked,
               {{"error", std::string(name_of(why.code))}, {"detail", why.detail}});
   return forked;
+}
+
+home::LocalAnswer ConversionHealth::marked(home::LocalAnswer given) const {
+  const auto now = steady_now();
+  auto* page = given.answer ? std::get_if<home::ItemsPage>(&given.answer.value()) : nullptr;
+  if (page == nullptr || !speed_if_too_slow({}, now)) {
+    return given;
+  }
+  const auto mark = [this, now](home::Item& film) {
+    if (const auto speed = speed_if_too_slow(film.id, now)) {
+      film.context.slow_percent = static_cast<std::uint8_t>(std::max(*speed, 1U));
+    }
+  };
+  for (auto& item : page->items) {
+    mark(item);
+    std::ranges::for_each(item.versions, mark);
+  }
+  return given;
 }
 
 HealthChecks ConversionHealth::checks() const {

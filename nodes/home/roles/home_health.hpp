@@ -18,6 +18,8 @@ void log_notice(const home::LibraryNotice& notice);
 /// ConversionHealth reports that the home cannot convert a film as fast as it plays.
 class ConversionHealth final : public HealthSource, public media::SlowFilms {
  public:
+  /// Sets `slow_percent` in the films of an answer, so that every protocol can choose by it.
+  [[nodiscard]] home::LocalAnswer marked(home::LocalAnswer given) const;
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& /*metrics*/) const override {}
 };

@@ -315,7 +315,6 @@ class HomeNode::Impl {
       return added;
     };
     api.remote_play = &for_logins_;
-    api.slow_films = conversions_.get();
     auto listening = gateway::ApiServer::listen(loop_, *source_, api);
     if (!listening && options_.http_may_move) {
       logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
@@ -426,7 +425,7 @@ class HomeNode::Impl {
     outside_->complete(order.source);
     objects_->read(std::move(order));
   }
-  void carry_out(home::LocalAnswer answer) { source_->take(std::move(answer)); }
+  void carry_out(home::LocalAnswer given) { source_->take(conversions_->marked(std::move(given))); }
   void carry_out(home::StreamLocated answer) {
     outside_->complete(answer.source);
     source_->take(std::move(answer));

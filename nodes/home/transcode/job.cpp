@@ -405,39 +405,44 @@ void Job::take_output(BytesView output) {
 }
 
 /// Only the time in which a reader waits for FFmpeg counts, so a pause or a slow line does not. Nor
-/// does the first segment, which includes FFmpeg's start and its seek.
+/// does the wait for the first bytes, which includes FFmpeg's start and its seek.
 void Job::measure_speed(Instant waiting_since) {
   if (!slow_films_) {
     return;
   }
-  const auto now = steady_now();
-  waited_ += now - waiting_since;
   const auto& segments = cutter_->segments();
-  const auto complete = std::find_if(segments.rbegin(), segments.rend(), [](const auto& each) {
-    return each.end_byte && each.rendition.format != home::RenditionFormat::hls_header;
-  });
-  if (complete == segments.rend()) {
+  const auto& [segment, end_byte] = *std::find_if(segments.begin(), segments.end() - 1,
+                                                  [](const auto& each) { return !each.end_byte; });
+  if (!measured_from_ms_) {
+    if (segment.format != home::RenditionFormat::hls_header) {
+      measured_from_ms_ = segment.start_ms;
+    }
     return;
   }
-  const auto reached_ms = complete->rendition.start_ms + complete->rendition.length_ms;
-  if (measured_from_ms_) {
-    const auto made_ms = reached_ms - *measured_from_ms_;
-    if (made_ms < speed_window_ms) {
-      return;
-    }
-    const auto speed = static_cast<std::uint32_t>(Millis(made_ms) * 100 / (waited_ + Millis{1}));
-    if (speed < 100 && !slow_films_->speed_if_too_slow(request_.item.id, now)) {
-      logs::info(
-          "transcode.slow",
-          is_economical_
-              ? "a film is converted too slowly even with cheaper settings: see `hearth doctor`"
-              : "a film is converted too slowly, so it gets cheaper settings",
-          {{"speed_percent", std::to_string(speed)}});
-    }
-    slow_films_->record(request_.item.id, is_economical_, speed, now);
+  const auto now = steady_now();
+  waited_ += now - waiting_since;
+  const auto begun_ms = segment.start_ms + segment.length_ms - *measured_from_ms_;
+  const auto made_ms = begun_ms - (end_byte ? 0 : segment.length_ms);
+  const bool is_whole = made_ms >= speed_window_ms;
+  // A window is lost, long before its end, once it has taken longer than it plays.
+  if (!is_whole && waited_ <= Millis(std::max(begun_ms, speed_window_ms))) {
+    return;
   }
-  measured_from_ms_ = reached_ms;
-  waited_ = {};
+  const auto speed = static_cast<std::uint32_t>(Millis(is_whole ? made_ms : begun_ms) * 100 /
+                                                (waited_ + Millis{1}));
+  if (speed < 100 && !std::exchange(was_slow_, true)) {
+    logs::info(
+        "transcode.slow",
+        is_economical_
+            ? "a film is converted too slowly even with cheaper settings: see `hearth doctor`"
+            : "a film is converted too slowly, so it gets cheaper settings",
+        {{"speed_percent", std::to_string(speed)}});
+  }
+  slow_films_->record(request_.item.id, is_economical_, speed, now);
+  if (is_whole) {
+    *measured_from_ms_ += made_ms;
+    waited_ = {};
+  }
 }
 
 void Job::trim_tail() {

@@ -105,6 +105,7 @@ class Job : public std::enable_shared_from_this<Job> {
   TurnClaim claim_;
   std::shared_ptr<media::SlowFilms> slow_films_;  ///< Null unless its speed is measured.
   bool is_economical_ = false;
+  bool was_slow_ = false;
   /// Since when in the film the speed is measured, and how long readers have waited since then.
   std::optional<std::uint64_t> measured_from_ms_;
   Instant::duration waited_{};

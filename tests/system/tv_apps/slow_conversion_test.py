@@ -1,5 +1,6 @@
 """A home that converts too slowly takes cheaper settings, then a smaller version, and says so."""
 
+import http.client
 import json
 import pathlib
 import re
@@ -9,8 +10,29 @@ import urllib.parse
 
 from ffmpeg_tools import decode, make
 from home.https_site import plain_request
+from outputs.screen_test import Page
+from suite import PATIENCE
 from tv_apps.slow_home import slow_ffmpeg
-from tv_apps.tv_site import TvHome
+from tv_apps.tv_site import HOST, PROFILE, TvHome
+
+
+class PublicAddress:
+    """What the page of a screen needs."""
+
+    def __init__(self, port):
+        self.port = port
+
+    def open(self, url, _headers=None, method="GET", body=None):
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, PATIENCE)
+        connection.request(method, url, body and json.dumps(body),
+                           {"Host": HOST, "Connection": "close"})
+        return connection.getresponse()
+
+    def json(self, *arguments, **more):
+        with self.open(*arguments, **more) as answer:
+            return json.loads(answer.read() or "null")
+
+    status = json
 
 
 class SlowConversionTest(unittest.TestCase):
@@ -38,6 +60,29 @@ class SlowConversionTest(unittest.TestCase):
         return [urllib.parse.urljoin(url, line) for line in self.get(url).decode().splitlines()
                 if line[0] != "#"]
 
+    def width_for_tv_app(self):
+        app = self.home.app()
+        film = app.ids()["Mill"]
+        info = app.call(f"Items/{film}/PlaybackInfo", "POST",
+                        {"MediaSourceId": film, "DeviceProfile": PROFILE})
+        return next(each["MediaStreams"][0]["Width"]
+                    for each in app.call(f"Items/{film}")["MediaSources"]
+                    if each["Id"] in info["MediaSources"][0]["TranscodingUrl"])
+
+    def url_for_screen(self):
+        def post(path, **body):
+            headers = {"Authorization": f"Bearer {self.home.token}",
+                       "Content-Type": "application/json"}
+            return json.loads(plain_request(self.home.port, f"/api/v1/{path}", headers, "POST",
+                                            json.dumps(body))[2])
+
+        with Page(PublicAddress(self.home.public)) as page:
+            screen = post("screens", code=page.code)["id"]
+            page.start()
+            post(f"renderers/{screen}/play", home=self.home.base.split("/")[1],
+                 item=self.home.item("Mill")["id"])
+            return page.orders["track"]["url"]
+
     def test_a_copied_picture_leads_to_no_encoder(self):
         player = {"hdr": True, "codecs": [{"codec": "h264", "profiles": ["high 10"]}]}
         (variant,) = self.entries(self.plan("Sun", **player)["url"])
@@ -46,6 +91,7 @@ class SlowConversionTest(unittest.TestCase):
         self.assertEqual(native, variant)
 
     def test_cheaper_settings_come_first_and_then_a_smaller_version_and_a_warning(self):
+        self.assertEqual(self.width_for_tv_app(), 128)
         first, segments = self.plan("Mill"), []
         for url in self.entries(self.entries(first["url"])[0]):
             segments.append(self.get(url))
@@ -64,6 +110,8 @@ class SlowConversionTest(unittest.TestCase):
         second = self.plan("Mill")
         self.assertNotEqual(second["version"], first["version"])
         self.assertNotIn("conversionSpeedPercent", second)
+        self.assertEqual(self.width_for_tv_app(), 64)
+        self.assertIn(second["version"], self.url_for_screen())
         report = self.home.pc.attempt("doctor", "--json", "--data", self.home.pc.data).stdout
         step = next(each for each in json.loads(report)["steps"] if each["step"] == "conversion")
         self.assertRegex(step["detail"], r"only \d\d? % of the speed")

@@ -25,6 +25,12 @@ TEST(SlowFilms, AFilmIsTooSlowOnlyWhileEconomyFails) {
   EXPECT_TRUE(films.needs_economy(film, now));
 }
 
+TEST(SlowFilms, AFilmThatEconomyCannotSaveIsTooSlowAtOnce) {
+  SlowFilms films;
+  films.record(film, false, 40, now);
+  EXPECT_EQ(films.speed_if_too_slow(film, now), 40U);
+}
+
 TEST(SlowFilms, AFilmGetsANewChanceLater) {
   SlowFilms films;
   films.record(film, true, 60, now);
