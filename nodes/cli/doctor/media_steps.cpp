@@ -132,6 +132,10 @@ Verdict with_phones(Verdict verdict, const LocalNode* home) {
     verdict.detail += "; phones reach it at " + url +
                       (vpn.empty() || vpn == url ? "" : " and " + vpn) +
                       " if the firewall lets that port through";
+    if (flag_at(lan.value(), "yieldsDiscovery")) {
+      verdict.detail += "; type " + url +
+                        " into TV apps, because the port on which they search is left to Jellyfin";
+    }
   }
   return verdict;
 }

@@ -22,10 +22,12 @@ constexpr Millis wait_after_boot = std::chrono::minutes(2);
 
 class AppDiscovery : public std::enable_shared_from_this<AppDiscovery> {
  public:
-  AppDiscovery(http::EventLoop& loop, std::string server_id, OriginFor origin_for)
+  AppDiscovery(http::EventLoop& loop, std::string server_id, OriginFor origin_for,
+               std::function<void()> on_port_taken)
       : socket_(loop.context()),
         server_id_(std::move(server_id)),
-        origin_for_(std::move(origin_for)) {
+        origin_for_(std::move(origin_for)),
+        on_port_taken_(std::move(on_port_taken)) {
     const auto uptime = std::chrono::floor<Millis>(http::EventLoop::now().time_since_epoch());
     timer_ = loop.after(std::max(wait_after_boot - uptime, Millis{0}), [this] { listen(); });
   }
@@ -41,6 +43,7 @@ class AppDiscovery : public std::enable_shared_from_this<AppDiscovery> {
     if (failure) {
       logs::info("lan.discovery_off",
                  "another program has UDP port 7359, so type the home's address into TV apps");
+      on_port_taken_();
     } else {
       receive();
     }
@@ -75,14 +78,17 @@ class AppDiscovery : public std::enable_shared_from_this<AppDiscovery> {
   Udp::socket socket_;
   std::string server_id_;
   OriginFor origin_for_;
+  std::function<void()> on_port_taken_;
   std::shared_ptr<void> timer_;
 };
 
 }  // namespace
 
 std::shared_ptr<void> answer_app_discovery(http::EventLoop& loop, std::string server_id,
-                                           OriginFor origin_for) {
-  return std::make_shared<AppDiscovery>(loop, std::move(server_id), std::move(origin_for));
+                                           OriginFor origin_for,
+                                           std::function<void()> on_port_taken) {
+  return std::make_shared<AppDiscovery>(loop, std::move(server_id), std::move(origin_for),
+                                        std::move(on_port_taken));
 }
 
 }  // namespace hearth::lan

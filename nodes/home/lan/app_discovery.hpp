@@ -15,6 +15,7 @@ using OriginFor = std::function<std::string(const std::string& peer)>;
 /// Use it on the loop's thread, or while the loop does not run.
 [[nodiscard]] std::shared_ptr<void> answer_app_discovery(http::EventLoop& loop,
                                                          std::string server_id,
-                                                         OriginFor origin_for);
+                                                         OriginFor origin_for,
+                                                         std::function<void()> on_port_taken);
 
 }  // namespace hearth::lan

@@ -1,6 +1,7 @@
 #include "nodes/home/lan/lan_front.hpp"
 
 #include "messages/base/address_range.hpp"
+#include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/lan/app_discovery.hpp"
@@ -150,11 +151,15 @@ void LanFront::follow_interfaces() {
     dropped_.clear();
     follow_interfaces();
   });
-  if (!choice_.is_on()) {
+  // Jellyfin binds the port once and without sharing it, so it must be free whenever that starts.
+  if (!choice_.is_on() || !sandbox::find_program("jellyfin").empty()) {
+    yields_discovery_ = choice_.is_on();
     discovery_.reset();
   } else if (!discovery_) {
+    yields_discovery_ = false;
     discovery_ = answer_app_discovery(
-        loop_, ports_.server_id, [this](const auto& peer) { return origin_for_neighbour(peer); });
+        loop_, ports_.server_id, [this](const auto& peer) { return origin_for_neighbour(peer); },
+        [this] { yields_discovery_ = true; });
   }
   const bool is_wanted = choice_.is_on() || !ports_.setup_token().empty();
   if (std::exchange(was_wanted_, is_wanted) && !is_wanted) {

@@ -54,6 +54,8 @@ class LanFront final {
   [[nodiscard]] const std::vector<std::string>& missing() const { return missing_; }
   /// Why it does not listen although it should, with the remedy.
   [[nodiscard]] const std::string& problem() const { return problem_; }
+  /// Whether the port on which TV apps search is left to another program.
+  [[nodiscard]] bool yields_discovery() const { return yields_discovery_; }
 
  private:
   struct Listener {
@@ -81,6 +83,7 @@ class LanFront final {
   std::string origin_;
   std::string problem_;
   bool was_wanted_ = false;
+  bool yields_discovery_ = false;
   std::shared_ptr<void> timer_;
   std::shared_ptr<void> discovery_;
 };

@@ -29,6 +29,9 @@ http::Response status_of(const LanFront& front) {
   if (front.choice().is_on() && !front.missing().empty()) {
     json["missing"] = front.missing();
   }
+  if (front.yields_discovery()) {
+    json["yieldsDiscovery"] = true;
+  }
   if (const auto vpns = available_vpns(); !vpns.empty()) {
     json["vpns"] = vpns;
   }

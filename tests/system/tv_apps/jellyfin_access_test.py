@@ -6,6 +6,7 @@ access/audience_test.py walks all routes as every kind of user.
 import contextlib
 import http.client
 import json
+import os
 import re
 import socket
 import unittest
@@ -43,10 +44,24 @@ class AccessTest(TvSite):
         self.home.pc.stop()
         self.addCleanup(self.home.start)
         with socket.socket(type=socket.SOCK_DGRAM) as other:
-            other.bind(("127.0.0.1", 7359))
+            other.bind(("", 7359))  # As Jellyfin binds it, with no option to share it.
             self.home.start()
             self.home.pc.said("lan.discovery_off")
             self.assertIn("Films", self.home.app(in_lan=True).ids())
+            report = self.home.pc.attempt("doctor", "--data", self.home.pc.data).stdout
+            self.assertIn(f"type http://127.0.0.1:{self.home.lan} into TV apps", report)
+
+    def test_the_port_is_left_free_while_jellyfin_is_installed(self):
+        self.home.pc.environment["PATH"] = f"{self.work}:{os.environ['PATH']}"
+        self.home.start()
+        wait_for("an answer", discover)
+        (self.work / "jellyfin").touch(0o755)
+        wait_for("the port", lambda: "TV apps" in self.home.pc.attempt(
+            "doctor", "--data", self.home.pc.data).stdout, pause=0.5)
+        with socket.socket(type=socket.SOCK_DGRAM) as other:
+            other.bind(("", 7359))
+        (self.work / "jellyfin").unlink()
+        wait_for("an answer", discover)
 
     def test_a_code_gives_one_app_password_under_the_devices_name(self):
         app = self.stranger()
