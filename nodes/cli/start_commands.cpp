@@ -18,6 +18,7 @@
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
+#include <cerrno>
 #include <fcntl.h>
 #include <memory>
 #include <poll.h>
@@ -127,11 +128,20 @@ Result<void> start_and_open(const std::string& named, const std::string& link) {
     return started;
   }
   const auto home = answering_home(named);
+  if (home) {
+    write_stderr("The home runs. `hearth stop` stops it.\n");
+  }
   return home ? open_page(home.value(), page, process_variable) : home.error();
 }
 
 Result<void> stop_and_wait(const std::string& named) {
   const auto data = meant_home(named);
+  // A folder that this user cannot read may belong to a home that runs.
+  if (data && !is_in_use(data.value()) &&
+      (::access(data.value().c_str(), R_OK) == 0 || errno == ENOENT)) {
+    return Error{ErrorCode::unreachable,
+                 "no home runs from " + data.value().string() + ", so there is nothing to stop"};
+  }
   const auto home = data ? answering_home(data.value()) : data.error();
   const auto answer = home ? ApiClient(home.value()).post("/setup/stop") : home.error();
   if (home && !answer && answer.error().code == ErrorCode::not_found) {

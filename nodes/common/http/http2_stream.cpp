@@ -21,7 +21,7 @@ void Http2Request::add_field(std::string_view name, std::string_view value) {
     return;
   }
   if (refusal_ || size > head_bytes_left_) {
-    refusal_ = Refusal{431, "head_too_large", "The request's head is too large."};
+    refusal_ = head_too_large();
     return;
   }
   head_bytes_left_ -= size;

@@ -25,12 +25,17 @@ Refusal refusal_of(const boost::system::error_code& error) {
     return {413, "body_too_large", "The request's body is too large."};
   }
   if (error == beast_http::error::header_limit) {
-    return {431, "head_too_large", "The request's head is too large."};
+    return head_too_large();
   }
   return {400, "request_malformed", error.message()};
 }
 
 }  // namespace
+
+Refusal head_too_large() {
+  return {431, "head_too_large",
+          "The request's head is too large: delete this site's cookies in the browser."};
+}
 
 Refusal query_too_long() {
   return {414, "query_too_long", "The request's URL is too long: send the list in parts."};
@@ -71,7 +76,7 @@ class RequestReader::Impl {
     const auto found = buffer_.find(head_end, scanned_ < 3 ? 0 : scanned_ - 3);
     const auto size = found == std::string::npos ? buffer_.size() : found + head_end.size();
     if (size > head_bytes_max_) {
-      return Refusal{431, "head_too_large", "The request's head is too large."};
+      return head_too_large();
     }
     if (size + query_.size() > head_bytes_max_ + body_bytes_max_) {
       return query_too_long();

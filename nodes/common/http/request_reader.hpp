@@ -21,6 +21,7 @@ struct Refusal {
 
 /// The answer to a query that is longer than the head and the body may be together.
 [[nodiscard]] Refusal query_too_long();
+[[nodiscard]] Refusal head_too_large();
 
 struct NeedMore {};
 

@@ -51,9 +51,14 @@ class StartTest(unittest.TestCase):
         self.pc.operate("start")
         self.assertEqual(self.shown(), link)
         self.pc.operate("stop")
-        self.pc.operate("stop", code=UNREACHABLE)
+        self.assertIn("nothing to stop", self.pc.operate("stop", code=UNREACHABLE))
         self.pc.operate("start")
         self.assertTrue(Browser(self.shown()).get("setup")["firstRun"])
+
+    def test_start_says_without_a_display_that_the_home_runs(self):
+        del self.pc.environment["DISPLAY"]
+        self.assertIn("nothing to stop", self.pc.operate("stop", code=UNREACHABLE))
+        self.assertIn("The home runs", self.pc.attempt("start", "--data", self.pc.data).stderr)
 
     def test_a_double_click_opens_one_home(self):
         clicks = [subprocess.Popen([PROGRAM, "start", "--data", self.pc.data],
