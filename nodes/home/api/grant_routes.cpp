@@ -67,7 +67,8 @@ Error with_remedy(const Error& error, const GrantRoute& route) {
               fmt::format("no {} has this id: it may have been revoked already", noun_for(kind))};
     case ErrorCode::pairing_unknown:
       return {error.code,
-              "no browser shows this code: check it, or get a new one, as a code lasts 10 minutes"};
+              "no browser or TV app shows this code: check it, or get a new one, as a code lasts "
+              "10 minutes"};
     case ErrorCode::too_many_attempts:
       return {error.code, "too many wrong codes: wait 10 minutes, or sign in by QR code"};
     case ErrorCode::limit_reached:

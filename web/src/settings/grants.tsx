@@ -10,10 +10,11 @@ import { useLoad } from "../ui/use_load";
 import { lifetimes, LinkDetails } from "../items/dialogs";
 import { tell } from "../state/notices";
 import { checkedLinks, doubtsOf } from "../state/preferences";
-import { homeId, hrefOf, isAtLanAddress, signedIn } from "../state/session";
+import { can, homeId, hrefOf, isAtLanAddress, signedIn } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
+import { useLan } from "./lan";
 import { Copyable } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { useForWhom } from "../household/person_choice";
@@ -185,7 +186,7 @@ function useAppPasswords() {
       <RevokeButton
         name={name}
         path={`${path}/${id}`}
-        effect={t("The app loses its access. What it has downloaded stays on the phone.")}
+        effect={t("The app loses its access. What it has downloaded stays on the device.")}
         onDone={passwords.reload}
       />
     </Entry>
@@ -204,7 +205,8 @@ function useAppPasswords() {
     </Panel>
   );
   const address = passwords.value?.publicUrl ?? passwords.value?.lanUrl;
-  return { path, list, address, reload: passwords.reload };
+  const lacksAddress = passwords.value && !address;
+  return { path, list, address, lacksAddress, reload: passwords.reload };
 }
 
 export function AppsPage() {
@@ -233,8 +235,20 @@ export function AppsPage() {
   );
 }
 
+function DiscoveryNote() {
+  const { yieldsDiscovery, url } = useLan().value ?? {};
+  return yieldsDiscovery && url ? (
+    <p role="status">
+      {t(
+        "Jellyfin is on the same computer, so the TV cannot find this home by itself. On the home's wifi, type {address}.",
+        { address: url },
+      )}
+    </p>
+  ) : null;
+}
+
 export function TvAppsPage() {
-  const { list, reload, address } = useAppPasswords();
+  const { list, reload, address, lacksAddress } = useAppPasswords();
   const { person, field } = useForWhom();
   const approve = async (code: string, days: string, form: HTMLFormElement) => {
     const expiresInS = days ? Number(days) * 86_400 : undefined;
@@ -253,6 +267,14 @@ export function TvAppsPage() {
           )}
         </p>
         {address && <Copyable what="server" text={address} />}
+        {lacksAddress && (
+          <p role="status">
+            {t(
+              "No TV can reach this home yet. Turn on its wifi address or its public address under Phones and browsers.",
+            )}
+          </p>
+        )}
+        {can("lan") && <DiscoveryNote />}
         {field}
         <Form
           submit={t("Approve")}
