@@ -2,6 +2,7 @@
 
 #include "actors/client/client_machine.hpp"
 #include "actors/client/home_questions.hpp"
+#include "actors/runtime/placement.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/identity.hpp"
@@ -9,6 +10,7 @@
 #include <range/v3/algorithm/find.hpp>
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace hearth::client {
@@ -137,6 +139,27 @@ ClientEffects ClientMachine::step(const PeerHealth& input, Instant now) {
     advance(now, effects);
   }
   return effects;
+}
+
+void ClientMachine::choose_directories(std::size_t count, ClientEffects& effects) {
+  const auto before = std::exchange(
+      directories_,
+      choose_nodes(config_.nodes, Role::directory, config_.region, config_.self, count));
+  move_connections(before, directories_, effects.link);
+}
+
+/// A further directory stands in while the nearest are away for longer than a restart takes.
+void ClientMachine::review_directories(Instant now, ClientEffects& effects) {
+  constexpr Millis stand_in_after{10'000};
+  const auto nearest =
+      std::span(directories_).first(std::min(directories_.size(), directories_wanted));
+  const bool has_one =
+      std::ranges::any_of(nearest, [this](const auto& id) { return directories_up_.contains(id); });
+  directories_lost_at_ = has_one ? std::nullopt : std::optional(directories_lost_at_.value_or(now));
+  const bool needs_more = !has_one && now - *directories_lost_at_ >= stand_in_after;
+  if (needs_more != (directories_.size() > directories_wanted)) {
+    choose_directories(directories_wanted + (needs_more ? 1 : 0), effects);
+  }
 }
 
 bool ClientMachine::is_list_current(Instant now) const {

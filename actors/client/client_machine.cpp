@@ -38,13 +38,7 @@ Header ClientMachine::header_to(const NodeId& node, const char* actor) const {
   return header;
 }
 
-ClientMachine::ClientMachine(Config config)
-    : config_(std::move(config)), directories_(nearest_directories()), known_(config_.pin) {}
-
-std::vector<NodeId> ClientMachine::nearest_directories() const {
-  return choose_nodes(config_.nodes, Role::directory, config_.region, config_.self,
-                      directories_wanted);
-}
+ClientMachine::ClientMachine(Config config) : config_(std::move(config)), known_(config_.pin) {}
 
 Result<void> ClientMachine::recover(const storage::LogReader& log) {
   if (auto recovered = lan_.recover(log); !recovered) {
@@ -97,9 +91,7 @@ void ClientMachine::remember(const ClientEvent& event, ClientEffects& effects) {
 
 ClientEffects ClientMachine::start(Instant now) {
   ClientEffects effects;
-  for (const auto& id : directories_) {
-    effects.link.emplace_back(Dial{id});
-  }
+  choose_directories(directories_wanted, effects);
   schedule_.used(now);
   advance(now, effects);
   return effects;
@@ -112,8 +104,7 @@ ClientEffects ClientMachine::step(const NodesListed& input, Instant /*now*/) {
   }
   config_.nodes = input.nodes;
   config_.region = input.region.empty() ? config_.region : input.region;
-  const auto before = std::exchange(directories_, nearest_directories());
-  move_connections(before, directories_, effects.link);
+  choose_directories(directories_wanted, effects);
   return effects;
 }
 
@@ -248,6 +239,7 @@ ClientEffects ClientMachine::step(const UiQuestion& input, Instant now) {
 
 void ClientMachine::advance(Instant now, ClientEffects& effects) {
   homes_told_ = homes_told_ || (homes_listed_ && granter_by_token_.empty());
+  review_directories(now, effects);
   poll_homes(now, effects);
   const bool is_at_rest = lists_come_ && directory() && is_idle(now);
   for (auto& [id, home] : homes_) {
@@ -292,7 +284,7 @@ void ClientMachine::hedge_reads(Instant now, ClientEffects& effects) {
 void ClientMachine::connect_super_peers(ClientEffects& effects) {
   std::set<NodeId> wanted;
   for (const auto& [id, home] : homes_) {
-    home.session->add_wanted(wanted);
+    home.session->add_wanted(super_peers_up_, wanted);
   }
   for (const auto& id : wanted) {
     if (!super_peers_wanted_.contains(id)) {

@@ -130,11 +130,13 @@ class ClientMachine {
   [[nodiscard]] std::vector<NodeId> directories_here() const;
   [[nodiscard]] std::optional<NodeId> directory() const;
 
-  [[nodiscard]] std::vector<NodeId> nearest_directories() const;
+  void choose_directories(std::size_t count, ClientEffects& effects);
+  void review_directories(Instant now, ClientEffects& effects);
   [[nodiscard]] Header header_to(const NodeId& node, const char* actor) const;
 
   Config config_;
-  std::vector<NodeId> directories_;  ///< Nearest first.
+  std::vector<NodeId> directories_;             ///< Nearest first.
+  std::optional<Instant> directories_lost_at_;  ///< While none of the nearest is up.
   std::map<NodeId, Remembered> homes_;
   std::map<NodeId, PeerInfo> directories_up_;
   std::set<NodeId> silent_;  ///< Servers that are connected, and answer pings late or never.

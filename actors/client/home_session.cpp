@@ -182,9 +182,17 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   enter(Phase::opening, now);
 }
 
-void HomeSession::add_wanted(std::set<NodeId>& super_peers) const {
-  if (phase_ != Phase::up || keeps_ticket_) {
-    super_peers.insert(ticket_super_peers_.begin(), ticket_super_peers_.end());
+/// It calls no super-peer to which the home has not returned, because the home may be waiting
+/// there.
+void HomeSession::add_wanted(const SuperPeersUp& up, std::set<NodeId>& super_peers) const {
+  const bool trusts_ticket =
+      attached() && phase_ != Phase::resting && phase_ != Phase::wants_ticket;
+  for (const auto& id : ticket_super_peers_) {
+    if (phase_ == Phase::up
+            ? keeps_ticket_
+            : trusts_ticket || up.contains(id) || std::ranges::count(attached_, id) > 0) {
+      super_peers.insert(id);
+    }
   }
   if (phase_ == Phase::opening || phase_ == Phase::attaching || phase_ == Phase::up) {
     super_peers.insert(via_);

@@ -86,7 +86,7 @@ class HomeSession {
   [[nodiscard]] const NodeId& home() const { return home_; }
   [[nodiscard]] const PublicKeys& keys() const { return keys_; }
   /// Adds the super-peers that are to be kept connected: of the ticket, and of the tunnel.
-  void add_wanted(std::set<NodeId>& super_peers) const;
+  void add_wanted(const SuperPeersUp& up, std::set<NodeId>& super_peers) const;
 
   /// Leave and keys for one stream through a super-peer that is up: the one of the tunnel first,
   /// unless it was slow, turning to the others with `attempt`. Uses up a stream number. The

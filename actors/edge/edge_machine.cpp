@@ -357,9 +357,9 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
                                                         const RouteWanted& wanted,
                                                         Instant now) const {
   const auto rank = [this, &route, now](const Server& server) {
-    return std::tuple(server.info.node == route.failed && now - route.failed_at < failure_memory,
-                      fitness_.is_avoided(server.info.node, now), server.is_draining,
-                      server.info.round_trip);
+    return std::tuple(fitness_.is_avoided(server.info.node, now),
+                      server.info.node == route.failed && now - route.failed_at < failure_memory,
+                      server.is_draining, server.info.round_trip);
   };
   const Server* best = nullptr;
   for (const auto& id : route.super_peers) {

@@ -74,6 +74,13 @@ Instant DialPlan::due_at(const Target& target) const {
       std::ranges::count_if(targets_, is_busy_neighbour) >= 2) {
     return Instant::max();
   }
+  // Otherwise both might spend a handshake on a caller who needs only one of them for now.
+  const auto is_tried_again = [&](const auto& each) {
+    return is_busy_neighbour(each) && each.second.phase == Phase::trying && each.second.has_refused;
+  };
+  if (has_budget_ && target.has_refused && std::ranges::any_of(targets_, is_tried_again)) {
+    return Instant::max();
+  }
   return must_pay(target) ? std::max(target.next, budget_at_) : target.next;
 }
 
@@ -117,8 +124,8 @@ void DialPlan::went(const NodeId& node, Instant now, bool has_hung_up) {
     return;
   }
   auto& target = found->second;
-  target.phase = Phase::waiting;
   target.has_hung_up = has_hung_up;
+  target.phase = Phase::waiting;
   HEARTH_PROBE(now - target.since < held_after, "link: a connection breaks at once");
   if (now - target.since >= held_after) {
     target.tries = 0;

@@ -74,12 +74,19 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
   const auto before = std::pair(session.is_late, session.finds_us_late);
   auto& lateness = lateness_[session.peer->role];
   lateness.observe(session.peer->node, probe->second.round_trip(), now);
-  session.is_late = lateness.is_late(session.peer->node, now);
   session.finds_us_late = pong.error == ErrorCode::timed_out;
+  session.is_late =
+      lateness.is_late(session.peer->node, now) || (role_ == Role::client && session.finds_us_late);
   const auto changed = report(session, probe->second, now);
   return before == std::pair(session.is_late, session.finds_us_late)
              ? changed
              : health_now(session, probe->second);
+}
+
+bool FailureDetector::is_found_late() const {
+  const auto says_so = [this](const auto& each) { return sessions_.at(each.first).finds_us_late; };
+  return role_ == Role::directory &&
+         2 * std::ranges::count_if(probes_, says_so) > std::ssize(probes_);
 }
 
 FailureDetector::Finding FailureDetector::check(const LinkSession& session, bool is_at_rest,

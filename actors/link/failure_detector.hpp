@@ -33,6 +33,9 @@ class FailureDetector {
   [[nodiscard]] std::optional<PeerHealth> on_pong(LinkSession& session, const FrameHeader& pong,
                                                   Instant now);
 
+  /// Of a directory: whether most of the others find it late.
+  [[nodiscard]] bool is_found_late() const;
+
   struct Finding {
     std::optional<PeerHealth> health;  ///< Set if it has changed.
     bool needs_ping = false;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::int64_t samples_max = 64;
 /// Many do not come at their time, because another server has taken them.
-constexpr int overbooking = 2;
+constexpr int overbooking = 3;
 constexpr Millis return_after_least{200};
 constexpr Millis long_return{1000};
 constexpr std::size_t many_refusals = 100;

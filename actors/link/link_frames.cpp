@@ -72,7 +72,10 @@ void LinkMachine::send_away(std::uint64_t number, Millis return_after, const Lin
 void LinkMachine::on_sent_away(const LinkSession& session, Millis return_after,
                                const LinkTime& at) {
   if (session.expected) {
-    plan_.refused(*session.expected, at.now + std::min(return_after, limits_.return_after_max));
+    // Its clients need some seconds more, and nobody waits for an unused home yet.
+    const bool is_awaited = self_.role == Role::home && !idle_.state().is_unused;
+    plan_.refused(*session.expected,
+                  at.now + std::min(return_after, limits_.return_after_max) / (is_awaited ? 2 : 1));
   }
   detours_.remove(session.number);
   drop(session.number, at);
@@ -316,6 +319,9 @@ void LinkMachine::on_time(LinkSession& session, const FrameReceived& frame, cons
 
 void LinkMachine::on_ping(LinkSession& session, std::uint64_t correlation) {
   session.beats = session.beats && session.dialled;  // A home that pings is in use again.
+  if (session.peer->role == Role::client) {  // Its own line may be quick, and its commands late.
+    session.is_late = detector_.is_found_late();
+  }
   sender_.on_ping(session, correlation);
 }
 

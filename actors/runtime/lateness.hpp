@@ -17,7 +17,7 @@ class Lateness {
   static constexpr Millis margin{200};
   /// Stands in for the best time of a peer that has been delayed from the start.
   static constexpr Millis best_max{300};
-  static constexpr Millis late_after{3000};
+  static constexpr Millis late_after{2000};
   /// A peer stays late for this long after its last delayed answer, so that work does not flap.
   static constexpr Millis late_for{20'000};
 

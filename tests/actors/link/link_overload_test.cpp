@@ -232,5 +232,20 @@ TEST_F(RetryBudget, AfterTwoRefusalsOnlyTheOtherRoleIsCalledUntilTheFirstTime) {
   EXPECT_GT(fail_for(5s).size(), 2U);
 }
 
+TEST(BusyServers, NoThirdIsCalledWhileTwoThatHungUpLetTheCallerWait) {
+  for (const bool has_hung_up : {true, false}) {
+    DialPlan plan{7, true};
+    const Instant now{1h};
+    for (const auto& own : {NodeId{{1}}, NodeId{{2}}}) {
+      plan.want(own, Role::super_peer);
+      plan.came(own, now - 1min);
+      plan.went(own, now, has_hung_up);
+    }
+    EXPECT_EQ(plan.due(now + 1s).size(), 2U);
+    plan.want(NodeId{{3}}, Role::super_peer);
+    EXPECT_EQ(plan.due(now + 2s).empty(), has_hung_up) << "silent ones may be dead";
+  }
+}
+
 }  // namespace
 }  // namespace hearth::link::overload_test
