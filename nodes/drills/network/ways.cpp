@@ -79,6 +79,8 @@ std::vector<Instant> Ways::arrivals(Host from, Host to, std::size_t bytes, Insta
       return {};
     }
     at = line.busy_until = begin + time_on_line(bytes, *disturbed->rate_mbit);
+  } else if (line.busy_until > now) {
+    line = {};  // The limit has ended, so its queue holds nothing up. TCP repeats those bytes.
   }
   at += disturbed->delay + drawn(disturbed->jitter);
   if (happens(disturbed->reorder)) {

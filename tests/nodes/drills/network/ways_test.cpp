@@ -125,6 +125,10 @@ TEST_F(WaysTest, CarryNoMoreThanTheirRateAndDropWhatAQueueCannotHold) {
     ASSERT_LT(++carried, 1000U);
   }
   EXPECT_NEAR(static_cast<double>(carried * packet), Ways::queue_bytes_max, 2.0 * packet);
+  ways_.heal();
+  disturb(between(eu, us));
+  EXPECT_EQ(arrivals(eu, us, 1s), Arrivals{at(1s)}) << "the backlog ends with the limit";
+  disturb(narrow);
   EXPECT_EQ(arrivals(eu, us, 1h).size(), 1U);
 }
 
