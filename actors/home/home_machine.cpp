@@ -413,6 +413,8 @@ HomeEffects HomeMachine::step(const AccountChanging& /*input*/, Instant now) {
   HomeEffects effects;
   dormancy_.expect_news(now);
   wake(now, effects);
+  directories_.ask_by(Question::chain, now + DirectorySchedule::chain_period);
+  wake_within(DirectorySchedule::chain_period, now, effects);
   return effects;
 }
 

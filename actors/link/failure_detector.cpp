@@ -84,7 +84,9 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
 }
 
 bool FailureDetector::is_found_late() const {
-  const auto says_so = [this](const auto& each) { return sessions_.at(each.first).finds_us_late; };
+  const auto says_so = [this](const auto& each) {
+    return each.second.is_silent() || sessions_.at(each.first).finds_us_late;
+  };
   return role_ == Role::directory &&
          2 * std::ranges::count_if(probes_, says_so) > std::ssize(probes_);
 }
