@@ -119,7 +119,7 @@ def run_router(work):
         with step("The doctor names a router that silently drops large packets"):
             run(*network.enter("friend"), "nft", "table ip narrow { chain pass { "
                 "type filter hook forward priority filter; meta length > 1492 drop; }; }")
-            assert "MSS clamping" in far.hearth("doctor", code=DEGRADED)
+            assert "MSS clamping" in far.hearth("doctor", code=1)
             run(*network.enter("friend"), "nft", "delete table ip narrow")
         with step("The home warns if the short address has no DNS record"), no_record(DOMAIN):
             assert "has no DNS record" in far.hearth("screen", "address")

@@ -115,5 +115,5 @@ def run_outcomes(work):
             with step(f"An edge does not reach {cause}, leaves DNS and returns"):
                 service.suffer(port, words)
         with step("Prometheus shows that some phones were served, and some were not"):
-            assert service.prometheus.query(
-                "0 < role:hearth_requests_in_time:rate5m < role:hearth_requests:rate5m")
+            wait_for("the next scrape", lambda: service.prometheus.query(
+                "0 < role:hearth_requests_in_time:rate5m < role:hearth_requests:rate5m"), pause=0.5)

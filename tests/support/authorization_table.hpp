@@ -65,37 +65,38 @@ inline const Standings household_members{Standing::manager, Standing::player, St
                                          Standing::home};
 inline const Standings outside_households{Standing::stranger, Standing::super_peer,
                                           Standing::directory};
+inline const Standings in_any_account{Standing::manager, Standing::player, Standing::gateway,
+                                      Standing::home, Standing::neighbour};
 
 /// All that is allowed: what is not here is refused, and changes nothing.
 [[nodiscard]] inline const std::vector<Leave>& allowed() {
   using enum Standing;
   using enum MessageKind;
-  static const Standings enrolled{manager, player, gateway, home, neighbour};  // In any account.
   static const std::vector<Leave> table{
       // Events of the household's chain, signed by who hands them in.
       {Role::client, "accounts", append_event, {manager}},
       {Role::home, "accounts", append_event, {manager}},
-      {Role::client, "accounts", fetch_chain, enrolled},
-      {Role::home, "accounts", fetch_chain, enrolled},
+      {Role::client, "accounts", fetch_chain, in_any_account},
+      {Role::home, "accounts", fetch_chain, in_any_account},
       {Role::client, "accounts", offer_pairing, outside_households},
       {Role::home, "accounts", offer_pairing, outside_households},
       {Role::client, "accounts", show_pairing, {manager, neighbour}},
       {Role::client, "accounts", refuse_pairing, {manager, neighbour}},
-      {Role::client, "accounts", list_homes, enrolled},
+      {Role::client, "accounts", list_homes, in_any_account},
       {Role::client, "accounts", request_ticket, household_members},
-      {Role::client, "accounts", find_account, enrolled},
-      {Role::client, "accounts", account_quota, enrolled},
+      {Role::client, "accounts", find_account, in_any_account},
+      {Role::client, "accounts", account_quota, in_any_account},
       // By the keys of a device: with a password anybody may log in, and look.
       {Role::client, "accounts", log_in, {manager, neighbour}},
       {Role::client, "accounts", log_out, {manager, neighbour}},
-      {Role::client, "accounts", show_account, enrolled},
+      {Role::client, "accounts", show_account, in_any_account},
       {Role::client, "accounts", change_account, {manager, neighbour}},
       {Role::home, "accounts", register_home, {home}},
       {Role::super_peer, "accounts", report_presence, {super_peer}},
       {Role::super_peer, "accounts", report_usage, {super_peer}},
       {Role::super_peer, "accounts", list_suspended, {super_peer}},
       {Role::client, "avatars", put_avatar, {manager, neighbour}},
-      {Role::client, "avatars", fetch_avatar, enrolled},
+      {Role::client, "avatars", fetch_avatar, in_any_account},
       {Role::directory, "accounts", forwarded, {directory}},
       {Role::directory, "accounts", compare_service, {directory}},
       {Role::directory, "replicas", replication_frame, {directory}},
@@ -122,8 +123,7 @@ inline const Standings outside_households{Standing::stranger, Standing::super_pe
       {Role::client, "home", manage_access, household_members},
       {Role::client, "home", show_addresses, household_members},
       {Role::client, "home", fetch_object, household_members},
-      // With an edge's permit for the keys of the gateway.
-      {Role::client, "accounts", introduce_edge, {gateway}},
+      {Role::client, "accounts", introduce_edge, {gateway}},  // Its keys have an edge's permit.
       {Role::client, "accounts", locate_home, {gateway}},
       {Role::client, "relay", introduce_edge, {gateway}},
       // The domain is public, and a vouch counts only for a pair of the sender.

@@ -260,12 +260,13 @@ TEST_F(LinkFailureDetector, AClientProbesAServerOnlyOnceItUsesIt) {
 }
 
 TEST_F(LinkFailureDetector, APeerIsSilentFromAnOverduePongUntilItComes) {
-  const auto& session = connect(directory_b);
+  auto& session = connect(directory_b);
   of_directory.add(session);
   of_directory.on_ping(session, start);
   const auto overdue = of_directory.check(session, false, start + seconds{1}).health;
   EXPECT_TRUE(overdue && overdue->is_silent);
-  const auto answered = of_directory.on_pong(session, session.sent, start + seconds{2});
+  const auto answered =
+      of_directory.on_pong(session, {.correlation = session.sent}, start + seconds{2});
   EXPECT_TRUE(answered && !answered->is_silent);
 }
 
