@@ -243,7 +243,8 @@ void add_play_commands(CLI::App& app, Invocation& invocation) {
                                {"play", "Play a file, album, playlist or folder on a TV or radio"},
                                start, playback_lines);
   play->add_option("what", flags->words, "Its title, path or id");
-  play->add_flag("--resume", flags->resumes, "Continue where it stopped; alone: the saved queue");
+  play->add_flag("--resume", flags->resumes,
+                 "Continue where it stopped; alone: the last queue or film");
   play->add_option("--sound", flags->sound, sound_help);
   play->add_option("--subtitles", flags->subtitles, subtitles_help);
   add_renderer_choice(*play, *flags);

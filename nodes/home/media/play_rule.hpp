@@ -24,6 +24,8 @@ struct PlayWish {
   std::vector<home::SortKey> sort = {};     ///< Of the children of `item` itself.
   std::size_t limit = home::playlist_items_max;
   bool wants_one_batch = false;
+  bool may_resume_film =
+      false;  ///< An unfinished film plays instead if it was played after `item`.
 };
 
 struct TrackBatch {

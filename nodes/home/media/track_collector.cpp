@@ -1,6 +1,7 @@
 #include "nodes/home/media/track_collector.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/home/views.hpp"
 #include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 
@@ -88,10 +89,24 @@ void TrackCollector::first(Reply<TrackBatch> reply) {
   ask(home::ShowItem{wish_.item}, [this](const home::ItemsPage& page) {
     if (page.items.empty()) {
       std::exchange(reply_, nullptr)(Error{ErrorCode::item_unknown, "no item has this id"});
+    } else if (wish_.may_resume_film) {
+      begin_at_newer(page.items.front());
     } else {
       widen(page.items.front(), wholes_of(page.items.front()));
     }
   });
+}
+
+void TrackCollector::begin_at_newer(const home::Item& queue) {
+  const auto take_latest = [this, queue](const home::ItemsPage& begun) {
+    const auto film = std::ranges::find_if(begun.items, [&queue](const home::Item& each) {
+      return each.kind == home::ItemKind::video &&
+             each.context.marks.played_at_ms > queue.context.marks.played_at_ms;
+    });
+    const auto& newer = film == begun.items.end() ? queue : *film;
+    widen(newer, wholes_of(newer));
+  };
+  ask(home::BrowseItems{home::view_id(home::View::resume), "", 1}, take_latest);
 }
 
 /// A link may lead to one episode or season alone, and then the wider containers are refused.

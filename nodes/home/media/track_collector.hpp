@@ -40,6 +40,7 @@ class TrackCollector final : public std::enable_shared_from_this<TrackCollector>
   /// An error ends the collection, unless it is a refusal and there is an `on_refusal`.
   void ask(const home::LibraryQuestion& question, OnPage on_page,
            std::function<void()> on_refusal = {});
+  void begin_at_newer(const home::Item& queue);
   void widen(const home::Item& item, std::vector<ItemId> wholes);
   void begin_at(const home::Item& root);
   void walk();

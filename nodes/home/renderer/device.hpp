@@ -50,6 +50,8 @@ class Device {
   virtual void poll(const media::Reply<Observation>& reply) = 0;
   /// Learns what it plays. Call it before the first offer of a queue.
   virtual void prepare(const Done& done) = 0;
+  /// False if `prepare` has found it to be a speaker.
+  [[nodiscard]] virtual bool shows_films() const { return true; }
 
   /// Makes the URL for `start` or `set_next`. A converted film may begin before `from`.
   virtual void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes,

@@ -49,6 +49,7 @@ Result<media::PlayWish> read_wish(const nlohmann::json& body, const NodeId& usua
   if (body.contains("resume")) {
     wish.resumes = body.value("resume", false);
   }
+  wish.may_resume_film = !body.contains("item") && !body.contains("index") && wish.from.is_zero();
   const auto is_day = gateway::check_day(wish.day);
   return is_day ? Result<media::PlayWish>(wish) : is_day.error();
 }

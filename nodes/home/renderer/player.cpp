@@ -84,18 +84,25 @@ void Player::play(PlayRequest request, const Done& done) {
     incoming_source_ = source_.view_of(request.listener);
     if (request.order.ids) {
       play_items(request, finish);
-      return;
+    } else if (request.wish.may_resume_film) {
+      remote_.prepare(on_success(finish, [this, request, finish] { play_item(request, finish); }));
+    } else {
+      play_item(request, finish);
     }
-    auto wish = request.wish;
-    wish.wants_one_batch = request.order.index || request.order.shuffles == true;
-    incoming_ = std::make_shared<media::TrackCollector>(*incoming_source_, wish, &loop_);
-    incoming_->first([this, request, finish](const Result<media::TrackBatch>& batch) {
-      if (batch) {
-        replace_queue(request, batch.value(), finish);
-      } else {
-        finish(batch.error());
-      }
-    });
+  });
+}
+
+void Player::play_item(const PlayRequest& request, const Done& done) {
+  auto wish = request.wish;
+  wish.wants_one_batch = request.order.index || request.order.shuffles == true;
+  wish.may_resume_film = wish.may_resume_film && remote_.shows_films();
+  incoming_ = std::make_shared<media::TrackCollector>(*incoming_source_, wish, &loop_);
+  incoming_->first([this, request, done](const Result<media::TrackBatch>& batch) {
+    if (batch) {
+      replace_queue(request, batch.value(), done);
+    } else {
+      done(batch.error());
+    }
   });
 }
 

@@ -113,6 +113,7 @@ class Player final {
   void submit_for_queue(const Done& done, Work work);
   /// For a command that plays the current entry.
   void submit_for_track(const Done& done, Work work);
+  void play_item(const PlayRequest& request, const Done& done);
   void play_items(const PlayRequest& request, const Done& done);
   void replace_queue(const PlayRequest& request, const media::TrackBatch& batch, const Done& done);
   void collect_more();

@@ -21,6 +21,11 @@ class RemoteControl final : public Device {
   [[nodiscard]] const Renderer& description() const override { return target_; }
   void poll(const media::Reply<Observation>& reply) override;
   void prepare(const Done& done) override;
+  [[nodiscard]] bool shows_films() const override {
+    const auto& formats = server_.sink();
+    return formats.find("video/") != std::string::npos ||
+           formats.find("audio/") == std::string::npos;
+  }
 
   void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes, Millis from,
              const media::Reply<dlna::Offer>& reply) override {

@@ -29,6 +29,7 @@ class TrackServer {
 
   /// `sink` is the renderer's list of formats.
   void set_sink(const std::string& sink) { sink_ = sink; }
+  [[nodiscard]] const std::string& sink() const { return sink_; }
   /// A converted film may begin at the key frame before `start`. It may reply inside the call.
   /// Errors: those of `dlna::MediaServer::start` and `dlna::MediaServer::offer`.
   void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes, Millis start,

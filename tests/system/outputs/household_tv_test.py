@@ -16,7 +16,7 @@ from outputs import upnp
 from outputs.dlna_site import Home
 from outputs.limited_orders import LimitedOrderTests
 from outputs.screen_test import Page
-from outputs.tv_site import H264
+from outputs.tv_site import H264, ScriptedRenderer
 from suite import PATIENCE
 from web.page_test import run_steps
 
@@ -98,6 +98,11 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
     def restart(cls):
         cls.running.close()
         cls.home = cls.running.enter_context(Home(cls.work, *cls.flags))
+
+    def tearDown(self):
+        """A home takes fewer TVs than these tests add."""
+        for screen in self.home.run("screen", "ls")["screens"]:
+            self.home.run("screen", "end", screen["id"])
 
     def item(self, title):
         return self.home.run("library", "search", title)["items"][0]["id"]
@@ -194,6 +199,48 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         self.assertEqual(self.lan.status(f"{page.path}items?{viewer}"), 403)
         self.assertIn(self.lan.status(url), (401, 403))
 
+    def test_consent_ends_with_the_tv(self):
+        page, owner = self.add_tv(), self.sign_in()
+        viewer = self.allow(page, owner)
+        self.home.run("screen", "end", page.id)
+        self.assertEqual(self.public.status(f"/api/v1/screens/{page.id}/viewer", owner), 404)
+        self.assertEqual(self.lan.status(f"{self.add_tv().path}items?{viewer}"), 403)
+
+    def test_a_restore_keeps_consent_and_revives_none(self):
+        backup = self.work / "consent.hearth-backup"
+        with self.add_tv() as first:
+            owner = self.sign_in()
+            withdrawn = self.allow(first, owner)
+            kept = self.allow(first, self.sign_in("--person", "Xenia"), "Xenia")
+            self.home.run("backup", "create", backup)
+            self.public.json(f"/api/v1/screens/{first.id}/viewer", owner, "DELETE")
+        self.running.close()
+        self.home.run("backup", "restore", backup, "--data", self.work / "data")
+        self.restart()
+        page = self.enterContext(Page(self.lan, first.token))
+        self.assertEqual([self.lan.status(f"{page.path}items?{each}") for each in (kept, withdrawn)],
+                         [200, 403])
+
+    def test_resume_alone_continues_the_newer_of_queue_and_film(self):
+        on_tv = ("--on", self.add_tv().id)
+        for title in ("Dawn", "Ferry", "Dawn"):
+            self.home.run("play", self.item(title), *on_tv)
+            self.home.run("renderer", "seek", "0:45", *on_tv)
+            self.home.run("renderer", "stop", *on_tv)
+            now = self.home.run("play", "--resume", *on_tv)
+            self.assertEqual((now["item"]["title"], now["positionMs"] >= 45_000), (title, True))
+
+    def test_resume_alone_sends_no_film_to_a_speaker(self):
+        owner, home = self.sign_in(), f"/api/v1/homes/{self.home_id}"
+        self.public.json(f"{home}/queue", owner, "PUT", {"items": [self.item("Dawn")]})
+        self.public.json(f"{home}/items/{self.item('Anchor')}/position", owner, "PUT",
+                         {"positionMs": 40_000})
+        for name, mime, title in (("Box", "video/mp4", "Anchor"), ("Radio", "audio/mpeg", "Dawn")):
+            with ScriptedRenderer(name, mimes=["audio/flac", mime]):
+                on_it = ("--on", name, "--interface", "lo")
+                self.assertEqual(self.home.run("play", "--resume", *on_it)["item"]["title"], title)
+                self.home.run("renderer", "stop", *on_it)
+
     def test_a_film_leaves_the_saved_queue_alone(self):
         page = self.add_tv()
         self.play(page, "Dawn")
@@ -285,7 +332,6 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
     def queue_up(self, titles, **more):
         if self.tv is None:
             self.tv = self.add_tv()
-            self.addCleanup(self.home.run, "screen", "end", self.tv.id)
         items = [self.item(title) for title in titles]
         self.public.json(f"/api/v1/renderers/{self.tv.id}/play", self.sign_in(), "POST",
                          {"home": self.home_id, "items": items, "resume": False, **more})
