@@ -165,6 +165,10 @@ ChangePersonal further_change(ChangePersonal change, const ItemId& item) {
 Result<void> complete_record(PersonalChanged& event, ChangeOrder& order, bool has_family,
                              const LibraryItems& items) {
   keep_unseen_entries(event.change, items);
+  if (event.change.action == PersonalAction::favourite && !event.change.imported.empty()) {
+    // An undo gives the mark its old date. The change's stamp keeps the present one.
+    event.at_ms = std::min(event.at_ms, event.change.imported[0].context.marks.favourite_at_ms);
+  }
   const auto completed = complete_edit(event.change, has_family, items);
   auto rewritten = completed ? rewrite_later_action(event, order, items) : completed;
   spread_marks(event, items);

@@ -18,6 +18,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace hearth::home {
@@ -123,6 +124,21 @@ ListSource kind_source(const LibraryItems& items, ItemKind kind) {
   return source;
 }
 
+/// The folders that have photos, the one with the newest first.
+ListSource photo_folders_source(const LibraryItems& items, Ref photos_view) {
+  return derived_source(open_list(items, {photos_view}), [&items](const Refs& photos) {
+    Refs folders;
+    std::set<ItemId> seen;
+    for (const auto photo : photos) {
+      const auto& parent = items.store().at(photo.slot()).parent;
+      if (const auto folder = seen.insert(parent).second ? items.find(parent) : std::nullopt) {
+        folders.push_back(*folder);
+      }
+    }
+    return folders;
+  });
+}
+
 ListSource recent_source(const LibraryItems& items) {
   const auto& store = items.store();
   auto source =
@@ -224,7 +240,9 @@ ListSource view_source(const LibraryItems& items, View view, const ListChoice& c
     case View::tracks:
     case View::songs: return tracks_source(items, view == View::tracks, choice.like);
     case View::recent: return recent_source(items);
-    case View::photos: return kind_source(items, ItemKind::image);
+    case View::photos:
+      return choice.like == view_id(view) ? photo_folders_source(items, choice.container)
+                                          : kind_source(items, ItemKind::image);
     case View::films: return videos_source(items, VideoRole::film);
     case View::series: return groups_source(items, Collection::series);
     case View::episodes: return videos_source(items, VideoRole::episode);

@@ -59,21 +59,25 @@ bool asks_for_music(const ListChoice& choice) {
 OpenList open_music_list(const LibraryItems& items, const ListChoice& choice) {
   auto unfiltered = choice;
   unfiltered.like = {};
-  if (items.id(choice.container) == view_id(View::tracks)) {
-    unfiltered.container = Ref(Ref::Table::views, static_cast<Slot>(View::songs));
-    return open_list(items, unfiltered);
-  }
   const auto whole = open_list(items, unfiltered);
   auto list = whole;
   list.source.contains = {};
-  list.source.prepare = [whole](WorkBudget& budget) { return whole.advance(budget); };
   list.source.candidates = [&items, whole] {
-    auto refs = whole.members();
+    auto refs = whole.sorted();
     std::erase_if(refs, [&items](Ref ref) { return !counts_as_music(items, ref); });
     return refs;
   };
   list.name.append(" music");
   list.cached = items.index().lists().containers.get(list.name);
+  // Every play outdates this list, so it takes its order from `whole` and is not sorted anew.
+  list.source.prepare = [whole, cached = list.cached,
+                         music = list.source.candidates](WorkBudget& budget) {
+    const bool is_ready = whole.advance(budget);
+    if (is_ready && (!cached->is_sorted() || cached->backlog() != 0)) {
+      cached->assume_sorted(music());
+    }
+    return is_ready;
+  };
   return list;
 }
 

@@ -56,17 +56,20 @@ Result<bool> listing_flag(const http::Query& query, std::string_view name) {
   return is_set;
 }
 
+/// The flags travel as ids of views in `like`, which older homes ignore.
 Result<ItemId> like_in(const http::Query& query) {
-  const auto is_music = listing_flag(query, "music");
-  const auto like = query.find("like");
-  if (!is_music) {
-    return is_music.error();
+  auto like = query.find("like") ? item_of(*query.find("like")) : ItemId{};
+  for (const auto& [name, view] :
+       {std::pair("music", home::View::songs), {"folders", home::View::photos}}) {
+    const auto is_set = like ? listing_flag(query, name) : like.error();
+    if (!is_set) {
+      return is_set.error();
+    }
+    if (is_set.value() && !std::exchange(like.value(), home::view_id(view)).is_zero()) {
+      return Error{ErrorCode::value_invalid, "give only one of like, music and folders"};
+    }
   }
-  if (!like) {
-    return is_music.value() ? home::view_id(home::View::songs) : ItemId{};
-  }
-  return is_music.value() ? Error{ErrorCode::value_invalid, "give music or like, not both"}
-                          : item_of(*like);
+  return like;
 }
 
 Result<home::FilmFilter> film_filter_in(const http::Query& query) {

@@ -30,7 +30,7 @@ struct PersonalRoute {
 std::vector<PersonalRoute> personal_routes() {
   using Type = JsonMember::Type;
   return {
-      {"PUT", "items/{item}/favourite", PersonalAction::favourite, {}},
+      {"PUT", "items/{item}/favourite", PersonalAction::favourite, {{"favouriteAt"}}},
       {"DELETE", "items/{item}/favourite", PersonalAction::unfavourite, {}},
       {"POST", "items/{item}/plays", PersonalAction::count_play, {{"playedAt", Type::text}}},
       {"PUT", "items/{item}/rating", PersonalAction::set_rating, {{"rating", Type::number, true}}},
@@ -75,6 +75,15 @@ std::vector<PersonalRoute> personal_routes() {
   };
 }
 
+/// Zero if `body` lacks the member.
+Result<std::int64_t> time_member(const nlohmann::json& body, const std::string& name) {
+  const std::int64_t ms = time_ms_of(body.value(name, "")).value_or(0);
+  if (body.contains(name) && ms <= 0) {
+    return Error{ErrorCode::value_invalid, name + " must be a time such as 2026-01-31T18:30:00Z"};
+  }
+  return ms;
+}
+
 Result<std::vector<home::Item>> progress_in(const nlohmann::json& files) {
   using Type = JsonMember::Type;
   const std::vector<JsonMember> members{{"id", Type::text, true},
@@ -88,18 +97,14 @@ Result<std::vector<home::Item>> progress_in(const nlohmann::json& files) {
   for (const auto& file : files) {
     const auto checked = check_members(file, members);
     const auto id = checked ? item_of(file.value("id", "")) : checked.error();
-    if (!id) {
-      return id.error();
-    }
-    const auto played_at_ms = time_ms_of(file.value("playedAt", "")).value_or(0);
-    if (file.contains("playedAt") && played_at_ms <= 0) {
-      return Error{ErrorCode::value_invalid,
-                   "playedAt must be a time such as 2026-01-31T18:30:00Z"};
+    const auto played_at_ms = id ? time_member(file, "playedAt") : id.error();
+    if (!played_at_ms) {
+      return played_at_ms.error();
     }
     auto& item = stated.emplace_back();
     item.id = id.value();
     item.context.marks = {.play_count = file.value("playCount", 0U),
-                          .played_at_ms = played_at_ms,
+                          .played_at_ms = played_at_ms.value(),
                           .position_ms = file.value("positionMs", 0U)};
   }
   return stated;
@@ -114,9 +119,14 @@ Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
   change.position_ms = body.value("positionMs", 0U);
   change.revision = body.value("revision", 0U);
   change.languages = {body.value("sound", ""), body.value("subtitles", "")};
-  change.at_ms = time_ms_of(body.value("playedAt", "")).value_or(0);
-  if (body.contains("playedAt") && change.at_ms <= 0) {
-    return Error{ErrorCode::value_invalid, "playedAt must be a time such as 2026-01-31T18:30:00Z"};
+  const auto played_at_ms = time_member(body, "playedAt");
+  const auto favourite_at_ms = played_at_ms ? time_member(body, "favouriteAt") : played_at_ms;
+  if (!favourite_at_ms) {
+    return favourite_at_ms.error();
+  }
+  change.at_ms = played_at_ms.value();
+  if (favourite_at_ms.value() != 0) {
+    change.imported.emplace_back().context.marks.favourite_at_ms = favourite_at_ms.value();
   }
   if (const auto rated = home::check_rating(body.value("rating", 0U)); !rated) {
     return rated.error();

@@ -8,6 +8,7 @@ import re
 import shutil
 import tempfile
 import unittest
+import urllib.error
 import urllib.request
 
 from cluster import MEDIA, PROGRAM, media_files, sha256, wait_for
@@ -58,6 +59,16 @@ def comparable(node):
     varies = isinstance(node, str) and re.fullmatch(
         r"[0-9a-f]{10,}(-\d+)?|https://.*|[-\d]+T.*Z", node)  # A cover's id may have a stamp.
     return "*" if varies else node
+
+
+def ask_gateway(site, path, method="GET", **body):
+    token = (site.folder / "ann-gateway/token").read_text().strip()
+    request = urllib.request.Request(
+        f"http://{HTTP['ann-gateway']}/api/v1/{path}", method=method,
+        data=json.dumps(body).encode() if body else None,
+        headers={"Authorization": f"Bearer {token}"})
+    with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
+        return json.load(answer)
 
 
 class MixedVersionsTest(unittest.TestCase):
@@ -134,15 +145,9 @@ class MixedVersionsTest(unittest.TestCase):
     def test_a_new_gateway_queues_an_old_homes_files_on_a_renderer(self):
         site, content = self.play(old=["home"])
         library = content["ann"]["library"]
-        token = (site.folder / "ann-gateway/token").read_text().strip()
 
         def api(path, method="GET", **body):
-            request = urllib.request.Request(
-                f"http://{HTTP['ann-gateway']}/api/v1/{path}?interface=lo", method=method,
-                data=json.dumps(body).encode() if body else None,
-                headers={"Authorization": f"Bearer {token}"})
-            with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
-                return json.load(answer)
+            return ask_gateway(site, f"{path}?interface=lo", method, **body)
 
         music = next(item["id"] for item in library["items"] if item["title"] == "Music")
         songs = api(f"homes/{library['home']}/items/{music}/queue")["items"]
@@ -155,6 +160,23 @@ class MixedVersionsTest(unittest.TestCase):
             items=[songs[-1]["id"]] * 2)
         self.assertEqual([item["title"] for item in api("renderers/Radio/queue")["items"]],
                          [songs[-1]["title"]] * 2)
+
+    @unittest.skipUnless("person" in OLD_COMMANDS, "the release has no watched marks")
+    def test_an_old_home_ignores_the_new_filters_and_an_undo_erases_nothing(self):
+        site, content = self.play(old=["home"])
+        home = f"homes/{content['ann']['library']['home']}"
+        for view, flag in (("albums", "music"), ("tracks", "music"), ("photos", "folders")):
+            whole, narrowed = (ask_gateway(site, f"{home}/views/{view}{query}")["items"]
+                               for query in ("", f"?{flag}=true"))
+            self.assertTrue(whole)
+            self.assertEqual([each["id"] for each in narrowed], [each["id"] for each in whole])
+        song = ask_gateway(site, f"{home}/views/tracks")["items"][0]["id"]
+        path = f"{home}/items/{song}"
+        ask_gateway(site, f"{path}/plays", "POST")
+        with self.assertRaisesRegex(urllib.error.HTTPError, "501"):
+            ask_gateway(site, f"{path}/progress", "PUT", files=[{"id": song, "playCount": 5}])
+        marked = ask_gateway(site, f"{path}/favourite", "PUT", favouriteAt="2020-01-01T00:00:00Z")
+        self.assertEqual((marked["playCount"], "favouriteAt" in marked), (1, True))
 
     def test_an_old_gateway_plays_from_a_new_home(self):
         self.play(old=["gateway"])
