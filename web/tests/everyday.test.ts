@@ -199,6 +199,32 @@ test("an edited queue that another device replaces can be brought back", async (
   await until("it is back", async () => (await titlesIn("queue")).join() === "Fern,Buoy");
 });
 
+test("entries that were removed from the queue return to their places", async () => {
+  await tour.call("readQueue");
+  const queued = async () => (await page.locator(".queue .title").allInnerTexts()).join();
+  for (const title of ["Buoy", "Fern"]) {
+    await tour.press(`Move or remove ${title}`);
+    const undo = await offerOfUndo(() => tour.press("Remove from queue"));
+    assert.doesNotMatch(await queued(), new RegExp(title));
+    await undo();
+    await until("it is back", async () => (await queued()) === "Fern,Buoy");
+  }
+});
+
+test("removed favourites return with their dates", async () => {
+  for (const [at, title] of ["Fern", "Buoy", "Daisy"].entries()) {
+    const favouriteAt = `202${at}-01-01T00:00:00Z`;
+    await ask(page, `${home}/items/${idOf(title)}/favourite`, "PUT", { favouriteAt });
+  }
+  const years = async () =>
+    (await view("favourites")).map((one) => one.favouriteAt?.slice(0, 4)).join();
+  await tour.follow({ hash: "#/favourites", labels: ["Select", "Select all"] });
+  const undo = await offerOfUndo(() => button(main, "Remove").click());
+  assert.equal(await years(), "");
+  await undo();
+  await until("they are back", async () => (await years()) === "2022,2021,2020");
+});
+
 test("a book lists its chapters, and a jump to one can be undone", async () => {
   await visit(pageOf("Voyage"));
   await says(page, "8 min left");
@@ -267,10 +293,17 @@ test("a day becomes an album, which is among the photos and not among the playli
   await says(page, "There is no playlist yet.");
 });
 
+test("a photo's caption is its day, or else its folder", async () => {
+  await visit("#/");
+  await button(main, /IMG_7.*2 May 2021/).waitFor();
+  await button(main, /Scan.*Shoebox/).waitFor();
+});
+
 test("the Photos tab leads to folders and favourites", async () => {
   await ask(page, `${home}/items/${(await view("photos"))[0]?.id}/favourite`, "PUT");
   await visit("#/photos/folders");
-  assert.deepEqual(await main.locator(".title").allInnerTexts(), ["Portugal"]);
+  assert.deepEqual(await main.locator(".title").allInnerTexts(), ["Portugal", "Shoebox"]);
+  await inspect(page, "photo-folders");
   await main.getByRole("link", { name: "Favourites" }).click();
   await button(main, "IMG_7").waitFor();
 });

@@ -51,7 +51,8 @@ export async function layoutChanges(page: Page, name: string): Promise<string[]>
 /** The record is made with one font, and checked with another. */
 export async function checkLayout(page: Page, name: string): Promise<void> {
   const file = fileOf(page, name);
-  if (isRenewed) writeFileSync(file, `${(await page.evaluate(measure, "sans-serif")).join("\n")}\n`);
+  if (isRenewed)
+    writeFileSync(file, `${(await page.evaluate(measure, "sans-serif")).join("\n")}\n`);
   const changes = await layoutChanges(page, name);
   assert.ok(
     changes.length === 0,

@@ -186,6 +186,21 @@ test("the focus follows a film that moves to the front", async () => {
   await shows(".focused", "Ferry");
 });
 
+test("a film that was started over still offers its earlier place", async () => {
+  await find("Films", "Anchor");
+  await press("OK");
+  await shows(".focused", "Continue at");
+  const offer = await tv.innerText(".page .focused");
+  await press("Right", "OK");
+  await plays(tv, 0.1, "#media");
+  for (const command of [["pause"], ["seek", "0:12"], ["stop"]])
+    hearth("renderer", ...command, "--on", "Den");
+  await shows(".page .pill:nth-child(2)", offer);
+  await button(tv, offer).dispatchEvent("click");
+  await plays(tv, 0.1, "#media").then(({ time }) => assert.ok(time > 39, `it is at ${time} s`));
+  await stop();
+});
+
 test("films are narrowed to a genre, and sorted", async () => {
   const lists = (titles: string) =>
     until(

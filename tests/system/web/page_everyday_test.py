@@ -1,6 +1,7 @@
 """The start screen, undo, photo albums and recorded layouts. web/tests/ has the steps."""
 
 import json
+import os
 import pathlib
 import tempfile
 import unittest
@@ -38,6 +39,8 @@ def make_library(media: pathlib.Path, work: pathlib.Path) -> None:
     for number in range(1, 8):
         taken = photos.taken(f"2021:05:0{1 + number // 4} 1{number}:00:00")
         put(media / f"Portugal/IMG_{number}.jpg", taken)
+    scan = make(media / "Shoebox/Scan.jpg", ["color=tan:s=640x480"], "-frames 1")
+    os.utime(scan, (1e9, 1e9))  # The timeline has an undated photo in the month of its file.
 
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")

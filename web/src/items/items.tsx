@@ -7,7 +7,7 @@ import {
   mdiPlayCircle,
   mdiVolumeHigh,
 } from "@mdi/js";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { about, clock } from "../text/format";
@@ -23,6 +23,7 @@ import { rows, tiles, Virtual } from "../ui/virtual";
 import { isFavourite } from "../library/changes";
 import { obstacleOf } from "../library/contents";
 import { isOffline } from "../requests/client";
+import { fetchItem } from "../requests/library";
 import { isWhole } from "../store/keeps";
 import { Cover, isFeature } from "./cover";
 import { MoreButton } from "./menu";
@@ -87,6 +88,22 @@ export function Words({ title, about }: { title: string; about?: string }) {
   );
 }
 
+const folderNames: Record<string, Promise<string>> = {};
+
+/** A photo without a date goes by its folder. */
+function useAbout(item: Item): string {
+  const id = (item.kind === "image" && !item.takenAt && item.parent) || "";
+  const [name, setName] = useState("");
+  useEffect(() => {
+    if (id)
+      (folderNames[id] ??= fetchItem(item.home, id).then(({ title }) => title)).then(
+        setName,
+        () => {},
+      );
+  }, [id]);
+  return (id && name) || about(item);
+}
+
 /** `titleInSection` is given below the heading of a disc or a work. */
 export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?: string }) {
   const { item, list, within, index } = props;
@@ -97,7 +114,8 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
   const isLast = index + 1 === list.total;
   const playlist = ownPlaylist(within);
   const place = playlist && { playlist, index, isLast };
-  const text = !album ? about(item) : item.artist === album.artist ? "" : item.artist;
+  const caption = useAbout(item);
+  const text = !album ? caption : item.artist === album.artist ? "" : item.artist;
   return (
     <EditableRow index={index} isCurrent={isCurrent}>
       <Opener {...props} class="row-main">
@@ -123,11 +141,12 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
 
 export function Card(props: ItemProps) {
   const { item } = props;
+  const caption = useAbout(item);
   return (
     <>
       <Opener {...props} class="card">
         <Cover item={item} size={320} isPoster={isFeature(item)} hasMarks />
-        <Words title={item.title} about={obstacleOf(item) ?? about(item)} />
+        <Words title={item.title} about={obstacleOf(item) ?? caption} />
       </Opener>
       {isToContinue(props.list) && (
         <MoreButton item={item} play={() => playListed(props.list, props.index, item)} />

@@ -45,6 +45,7 @@ import {
   changePlaylist,
   isFavourite,
   isWatched,
+  removeFavourites,
   setHidden,
   toggleFavourite,
 } from "../library/changes";
@@ -238,7 +239,7 @@ function openItemMenu(
   const favourite = {
     text: isFavourite(item) ? t("Remove from favourites") : t("Add to favourites"),
     icon: isFavourite(item) ? mdiHeart : mdiHeartOutline,
-    run: () => toggleFavourite(item),
+    run: () => (isFavourite(item) ? removeFavourites([item]) : toggleFavourite(item)),
   };
   const inPlaylist = place ? entryChoices(item, place) : [];
   if (item.missing) return openMenu(item.title, [isFavourite(item) && favourite, ...inPlaylist]);

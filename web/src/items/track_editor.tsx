@@ -13,7 +13,7 @@ import { childrenOf, fetchQueue } from "../requests/library";
 import type { Item } from "../api/types";
 import { enqueue, playItems } from "../player/commands";
 import { RowEditor, type RowAction } from "../ui/row_editor";
-import { isFavourite, toggleFavourite } from "../library/changes";
+import { removeFavourites } from "../library/changes";
 import { isPlayable, knownContents, mayAskHome, searchContents } from "../library/contents";
 import { dialogs } from "./menu";
 import type { PagedList, Sequence } from "../library/paged_list";
@@ -47,10 +47,6 @@ export async function addToPlaylist(items: Item[]): Promise<void> {
   (await dialogs()).addToPlaylist(first, others);
 }
 
-async function unmark(items: Item[]): Promise<void> {
-  for (const item of items.filter(isFavourite)) await toggleFavourite(item);
-}
-
 export const actionOn =
   (list: Sequence) =>
   (text: string, icon: string, use: (items: Item[], at: number[]) => unknown) => ({
@@ -71,7 +67,7 @@ function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
     hasMusic && mayAskHome() && action(t("Add to playlist"), mdiPlaylistPlus, addToPlaylist),
     playlist &&
       action(t("Remove"), mdiPlaylistRemove, (items, at) => removeEntries(playlist, items, at)),
-    list.listing.view === "favourites" && action(t("Remove"), mdiHeartOffOutline, unmark),
+    list.listing.view === "favourites" && action(t("Remove"), mdiHeartOffOutline, removeFavourites),
   ].filter((one) => !!one);
 }
 

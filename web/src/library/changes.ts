@@ -4,9 +4,11 @@ import { signal } from "@preact/signals";
 import { send } from "../requests/client";
 import { homePath, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
+import { tellRemoved } from "../state/notices";
 import { revision } from "../state/session";
 import { keptChildren, markKept, withMarks } from "../store/keeps";
 import { lateDeliveries, record } from "./outbox";
+import { t } from "../words/words";
 
 /** The marks set on this page. They are newer than those of items fetched before. */
 const marks = signal<Record<string, boolean>>({});
@@ -18,12 +20,28 @@ export function isFavourite(item: Item): boolean {
   return marks.value[item.id] ?? item.favouriteAt !== undefined;
 }
 
+/** The dates of the marks that this page has removed. A mark that returns keeps its place. */
+const formerDates: Record<string, string | undefined> = {};
+
 export async function toggleFavourite(item: Item): Promise<void> {
   const wanted = !isFavourite(item);
-  await record(item, [wanted ? "PUT" : "DELETE", "favourite"]);
-  markKept(item, { favouriteAt: wanted ? now() : undefined });
+  const favouriteAt = (formerDates[item.id] ??= item.favouriteAt);
+  await record(
+    item,
+    [wanted ? "PUT" : "DELETE", "favourite"],
+    wanted ? { favouriteAt } : undefined,
+  );
+  markKept(item, { favouriteAt: wanted ? (favouriteAt ?? now()) : undefined });
   marks.value = { ...marks.value, [item.id]: wanted };
   revision.value += 1;
+}
+
+export async function removeFavourites(items: Item[]): Promise<void> {
+  const marked = items.filter(isFavourite);
+  for (const item of marked) await toggleFavourite(item);
+  tellRemoved(t("Favourites"), async () => {
+    for (const item of marked) if (!isFavourite(item)) await toggleFavourite(item);
+  });
 }
 
 export function ratingOf(item: Item): number {

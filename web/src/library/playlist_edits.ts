@@ -5,7 +5,7 @@
 import { ApiError } from "../requests/client";
 import { childrenOf, fetchAll, fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
-import { offerUndo, tell } from "../state/notices";
+import { tellRemoved } from "../state/notices";
 import { changePlaylist } from "./changes";
 import { mayAskHome } from "./contents";
 import { listOf } from "./paged_list";
@@ -81,8 +81,7 @@ export async function removeEntries(
     const removed = new Set(indices);
     return ids.filter((_, index) => !removed.has(index));
   });
-  tell(t("Removed from “{name}”.", { name: playlist.title }));
-  offerUndo(() =>
+  tellRemoved(playlist.title, () =>
     save(playlist, (ids) => {
       const all = [...ids];
       entries.forEach(({ id }, at) => all.splice(indices[at] ?? all.length, 0, id));

@@ -3,19 +3,16 @@
 import { mdiHeart, mdiImage } from "@mdi/js";
 import type { Item } from "../api/types";
 import { Cover } from "../items/cover";
-import { layouts, Tile, Words } from "../items/items";
+import { Items, layouts, Tile, Words } from "../items/items";
 import { PhotoEditor } from "../items/photo_editor";
-import { sequenceOf, type Sequence } from "../library/paged_list";
+import { sequenceOf, useList, type Sequence } from "../library/paged_list";
 import { useFresh } from "../library/use_fresh";
-import { fetchAll, fetchItem, fetchPhotoAlbums } from "../requests/library";
+import { fetchAll, fetchPhotoAlbums } from "../requests/library";
 import { homeId, hrefOf } from "../state/session";
 import { about } from "../text/format";
 import { Empty, Loaded } from "../ui/states";
 import { Virtual } from "../ui/virtual";
 import { t } from "../words/words";
-
-/** The home has no list of the folders with photos, so they are taken from the newest photos. */
-const [searchedPhotos, foldersMax] = [1000, 48];
 
 function Cards({ items }: { items: Item[] }) {
   const card = (item?: Item) =>
@@ -46,19 +43,14 @@ function Albums() {
 }
 
 function Folders() {
-  const home = homeId.value;
-  const folders = useFresh(async () => {
-    const photos = await fetchAll({ home, view: "photos" }, searchedPhotos);
-    const ids = [...new Set(photos.flatMap(({ parent }) => parent ?? []))].slice(0, foldersMax);
-    return Promise.all(ids.map((id) => fetchItem(home, id)));
-  }, home);
-  return (
-    <>
-      <Loaded of={folders}>{(all) => <Cards items={all} />}</Loaded>
-      <a class="button" href="#/folders">
-        {t("All folders")}
-      </a>
-    </>
+  const list = useList({ home: homeId.value, view: "photos", filter: { folders: "true" } });
+  // An older home answers with the photos themselves. Those at the library's top have no folder.
+  return list.at(0)?.kind === "image" || list.total === 0 ? (
+    <Empty icon={mdiImage}>
+      <a href="#/folders">{t("All folders")}</a>
+    </Empty>
+  ) : (
+    <Items list={list} layout="cards" emptyIcon={mdiImage} emptyText="" />
   );
 }
 

@@ -101,6 +101,16 @@ export function removeAll<T>(queue: Queue<T>, gone: Entry<T>[]): Queue<T> {
   return { ...queue, entries, index: Math.max(index, 0), unshuffled };
 }
 
+/** Undoes `removeAll(before, gone)` in a queue that may have played on since. */
+export function putBack<T>(queue: Queue<T>, before: Queue<T>, gone: Entry<T>[]): Queue<T> {
+  const into = ([...entries]: Entry<T>[], old = before.entries) => {
+    old.forEach((entry, at) => gone.includes(entry) && entries.splice(at, 0, entry));
+    return entries;
+  };
+  const unshuffled = queue.unshuffled && into(queue.unshuffled, before.unshuffled);
+  return { ...reordered(queue, into(queue.entries)), unshuffled };
+}
+
 export function moveBeside<T>(
   queue: Queue<T>,
   entry: Entry<T>,

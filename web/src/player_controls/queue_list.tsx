@@ -18,13 +18,14 @@ import { Cover } from "../items/cover";
 import { mayAskHome, obstacleOf } from "../library/contents";
 import { Words } from "../items/items";
 import { dialogs } from "../items/menu";
+import { tellRemoved } from "../state/notices";
 import { Button } from "../ui/controls";
 import { openMenu } from "../ui/dialog";
 import { EditableRow, RowEditor, type RowAction } from "../ui/row_editor";
 import { rows, Virtual } from "../ui/virtual";
 import * as player from "../player/output";
 import { bringBack, canBringBack, undoably } from "../player/undo";
-import { moveBeside, moveNext, queueOf, removeAll, type Entry } from "../play_rules/queue";
+import { moveBeside, moveNext, putBack, queueOf, removeAll, type Entry } from "../play_rules/queue";
 import { plural, t, tAs } from "../words/words";
 
 type Entries = Entry<Item>[];
@@ -32,9 +33,17 @@ type Entries = Entry<Item>[];
 const playNext = (some: Entries): Promise<void> => player.edit((queue) => moveNext(queue, some));
 const clear = (): Promise<void> => undoably(() => player.output.value.load(queueOf([])));
 
-function remove(some: Entries): Promise<void> {
-  const edit = () => player.edit((queue) => removeAll(queue, some));
-  return some.length < player.queue.value.entries.length ? edit() : undoably(edit);
+async function remove(some: Entries): Promise<void> {
+  const [on, before] = [player.output.value, player.queue.value];
+  const edit = () => on.edit((queue) => removeAll(queue, some));
+  const endsTrack = some.some((entry) => entry === before.entries[before.index]);
+  await (endsTrack ? undoably(edit, on) : edit());
+  // An entry beyond the person's folders has no id by which it could return.
+  if (some.length < before.entries.length && some.every(({ item }) => item.id))
+    tellRemoved(
+      t("Queue"),
+      endsTrack ? bringBack : () => on.edit((now) => putBack(now, before, some)),
+    );
 }
 
 async function move(entries: Entries, from: number, to: number): Promise<void> {

@@ -101,7 +101,6 @@ export function LinksPage() {
         link.expiresAt ? t("Until {time}", { time: when(link.expiresAt) }) : t("Does not expire"),
       )}
     >
-      {link.needsCheck && <Button onClick={() => check(link)}>{t("Check its files")}</Button>}
       <Button
         icon={mdiQrcode}
         label={t("Show the link to {title}", { title: link.title })}
@@ -113,6 +112,7 @@ export function LinksPage() {
         effect={t("The link stops working for everybody who has it.")}
         onDone={links.reload}
       />
+      {link.needsCheck && <Button onClick={() => check(link)}>{t("Check its files")}</Button>}
     </Entry>
   );
   const none = isAtLanAddress()

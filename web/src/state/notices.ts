@@ -3,6 +3,7 @@
 
 import { signal } from "@preact/signals";
 import { messageOf } from "../requests/client";
+import { t } from "../words/words";
 
 interface Notice {
   text: string;
@@ -41,6 +42,11 @@ export function offerUndo(undo: () => unknown): void {
     return undo();
   };
   if (shown && !shown.isFailure) show({ ...shown, undo: once }, undoMs);
+}
+
+export function tellRemoved(name: string, undo: () => unknown): void {
+  tell(t("Removed from “{name}”.", { name }));
+  offerUndo(undo);
 }
 
 export function complain(error: unknown): void {

@@ -17,6 +17,7 @@ export interface PlayWish {
   index?: number;
   from?: string;
   resume?: boolean;
+  positionMs?: number;
   shuffle?: boolean;
 }
 
@@ -153,13 +154,20 @@ export class Pages {
 
   /** A film, or an episode that was begun, with its whole plot and its credits. */
   private film(id: string): Page {
+    // The place that "Play from the beginning" has overwritten stays on offer.
+    let formerMs = 0;
     return async (rows) => {
       const item = await this.item(id);
-      const play = (text: string, resume: boolean) =>
-        pill(text, () => this.actions.play({ item: id, resume }, item));
-      const place = clock((item.positionMs ?? 0) / 1000);
-      const again = play(item.positionMs ? t("Play from the beginning") : t("Play"), false);
-      const resume = item.positionMs ? [play(t("Continue at {place}", { place }), true)] : [];
+      const { positionMs = 0 } = item;
+      const play = (wish: PlayWish) => this.actions.play({ item: id, ...wish }, item);
+      const goOn = (ms: number, wish: PlayWish) =>
+        pill(t("Continue at {place}", { place: clock(ms / 1000) }), () => play(wish));
+      const again = pill(positionMs ? t("Play from the beginning") : t("Play"), () => {
+        formerMs = Math.max(formerMs, positionMs);
+        play({ resume: false });
+      });
+      const resume = positionMs ? [goOn(positionMs, { resume: true })] : [];
+      if (formerMs > positionMs) resume.push(goOn(formerMs, { positionMs: formerMs }));
       this.addButtons(rows, [...resume, again], () =>
         this.actions.describe(Object.assign({}, item, { plot: "" })),
       );

@@ -1,7 +1,9 @@
 // Who is watching. The page only names a viewer: the home decides whether it may, and what it gets.
 
+import type { Item } from "../api/types";
 import { t } from "../words/words";
 import { onFocus, pill, type Rows } from "./rows";
+import { tile } from "./tiles";
 
 /** The TV's own person has no id, and the owner no name. */
 export interface Viewer {
@@ -38,7 +40,10 @@ export class Viewers {
         this.chosen = viewer.id;
         this.onChosen();
       };
-      return pill(viewer.name || t("Owner"), choose, viewer === this.current);
+      const title = viewer.name || t("Owner");
+      return this.current
+        ? pill(title, choose, viewer === this.current)
+        : Object.assign(tile({ title } as Item, "square", false), { run: choose });
     });
     if (cells.length > 1) rows.add(onFocus(cells, () => this.say([t("Who is watching?")])));
   }
