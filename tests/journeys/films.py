@@ -113,7 +113,7 @@ class Journey:
     def continue_in_browser(self, seconds):
         app = self.app
         app.go("")
-        app.tap(EPISODES[0], TO_CONTINUE)
+        app.tap(SERIES, TO_CONTINUE)
         app.plays_from(seconds, pitch=TONES_HZ["ger"], lines=[FORCED_LINE])
         app.browser.press(" ")
         app.output(paused=True)

@@ -136,9 +136,13 @@ async function watchOnPhone(_, name, words) {
   await phone.locator("video").waitFor();
   await passes(phone, 0.5);
   const title = await phone.locator("h1").textContent();
-  const seconds = await phone.locator("video").evaluate((video) => (video.currentTime += 60) - 60);
+  const seconds = await phone.locator("video").evaluate((video) => video.currentTime);
+  const isLater = (request) =>
+    request.url().includes("/position") &&
+    request.postDataJSON().positionMs > (seconds + 59) * 1000;
+  const saved = phone.waitForResponse((answer) => isLater(answer.request()));
+  await phone.locator("video").evaluate((video) => (video.currentTime += 60));
   await passes(phone, seconds + 60.5);
-  const saved = phone.waitForResponse(/\/position/);
   await phone.goBack();
   await saved;
   return [shown, title, seconds];

@@ -218,7 +218,7 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         self.home.run("backup", "restore", backup, "--data", self.work / "data")
         self.restart()
         page = self.enterContext(Page(self.lan, first.token))
-        self.assertEqual([self.lan.status(f"{page.path}items?{each}") for each in (kept, withdrawn)],
+        self.assertEqual([self.lan.status(f"{page.path}items?{one}") for one in (kept, withdrawn)],
                          [200, 403])
 
     def test_resume_alone_continues_the_newer_of_queue_and_film(self):
