@@ -175,6 +175,8 @@ test("an album's button pauses and resumes it, and another album needs no notice
   await visit(pageOf("Meadow"));
   await button(main, /^Elder/).click();
   await plays(page);
+  // The album before came from another device.
+  assert.deepEqual((await tour.call("look")).notices, []);
   await button(main, "Pause: Meadow").click();
   await until("it has paused", async () => !(await playback(page)).isPlaying);
   await button(main, "Play").click();

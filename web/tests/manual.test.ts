@@ -9,7 +9,7 @@ import type { Locator, Page } from "playwright-core";
 import { button, confirm, heading, open, phone, plays, says, site } from "./browser";
 
 const pictures = process.env.HEARTH_PICTURES;
-const pc = await open(site.login, { width: 1040, height: 800 });
+const pc = await open(site.login, { width: 1040, height: 1200 });
 const own = await open("about:blank", phone);
 const dialog = pc.getByRole("dialog").last();
 
@@ -68,6 +68,7 @@ test("the phone plays on a borrowed TV", async () => {
 });
 
 test("a smart playlist has the songs that were played", async () => {
+  await pc.setViewportSize({ width: 1040, height: 800 });
   await follow(pc, "Albums", "Tides");
   await button(pc.getByRole("main"), "Play").click();
   await plays(pc);

@@ -109,10 +109,16 @@ export function adoptUndoably(take: () => void): void {
   const isOwn = stored.get("adopted-queue") !== sumOf(before.queue);
   take();
   const now = player.queue.peek();
-  if (before.queue.entries[0] && idsOf(now) !== idsOf(before.queue))
-    stored.set("adopted-queue", sumOf(now));
+  const isNew = idsOf(now) !== idsOf(before.queue);
+  if (before.queue.entries[0] && isNew) stored.set("adopted-queue", sumOf(now));
   if ((isOwn || !lost.peek()) && keep(before, player.local) && isOwn && !isUnedited(before.queue))
     announce(now);
+  // The other device does not say whether it has edited its queue, but a plain album shows it.
+  const album = now.entries[0]?.item.albumId;
+  const isAlbum = now.entries.every(
+    ({ item }, at) => item.albumId === album && item.track === at + 1,
+  );
+  if (isAlbum && isNew) stored.set("started-queue", sumOf(now));
 }
 
 /** The last queue goes on where it was. This can be undone in turn. */
