@@ -174,7 +174,10 @@ export async function hears(page: Page, title: string): Promise<void> {
 
 export async function play(page: Page, item: Item, first = item.title): Promise<void> {
   await show(page, item);
-  await button(page.locator("main"), /^(Play|Continue)$/).click();
+  // An album's own button would go on with the song at which it was paused.
+  const isAlbum = item.collection === "album" && !item.audiobook;
+  const name = isAlbum ? new RegExp(`^${first}`) : /^(Play|Continue)$/;
+  await button(page.locator("main"), name).click();
   await hears(page, first);
 }
 
