@@ -1,5 +1,7 @@
 #include "actors/edge/edge_fitness.hpp"
 
+#include "messages/base/probe.hpp"
+
 #include <algorithm>
 
 namespace hearth::edge {
@@ -54,6 +56,7 @@ void EdgeFitness::tried(const NodeId& server, bool has_worked) {
 void EdgeFitness::compare(const TroublesListed& listed, const NodeId& self, Instant now) {
   for (const auto& each : listed.edges) {
     if (each.edge == self && each.is_outdone && is_fault(trouble())) {
+      HEARTH_PROBE(true, "outlier: an edge leaves DNS");
       withdrawn_until_ = now + withdrawn_for;
     }
     // An edge without browsers has not noticed yet whether it shares the fault.

@@ -1,5 +1,7 @@
 #include "actors/runtime/lateness.hpp"
 
+#include "messages/base/probe.hpp"
+
 #include <algorithm>
 
 namespace hearth {
@@ -14,6 +16,7 @@ void Lateness::observe(const NodeId& peer, Millis took, Instant now) {
   } else if (!present.outlier_since) {
     present.outlier_since = now;
   } else if (now - *present.outlier_since >= late_after) {
+    HEARTH_PROBE(true, "outlier: a server is late");
     known.late_until = now + late_for;
   }
 }

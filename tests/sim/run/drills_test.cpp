@@ -3,9 +3,11 @@
 #include "sim/drill/catalogue.hpp"
 #include "sim/run/drill_run.hpp"
 #include "tests/support/shipped_drills.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 namespace hearth::sim {
@@ -42,6 +44,21 @@ TEST(LongShippedDrill, RegionLossPhonesHoldsWithPlainDns) {
   for (const std::uint64_t seed : {4U, 10U, 19U}) {
     const auto outcome = run_drill(drill, seed).outcome;
     EXPECT_TRUE(drill::failures_of(drill, outcome).empty()) << seed;
+  }
+}
+
+TEST(Outliers, NoServerIsTakenAwayWithoutAFault) {
+  const auto takes_one_away = [](const drill::Drill& drill, std::uint64_t seed) {
+    return std::ranges::any_of(run_drill(drill, seed).outcome.covered,
+                               [](const auto& branch) { return branch.starts_with("outlier:"); });
+  };
+  auto drill = drill::load_drill("superpeer-late", suite::shipped_folders()).value();
+  drill.workload.commands_per_s = 4;
+  drill.workload.browse_per_s = 4;
+  EXPECT_TRUE(takes_one_away(drill, 1));
+  std::get<drill::DelayLinks>(drill.method.front().action).add = {};
+  for (std::uint64_t seed = 1; seed <= suite::sweep<std::uint64_t>(1, 100); ++seed) {
+    EXPECT_FALSE(takes_one_away(drill, seed)) << seed;
   }
 }
 
