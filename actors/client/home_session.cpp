@@ -45,12 +45,6 @@ Result<directory::TicketIssued> ticket_in(const Answered& input) {
                       : input.answer.error();
 }
 
-bool share_a_region(const seal::NodeList& nodes, const NodeId& one, const NodeId& other) {
-  const auto* first = nodes.find(one);
-  const auto* second = nodes.find(other);
-  return first != nullptr && second != nullptr && first->region == second->region;
-}
-
 }  // namespace
 
 HomeSession::HomeSession(NodeId self, PublicKeys home_keys, NewNumber new_number)
@@ -182,15 +176,12 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   enter(Phase::opening, now);
 }
 
-/// It calls no super-peer to which the home has not returned, because the home may be waiting
-/// there.
+/// A call to a super-peer that does not have the home again may only delay that home.
 void HomeSession::add_wanted(const SuperPeersUp& up, std::set<NodeId>& super_peers) const {
-  const bool trusts_ticket =
-      attached() && phase_ != Phase::resting && phase_ != Phase::wants_ticket;
+  const bool is_early = !attached() || phase_ == Phase::resting || phase_ == Phase::wants_ticket;
   for (const auto& id : ticket_super_peers_) {
-    if (phase_ == Phase::up
-            ? keeps_ticket_
-            : trusts_ticket || up.contains(id) || std::ranges::count(attached_, id) > 0) {
+    const bool is_useful = !is_early || up.contains(id) || std::ranges::count(attached_, id) > 0;
+    if (phase_ == Phase::up ? keeps_ticket_ : is_useful) {
       super_peers.insert(id);
     }
   }

@@ -53,6 +53,12 @@ bool RelayHealth::is_worth_moving(const PeerInfo& from, const PeerInfo& to) cons
   return round_trip(from) - round_trip(to) >= std::max(round_trip(to), detour_least);
 }
 
+bool share_a_region(const seal::NodeList& nodes, const NodeId& one, const NodeId& other) {
+  const auto* first = nodes.find(one);
+  const auto* second = nodes.find(other);
+  return first != nullptr && second != nullptr && first->region == second->region;
+}
+
 bool is_a_detour(const PeerInfo& via, const std::vector<const PeerInfo*>& others) {
   return std::ranges::any_of(others, [&via](const PeerInfo* each) {
     return via.round_trip >= std::max(4 * each->round_trip, detour_least);

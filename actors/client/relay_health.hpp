@@ -40,6 +40,9 @@ class RelayHealth {
   std::map<NodeId, Instant> leaving_;  ///< When each super-peer last asked to be left.
 };
 
+[[nodiscard]] bool share_a_region(const seal::NodeList& nodes, const NodeId& one,
+                                  const NodeId& other);
+
 /// Whether `via` is far more distant than one of `others`. It compares their handshakes, so that a
 /// super-peer that has become congested does not pass for a distant one.
 [[nodiscard]] bool is_a_detour(const PeerInfo& via, const std::vector<const PeerInfo*>& others);

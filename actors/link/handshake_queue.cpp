@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::int64_t samples_max = 64;
 /// Many do not come at their time, because another server has taken them.
-constexpr int overbooking = 3;
+constexpr int overbooking = 2;
 constexpr Millis return_after_least{200};
 constexpr Millis long_return{1000};
 constexpr std::size_t many_refusals = 100;
@@ -83,8 +83,8 @@ void HandshakeQueue::on_answered(Instant now) {
 /// Homes of earlier releases call again whatever they are told, and would book ever later times.
 Millis HandshakeQueue::book(Line& line, Instant now) {
   HEARTH_PROBE(true, "link: a caller is told when to return");
-  line.booked_until =
-      std::max<Instant>(line.booked_until, now + return_after_least) + interval_ / overbooking;
+  line.booked_until = std::max<Instant>(line.booked_until, now + return_after_least) +
+                      interval_ / (overbooking + (is_rivalled_ ? 1 : 0));
   if (line.booked_until > now + limits_->return_after_max) {
     line.booked_until = now + limits_->return_after_max / 2;
   }

@@ -42,6 +42,8 @@ class HandshakeQueue {
   /// `limits` outlive the queue.
   explicit HandshakeQueue(const LinkLimits& limits) : limits_(&limits) {}
 
+  /// Whether callers need only one of two servers at first, so that even more miss their time.
+  void set_rivalled(bool is_rivalled) { is_rivalled_ = is_rivalled; }
   /// Returns when the caller is to return, or nothing if it waits.
   [[nodiscard]] std::optional<Millis> add(Caller caller, Instant now);
   [[nodiscard]] std::optional<Turn> next(Instant now);
@@ -62,6 +64,7 @@ class HandshakeQueue {
 
   const LinkLimits* limits_;
   std::array<Line, 3> lines_;
+  bool is_rivalled_ = false;
   std::size_t working_ = 0;
   /// The mean time between two answers while callers wait.
   Instant::duration interval_ = std::chrono::microseconds(500);

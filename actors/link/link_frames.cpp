@@ -8,6 +8,13 @@
 #include <utility>
 
 namespace hearth::link {
+namespace {
+
+bool has_several_super_peers(const seal::NodeList& list) {
+  return std::ranges::count(list.nodes, Role::super_peer, &seal::ListedNode::role) > 1;
+}
+
+}  // namespace
 
 void LinkMachine::received(std::uint64_t connection, BytesView bytes, const LinkTime& at) {
   if (auto* session = sessions_.find(connection)) {
@@ -37,6 +44,7 @@ void LinkMachine::take_hello(LinkSession& stranger, BytesView bytes, const LinkT
   if (!role) {
     return;
   }
+  hellos_.set_rivalled(self_.role == Role::super_peer && has_several_super_peers(nodes_));
   if (const auto after = hellos_.add({number, *role, session->source, session->called}, at.now)) {
     send_away(number, *after, at);
   }
@@ -72,8 +80,11 @@ void LinkMachine::send_away(std::uint64_t number, Millis return_after, const Lin
 void LinkMachine::on_sent_away(const LinkSession& session, Millis return_after,
                                const LinkTime& at) {
   if (session.expected) {
-    // Its clients need some seconds more, and nobody waits for an unused home yet.
-    const bool is_awaited = self_.role == Role::home && !idle_.state().is_unused;
+    // A home in use comes early, because its clients need some seconds more.
+    const auto* server = nodes_.find(*session.expected);
+    const bool is_awaited = self_.role == Role::home && !idle_.state().is_unused &&
+                            server != nullptr && server->role == Role::super_peer &&
+                            has_several_super_peers(nodes_);
     plan_.refused(*session.expected,
                   at.now + std::min(return_after, limits_.return_after_max) / (is_awaited ? 2 : 1));
   }

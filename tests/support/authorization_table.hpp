@@ -152,9 +152,9 @@ inline const std::vector<MessageKind> never_sent{
     MessageKind::replica_described, MessageKind::members_proposed, MessageKind::account_found,
     MessageKind::folder_found, MessageKind::logged_in, MessageKind::account_shown,
     MessageKind::usage_shown, MessageKind::access_shown, MessageKind::home_located,
-    MessageKind::edge_described, MessageKind::fleet_changed, MessageKind::avatar_stored,
-    MessageKind::avatar_fetched, MessageKind::object_fetched, MessageKind::suspended_listed,
-    MessageKind::addresses_shown,
+    MessageKind::edge_described, MessageKind::troubles_listed, MessageKind::fleet_changed,
+    MessageKind::avatar_stored, MessageKind::avatar_fetched, MessageKind::object_fetched,
+    MessageKind::suspended_listed, MessageKind::addresses_shown,
     // Between groups, within `forwarded`.
     MessageKind::reserve_claim, MessageKind::find_claim, MessageKind::end_claim,
     MessageKind::settle_claim, MessageKind::share_news,

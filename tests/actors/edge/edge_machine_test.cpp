@@ -178,7 +178,7 @@ TEST_F(EdgeHolds, NoBrowserWhoseHomeHasBeenGoneForLong) {
 TEST_F(EdgeHolds, ABrowserOfAnUnknownHomeOnlyJustAfterTheServersRestart) {
   last = machine.step(PeerDown{self.id, 1}, now);
   connect(self, Role::super_peer);
-  const edge::RouteWanted unknown{2, edge::label_of(client.id)};
+  const edge::RouteWanted unknown{2, edge::label_of(directory.id)};
   last = machine.step(unknown, now);
   tell(Error{ErrorCode::home_offline, ""});
   EXPECT_TRUE(last.commands.empty());

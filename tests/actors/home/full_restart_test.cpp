@@ -105,7 +105,7 @@ class FullRestart : public ::testing::TestWithParam<std::tuple<std::size_t, Mill
     std::vector<PlacedNode> places;
     for (std::size_t i = 0; i < count; ++i) {
       places.push_back({NodeId{{static_cast<std::uint8_t>(i + 1)}}, "eu"});
-      servers[places.back().id] = {};
+      servers[places.back().id].queue.set_rivalled(count > 1);
     }
     const auto known = std::min(count, limits::super_peers_per_home_max);
     while (homes.size() * weight * wanted < count * homes_each * (count == 1 ? 2 : 3) / 3) {

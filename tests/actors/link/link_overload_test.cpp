@@ -158,6 +158,7 @@ TEST(Refusal, ItsReceiverCallsAgainAtThatTimeButNotAfterTheBound) {
     LinkWorld world;
     auto& house = world.add(home_pc, "house");
     auto& machine = house.machine;
+    machine.order(Idle{.is_unused = true}, world.at());
     machine.order(Dial{super_peer.identity.id}, world.at());
     const auto connection = std::ranges::count_if(machine.take_outputs(), [](const auto& output) {
       return std::holds_alternative<OpenConnection>(output);

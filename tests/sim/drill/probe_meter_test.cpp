@@ -73,8 +73,8 @@ void expect_true_lengths(const SteadyState& bound) {
 
 TEST(ProbeMeter, GivesTheLengthOfAnOutageForEveryProbeAndWindow) {
   for (const auto& probe : probes()) {
-    if (probe.unit == ProbeUnit::count) {
-      continue;  // Running totals do not recover.
+    if (probe.unit == ProbeUnit::count || probe.name == "home.attached_ratio") {
+      continue;  // Running totals do not recover, and attachments are no requests.
     }
     for (const Millis window : {100ms, 2000ms, 10'000ms, 60'000ms}) {
       SteadyState bound{std::string(probe.name), Side::at_least, 0.99, window};
