@@ -14,9 +14,10 @@ namespace hearth::home {
   return grant.kind == GrantKind::screen && !grant.item.is_zero();
 }
 
-/// Such a question names the TV in `item`.
+/// Such a question names the TV in `item`, and gives no name to a new one.
 [[nodiscard]] inline bool is_about_viewers(const ManageAccess& question) {
-  return question.grant_kind == GrantKind::screen && !question.item.is_zero();
+  return question.grant_kind == GrantKind::screen && !question.item.is_zero() &&
+         question.name.empty();
 }
 
 /// Lists the TV's viewers, after it has added or removed the caller for `create` or `revoke`.
