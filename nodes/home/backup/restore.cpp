@@ -192,8 +192,8 @@ class Restoration {
       told_.emplace_back("The restored home has no logins, links or app passwords.");
     } else if (wish_.keeps_access) {
       told_.push_back(fmt::format(
-          "Logins, links and app passwords kept: {}. Any of them that you have revoked works "
-          "again: see `hearth login ls`, `hearth link ls` and `hearth app-password ls`.",
+          "Logins, links and app passwords kept: {}. Any that you revoked after this backup "
+          "works again: see `hearth login ls`, `hearth link ls` and `hearth app-password ls`.",
           count));
     } else {
       done = log.append(grants.end_credentials());
