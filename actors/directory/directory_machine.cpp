@@ -188,7 +188,7 @@ Result<Envelope> DirectoryMachine::answer(const Delivered& input, Instant now,
     case MessageKind::locate_home:
     case MessageKind::describe_edge: {
       auto answered = edges_.answer(
-          input, header.value(), config_.nodes, presence_,
+          input, config_.nodes, presence_,
           [&](const std::string& typed) { return homes_named(typed, now); }, now);
       if (answered && header.value().kind == MessageKind::introduce_edge) {
         review_service(now, effects);

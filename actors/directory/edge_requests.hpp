@@ -24,8 +24,9 @@ class EdgeRequests {
   /// `agreement` outlives it.
   explicit EdgeRequests(const ServiceAgreement& agreement) : agreement_(agreement) {}
 
+  /// Precondition: its header can be read.
   /// Errors: those that edge_messages.hpp names at each request.
-  [[nodiscard]] Result<Envelope> answer(const Delivered& request, const Header& header,
+  [[nodiscard]] Result<Envelope> answer(const Delivered& request,
                                         const seal::NodeList& nodes, const PresenceTable& presence,
                                         const HomesNamed& homes_named, Instant now);
   /// What homes have reported of their certificates since the last call.

@@ -56,7 +56,6 @@ void EdgeFitness::tried(const NodeId& server, bool has_worked) {
 void EdgeFitness::compare(const TroublesListed& listed, const NodeId& self, Instant now) {
   for (const auto& each : listed.edges) {
     if (each.edge == self && each.is_outdone && is_fault(trouble())) {
-      HEARTH_PROBE(true, "outlier: an edge leaves DNS");
       withdrawn_until_ = now + withdrawn_for;
     }
     // An edge without browsers has not noticed yet whether it shares the fault.
@@ -66,6 +65,7 @@ void EdgeFitness::compare(const TroublesListed& listed, const NodeId& self, Inst
       suspect_all(Role::super_peer);
     }
   }
+  HEARTH_PROBE(is_withdrawn(now), "outlier: an edge leaves DNS");
 }
 
 std::size_t EdgeFitness::working(Role role) const {

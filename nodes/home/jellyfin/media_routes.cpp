@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include "nodes/home/media/film_versions.hpp"
 
 namespace hearth::jellyfin {
 namespace {
