@@ -9,9 +9,9 @@
 
 namespace hearth::directory {
 
-Result<Envelope> EdgeRequests::answer(const Delivered& request,
-                                      const seal::NodeList& nodes, const PresenceTable& presence,
-                                      const HomesNamed& homes_named, Instant now) {
+Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::NodeList& nodes,
+                                      const PresenceTable& presence, const HomesNamed& homes_named,
+                                      Instant now) {
   const auto header = header_of(request.envelope).value();
   if (header.kind == MessageKind::describe_edge) {
     const auto told = unpack<edge::DescribeEdge>(request.envelope);

@@ -26,8 +26,8 @@ class EdgeRequests {
 
   /// Precondition: its header can be read.
   /// Errors: those that edge_messages.hpp names at each request.
-  [[nodiscard]] Result<Envelope> answer(const Delivered& request,
-                                        const seal::NodeList& nodes, const PresenceTable& presence,
+  [[nodiscard]] Result<Envelope> answer(const Delivered& request, const seal::NodeList& nodes,
+                                        const PresenceTable& presence,
                                         const HomesNamed& homes_named, Instant now);
   /// What homes have reported of their certificates since the last call.
   [[nodiscard]] std::vector<TelemetryEvent> take_events() { return std::exchange(events_, {}); }

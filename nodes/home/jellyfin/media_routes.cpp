@@ -9,6 +9,7 @@
 #include "nodes/home/jellyfin/routes.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
 #include "nodes/home/media/encoding.hpp"
+#include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/hls_playlist.hpp"
 #include "nodes/home/media/hls_variants.hpp"
 #include "nodes/home/media/serve_archive.hpp"
@@ -17,7 +18,6 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include "nodes/home/media/film_versions.hpp"
 
 namespace hearth::jellyfin {
 namespace {
