@@ -173,7 +173,10 @@ class AccessModelTest(unittest.TestCase):
         work = releases[0].work
         ids, lost = self.home.ids, f"{user} has lost the history of {work}"
         cards = [[ids[file] for file in each.cards] for each in releases]
-        shown = [{Marks.of(user.call(f"items/{card}")) for card in each} for each in cards]
+        shown = [
+            {self.home.marks_in(user.call(f"items/{card}"), person, work) for card in each}
+            for each in cards
+        ]
         wanted = {self.home.now.marks.get((person, work), Marks.of({}))}
         if work.kind == "film":
             self.assertEqual(shown, [wanted] * len(releases), lost)

@@ -1,5 +1,6 @@
 """The steps of the model test in which programs replace the files of films and songs."""
 
+import collections
 import dataclasses
 
 from access.model_household import PERSONS, Household
@@ -40,6 +41,7 @@ class ManagedHousehold(Household):
         # The files that each link may give, and their folders. Likewise for each work's playlist.
         self.reaches = {}
         self.given_marks = {}  # All that each (person, work) has ever had.
+        self.first_plays = collections.Counter()  # How often they have marked an unplayed copy.
         self.holders = {}  # The releases on which those marks, or their playlist's entry, may be.
         self.upgraded = []  # The files that the last step has replaced in their place.
         self.opening = [self.stock, lambda: self.limit(counts=[1]), self.mark_all]
@@ -262,6 +264,8 @@ class ManagedHousehold(Household):
         release = self.chance.choice(seen)
         self.holders.setdefault((person, work), set()).add(release)
         ids = [self.ids[file] for file in release.cards]
+        if not user.call(f"items/{ids[0]}").get("playCount"):
+            self.first_plays[person, work] += 1
         for item in ids:
             assert user.call(f"items/{item}/favourite", "PUT" if marks.is_favourite else "DELETE")
             assert user.call(f"items/{item}/rating", "PUT", {"rating": marks.rating})
@@ -275,6 +279,12 @@ class ManagedHousehold(Household):
         self.now.marks[person, work] = marks
         self.given_marks.setdefault((person, work), []).append(marks)
         return f"{user} marks {work}"
+
+    def marks_in(self, item, person, work):
+        """The plays of two copies of a song add up when one of them goes."""
+        marks = Marks.of(item)
+        is_sum = work.kind == "song" and 1 < marks.plays <= self.first_plays[person, work]
+        return dataclasses.replace(marks, plays=1) if is_sum else marks
 
     def may_hide_marks(self, person, seen):
         """Whether a copy that the person has marked, or its heir, has left their folders."""
