@@ -38,6 +38,8 @@ if "tmdb" in OLD_COMMANDS:
     PINNED, PinnedSite = ("0d02da35", CollectorSite)
 elif "person" in OLD_COMMANDS:
     PINNED, PinnedSite = ("e1f06621", FamilySite)
+# 221f6e1e added this metric, but no command. It corrects what the releases before it recorded.
+OLD_CORRECTS = b"hearth_link_calls_total" in pathlib.Path(OLD_PROGRAM).read_bytes()
 
 
 def title_of(node):
@@ -283,7 +285,7 @@ class ServedVersionsTest(unittest.TestCase):
         site.stop(*HOUSEHOLDS, "serve", "ca")  # Their children free the fixed ports.
         recorded = comparable(json.loads(
             (GOLDEN / f"{PINNED}.json").read_bytes(),
-            object_hook=None if "home" in old else corrected)["report"])
+            object_hook=None if "home" in old and not OLD_CORRECTS else corrected)["report"])
         for part in sorted(recorded.keys() - {"households", "https"}):
             self.assertEqual(known_part(report[part], recorded[part]), recorded[part], part)
 
