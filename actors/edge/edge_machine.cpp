@@ -223,6 +223,11 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
     if (server.introduction == answer.token) {
       server.introduction = 0;
       const auto took = now - std::exchange(server.introduce_at, now + introduction_pause);
+      // Two late packets can follow each other by chance, so a delay is measured again at once.
+      if (answer.answer && took > server.info.round_trip + Lateness::margin &&
+          !fitness_.is_late(id, now) && fitness_.trouble() != Trouble::late) {
+        server.introduce_at = now;
+      }
       const auto is = [&answer](ErrorCode code) {
         return !answer.answer && answer.answer.error().code == code;
       };
