@@ -237,7 +237,6 @@ BrowserWorkload::Target BrowserWorkload::draw_target(bool is_screen) {
         world.network().add_host("phone." + host_name_of(home.spec()), home.spec().region, true);
     targets_.push_back({&home, people_.record().number_of(home.id()), host, place % 2 == 0});
   }
-  targets_[index->second].was_asked |= !is_screen;
   auto target = targets_[index->second];
   target.signs_in = target.signs_in || is_screen;
   if (target.signs_in) {
@@ -260,11 +259,9 @@ void BrowserWorkload::add_phone(const Target& target, std::uint64_t user) {
   });
 }
 
-/// Any phone shows that a home serves again, and needless retries would add to the stated load.
 void BrowserWorkload::keep_retrying() {
-  for (auto& target : targets_) {
-    if (!std::exchange(target.was_asked, false) &&
-        people_.record().meter().users().awaits(retrying_phone, target.number)) {
+  for (const auto& target : targets_) {
+    if (people_.record().meter().users().awaits(retrying_phone, target.number)) {
       add_phone(target, retrying_phone);
     }
   }

@@ -37,7 +37,6 @@ class BrowserWorkload final {
     std::uint64_t number = 0;  ///< The home's, in the record.
     HostId host = {};          ///< Of its browsers, in its region.
     bool signs_in = false;
-    bool was_asked = false;  ///< By a phone, since the last round of retries.
   };
 
   [[nodiscard]] Target draw_target(bool is_screen);
