@@ -7,7 +7,6 @@
 #include "messages/link/frame.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/identity.hpp"
-#include "messages/seal/ticket.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -22,6 +21,8 @@ constexpr Millis rest_most{2000};
 constexpr Millis session_ask_budget{3000};
 constexpr Millis renewal_period{1000};
 constexpr Millis standby_renewal{2000};
+/// By then a home that has lost its primary is attached to another of that region.
+constexpr Millis stand_in_renewal{5000};
 /// A ticket's new primary gets at least this long to connect before the tunnel takes the standby.
 constexpr Millis primary_patience{500};
 /// By then a home no longer names a super-peer whose old connection has died.
@@ -117,7 +118,7 @@ Instant HomeSession::wake_at() const {
 /// lasts.
 bool HomeSession::needs_ticket(bool has_directory, const SuperPeersUp& super_peers,
                                Instant now) const {
-  if (ticket_.empty() || now - ticket_since_ >= limits::ticket_life) {
+  if (ticket_.bytes.empty() || ticket_.has_expired(now)) {
     return true;
   }
   if (move_ && move_->has_begun && super_peers.contains(move_->to)) {
@@ -140,7 +141,7 @@ std::uint64_t HomeSession::ask_ticket(const NodeId& to, ClientEffects& effects) 
 /// After a rest the ticket has expired, and the home's next one cannot come through a silent
 /// super-peer. The tunnel stays meanwhile: should no directory answer, it is the only way left.
 void HomeSession::renew_at_directory(const NodeId& directory, Instant now, ClientEffects& effects) {
-  const bool outlasts_a_move = now + phase_patience < ticket_since_ + limits::ticket_life;
+  const bool outlasts_a_move = !ticket_.has_expired(now + phase_patience);
   if (is_cut_off() && !outlasts_a_move && directory_token_ == 0 && now >= directory_due_) {
     HEARTH_PROBE(true, "client: a directory renews the ticket of a silent tunnel");
     directory_due_ = now + renewal_period;
@@ -164,6 +165,8 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   // Only a ticket from the home, not one from a directory, names its preferred super-peer first.
   if (is_a_detour(super_peer, candidates)) {
     renewal_due_ = std::min<Instant>(renewal_due_, now + standby_renewal);
+  } else if (failures_ > 0 && !super_peers.contains(ticket_.super_peers.front())) {
+    renewal_due_ = std::min<Instant>(renewal_due_, now + stand_in_renewal);
   }
   via_ = super_peer.node;
   via_session_ = super_peer.session;
@@ -172,14 +175,14 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   pending_ = new_number_();
   effects.asks.push_back(
       {pending_, via_, session_ask_budget, link::TrafficClass::command,
-       pack(header_to(self_, via_, "relay"), relay::OpenTunnel{home_, tunnel_, ticket_})});
+       pack(header_to(self_, via_, "relay"), relay::OpenTunnel{home_, tunnel_, ticket_.bytes})});
   enter(Phase::opening, now);
 }
 
 /// A call to a super-peer that does not have the home again may only delay that home.
 void HomeSession::add_wanted(const SuperPeersUp& up, std::set<NodeId>& super_peers) const {
   const bool is_early = !attached() || phase_ == Phase::resting || phase_ == Phase::wants_ticket;
-  for (const auto& id : ticket_super_peers_) {
+  for (const auto& id : ticket_.super_peers) {
     const bool is_useful = !is_early || up.contains(id) || std::ranges::count(attached_, id) > 0;
     if (phase_ == Phase::up ? keeps_ticket_ : is_useful) {
       super_peers.insert(id);
@@ -194,15 +197,11 @@ void HomeSession::add_wanted(const SuperPeersUp& up, std::set<NodeId>& super_pee
 }
 
 void HomeSession::take_ticket(Bytes ticket, Instant now) {
-  auto peeked = seal::peek_ticket(ticket);
-  if (!peeked || peeked.value().home != home_) {
+  if (!ticket_.replace(std::move(ticket), home_, now)) {
     rest(now);
     return;
   }
-  ticket_ = std::move(ticket);
-  ticket_since_ = now;
   renewal_due_ = now + limits::ticket_renewal;
-  ticket_super_peers_ = std::move(peeked.value().super_peers);
   presented_.clear();
   refused_ = false;
 }
@@ -256,7 +255,7 @@ void HomeSession::on_tunnel_opened(const Answered& input, Instant now) {
     refusal_ = input.answer.error().code;
     rest(now);
     // The fault is that super-peer's alone, and the ticket's other one may be about to connect.
-    if (refusal_ == ErrorCode::clock_wrong && ticket_super_peers_.size() > 1) {
+    if (refusal_ == ErrorCode::clock_wrong && ticket_.super_peers.size() > 1) {
       rest_until_ = std::min<Instant>(rest_until_, now + primary_patience);
     }
     return;
@@ -308,8 +307,8 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
     return;
   }
   // A ticket from the moment when the home had just started names no standby to fail over to.
-  if (ticket_super_peers_.size() == 1 && attached_.size() > 1) {
-    renewal_due_ = std::min<Instant>(renewal_due_, ticket_since_ + standby_renewal);
+  if (ticket_.super_peers.size() == 1 && attached_.size() > 1) {
+    renewal_due_ = std::min<Instant>(renewal_due_, ticket_.since + standby_renewal);
   }
   if (pending_ == 0 && now >= renewal_due_ && now >= renew_at_) {
     renewing_ = true;
@@ -318,15 +317,15 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
     effects.asks.push_back({pending_, home_, session_ask_budget, link::TrafficClass::command,
                             pack(header_to(self_, home_, "home"), home::RenewTicket{})});
   }
-  if (now - ticket_since_ >= limits::ticket_life) {
+  if (ticket_.has_expired(now)) {
     return;
   }
-  for (const auto& id : ticket_super_peers_) {
+  for (const auto& id : ticket_.super_peers) {
     const auto found = super_peers.find(id);
     if (found != super_peers.end() && presented_.emplace(id, now).second) {
       effects.asks.push_back(
           {new_number_(), id, session_ask_budget, link::TrafficClass::command,
-           pack(header_to(self_, id, "relay"), relay::PresentTicket{home_, ticket_})});
+           pack(header_to(self_, id, "relay"), relay::PresentTicket{home_, ticket_.bytes})});
       quota_token_ = id == via_ ? effects.asks.back().token : quota_token_;
     }
   }
@@ -339,9 +338,10 @@ void HomeSession::blame(const NodeId& super_peer, const SuperPeersUp& super_peer
   if (blamed == super_peers.end() || is_a_detour(blamed->second, usable(super_peers))) {
     return;
   }
-  effects.asks.push_back(
-      {new_number_(), super_peer, session_ask_budget, link::TrafficClass::command,
-       pack(header_to(self_, super_peer, "relay"), relay::PresentTicket{home_, ticket_, true})});
+  effects.asks.push_back({new_number_(), super_peer, session_ask_budget,
+                          link::TrafficClass::command,
+                          pack(header_to(self_, super_peer, "relay"),
+                               relay::PresentTicket{home_, ticket_.bytes, true})});
 }
 
 void HomeSession::expect_new_super_peer(Instant now) {
@@ -366,37 +366,35 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
   const bool flees = health_.is_silent(via_);
   const auto candidates = usable(super_peers);
   const auto* best = candidates.empty() ? nullptr : candidates.front();
-  const bool awaits_primary = best != nullptr && now - ticket_since_ < primary_patience &&
-                              !super_peers.contains(ticket_super_peers_.front());
-  const bool must_leave = health_.is_leaving(via_) ||
-                          (std::ranges::count(ticket_super_peers_, via_) == 0 && !awaits_primary);
+  const bool awaits_primary = best != nullptr && now - ticket_.since < primary_patience &&
+                              !super_peers.contains(ticket_.super_peers.front());
+  const bool must_leave = health_.is_leaving(via_) || (!ticket_.names(via_) && !awaits_primary);
   if (best != nullptr && must_leave && !health_.is_avoided(best->node) &&
-      now - ticket_since_ < limits::ticket_life) {
+      !ticket_.has_expired(now)) {
     // The old session serves until the new one is proven, which then displaces it at both ends.
     HEARTH_PROBE(true, "client: a tunnel leaves a draining super-peer");
     open_tunnel(super_peers, now, effects);
     return;
   }
   if (best == nullptr || best->node == via_ || health_.is_silent(best->node) ||
-      now - ticket_since_ >= limits::ticket_life ||
-      (!flees && !has_returned(*best, super_peers, now))) {
+      ticket_.has_expired(now) || (!flees && !has_returned(*best, super_peers, now))) {
     move_.reset();
     return;
   }
   if (!move_ || move_->to != best->node) {
     // Only an answer, to this or just now from a directory, shows that our own line is up.
-    const bool is_fresh = now < directory_due_ && directory_due_ <= ticket_since_ + renewal_period;
+    const bool is_fresh = now < directory_due_ && directory_due_ <= ticket_.since + renewal_period;
     move_ = Move{best->node, now, new_number_(), flees && is_fresh, false};
     effects.asks.push_back(
         {move_->token, best->node, session_ask_budget, link::TrafficClass::command,
-         pack(header_to(self_, best->node, "relay"), relay::PresentTicket{home_, ticket_})});
+         pack(header_to(self_, best->node, "relay"), relay::PresentTicket{home_, ticket_.bytes})});
     if (!flees) {
       renewal_due_ = std::min<Instant>(renewal_due_, now + return_patience);
     }
   }
   // A newer ticket shows that the home is attached there again.
-  const bool may_return =
-      ticket_since_ > move_->since && (is_quiet || now - move_->since >= pause_patience);
+  const bool may_return = (ticket_.since > move_->since || ticket_.adds(best->node)) &&
+                          (is_quiet || now - move_->since >= pause_patience);
   if (!move_->has_answered || !(flees || may_return)) {
     return;
   }
@@ -420,7 +418,7 @@ std::vector<const PeerInfo*> HomeSession::for_streams(const SuperPeersUp& super_
   // The tunnel may be in another one, on the standby, if that connected before the home's primary.
   std::stable_partition(candidates.begin(), candidates.end(), [&](const auto* super_peer) {
     return nodes.revision > 0 && super_peer->session > peer_->session &&
-           (super_peer->node == ticket_super_peers_.front() ||
+           (super_peer->node == ticket_.super_peers.front() ||
             share_a_region(nodes, super_peer->node, via_));
   });
   return candidates;
@@ -457,7 +455,7 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
     return seal_plan(question.request, {{address.endpoint}, direct_key()},
                      {{}, stream_longest, 0, address});
   }
-  if (now - ticket_since_ >= limits::ticket_life) {
+  if (ticket_.has_expired(now)) {
     HEARTH_PROBE(true, "client: a stream waits for a ticket");
     return Error{ErrorCode::ticket_invalid, "the home gives another ticket first"};
   }
@@ -488,7 +486,7 @@ StreamPlan HomeSession::seal_plan(const home::StreamRequest& request, link::Data
   return StreamPlan{std::move(place.endpoints),
                     place.key,
                     home_,
-                    route.direct ? Bytes{} : ticket_,
+                    route.direct ? Bytes{} : ticket_.bytes,
                     std::move(sealed.bytes),
                     std::move(context),
                     std::move(sealed.grants),

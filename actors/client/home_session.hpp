@@ -5,6 +5,7 @@
 // displaces it. Pure; part of the client machine.
 
 #include "actors/client/client_ports.hpp"
+#include "actors/client/held_ticket.hpp"
 #include "actors/client/relay_choice.hpp"
 #include "actors/client/relay_health.hpp"
 #include "actors/runtime/step.hpp"
@@ -112,7 +113,7 @@ class HomeSession {
 
   void enter(Phase phase, Instant now);
   [[nodiscard]] std::vector<const PeerInfo*> usable(const SuperPeersUp& super_peers) const {
-    return health_.usable(ticket_super_peers_, super_peers);
+    return health_.usable(ticket_.super_peers, super_peers);
   }
   [[nodiscard]] std::vector<const PeerInfo*> for_streams(const SuperPeersUp& super_peers,
                                                          const seal::NodeList& nodes) const;
@@ -144,8 +145,7 @@ class HomeSession {
   bool renewing_ = false;
 
   std::vector<NodeId> attached_;
-  Bytes ticket_;
-  Instant ticket_since_{};
+  HeldTicket ticket_;
   Instant renewal_due_{};
   bool keeps_ticket_ = true;  ///< Renews it, and stays connected to all that it names.
   Instant streams_until_{};   ///< The last one that was planned is over by then.
@@ -155,7 +155,6 @@ class HomeSession {
   Instant renew_at_{};    ///< A link that is full refuses at once: no sooner than that.
   std::uint64_t directory_token_ = 0;  ///< Of `renew_at_directory`; 0: none is under way.
   Instant directory_due_{};
-  std::vector<NodeId> ticket_super_peers_;
   std::map<NodeId, Instant> presented_;  ///< Since when each super-peer has the present ticket.
 
   /// A move of the tunnel to another super-peer.

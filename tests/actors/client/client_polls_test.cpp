@@ -38,6 +38,32 @@ class ClientPolls : public ClientBench {
   std::uint64_t question_ = 100;
 };
 
+TEST_F(ClientBench, CallsAThirdDirectoryOnlyWhileItsOwnTwoStayAway) {
+  auto all = nodes();
+  const auto distant = identity_of(21);
+  all.nodes.push_back({identity_of(20).keys, Role::directory, "eu", {{"127.0.0.1", 5}}, {}, true});
+  all.nodes.push_back({distant.keys, Role::directory, "us", {{"127.0.0.1", 6}}, {}, true});
+  test::Disk own_disk;
+  test::MachineBench<ClientMachine> client{own_disk, ClientMachine::Config{self.id, "eu", all}};
+  take(client.start());
+  const auto own = last_order<Dial>().value_or(Dial{}).node;
+  take(client.step(TimerFired{1}));
+  orders.clear();
+  client.now += 9s;
+  take(client.step(TimerFired{1}));
+  EXPECT_FALSE(last_order<Dial>());
+  client.now += 1s;
+  take(client.step(TimerFired{1}));
+  const auto third = last_order<Dial>().value_or(Dial{}).node;
+  EXPECT_FALSE(third.is_zero());
+
+  PeerUp up;
+  up.peer.node = own;
+  up.peer.role = Role::directory;
+  take(client.step(up));
+  EXPECT_EQ(last_order<LetGo>().value_or(LetGo{}).node, third);
+}
+
 TEST_F(ClientPolls, EveryThirtySecondsWhileItIsUsed) {
   EXPECT_EQ(polls_while_browsing(95, {relay_a.id, relay_b.id}), 3);
 }

@@ -160,6 +160,22 @@ TEST_F(TunnelFailover, SoonAsksTheHomeWhichItPrefersAfterOpeningADistantTunnel) 
   EXPECT_TRUE(asked(MessageKind::renew_ticket));
 }
 
+TEST_F(TunnelFailover, SoonFollowsTheHomeToANearStandInForADeadSuperPeer) {
+  take(bench.step(PeerDown{attic.id, 4}));
+  take(bench.step(PeerDown{relay_a.id, 2}));
+  tick(100ms);
+  answer(MessageKind::open_tunnel, Accepted{});
+  peer_up(attic, Role::home, 5, true);
+  tick(5s);
+  answer(MessageKind::renew_ticket,
+         directory::TicketIssued{ticket(attic.id, {relay_c.id, relay_b.id})});
+  connect(relay_c, 6, 17ms);
+  while (const auto presented = asked(MessageKind::present_ticket)) {
+    take(bench.step(Answered{presented->token, pack({}, Accepted{})}));
+  }
+  EXPECT_EQ(complete_move(5, 7), relay_c.id);
+}
+
 TEST_F(TunnelFailover, BlamesOnlyANearSuperPeerForASlowStream) {
   auto is_told = [this, question = std::uint64_t{0}](const seal::Identity& relay) mutable {
     asks.clear();

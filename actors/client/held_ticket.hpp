@@ -1,0 +1,43 @@
+#pragma once
+
+#include "messages/base/limits.hpp"
+#include "messages/base/types.hpp"
+#include "messages/seal/ticket.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace hearth::client {
+
+/// HeldTicket is a client's latest ticket for one home, with its age on the client's own clock.
+struct HeldTicket {
+  Bytes bytes;
+  Instant since{};
+  std::vector<NodeId> super_peers;
+  std::vector<NodeId> named_before;  ///< By the ticket that this one replaced.
+
+  /// Returns false, and changes nothing, if `next` is no ticket for `home`.
+  [[nodiscard]] bool replace(Bytes next, const NodeId& home, Instant now) {
+    auto peeked = seal::peek_ticket(next);
+    if (!peeked || peeked.value().home != home) {
+      return false;
+    }
+    bytes = std::move(next);
+    since = now;
+    named_before = std::exchange(super_peers, std::move(peeked.value().super_peers));
+    return true;
+  }
+
+  [[nodiscard]] bool has_expired(Instant at) const { return at - since >= limits::ticket_life; }
+  [[nodiscard]] bool names(const NodeId& super_peer) const {
+    return std::ranges::count(super_peers, super_peer) > 0;
+  }
+  /// The home has just attached there, so that this is no trace of a connection that has died.
+  [[nodiscard]] bool adds(const NodeId& super_peer) const {
+    return !named_before.empty() && names(super_peer) &&
+           std::ranges::count(named_before, super_peer) == 0;
+  }
+};
+
+}  // namespace hearth::client
