@@ -165,7 +165,7 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   // Only a ticket from the home, not one from a directory, names its preferred super-peer first.
   if (is_a_detour(super_peer, candidates)) {
     renewal_due_ = std::min<Instant>(renewal_due_, now + standby_renewal);
-  } else if (failures_ > 0 && !super_peers.contains(ticket_.super_peers.front())) {
+  } else if (failures_ > 0) {
     renewal_due_ = std::min<Instant>(renewal_due_, now + stand_in_renewal);
   }
   via_ = super_peer.node;
