@@ -6,6 +6,7 @@
 #include <range/v3/algorithm/find.hpp>
 
 #include <algorithm>
+#include <iterator>
 
 namespace hearth::client {
 
@@ -71,8 +72,8 @@ ManagerMachine::Effects ManagerMachine::step(const PeerDown& input, Instant /*no
   return {};
 }
 
-/// What waits for a silent directory is sent to another one. That is a retry like any other: events
-/// are the same and changes keep their request ids, so neither is applied twice.
+/// What waits for a silent or late directory is sent to another one. That is a retry like any
+/// other: events are the same and changes keep their request ids, so neither is applied twice.
 ManagerMachine::Effects ManagerMachine::step(const PeerHealth& input, Instant /*now*/) {
   Effects effects;
   if (input.is_late) {
@@ -89,10 +90,12 @@ ManagerMachine::Effects ManagerMachine::step(const PeerHealth& input, Instant /*
   if (std::none_of(directories_.begin(), directories_.end(), usable)) {
     return effects;  // The device's own line may be down, and the answers may still come.
   }
-  if (silent_.contains(directory())) {
+  auto shunned = silent_;
+  std::ranges::remove_copy_if(late_, std::inserter(shunned, shunned.end()), usable);
+  if (shunned.contains(directory())) {
     leave(directory_);
   }
-  for (const auto& node : silent_) {
+  for (const auto& node : shunned) {
     for (const auto token : tokens_at(node)) {
       on_answer({token, Error{ErrorCode::timed_out, "the directory is silent"}}, effects);
     }
@@ -137,15 +140,15 @@ Header ManagerMachine::header() const {
 }
 
 bool ManagerMachine::is_usable(const NodeId& directory) const {
-  return connected_.contains(directory) && !silent_.contains(directory);
+  const auto answers = [this](const NodeId& id) {
+    return connected_.contains(id) && !silent_.contains(id);
+  };
+  const auto is_timely = [&](const NodeId& id) { return answers(id) && !late_.contains(id); };
+  return std::ranges::any_of(directories_, is_timely) ? is_timely(directory) : answers(directory);
 }
 
 void ManagerMachine::prefer_nearest(Instant now) {
-  if (late_.contains(directory())) {
-    leave(directory_);
-  }
-  if (directory_ == 0 || directories_.empty() || !is_usable(directories_.front()) ||
-      late_.contains(directories_.front())) {
+  if (directory_ == 0 || directories_.empty() || !is_usable(directories_.front())) {
     nearest_at_ = now;
   } else if (now - nearest_at_ >= nearest_again_after) {
     directory_ = 0;

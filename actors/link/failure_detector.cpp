@@ -83,19 +83,26 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
              : health_now(session, probe->second);
 }
 
-bool FailureDetector::is_found_late() const {
-  const auto says_so = [this](const auto& each) {
+void FailureDetector::review_own_lines(Instant now) {
+  const auto is_bad = [this](const auto& each) {
     return each.second.is_silent() || sessions_.at(each.first).finds_us_late;
   };
-  return role_ == Role::directory &&
-         2 * std::ranges::count_if(probes_, says_so) > std::ssize(probes_);
+  // Once all sessions have ended, nothing calls this, and the last verdict stands.
+  poorly_connected_until_ =
+      2 * std::ranges::count_if(probes_, is_bad) > std::ssize(probes_)
+          ? Instant::max()
+          : std::min<Instant>(poorly_connected_until_, now + Lateness::late_for);
 }
 
 FailureDetector::Finding FailureDetector::check(const LinkSession& session, bool is_at_rest,
                                                 Instant now) {
   auto& probe = probes_.at(session.number);
+  const auto health = report(session, probe, now);
+  if (role_ == Role::directory) {
+    review_own_lines(now);
+  }
   return {
-      .health = report(session, probe, now),
+      .health = health,
       // Pings that are nearly due go now, so that one wake-up serves all sessions.
       .needs_ping = probe_due(session, probe, is_at_rest) <= now + limits_.probe_period / 4,
       .needs_batches = role_ == Role::directory && probe.round_trip() >= limits_.slow_round_trip,

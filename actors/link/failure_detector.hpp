@@ -33,8 +33,11 @@ class FailureDetector {
   [[nodiscard]] std::optional<PeerHealth> on_pong(LinkSession& session, const FrameHeader& pong,
                                                   Instant now);
 
-  /// Of a directory: whether most of the others find it late.
-  [[nodiscard]] bool is_found_late() const;
+  /// Of a directory: whether most of the others have lately been silent, or have found it late.
+  /// A narrow line looks well for a moment whenever its sessions begin anew.
+  [[nodiscard]] bool is_poorly_connected(Instant now) const {
+    return now < poorly_connected_until_;
+  }
 
   struct Finding {
     std::optional<PeerHealth> health;  ///< Set if it has changed.
@@ -49,6 +52,7 @@ class FailureDetector {
   [[nodiscard]] Instant wake_at(bool is_at_rest) const;
 
  private:
+  void review_own_lines(Instant now);
   [[nodiscard]] Instant probe_due(const LinkSession& session, const PeerProbe& probe,
                                   bool is_at_rest) const;
   [[nodiscard]] Instant silent_at(const LinkSession& session, const PeerProbe& probe) const;
@@ -62,6 +66,7 @@ class FailureDetector {
   std::map<std::uint64_t, PeerProbe> probes_;
   std::map<std::uint64_t, NodeId> peers_;  ///< By session.
   std::map<Role, Lateness> lateness_;
+  Instant poorly_connected_until_ = Instant::min();
 };
 
 }  // namespace hearth::link

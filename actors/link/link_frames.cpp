@@ -331,7 +331,7 @@ void LinkMachine::on_time(LinkSession& session, const FrameReceived& frame, cons
 void LinkMachine::on_ping(LinkSession& session, std::uint64_t correlation) {
   session.beats = session.beats && session.dialled;  // A home that pings is in use again.
   if (session.peer->role == Role::client) {  // Its own line may be quick, and its commands late.
-    session.is_late = detector_.is_found_late();
+    session.is_late = detector_.is_poorly_connected(session.heard);
   }
   sender_.on_ping(session, correlation);
 }

@@ -56,6 +56,21 @@ TEST_F(ManagerFailover, SendsTheSameEventToADirectoryThatIsNotSilent) {
   EXPECT_TRUE(machine.step(Answered{first.token, done}, {}).commands.empty());
 }
 
+TEST_F(ManagerFailover, TakesAWaitingCommandAwayFromALateDirectory) {
+  const auto first = first_append();
+  static_cast<void>(machine.step(PeerHealth{nearest, 0, {}, false, true}, {}));
+  const auto again = retried().at(0);
+  EXPECT_EQ(again.to, second);
+  EXPECT_EQ(event_in(again), event_in(first));
+}
+
+TEST_F(ManagerFailover, StaysWhenAllDirectoriesAreLate) {
+  for (const auto& directory : {third, second, nearest}) {
+    static_cast<void>(machine.step(PeerHealth{directory, 0, {}, false, true}, {}));
+  }
+  EXPECT_EQ(first_append().to, nearest);
+}
+
 TEST_F(ManagerFailover, TakesTheFirstDirectoryThatReturnsAfterAllWereLost) {
   for (const auto& directory : {nearest, second, third}) {
     static_cast<void>(machine.step(PeerDown{directory, 0}, {}));

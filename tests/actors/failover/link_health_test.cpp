@@ -100,6 +100,25 @@ TEST_F(LinkHealth, AClientThatWaitsHearsOfASilentServerWithinASecondAndKeepsTheS
   EXPECT_TRUE(device.downs.empty());
 }
 
+TEST_F(LinkHealth, ADirectoryWarnsClientsUntilItHasHadTheOthersBackForAWhile) {
+  const auto warns = [this] {
+    ask();
+    world.pass(1s);
+    return device.health[first.id()].is_late;
+  };
+  EXPECT_FALSE(warns());
+  second.reads = second.runs = false;
+  world.pass(60s);
+  ASSERT_FALSE(first.is_up(second));
+  EXPECT_TRUE(warns());
+  second.reads = second.runs = true;
+  world.pass(10s);
+  ASSERT_TRUE(first.is_up(second));
+  EXPECT_TRUE(warns());
+  world.pass(20s);
+  EXPECT_FALSE(warns());
+}
+
 TEST_F(LinkHealth, ADirectoryThatIsHeardButDoesNotHearIsSilent) {
   world.pass(3s);
   first.reads = false;  // Its own pings still arrive.
