@@ -270,7 +270,10 @@ class AccessMachine::Impl {
         return each.kind != GrantKind::invitation && !has_expired(each, step.context.time);
       });
       if (held.empty()) {
-        return Error{ErrorCode::limit_reached, ""};
+        return Error{ErrorCode::limit_reached,
+                     grant.kind == GrantKind::screen
+                         ? "a household has at most 16 TVs: remove one first"
+                         : ""};
       }
       replaced.push_back(held.front().id);
     }

@@ -327,6 +327,19 @@ TEST_F(Access, TheHouseholdsTvOutlastsARestartInTheLanAndEndsWithoutUse) {
   EXPECT_EQ(code_of(ask(proof)), ErrorCode::login_needed);
 }
 
+TEST_F(Access, TheRefusalOfATvNamesTheLimit) {
+  const auto add_tv = [this] {
+    auto wish = creation(GrantKind::screen);
+    wish.person = "Family";
+    return ask(wish);
+  };
+  for (std::size_t count = 0; count < grants_max(GrantKind::screen); ++count) {
+    ASSERT_TRUE(add_tv());
+  }
+  EXPECT_NE(add_tv().error().detail.find(std::to_string(grants_max(GrantKind::screen))),
+            std::string::npos);
+}
+
 TEST_F(Access, AFullAccountIsRefusedUntilALinkExpires) {
   const auto brief = create(GrantKind::link, at_home(), 60);
   for (std::size_t count = 1; count < grants_max(GrantKind::link); ++count) {

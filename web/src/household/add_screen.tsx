@@ -96,7 +96,7 @@ export function AddScreen({ code, onAdded }: AddProps) {
         address: `${location.host}/tv`,
       })
     : t(
-        "In the TV's browser, open its address with /tv at the end or, if you have one, the short address.",
+        "In the TV's browser, open the home's address with /tv at the end or, if you have one, the short address.",
       );
   const gets = isHousehold
     ? t("Anybody at it can browse and play the folders below, until you remove it.")
