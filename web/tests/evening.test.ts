@@ -91,9 +91,12 @@ test("subtitles have a size and a delay", async () => {
   await button(page, "Sound and subtitles").click();
   await page.getByRole("radio", { name: "English" }).check();
   await until("the lines show", async () => (await cues()) === 2);
+  const inMenu = page.getByRole("dialog").getByText("Who is there?");
+  await inMenu.waitFor();
   await page.getByLabel("Subtitle size").selectOption("Large");
   await button(page, "Show subtitles later").click();
   await until("the lines wait", async () => (await cues()) === 0);
+  await inMenu.waitFor({ state: "detached" });
   await inspect(page, "subtitle-style");
   await button(page, "Close").click();
   await seek(45.1);

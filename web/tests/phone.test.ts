@@ -144,6 +144,14 @@ test("signing out leads back to the sign-in screen", async () => {
   await says(pc, "No phone or browser is signed in.");
 });
 
+test("the home's own page shows the short address", async () => {
+  const home = await open(site.homeLogin);
+  await home.getByRole("link", { name: "Settings" }).click();
+  await home.getByRole("link", { name: "Screens" }).click();
+  await home.getByLabel("Short address").click();
+  await says(home, /^hearth\.localhost:\d+\/demo$/);
+});
+
 test("the home's own page turns access from anywhere off and on", async () => {
   const home = await open(site.homeLogin);
   await home.getByRole("link", { name: "Settings" }).click();

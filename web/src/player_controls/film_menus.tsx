@@ -79,6 +79,25 @@ function Style({ sizePercent = 100, delayMs = 0, onChange }: StyleProps) {
   );
 }
 
+/** The menu covers the film's own lines, by which the delay is set. */
+function CurrentLines() {
+  const [lines, setLines] = useState("");
+  useEffect(() => {
+    const show = () => {
+      const cues = Array.from(video.querySelector("track")?.track.activeCues ?? []) as VTTCue[];
+      setLines(cues.map((cue) => cue.getCueAsHTML().textContent).join(" "));
+    };
+    show();
+    video.addEventListener("cuechange", show, { capture: true });
+    return () => video.removeEventListener("cuechange", show, { capture: true });
+  }, []);
+  return (
+    <p class="current-lines" dir="auto">
+      {lines}
+    </p>
+  );
+}
+
 interface TracksProps {
   item: Item;
   /** Tracks count from 0. Subtitles that are off are -1. */
@@ -152,6 +171,7 @@ export function TrackMenu({ film, item }: { film: Film; item: Item }) {
           subtitleDelayMs.value = delayMs;
         }}
       />
+      <CurrentLines />
     </Tracks>
   );
 }

@@ -34,7 +34,7 @@ export function NeedsServer() {
       <p>
         {rich(
           "Ask somebody who runs one for an invitation. Or get your own from {command} on a machine with a public address. A VPN such as Tailscale or WireGuard works without any server.",
-          { command: <code>hearth serve --public HOST</code> },
+          { command: <code>hearth serve --public HOST --domain DOMAIN</code> },
         )}
       </p>
     </>

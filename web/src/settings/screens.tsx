@@ -1,7 +1,7 @@
 // Screens: the browsers of TVs and computers that this login plays on, and the household's TVs.
 
 import { get, send } from "../requests/client";
-import type { Screen, Screens, ScreenSettings, Viewer } from "../api/types";
+import type { Account, HttpsStatus, Screen, Screens, ScreenSettings, Viewer } from "../api/types";
 import { facts, when } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
@@ -15,6 +15,15 @@ import { Switch } from "../ui/switch";
 import { AddScreen } from "../household/add_screen";
 import { t } from "../words/words";
 
+function ShortAddress() {
+  const { value } = useLoad(async () => {
+    const { mode, url } = await get<HttpsStatus>("/https");
+    if (mode !== "edge" || !url) return "";
+    return `${url.slice(url.indexOf(".") + 1)}/${(await get<Account>("/account")).name}`;
+  });
+  return value ? <code>{value}</code> : null;
+}
+
 function OwnersChoices() {
   const settings = useLoad(() => get<ScreenSettings>("/screen-settings"));
   const turn = (name: keyof ScreenSettings) => async (isOn: boolean) =>
@@ -22,6 +31,7 @@ function OwnersChoices() {
   const content = ({ shortAddress, phonesUseRenderers }: ScreenSettings) => (
     <>
       <Switch label={t("Short address")} isOn={shortAddress} turn={turn("shortAddress")} />
+      {shortAddress && <ShortAddress />}
       <p class="about">
         {t(
           "The server's domain, a slash and your account's name then lead a TV to this home. It needs access from anywhere. Whoever knows the name can see that the home is online.",
