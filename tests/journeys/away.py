@@ -169,7 +169,8 @@ def land(site, phone):
     assert plays == {"Portal": 1, "Darkness": 0, "Daylight": 0, "Takeoff": 1, "Clouds": 0}, plays
     assert "favouriteAt" in at_home(site, KEPT[1])
     for title in ("Departure", "Landing"):
-        assert 40_000 < at_home(site, title)["positionMs"] < 55_000, title
+        place = at_home(site, title)["positionMs"]
+        assert 40_000 < place < 55_000, (title, place)
 
 
 @step("A revoked login's store is empty after its next contact")

@@ -113,7 +113,8 @@ async function watch(page, seconds) {
   await page.getByRole("radio", { name: "English" }).check();
   await button(page, "Close").tap();
   await page.locator("video").evaluate((video, to) => (video.currentTime = to), seconds);
-  await playsBeyond(page, "video", seconds + 1);
+  // The app saves a place that has moved by a second, and learns of it four times a second.
+  await playsBeyond(page, "video", seconds + 2);
   const after = await shown();
   await page.getByRole("button", { name: "Back", exact: true }).dispatchEvent("click");
   await page.getByRole("link", { name: "Start over" }).waitFor();
