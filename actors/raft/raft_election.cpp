@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace hearth::replication {
 
@@ -133,7 +134,10 @@ bool RaftMachine::is_heir() const {
 void RaftMachine::answer_pre_vote(const Message& message, bool agrees, Instant now) {
   const bool granted = agrees && message.term > term();
   const bool leads_or_may = role_ == RaftRole::leader || role_ == RaftRole::candidate;
-  if (granted && !leads_or_may) {  // Give it time to win.
+  // It gets time to win only once. One that never hears the answers would keep all from standing.
+  auto* asker = find(message.from);
+  if (granted && !leads_or_may &&
+      (asker == nullptr || std::exchange(asker->yielded_in, message.term) != message.term)) {
     role_ = RaftRole::follower;
     election_at_ = std::max(election_at_, now + options_.election_timeout / 4);
   }

@@ -60,6 +60,7 @@ struct Peer {
   /// When it last answered heartbeats but had owed an acknowledgement for an election timeout.
   std::optional<Instant> lagged_at = {};
   Instant avoided_until{};  ///< Leadership is not transferred to it before.
+  Term yielded_in = 0;      ///< The last term that it was given time to win.
 };
 
 class RaftMachine final {

@@ -29,13 +29,22 @@ void DirectoryHealth::learn_from(const NodeId& self, const RaftMachine& raft, In
 
 void DirectoryHealth::inform(GroupReplica& replica) const {
   Millis longest{0};
+  Millis longest_timely{0};
+  std::size_t timely = 1;
   for (const auto& peer : replica.raft().peers()) {
     const auto known = lines_.find(peer.member.node);
     if (peer.member.votes && known != lines_.end()) {
-      longest = std::max(longest, known->second.round_trip);
+      const auto& line = known->second;
+      longest = std::max(longest, line.round_trip);
+      if (!line.is_late && !avoided_until_.contains(line.node)) {
+        longest_timely = std::max(longest_timely, line.round_trip);
+        timely += line.is_silent ? 0 : 1;
+      }
     }
   }
-  replica.set_round_trip(longest);
+  // Elections do not wait for a late voter while the others are a majority.
+  const bool are_enough = 2 * timely > replica.raft().log().configuration().voters();
+  replica.set_round_trip(are_enough ? longest_timely : longest);
   for (const auto& [node, until] : avoided_until_) {
     replica.avoid(node, until);
   }

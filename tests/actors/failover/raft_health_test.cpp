@@ -67,6 +67,18 @@ TEST(RaftHealth, AFollowerAnswersItsOwnLeaderThatStandsAgain) {
   EXPECT_TRUE(one.last<VoteReply>().value_or(VoteReply{}).granted);
 }
 
+TEST(RaftHealth, AVoterThatKeepsAskingInVainKeepsNobodyFromStanding) {
+  LoneReplica one(3);
+  for (int asked = 0; asked < 15; ++asked) {
+    one.now += 200ms;
+    one.machine().tick(one.now);
+    one.say(2, 1, VoteRequest{0, 0, true, false});
+    EXPECT_TRUE(one.last<VoteReply>().value_or(VoteReply{}).granted);
+  }
+  one.say(3, 1, VoteReply{true, true});
+  EXPECT_EQ(one.machine().role(), RaftRole::candidate);
+}
+
 TEST(RaftHealth, AFollowerThatAnswersOnlyHeartbeatsLags) {
   LoneReplica one(3);
   one.win();

@@ -43,6 +43,7 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
                                      {"read-errors-telling-a-chain", 607632},
                                      {"operator-who-asks-everybody", 710000059},
                                      {"leaderless-neighbour", 1},
+                                     {"candidate-heard-too-late", 1},
                                      {"region-loss-rested", 1},
                                      {"edge-overload", 8810003},
                                      {"dormant-homes", 1}};
