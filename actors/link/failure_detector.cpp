@@ -84,14 +84,21 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
 }
 
 void FailureDetector::review_own_lines(Instant now) {
-  const auto is_bad = [this](const auto& each) {
-    return each.second.is_silent() || sessions_.at(each.first).finds_us_late;
+  // All fall silent for a moment when the whole network slows down.
+  const auto is_silent = [this, now](const auto& each) {
+    return now - Lateness::late_after >= silent_at(sessions_.at(each.first), each.second);
   };
+  // One is enough: commands for its groups pass that line, and a late directory blames nobody.
+  const auto blames_us = [this](const auto& each) {
+    return sessions_.at(each.first).finds_us_late;
+  };
+  const bool stays_poor = is_poorly_connected(now) && lateness_[Role::directory].are_all_delayed();
+  const bool is_poor = stays_poor || std::ranges::any_of(probes_, blames_us) ||
+                       2 * std::ranges::count_if(probes_, is_silent) > std::ssize(probes_);
   // Once all sessions have ended, nothing calls this, and the last verdict stands.
   poorly_connected_until_ =
-      2 * std::ranges::count_if(probes_, is_bad) > std::ssize(probes_)
-          ? Instant::max()
-          : std::min<Instant>(poorly_connected_until_, now + Lateness::late_for);
+      is_poor ? Instant::max()
+              : std::min<Instant>(poorly_connected_until_, now + Lateness::late_for);
 }
 
 FailureDetector::Finding FailureDetector::check(const LinkSession& session, bool is_at_rest,

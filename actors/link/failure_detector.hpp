@@ -33,7 +33,7 @@ class FailureDetector {
   [[nodiscard]] std::optional<PeerHealth> on_pong(LinkSession& session, const FrameHeader& pong,
                                                   Instant now);
 
-  /// Of a directory: whether most of the others have lately been silent, or have found it late.
+  /// Of a directory: whether lately most of the others were silent, or one has found it late.
   /// A narrow line looks well for a moment whenever its sessions begin anew.
   [[nodiscard]] bool is_poorly_connected(Instant now) const {
     return now < poorly_connected_until_;
