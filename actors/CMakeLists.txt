@@ -107,7 +107,8 @@ hearth_layer(machines FOLDER actors
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
     client/client_ports.hpp client/credit_window.hpp client/hedged_reads.hpp
-    client/held_ticket.hpp client/home_questions.hpp client/home_session.hpp client/homes_schedule.hpp
+    client/held_ticket.hpp client/home_questions.hpp client/home_session.hpp
+    client/homes_schedule.hpp
     client/lan_search.hpp client/manager_machine.hpp client/manager_replies.hpp
     client/object_window.hpp client/path_choice.hpp client/relay_choice.hpp client/relay_health.hpp
     client/resume_policy.hpp client/stream_receiver_machine.hpp
