@@ -91,7 +91,7 @@ make_tarball() {
   dpkg --compare-versions "$glibc" le 2.35 ||
     echo "package: to run on Debian 12, and on Ubuntu 22.04 with glibc 2.35, build on Debian 12" >&2
   tar --create --sort=name --owner=0 --group=0 --numeric-owner --mode=u+w,go=u-w \
-    --mtime="@$SOURCE_DATE_EPOCH" "$tree" | pigz --no-name >"$tree.tar.gz"
+    --mtime="@$SOURCE_DATE_EPOCH" "$tree" | pigz --best --no-name >"$tree.tar.gz"
 }
 
 pack() {
