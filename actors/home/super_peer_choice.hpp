@@ -35,8 +35,8 @@ class SuperPeerChoice {
   static constexpr Millis closed_for{600'000};
   static constexpr Millis closed_for_want{30'000};
   static constexpr Millis cut_off_least{1000};
-  static constexpr Millis yield_for{30'000};  ///< The time that P6 allows.
-  static constexpr Millis returning_for{45'000};
+  static constexpr Millis yield_for{28'000};  ///< Nearly all the time that P6 allows.
+  static constexpr Millis returning_for{60'000};
   /// Of `link::load_full`. These are 1,200 homes on a machine with 4 GB.
   static constexpr std::uint16_t load_busy = 100;
 
