@@ -328,8 +328,9 @@ TEST_F(Access, TheHouseholdsTvOutlastsARestartInTheLanAndEndsWithoutUse) {
 }
 
 TEST_F(Access, TheRefusalOfATvNamesTheLimit) {
-  const auto add_tv = [this] {
+  auto add_tv = [this, number = 0]() mutable {
     auto wish = creation(GrantKind::screen);
+    wish.name = "TV " + std::to_string(++number);
     wish.person = "Family";
     return ask(wish);
   };
