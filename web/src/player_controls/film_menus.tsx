@@ -82,6 +82,8 @@ function Style({ sizePercent = 100, delayMs = 0, onChange }: StyleProps) {
 /** The menu covers the film's own lines, by which the delay is set. */
 function CurrentLines() {
   const [lines, setLines] = useState("");
+  // A line that the delay moves away ends without an event.
+  const delayMs = subtitleDelayMs.value;
   useEffect(() => {
     const show = () => {
       const cues = Array.from(video.querySelector("track")?.track.activeCues ?? []) as VTTCue[];
@@ -90,7 +92,7 @@ function CurrentLines() {
     show();
     video.addEventListener("cuechange", show, { capture: true });
     return () => video.removeEventListener("cuechange", show, { capture: true });
-  }, []);
+  }, [delayMs]);
   return (
     <p class="current-lines" dir="auto">
       {lines}
