@@ -46,14 +46,40 @@ test("a seek in an open GOP neither fails nor converts the picture", async () =>
 });
 
 test("seeks within what is loaded keep the copy too", async () => {
+  // Chromium's decoder fails at some of them, and the film is loaded anew.
+  const places = await page.locator("video").evaluateHandle((video: HTMLVideoElement) => {
+    const all: number[] = [];
+    video.addEventListener("seeking", () => all.push(Math.round(video.currentTime)));
+    return all;
+  });
   for (const seconds of [111, 125, 107]) {
     await seek(seconds);
     await passes(seconds + 0.5);
   }
+  assert.deepEqual([...new Set(await places.jsonValue())], [111, 125, 107]);
   assert.deepEqual(
     requests.filter((request) => /copy=(none|sound)/.test(request)),
     [],
   );
+});
+
+test("a film plays on after hls.js has reset the element", async () => {
+  const seen = await page.locator("video").evaluateHandle((video) => {
+    // hls.js does that if it learns of an error before the app does.
+    const reset = new AbortController();
+    const { signal } = reset;
+    addEventListener("error", (event) => event.stopPropagation(), { capture: true, signal });
+    video.addEventListener("emptied", () => reset.abort());
+    const { appendBuffer } = SourceBuffer.prototype;
+    SourceBuffer.prototype.appendBuffer = function () {
+      SourceBuffer.prototype.appendBuffer = appendBuffer;
+      this.appendBuffer(new TextEncoder().encode("\0\0\0\x02moof"));
+    };
+    return signal;
+  });
+  await seek(210);
+  await page.waitForFunction(({ aborted }) => aborted, seen);
+  await passes(211);
 });
 
 test("a film plays on after its picture has ended", async () => {

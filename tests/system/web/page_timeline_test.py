@@ -14,7 +14,7 @@ class TimelinePageTest(unittest.TestCase):
     def test_timeline(self):
         media = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "Films")
         CASES["ShortPicture"].write(media)
-        make(media / "OpenGop.mkv", ["testsrc2=s=64x36:d=130", "sine=d=130:r=48000"],
+        make(media / "OpenGop.mkv", ["testsrc2=s=64x36:d=240", "sine=d=240:r=48000"],
              "-c:a eac3 -x264-params bframes=5:b-adapt=0:open-gop=1:scenecut=0:keyint=52")
         make(media / "Brief.mkv", ["testsrc2=s=64x36:d=4", "sine=d=4:r=48000"], "-c:a eac3")
         cluster = Cluster([media], regions="eu")

@@ -118,6 +118,7 @@ export class Film {
     on("timeupdate", () => this.onTime());
     on("play", () => (this.shouldPlay = true));
     on("pause", () => !video.error && video.readyState > 0 && this.onPause());
+    on("seeking", () => this.onSeek());
     on("seeked", () => video.paused && this.save());
     on("error", () => this.recover(true));
     on("waiting", () => this.changeWay() || this.watch());
@@ -241,7 +242,6 @@ export class Film {
     const mayReturn = routed(this.source) !== this.source;
     const isStuck = isStranded(this.source) && (video.readyState < 3 || !this.intactUrl);
     if (!mayReturn && !isStuck) return false;
-    if (video.seeking) this.position = video.currentTime;
     if (mayReturn) this.automatic.value = qualityNow();
     this.intactUrl = undefined;
     this.source = "";
@@ -301,11 +301,19 @@ export class Film {
       const { startPTS = Infinity, partial } = frag.elementaryStreams.video ?? {};
       if (startPTS <= lateStartSeconds && !partial) frag.gap = false;
     });
-    hls.on(Library.Events.ERROR, (_, { fatal, frag, type }) => {
+    hls.on(Library.Events.ERROR, (_, { details, fatal, frag, type }) => {
       if (fatal) void this.recover(type !== Library.ErrorTypes.NETWORK_ERROR, frag?.url);
+      // hls.js has loaded the element anew, which pauses it.
+      else if (details === Library.ErrorDetails.MEDIA_SOURCE_REQUIRES_RESET) this.start();
     });
     hls.loadSource(this.source);
     hls.attachMedia(video);
+  }
+
+  /** The browser's own controls seek too. Failures at different places do not add up. */
+  private onSeek(): void {
+    this.position = video.currentTime;
+    if (Math.abs(this.position - this.loadedAt) > 5) this.strikes = 0;
   }
 
   private onTime(): void {
