@@ -209,6 +209,14 @@ export async function lyrics(page: Page, line: string): Promise<void> {
   await button(page, "Close the player").click();
 }
 
+function colourOf(video: HTMLVideoElement): "red" | "blue" | undefined {
+  const canvas = new OffscreenCanvas(1, 1).getContext("2d");
+  if (!video.seeking) canvas?.drawImage(video, 0, 0, 1, 1);
+  const [red = 0, , blue = 0] = canvas?.getImageData(0, 0, 1, 1).data ?? [];
+  if (blue > 128) return "blue";
+  return red > 128 ? "red" : undefined;
+}
+
 /** Plays the film, which turns from red to blue at 20 s, and returns its subtitles' line. */
 export async function watch(page: Page, film: Item, language: string): Promise<string> {
   await go(page, `#/watch/${film.id}?from=0`);
@@ -216,18 +224,17 @@ export async function watch(page: Page, film: Item, language: string): Promise<s
   await button(page, "Sound and subtitles").dispatchEvent("click");
   await page.getByRole("radio", { name: language }).check();
   await button(page, "Close").click();
-  const seen = await page.locator("video").evaluate(async (video: HTMLVideoElement) => {
-    const canvas = new OffscreenCanvas(1, 1).getContext("2d");
-    const isBlueAt = async (seconds: number) => {
-      video.currentTime = seconds;
-      await new Promise((go) => (video.onseeked = go));
-      canvas?.drawImage(video, 0, 0, 1, 1);
-      return (canvas?.getImageData(0, 0, 1, 1).data[2] ?? 0) > 128;
-    };
-    video.pause();
-    return [await isBlueAt(20.4), await isBlueAt(19.8), Math.round(video.duration)];
-  });
-  assert.deepEqual(seen, [true, false, 30]);
+  const video = page.locator("video");
+  const length = await video.evaluate((it: HTMLVideoElement) => (it.pause(), it.duration));
+  assert.equal(Math.round(length), 30);
+  for (const seconds of [20.4, 19.8]) {
+    await video.evaluate((it: HTMLVideoElement, to) => (it.currentTime = to), seconds);
+    // The frame can reach the screen after "seeked".
+    await until(
+      `it shows the frame at ${seconds} s`,
+      async () => (await video.evaluate(colourOf)) === (seconds > 20 ? "blue" : "red"),
+    );
+  }
   const line = await page.waitForFunction(
     () => (document.querySelector("track")?.track.cues?.[0] as VTTCue | undefined)?.text,
   );
