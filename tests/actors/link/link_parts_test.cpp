@@ -270,6 +270,25 @@ TEST_F(LinkFailureDetector, APeerIsSilentFromAnOverduePongUntilItComes) {
   EXPECT_TRUE(answered && !answered->is_silent);
 }
 
+TEST_F(LinkFailureDetector, ABlamedDirectoryStaysPoorlyConnectedWhileAllItsLinesAreDelayed) {
+  auto& session = connect(directory_b);
+  of_directory.add(session);
+  auto now = start;
+  const auto is_poor_after_a_minute = [&](Millis round_trip, FrameHeader pong) {
+    for (const auto end = now + seconds{60}; now < end; now += seconds{1}) {
+      pong.correlation = ++session.sent;
+      of_directory.on_ping(session, now);
+      std::ignore = of_directory.on_pong(session, pong, now + round_trip);
+      std::ignore = of_directory.check(session, false, now + round_trip);
+    }
+    return of_directory.is_poorly_connected(now);
+  };
+  EXPECT_FALSE(is_poor_after_a_minute(Millis{500}, {}));
+  EXPECT_TRUE(is_poor_after_a_minute(Millis{500}, {.error = ErrorCode::timed_out}));
+  EXPECT_TRUE(is_poor_after_a_minute(Millis{500}, {}));
+  EXPECT_FALSE(is_poor_after_a_minute(Millis{10}, {}));
+}
+
 TEST_F(LinkFailureDetector, ADistantDirectoryGetsBatchesAndSpares) {
   auto& session = dial(directory_b);
   auto distant = info_of(directory_b);
