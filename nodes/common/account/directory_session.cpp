@@ -48,7 +48,11 @@ DirectorySession::DirectorySession(const seal::Identity& self, Role role,
                                    const std::stop_token& stop)
     : DirectorySession(std::move(memory)) {
   state_->stop = stop;
-  const auto region = nearest_region(nodes, self.id, Millis{1000}, stop);
+  // A super-peer would answer for a region whose directory is down.
+  auto directories = nodes;
+  std::erase_if(directories.nodes.edit(),
+                [](const auto& node) { return node.role != Role::directory; });
+  const auto region = nearest_region(directories, self.id, Millis{1000}, stop);
   state_->node.emplace(self, role, nodes, std::vector{actor({self, nodes, region, {}})});
 }
 
