@@ -23,6 +23,7 @@ import { Stars } from "../items/rating";
 import { playOne, playSlidesIn } from "../player/commands";
 import { route } from "../state/router";
 import { hrefOf, revision, tapped } from "../state/session";
+import { keepOf } from "../store/keeps";
 import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
@@ -90,8 +91,11 @@ interface HeroProps {
 }
 
 function Hero({ item, contents, children }: HeroProps) {
-  useTitle(item.title);
   const { artist, collection } = item;
+  // A view has this screen when it is kept. The home names it in English, and takes no marks on it.
+  const isView = collection === "view";
+  const { title } = (isView && keepOf(item.id)?.item) || item;
+  useTitle(title);
   const release = collection === "album" && releaseOf(item);
   const isFolder = item.kind === "container" && !collection;
   const tracks =
@@ -105,7 +109,7 @@ function Hero({ item, contents, children }: HeroProps) {
       <Cover item={item} size={320} />
       <div class="hero-words">
         {isFolder && !linkSecret ? <Trail folder={item} /> : <p class="about">{kindOf(item)}</p>}
-        <h1 dir="auto">{item.title}</h1>
+        <h1 dir="auto">{title}</h1>
         {artist && <Artists item={item} />}
         <p class="about">{item.available === false ? about(item) : details}</p>
         {(release || item.comment) && (
@@ -118,8 +122,8 @@ function Hero({ item, contents, children }: HeroProps) {
       </div>
       <div class="buttons">
         {children}
-        <FavouriteButton item={item} />
-        <MoreButton item={item} contents={contents} />
+        {!isView && <FavouriteButton item={item} />}
+        {!isView && <MoreButton item={item} contents={contents} />}
       </div>
     </div>
   );
