@@ -37,30 +37,39 @@ TEST_P(ShippedDrill, Holds) {
   }
 }
 
-/// Phones come to the edge that has returned before its directory knows any home.
+/// In these seeds, phones come to the edge that has returned before its directory knows any home.
 TEST(LongShippedDrill, RegionLossPhonesHoldsWithPlainDns) {
   auto drill = drill::load_drill("region-loss-phones", suite::shipped_folders()).value();
   drill.topology.dns = drill::Dns::plain;
-  for (const std::uint64_t seed : {4U, 10U, 19U}) {
+  for (const std::uint64_t seed : {4U, 7U, 19U, 21U}) {
     const auto outcome = run_drill(drill, seed).outcome;
     EXPECT_TRUE(drill::failures_of(drill, outcome).empty()) << seed;
   }
 }
 
-TEST(Outliers, NoServerIsTakenAwayWithoutAFault) {
-  const auto takes_one_away = [](const drill::Drill& drill, std::uint64_t seed) {
-    return std::ranges::any_of(run_drill(drill, seed).outcome.covered,
-                               [](const auto& branch) { return branch.starts_with("outlier:"); });
-  };
+bool takes_a_server_away(std::uint64_t seed, bool has_fault) {
   auto drill = drill::load_drill("superpeer-late", suite::shipped_folders()).value();
   drill.workload.commands_per_s = 4;
   drill.workload.browse_per_s = 4;
-  EXPECT_TRUE(takes_one_away(drill, 1));
-  std::get<drill::DelayLinks>(drill.method.front().action).add = {};
-  for (std::uint64_t seed = 1; seed <= suite::sweep<std::uint64_t>(1, 100); ++seed) {
-    EXPECT_FALSE(takes_one_away(drill, seed)) << seed;
+  if (!has_fault) {
+    std::get<drill::DelayLinks>(drill.method.front().action).add = {};
   }
+  return std::ranges::any_of(run_drill(drill, seed).outcome.covered,
+                             [](const auto& branch) { return branch.starts_with("outlier:"); });
 }
+
+TEST(Outliers, ALateServerIsTakenAway) {
+  EXPECT_TRUE(takes_a_server_away(1, true));
+}
+
+class WithoutAFault : public ::testing::TestWithParam<int> {};
+
+TEST_P(WithoutAFault, NoServerIsTakenAway) {
+  EXPECT_FALSE(takes_a_server_away(static_cast<std::uint64_t>(GetParam()), false));
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, WithoutAFault, ::testing::Range(1, suite::sweep(1, 100) + 1),
+                         ::testing::PrintToStringParamName());
 
 INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill,
                          ::testing::ValuesIn(suite::played_names(suite::FaultGrain::kind)),
