@@ -23,12 +23,11 @@ import { Stars } from "../items/rating";
 import { playOne, playSlidesIn } from "../player/commands";
 import { route } from "../state/router";
 import { hrefOf, revision, tapped } from "../state/session";
-import { keepOf } from "../store/keeps";
 import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
 import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
-import { homeWords, t } from "../words/words";
+import { catalogue, homeWords, t } from "../words/words";
 
 const Picture = lazy(async () => (await import("../items/viewer")).Picture);
 const BookContents = lazy(async () => (await import("./book")).BookContents);
@@ -94,7 +93,7 @@ function Hero({ item, contents, children }: HeroProps) {
   const { artist, collection } = item;
   // A view has this screen when it is kept. The home names it in English, and takes no marks on it.
   const isView = collection === "view";
-  const { title } = (isView && keepOf(item.id)?.item) || item;
+  const title = (isView && catalogue?.translate(item.title)) || item.title;
   useTitle(title);
   const release = collection === "album" && releaseOf(item);
   const isFolder = item.kind === "container" && !collection;
