@@ -83,6 +83,10 @@ function Artists({ item }: { item: Item }) {
   );
 }
 
+/** The home names its views in English, and all but one as the app does. */
+const viewTitle = ({ title }: Item): string =>
+  title === "Rated" ? t("Best rated") : (catalogue?.translate(title) ?? title);
+
 interface HeroProps {
   item: Item;
   contents?: Contents;
@@ -91,9 +95,9 @@ interface HeroProps {
 
 function Hero({ item, contents, children }: HeroProps) {
   const { artist, collection } = item;
-  // A view has this screen when it is kept. The home names it in English, and takes no marks on it.
+  // A view has this screen when it is kept. The home takes no marks on it.
   const isView = collection === "view";
-  const title = (isView && catalogue?.translate(item.title)) || item.title;
+  const title = isView ? viewTitle(item) : item.title;
   useTitle(title);
   const release = collection === "album" && releaseOf(item);
   const isFolder = item.kind === "container" && !collection;
