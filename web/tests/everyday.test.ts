@@ -18,6 +18,7 @@ import {
   until,
 } from "./browser";
 import { checkLayout, layoutChanges } from "./layout";
+import { longTest } from "./suite";
 import { Tour } from "./tour";
 
 const upright = { width: 412, height: 915 };
@@ -309,3 +310,26 @@ test("the Photos tab leads to folders and favourites", async () => {
   await main.getByRole("link", { name: "Favourites" }).click();
   await button(main, "IMG_7").waitFor();
 });
+
+longTest(
+  "a film that was started over on a TV returns to the place that it had there",
+  async () => {
+    const tv = await open(new URL("/tv", site.login).href);
+    await tv.locator("#code").waitFor();
+    await tv.keyboard.press("Enter");
+    await page.setViewportSize(desktop);
+    await visit(pageOf("Salt"));
+    await button(main, "More for Salt").click();
+    await button(page.getByRole("dialog"), "Play on …").click();
+    await button(page, "Add a screen").click();
+    await page.getByLabel("Code").fill(await tv.innerText("#code"));
+    await button(page, "Add the screen").click();
+    await plays(tv, 120, "#media");
+    await page.getByRole("slider", { name: "Position" }).fill("400");
+    await plays(tv, 400, "#media");
+    const undo = await offerOfUndo(() => main.getByRole("link", { name: "Start over" }).click());
+    await until("it starts over", async () => (await playback(tv, "#media")).time < 120);
+    await undo();
+    assert.ok((await plays(tv, 120, "#media")).time > 390);
+  },
+);

@@ -24,7 +24,7 @@ import { Chapters } from "../player_controls/film_chapters";
 import { unlockVideo, video } from "../player/film_element";
 import { asVersion, chosenVersions, VersionChoice } from "../player/film_versions";
 import { playRemotely } from "../player/commands";
-import { isRemote } from "../player/output";
+import { current, isRemote, position } from "../player/output";
 import { offerUndo, tell } from "../state/notices";
 import { go, replace, route, useKeptScroll } from "../state/router";
 import { hrefOf, tapped } from "../state/session";
@@ -184,7 +184,8 @@ export function FilmScreen({ item }: { item: Item }) {
   const pictures = (version === item && !item.cardId && item.versions) || [version];
   const details = facts(episodeNumber(item), item.year, length(durationMs), item.genre);
   const offerWayBack = () => {
-    const seconds = (positionMs ?? 0) / 1000;
+    const isOnTv = isRemote.value && current.value?.id === version.id;
+    const seconds = (isOnTv && position.value) || (positionMs ?? 0) / 1000;
     tell(t("You were at {time}.", { time: clock(seconds) }));
     offerUndo(() => returnTo(item, seconds));
   };
