@@ -76,7 +76,7 @@ Result<UniqueFd> make_interface(const std::string& address) {
   request.ifr_flags = IFF_TUN | IFF_NO_PI;
   if (!tun || ::ioctl(tun.get(), TUNSETIFF, &request) != 0 ||
       !configure(static_cast<const char*>(request.ifr_name), address)) {
-    return failed("make a network interface");
+    return failed("make a network interface with /dev/net/tun");
   }
   return tun;
 }

@@ -12,6 +12,7 @@
 #include <arpa/inet.h>
 #include <chrono>
 #include <fcntl.h>
+#include <filesystem>
 #include <poll.h>
 #include <sched.h>
 #include <sys/socket.h>
@@ -45,6 +46,9 @@ UniqueFd socket_in(int netns, const std::string& host) {
 class EmulatedNetworkTest : public ::testing::Test {
  protected:
   void SetUp() override {
+    if (!std::filesystem::exists("/dev/net/tun")) {
+      GTEST_SKIP() << "there is no /dev/net/tun";
+    }
     const auto subnet = free_subnet();
     ASSERT_TRUE(subnet) << subnet.error().detail;
     subnet_ = subnet.value();
