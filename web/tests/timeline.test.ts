@@ -70,7 +70,7 @@ test("a film plays on after hls.js has reset the element", async () => {
     const { signal } = reset;
     addEventListener("error", (event) => event.stopPropagation(), { capture: true, signal });
     video.addEventListener("emptied", () => reset.abort());
-    const { appendBuffer } = SourceBuffer.prototype;
+    const appendBuffer = Reflect.get(SourceBuffer.prototype, "appendBuffer");
     SourceBuffer.prototype.appendBuffer = function () {
       SourceBuffer.prototype.appendBuffer = appendBuffer;
       this.appendBuffer(new TextEncoder().encode("\0\0\0\x02moof"));
