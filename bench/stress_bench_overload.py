@@ -166,7 +166,8 @@ def client_hello(host: str) -> bytes:
     return sent.read()
 
 
-def greet(address: tuple[str, int], hello: bytes, per_second: float, seconds: float) -> float:
+def greet(address: tuple[str, int], hello: bytes, per_second: float, seconds: float,
+          patience_s: float = PATIENCE_S) -> float:
     """Offers ClientHellos at that rate, and returns the rate of those that the home answers in
     time, without the first third."""
     selector, began, calls, answers = selectors.DefaultSelector(), time.monotonic(), 0, 0
@@ -186,12 +187,12 @@ def greet(address: tuple[str, int], hello: bytes, per_second: float, seconds: fl
                     selector.modify(key.fileobj, selectors.EVENT_READ, key.data)
                     continue
                 is_handshake = os.read(key.fd, 1) == b"\x16"
-                answers += is_handshake and now > seconds / 3 and now - key.data < PATIENCE_S
+                answers += is_handshake and now > seconds / 3 and now - key.data < patience_s
             selector.unregister(key.fileobj)  # That closes it.
         if now > swept + 1:
             swept = now
             for key in list(selector.get_map().values()):
-                if now - key.data > PATIENCE_S:
+                if now - key.data > patience_s:
                     selector.unregister(key.fileobj)
     selector.close()
     return answers / (seconds * 2 / 3)
@@ -213,6 +214,20 @@ def failed_health_checks(address: tuple[str, int], host: str, seconds: float) ->
     return failures
 
 
+def shares_in_time(address: tuple[str, int], hello: bytes, about_best: float) -> None:
+    """The loads and the deadline of the drill `edge-overload`, without and with its retries."""
+    def served(per_second: float, seconds: float) -> float:
+        time.sleep(12)  # The edge forgets the load before.
+        return greet(address, hello, per_second, seconds, patience_s=1.5)
+
+    rates = {factor: served(factor * about_best, 9) for factor in (0.8, 1, 1.2, 1.5)}
+    # The highest of several noisy rates is too high, so it is measured again.
+    best = served(max(rates, key=rates.__getitem__) * about_best, 30)
+    row("overload.edge.best_in_time_per_s", best)
+    for load in (3, 3.3) * 3:
+        row(f"overload.edge.share_in_time_at_{load}_times", served(load * best, 30) / (load * best))
+
+
 def edge() -> None:
     """Browsers come at a fixed rate, and ignore refusals. The rate doubles until it saturates."""
     with contextlib.closing(EdgeCluster([MEDIA])) as cluster:
@@ -232,6 +247,7 @@ def edge() -> None:
                 row(f"overload.edge.share_of_best_at_{load}_times",
                     greet(address, hello, load * best, 60) / best)
                 row(f"overload.edge.failed_dns_checks_of_30_at_{load}_times", checks())
+            shares_in_time(address, hello, best)
 
 
 def calls_made() -> int:
