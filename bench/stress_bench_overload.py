@@ -215,7 +215,7 @@ def failed_health_checks(address: tuple[str, int], host: str, seconds: float) ->
 
 
 def shares_in_time(address: tuple[str, int], hello: bytes, about_best: float) -> None:
-    """The drill `edge-overload` has this deadline, and a load between these two."""
+    """The drill `edge-overload` has this deadline, and about these loads."""
     def served(per_second: float, seconds: float) -> float:
         time.sleep(12)  # The edge forgets the load before.
         return greet(address, hello, per_second, seconds, patience_s=1.5)
