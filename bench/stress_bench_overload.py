@@ -9,6 +9,7 @@ import selectors
 import signal
 import socket
 import ssl
+import statistics
 import subprocess
 import time
 import urllib.parse
@@ -214,15 +215,31 @@ def failed_health_checks(address: tuple[str, int], host: str, seconds: float) ->
     return failures
 
 
+def refusal_us(address: tuple[str, int], pid: int, calls: int = 800) -> float:
+    """The edge's time for each of a backlog of hellos that it refuses for their name."""
+    hello = client_hello("nobody.invalid")
+    with contextlib.ExitStack() as stack:
+        os.kill(pid, signal.SIGSTOP)
+        stack.callback(os.kill, pid, signal.SIGCONT)
+        browsers = [stack.enter_context(socket.create_connection(
+            address, PATIENCE_S, (f"127.2.0.{call % 250 + 1}", 0))) for call in range(calls)]
+        for browser in browsers:
+            browser.sendall(hello)
+        before = sum(thread_seconds(pid))
+        os.kill(pid, signal.SIGCONT)
+        assert all(browser.recv(1) == b"\x15" for browser in reversed(browsers))
+        after = sum(thread_seconds(pid))
+    return (after - before) / calls * 1e6
+
+
 def shares_in_time(address: tuple[str, int], hello: bytes, about_best: float) -> None:
     """The drill `edge-overload` has this deadline, and about these loads."""
     def served(per_second: float, seconds: float) -> float:
         time.sleep(12)  # The edge forgets the load before.
         return greet(address, hello, per_second, seconds, patience_s=1.5)
 
-    rates = {factor: served(factor * about_best, 9) for factor in (0.8, 1, 1.2, 1.5)}
-    # The highest of several noisy rates is too high, so it is measured again.
-    best = served(max(rates, key=rates.__getitem__) * about_best, 30)
+    best = max(statistics.median(served(factor * about_best, 15) for _ in range(3))
+               for factor in (0.8, 0.9, 1, 1.2))
     row("overload.edge.best_in_time_per_s", best)
     for load in (3, 3.3) * 3:
         row(f"overload.edge.share_in_time_at_{load}_times", served(load * best, 30) / (load * best))
@@ -236,7 +253,11 @@ def edge() -> None:
         address, name = (host, int(port)), urllib.parse.urlsplit(cluster.edge["url"]).hostname or ""
         hello, offered, best = client_hello(name), 20, 0.0
         assert cluster.process
-        with throttled(child_with("edge", cluster.process.pid, 0) or 0):
+        pid = child_with("edge", cluster.process.pid, 0)
+        assert pid
+        row("overload.edge.cpu_us_per_refusal",
+            statistics.median(refusal_us(address, pid) for _ in range(100)))
+        with throttled(pid):
             while best > 0.9 * offered / 2 or best == 0:
                 best = max(best, greet(address, hello, offered, 6))
                 offered *= 2

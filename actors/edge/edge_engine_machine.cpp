@@ -384,9 +384,11 @@ void EdgeEngineMachine::refuse(ConnectionId id, Refusal why, EdgeEffects& out) {
   const auto* pending = browsers_.at(id).pending.get();
   if (pending != nullptr) {
     out.emplace_back(
-        relay::SendBytes{id, looks_like_http(pending->reader.received())
-                                 ? Bytes(plain_http_answer.begin(), plain_http_answer.end())
-                                 : alert_for(why)});
+        relay::SendBytes{id,
+                         looks_like_http(pending->reader.received())
+                             ? Bytes(plain_http_answer.begin(), plain_http_answer.end())
+                             : alert_for(why),
+                         true});
   }
   close(id, pending == nullptr, out);
 }

@@ -54,6 +54,7 @@ struct ReadUpTo {
 struct SendBytes {
   ConnectionId connection = 0;
   Bytes bytes;
+  bool is_last = false;  ///< `Close` follows, so one packet may carry both.
 };
 /// Move bytes both ways from now on.
 struct Join {

@@ -201,22 +201,31 @@ void SpliceLoop::accept_all(int listener) {
       continue;  // It is left over from the long queue, and would hold up all who come later.
     }
     const auto source = name_source_(socket.get());
-    if (const auto id = add_leg(std::move(socket))) {
-      apply(machine_.accepted(*id, source, now_));
-      machine_.waited(waited);
+    const auto id = add_unwatched(std::move(socket));
+    apply(machine_.accepted(id, source, now_));
+    machine_.waited(waited);
+    read_wanted();  // A caller that is refused at once never costs a place in epoll.
+    if (const auto* kept = find(id); kept != nullptr && !reads_.watch(*kept)) {
+      on_broken(id);
     }
   }
 }
 
-std::optional<relay::ConnectionId> SpliceLoop::add_leg(UniqueFd socket) {
-  const auto id = ++last_id_;
+relay::ConnectionId SpliceLoop::add_unwatched(UniqueFd socket) {
   auto leg = std::make_unique<Leg>();
-  leg->id = id;
+  leg->id = ++last_id_;
   leg->fd = std::move(socket);
-  if (!reads_.watch(*leg)) {
+  leg->readable = true;
+  legs_.emplace(last_id_, std::move(leg));
+  return last_id_;
+}
+
+std::optional<relay::ConnectionId> SpliceLoop::add_leg(UniqueFd socket) {
+  const auto id = add_unwatched(std::move(socket));
+  if (!reads_.watch(*legs_.at(id))) {
+    legs_.erase(id);
     return std::nullopt;
   }
-  legs_.emplace(id, std::move(leg));
   return id;
 }
 
@@ -257,9 +266,12 @@ void SpliceLoop::perform(const relay::SendBytes& effect) {
     return;
   }
   const auto& bytes = effect.bytes;
-  const auto sent = ::send(leg->fd.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+  const auto sent = ::send(leg->fd.get(), bytes.data(), bytes.size(),
+                           MSG_NOSIGNAL | MSG_DONTWAIT | (effect.is_last ? MSG_MORE : 0));
   if (sent != static_cast<ssize_t>(bytes.size())) {
     broken_.push_back(leg->id);
+  } else if (effect.is_last) {
+    ::shutdown(leg->fd.get(), SHUT_WR);  // With unread input, close(2) would drop the bytes.
   }
 }
 

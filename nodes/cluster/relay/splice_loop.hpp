@@ -47,6 +47,7 @@ class SpliceLoop {
   void on_leg(Leg& leg, std::uint32_t events);
   bool take_orders();
   void accept_all(int listener);
+  relay::ConnectionId add_unwatched(UniqueFd socket);
   void shed(int listener);
 
   /// Carries out `effects`, then tells the machine of what broke meanwhile.

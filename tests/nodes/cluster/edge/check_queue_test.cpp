@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/edge/check_queue.hpp"
 
+#include "nodes/cluster/edge/edge_engine.hpp"
 #include "nodes/common/link/listen_backlog.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "tests/support/data_socket.hpp"
@@ -44,6 +45,24 @@ TEST(CheckQueue, ACheckerIsHeardWhileTheBacklogOfBrowsersIsFull) {
   }
   EXPECT_EQ(next_caller_at(listeners.sockets[1]), "127.0.0.2");
   EXPECT_EQ(next_caller_at(listeners.sockets[0]), "127.0.0.3");
+}
+
+TEST(EdgeListener, DeliversARefusalAlthoughItLeavesInputUnread) {
+  auto listeners = std::move(listen_on_all({{"127.0.0.1", 0}}).value());
+  const auto call = start_connect(numeric_address(listeners.bound[0]).value(), {});
+  pollfd wait{call.value().get(), POLLOUT, 0};
+  ::poll(&wait, 1, test::patience_ms);
+  Bytes bytes(10'000);
+  ASSERT_EQ(::send(wait.fd, bytes.data(), bytes.size(), 0), std::ssize(bytes));
+
+  const auto ignore = [](const auto& /*event*/) {};
+  const auto engine =
+      EdgeEngine::start(std::move(listeners.sockets), "homes.test", 1024, 64, {ignore, ignore});
+  ASSERT_TRUE(engine);
+  wait.events = POLLIN;
+  ::poll(&wait, 1, test::patience_ms);
+  ASSERT_EQ(::recv(wait.fd, bytes.data(), bytes.size(), 0), 7);
+  EXPECT_EQ(bytes.front(), 21) << "a TLS alert";
 }
 
 TEST(ListenBacklog, IsShortWhileCallsKeepWaitingButNotAfterAPause) {
