@@ -16,35 +16,33 @@ namespace hearth::edge {
 ///
 /// The edge is overloaded if it is late in accepting, and either falls behind or has begun to need
 /// long for its browsers. One of these signs alone may be a pause, or a slow home. It then routes
-/// at a time two thirds of those that it has joined within `routing_time`, so that each takes two
-/// thirds of that time (Little's law). The queue must be that short, because a phone's first answer
+/// only a share of those that it has joined within `routing_time` at a time, so that each takes
+/// that share of the time (Little's law). The queue must be short, because a phone's first answer
 /// passes it several times. Pure.
 class RoutingLimit {
  public:
   static constexpr Millis routing_time{500};
-  static constexpr std::size_t at_once_least = 8;
+  static constexpr std::size_t at_once_least = 6;
 
   /// The edge is late while browsers wait for longer than `lag_max` on average to be accepted.
   explicit RoutingLimit(Millis lag_max) : lag_max_(lag_max) {}
 
-  void on_accepted(Millis waited) {
-    lag_ += (std::min<Instant::duration>(waited, routing_time) - lag_) / lag_samples;
-  }
+  void on_accepted(Millis waited) { average_in(waited, lag_); }
 
   /// Returns whether the browser may be routed.
   [[nodiscard]] bool begin(ConnectionId browser, Instant now) {
-    while (!joins_.empty() && now - joins_.front() > routing_time) {
-      joins_.pop_front();
+    for (auto* times : {&joins_, &refusals_}) {
+      times->erase(times->begin(), std::ranges::lower_bound(*times, now - routing_time));
     }
     // Those wait for their homes, and not for the edge.
     while (!routing_.empty() && now - routing_.begin()->second > memory) {
       routing_.erase(routing_.begin());
     }
     const bool is_losing = falls_behind(now);
-    const bool is_full =
-        lag_ > lag_max_ && routing_.size() >= std::max(at_once_least, 2 * joins_.size() / 3);
+    const bool is_full = lag_ > lag_max_ && routing_.size() >= at_once();
     if (is_full && (is_shedding(now) || is_losing || is_slow(now))) {
       sheds_until_ = now + memory;
+      refusals_.push_back(now);
       return false;
     }
     routing_.emplace(browser, now);
@@ -56,6 +54,9 @@ class RoutingLimit {
     if (joined_at && begun) {
       joins_.push_back(*joined_at);
       last_took_ = *joined_at - begun.mapped();
+      if (lag_ <= lag_max_) {
+        average_in(last_took_, usual_);
+      }
     }
   }
 
@@ -64,7 +65,20 @@ class RoutingLimit {
  private:
   static constexpr Millis memory{2000};
   static constexpr Millis lasting_lag{100};
-  static constexpr int lag_samples = 16;
+  static constexpr int samples = 16;
+
+  static void average_in(Instant::duration sample, Instant::duration& mean) {
+    mean += (std::min<Instant::duration>(sample, routing_time) - mean) / samples;
+  }
+
+  /// A queue bridges the gaps between browsers, so it shrinks with the share that is refused. Far
+  /// homes still get the time that they need.
+  [[nodiscard]] std::size_t at_once() const {
+    const auto joins = joins_.size();
+    const auto for_gaps = joins * joins / (joins + refusals_.size() + 1);
+    const std::size_t for_distance = joins * 2 * usual_ / routing_time;
+    return std::max(at_once_least, std::min(std::max(for_gaps, for_distance), 2 * joins / 3));
+  }
 
   [[nodiscard]] bool is_slow(Instant now) const {
     return (joins_.empty() ? now - routing_.begin()->second : last_took_) > routing_time;
@@ -84,6 +98,7 @@ class RoutingLimit {
 
   Millis lag_max_;
   Instant::duration lag_{0};
+  Instant::duration usual_{0};  ///< Until a join, while the edge is not late.
   Instant::duration last_took_{0};
   Instant::duration lag_before_{0};
   Instant risen_at_{};
@@ -92,6 +107,7 @@ class RoutingLimit {
   Instant sheds_until_{};
   std::map<ConnectionId, Instant> routing_;  ///< Since when.
   std::deque<Instant> joins_;
+  std::deque<Instant> refusals_;
 };
 
 }  // namespace hearth::edge

@@ -339,6 +339,39 @@ TEST(RoutingLimit, RoutesAtOnceTwoThirdsOfThoseThatWereJustJoined) {
   EXPECT_EQ(begun, 50U);
 }
 
+/// Of an edge that has just joined 90 browsers, and refused `surplus`.
+std::size_t routed_at_once(int surplus, Millis distance) {
+  edge::RoutingLimit limit(10ms);
+  Instant now{1h};
+  ConnectionId id = 0;
+  while (id < 100 && limit.begin(++id, now)) {
+    limit.end(id, now += distance);
+  }
+  now += 1s;
+  limit.on_accepted(1s);
+  while (id < 190) {
+    EXPECT_TRUE(limit.begin(++id, now));
+  }
+  now += 600ms;
+  for (int i = 0; i < surplus; ++i) {
+    EXPECT_FALSE(limit.begin(++id, now));
+  }
+  for (ConnectionId browser = 101; browser <= 190; ++browser) {
+    limit.end(browser, now);
+  }
+  std::size_t routed = 0;
+  while (routed < 1000 && limit.begin(++id, now)) {
+    ++routed;
+  }
+  return routed;
+}
+
+TEST(RoutingLimit, ShortensItsQueueOnlyUnderALargeSurplusAndNotForFarHomes) {
+  EXPECT_EQ(routed_at_once(30, 20ms), 60U);
+  EXPECT_EQ(routed_at_once(270, 20ms), 22U);
+  EXPECT_EQ(routed_at_once(270, 200ms), 60U);
+}
+
 TEST_F(EdgeEngine, StillAnswersHealthChecksWhenItIsFull) {
   machine = edge::EdgeEngineMachine("homes.test", {.browsers = 2, .spare = 1}, {.plain = 80});
   const auto kept = {listen("192.0.2.1"), listen("192.0.2.2")};
