@@ -38,7 +38,10 @@ Profile read_profile(TableReader& root) {
     reader.integer("piece_ns", profile.piece_ns, {0, second_ns, true});
     reader.number("byte_ns", profile.byte_ns, {0, 1e6, true});
     reader.integer("connection_ns", profile.connection_ns, {0, second_ns, true});
-    reader.integer("accept_ns", profile.accept_ns, {0, second_ns});
+    if (reader.integer("accept_ns", profile.accept_ns, {0, second_ns})) {
+      profile.refusal_ns = profile.accept_ns;
+    }
+    reader.integer("refusal_ns", profile.refusal_ns, {0, second_ns});
     reader.integer("session_ns", profile.session_ns, {0, second_ns});
   });
   read_section(root, "message_ns", [&profile](TableReader& reader) {
@@ -117,6 +120,7 @@ byte_ns       = {}
 connection_ns = {}
 accept_ns     = {}
 session_ns    = {}
+refusal_ns    = {}
 
 [message_ns]
 {}
@@ -128,8 +132,9 @@ slow_sync_factor = {}
 )",
                      in_quotes(profile.name), profile.piece_ns, number_text(profile.byte_ns),
                      profile.connection_ns, profile.accept_ns, profile.session_ns,
-                     costs_text(profile), profile.sync_least_us, profile.sync_most_us,
-                     number_text(profile.slow_sync_ratio), profile.slow_sync_factor);
+                     profile.refusal_ns, costs_text(profile), profile.sync_least_us,
+                     profile.sync_most_us, number_text(profile.slow_sync_ratio),
+                     profile.slow_sync_factor);
 }
 
 Result<Profile> parse_profile(std::string_view text, const std::string& file) {

@@ -187,12 +187,13 @@ Instant SimDriver::fault_end() const {
 
 void SimDriver::on(const drill::SlowProcess& fault, Undo& undo) {
   for (auto* node : chosen(fault.nodes)) {
-    auto slow = world_.service_times();
+    auto slow = world_.service_times(node->spec().role);
     slow.factor = fault.factor;
     slow.slow_until = fault_end();
     world_.network().set_service(node->host(), slow);
-    undo.push_back(
-        [this, node] { world_.network().set_service(node->host(), world_.service_times()); });
+    undo.push_back([this, node] {
+      world_.network().set_service(node->host(), world_.service_times(node->spec().role));
+    });
   }
 }
 

@@ -179,7 +179,7 @@ void World::add_nodes() {
           std::make_unique<Media>(++homes, files, options_.bytes_per_file,
                                   draw_folder_tree(random_.fork("folders", i), options_.folders));
     }
-    network_.set_service(parts.host, service_times());
+    network_.set_service(parts.host, service_times(spec.role));
     parts.disk->faults().set(disk_times());
     parts.manages = spec.role == Place::client;
     parts.only_manages = spec.name.starts_with(owner_prefix);
@@ -239,12 +239,15 @@ void World::found_households() {
   }
 }
 
-ServiceTimes World::service_times() const {
+ServiceTimes World::service_times(drill::Role role) const {
   const auto& profile = options_.profile;
   ServiceTimes times;
   times.chunk = std::chrono::nanoseconds(profile.piece_ns);
-  times.accept = std::chrono::nanoseconds(profile.accept_ns);
-  times.connection = std::chrono::nanoseconds(profile.connection_ns + profile.session_ns);
+  // An edge saves this on a call that it refuses, and pays it for one that it routes.
+  const auto saved =
+      role == Place::edge ? profile.accept_ns - std::min(profile.accept_ns, profile.refusal_ns) : 0;
+  times.accept = std::chrono::nanoseconds(profile.accept_ns - saved);
+  times.connection = std::chrono::nanoseconds(profile.connection_ns + profile.session_ns + saved);
   times.nanoseconds_per_byte = profile.byte_ns;
   return times;
 }

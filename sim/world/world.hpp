@@ -85,7 +85,7 @@ class World final {
   [[nodiscard]] const NodeLimits& limits() const { return options_.limits; }
   [[nodiscard]] std::uint32_t groups() const { return options_.groups; }
   /// Of a machine without faults.
-  [[nodiscard]] ServiceTimes service_times() const;
+  [[nodiscard]] ServiceTimes service_times(drill::Role role) const;
   [[nodiscard]] DiskTimes disk_times() const;
   [[nodiscard]] Random fork(std::string_view label) const { return random_.fork(label); }
 

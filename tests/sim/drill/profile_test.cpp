@@ -26,6 +26,11 @@ TEST(Profile, ComesBackFromItsFile) {
   EXPECT_EQ(parse_profile(to_toml(profile), "p.toml").value(), profile);
 }
 
+TEST(Profile, ChargesAnEdgeLikeOtherServersIfItsFileHasNoTimeForEdges) {
+  const auto profile = parse_profile(with("refusal_ns", "#"), "p.toml").value();
+  EXPECT_EQ(profile.refusal_ns, profile.accept_ns);
+}
+
 TEST(Profile, NamesLineAndNearestKeyOfWhatIsWrong) {
   const auto told = [](const std::string& from, const std::string& to) {
     return parse_profile(with(from, to), "p.toml").error().detail;
@@ -35,7 +40,7 @@ TEST(Profile, NamesLineAndNearestKeyOfWhatIsWrong) {
   EXPECT_THAT(told("browse_items     =", "browse_itmes     ="),
               HasSubstr("unknown key \"browse_itmes\"; did you mean \"browse_items\"?"));
   EXPECT_THAT(told("accepted         = ", "accepted         = -"),
-              HasSubstr("p.toml:12:20: \"accepted\" must be 0 to"));
+              HasSubstr("p.toml:13:20: \"accepted\" must be 0 to"));
   EXPECT_THAT(told("slow_sync_ratio  = 0.01", "slow_sync_ratio  = 2"),
               HasSubstr(":20: \"slow_sync_ratio\" must be 0 to 1, not 2"));
   EXPECT_THAT(told("sync_most_us     = 1500", "sync_most_us     = 200"),

@@ -45,7 +45,8 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
                                      {"leaderless-neighbour", 1},
                                      {"candidate-heard-too-late", 1},
                                      {"region-loss-rested", 1},
-                                     {"large-edge-overloaded", 8810003},
+                                     {"edge-overload", 2},
+                                     {"edge-overload", 8810003},
                                      {"dormant-homes", 1}};
 
 const std::filesystem::path found_folder =

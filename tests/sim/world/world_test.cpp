@@ -190,7 +190,7 @@ Waits waits_where_a_scan_costs(std::uint64_t show_scan_ns, double factor) {
   town.enrol();
   EXPECT_TRUE(town.everybody_browses(60s));
   const auto& home = *town.world.households().front().homes.front();
-  auto slow = town.world.service_times();
+  auto slow = town.world.service_times(home.spec().role);
   slow.factor = factor;
   town.world.network().set_service(home.host(), slow);
   town.world.run_for(3s);  // until there is nothing else to handle
