@@ -41,7 +41,7 @@ Profile read_profile(TableReader& root) {
     if (reader.integer("accept_ns", profile.accept_ns, {0, second_ns})) {
       profile.refusal_ns = profile.accept_ns;
     }
-    reader.integer("refusal_ns", profile.refusal_ns, {0, second_ns});
+    reader.integer("refusal_ns", profile.refusal_ns, {0, static_cast<double>(profile.accept_ns)});
     reader.integer("session_ns", profile.session_ns, {0, second_ns});
   });
   read_section(root, "message_ns", [&profile](TableReader& reader) {

@@ -27,7 +27,7 @@ struct Profile {
   double byte_ns = 0.68;                  ///< On top, for each of its bytes.
   std::uint64_t connection_ns = 186'600;  ///< The cryptography of a new one.
   std::uint64_t accept_ns = 30'000;       ///< Any call, also one that is refused.
-  std::uint64_t refusal_ns = 22'000;      ///< In its place, if an edge refuses the call.
+  std::uint64_t refusal_ns = 22'000;      ///< In its place if an edge refuses, and no longer.
   std::uint64_t session_ns = 480'000;     ///< The rest of a call that is answered.
   std::uint64_t sync_least_us = 300;      ///< Of a log's disk; drawn evenly from here
   std::uint64_t sync_most_us = 1'500;     ///< to here,

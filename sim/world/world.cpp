@@ -244,8 +244,7 @@ ServiceTimes World::service_times(drill::Role role) const {
   ServiceTimes times;
   times.chunk = std::chrono::nanoseconds(profile.piece_ns);
   // An edge saves this on a call that it refuses, and pays it for one that it routes.
-  const auto saved =
-      role == Place::edge ? profile.accept_ns - std::min(profile.accept_ns, profile.refusal_ns) : 0;
+  const auto saved = role == Place::edge ? profile.accept_ns - profile.refusal_ns : 0;
   times.accept = std::chrono::nanoseconds(profile.accept_ns - saved);
   times.connection = std::chrono::nanoseconds(profile.connection_ns + profile.session_ns + saved);
   times.nanoseconds_per_byte = profile.byte_ns;

@@ -45,6 +45,7 @@ TEST(Profile, NamesLineAndNearestKeyOfWhatIsWrong) {
               HasSubstr(":20: \"slow_sync_ratio\" must be 0 to 1, not 2"));
   EXPECT_THAT(told("sync_most_us     = 1500", "sync_most_us     = 200"),
               HasSubstr("\"sync_most_us\" must not be below \"sync_least_us\""));
+  EXPECT_THAT(told("= 22000", "= 30001"), HasSubstr("\"refusal_ns\" must be 0 to 30000"));
   EXPECT_FALSE(parse_profile("", "p.toml"));
 }
 
