@@ -152,7 +152,7 @@ constexpr CatalogueEntry entries[] = {
     {60, "directory-leader-late",
      "Everything to and from the directory that leads takes 400 ms longer.", within},
     {61, "edge-serves-nobody",
-     "An edge restarts and reaches no directory, but still answers the checks of DNS.", within},
+     "An edge restarts and reaches no directory, but DNS and phones still reach it.", within},
 };
 
 }  // namespace
