@@ -88,6 +88,18 @@ test("a film plays on after its picture has ended", async () => {
   await passes(28);
 });
 
+test("one failure that is reported twice does not convert the picture", async () => {
+  await seek(2);
+  await passes(2.1);
+  const report = () => page.locator("video").dispatchEvent("error", { bubbles: false });
+  const asked = () => page.waitForRequest("**/playback");
+  // The failed stream stays in the element until the new plan has come.
+  await page.route("**/playback", () => {}, { times: 1 });
+  await Promise.all([asked(), report()]);
+  const [second] = await Promise.all([asked(), report()]);
+  assert.doesNotMatch(second.postData() ?? "", /atLeast/);
+});
+
 test("a clip of one segment ends", async () => {
   await play("Brief");
   await page.waitForFunction(() => document.querySelector("video")?.ended);

@@ -92,6 +92,8 @@ export class Film {
   private isCounted: boolean;
   private loadedAt = 0;
   private strikes = 0;
+  /** The element and hls.js may both report one failure, so a loaded stream gets one strike. */
+  private hasStrike = false;
   private tries = 0;
   private starvedSeconds = 0;
   /** Rises with every load, so that whatever waits for an earlier one is dropped. */
@@ -225,6 +227,7 @@ export class Film {
       this.intactUrl = filmUrl(plan);
       this.source = routed(this.intactUrl);
       this.loadedAt = this.position;
+      this.hasStrike = false;
       this.starvedSeconds = 0;
       if (library) this.attach(library.default);
       else video.src = this.source;
@@ -410,7 +413,10 @@ export class Film {
     if (round !== this.round) return;
     if ("error" in found) return this.waitOrFail(found.error, () => this.recover(false, url));
     this.item = found.item;
-    if (found.verdict === "served" && blamesFile) this.strikes += 1;
+    if (found.verdict === "served" && blamesFile && !this.hasStrike) {
+      this.strikes += 1;
+      this.hasStrike = true;
+    }
     if (this.strikes > 1 && this.atLeast !== "convert") {
       this.atLeast = plan?.hls ? "convert" : "remux";
       this.strikes = 0;
