@@ -82,22 +82,25 @@ test("a film plays on after hls.js has reset the element", async () => {
   await passes(211);
 });
 
-test("a film plays on after its picture has ended", async () => {
-  await play("ShortPicture");
-  await seek(27);
-  await passes(28);
-});
-
 test("one failure that is reported twice does not convert the picture", async () => {
-  await seek(2);
-  await passes(2.1);
+  await play("ShortPicture");
   const report = () => page.locator("video").dispatchEvent("error", { bubbles: false });
   const asked = () => page.waitForRequest("**/playback");
   // The failed stream stays in the element until the new plan has come.
   await page.route("**/playback", () => {}, { times: 1 });
   await Promise.all([asked(), report()]);
+  const source = await page
+    .locator("video")
+    .evaluate((video: HTMLVideoElement) => video.currentSrc);
   const [second] = await Promise.all([asked(), report()]);
   assert.doesNotMatch(second.postData() ?? "", /atLeast/);
+  await page.waitForFunction((old) => document.querySelector("video")?.currentSrc !== old, source);
+  await passes(0.1);
+});
+
+test("a film plays on after its picture has ended", async () => {
+  await seek(27);
+  await passes(28);
 });
 
 test("a clip of one segment ends", async () => {

@@ -93,7 +93,7 @@ export class Film {
   private loadedAt = 0;
   private strikes = 0;
   /** The element and hls.js may both report one failure, so a loaded stream gets one strike. */
-  private hasStrike = false;
+  private isExcused = false;
   private tries = 0;
   private starvedSeconds = 0;
   /** Rises with every load, so that whatever waits for an earlier one is dropped. */
@@ -227,7 +227,7 @@ export class Film {
       this.intactUrl = filmUrl(plan);
       this.source = routed(this.intactUrl);
       this.loadedAt = this.position;
-      this.hasStrike = false;
+      this.isExcused = false;
       this.starvedSeconds = 0;
       if (library) this.attach(library.default);
       else video.src = this.source;
@@ -316,7 +316,10 @@ export class Film {
   /** The browser's own controls seek too. Failures at different places do not add up. */
   private onSeek(): void {
     this.position = video.currentTime;
-    if (Math.abs(this.position - this.loadedAt) > 5) this.strikes = 0;
+    if (Math.abs(this.position - this.loadedAt) <= 5) return;
+    this.strikes = 0;
+    // An open GOP is made decodable only where a stream begins, so its failure here proves nothing.
+    this.isExcused = true;
   }
 
   private onTime(): void {
@@ -413,9 +416,9 @@ export class Film {
     if (round !== this.round) return;
     if ("error" in found) return this.waitOrFail(found.error, () => this.recover(false, url));
     this.item = found.item;
-    if (found.verdict === "served" && blamesFile && !this.hasStrike) {
+    if (found.verdict === "served" && blamesFile && !this.isExcused) {
       this.strikes += 1;
-      this.hasStrike = true;
+      this.isExcused = true;
     }
     if (this.strikes > 1 && this.atLeast !== "convert") {
       this.atLeast = plan?.hls ? "convert" : "remux";
