@@ -92,7 +92,7 @@ export class Film {
   private isCounted: boolean;
   private loadedAt = 0;
   private strikes = 0;
-  /** The element and hls.js may both report one failure, so a loaded stream gets one strike. */
+  /** The loaded stream has had its strike or a far seek, so further failures do not count. */
   private isExcused = false;
   private tries = 0;
   private starvedSeconds = 0;
