@@ -29,7 +29,7 @@ from suite import PATIENCE
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
 OLD_SOURCE = os.environ.get("HEARTH_OLD_SOURCE")
 # A prebuilt program does not tell its commit, but its commands do: 9c91c23 added `hearth serve`,
-# e1f06621 added `hearth person`, and 0d02da35 added `hearth tmdb`.
+# e1f06621 added `hearth person`, 0d02da35 added `hearth tmdb`, and cb2f41ca added `hearth start`.
 OLD_COMMANDS = re.findall(r"(?m)^ +(\S+) ", run(OLD_PROGRAM, "--help"))
 IS_FIRST_RELEASE = "serve" not in OLD_COMMANDS
 # The newest folders whose scenario the old program can play.
@@ -164,6 +164,7 @@ class MixedVersionsTest(unittest.TestCase):
                          [songs[-1]["title"]] * 2)
 
     @unittest.skipUnless("person" in OLD_COMMANDS, "the release has no watched marks")
+    @unittest.skipIf("start" in OLD_COMMANDS, "the release has these filters and an undo")
     def test_an_old_home_ignores_the_new_filters_and_an_undo_erases_nothing(self):
         site, content = self.play(old=["home"])
         home = f"homes/{content['ann']['library']['home']}"

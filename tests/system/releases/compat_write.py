@@ -12,6 +12,7 @@ from home.backup_site import read_entries
 from releases.compat_collector import CollectorSite
 from releases.compat_family import HOME_PATH, FamilySite
 from releases.compat_heirs import REPLACED, HeirsSite
+from releases.compat_links import CHOSEN, HEIRS, LinksSite
 from releases.compat_served import ServedSite
 from releases.compat_site import DAY, HOUSEHOLDS, SERVERS, Site
 
@@ -56,13 +57,21 @@ def record_family(site):
     return record_served(site, write_files)
 
 
-def record_heirs(site):
+def record_standalone(site, names, read_link):
     site.populate()
     content = {"report": site.report(), "credentials": site.credentials,
-               "links": {name: site.linked_files(name) for name in (*REPLACED, "Quay")}}
+               "links": {name: read_link(name) for name in names}}
     site.run("home", "backup", "create", "home.hearth-backup", "--data", HOME_PATH)
     site.stop("home")
     return {"writtenAt": round(time.time()), **content}
+
+
+def record_heirs(site):
+    return record_standalone(site, (*REPLACED, "Quay"), site.linked_files)
+
+
+def record_links(site):
+    return record_standalone(site, CHOSEN | HEIRS, site.served)
 
 
 def uncompressed(file):
@@ -73,7 +82,7 @@ def uncompressed(file):
 
 LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_served),
            "family": (FamilySite, record_family), "collector": (CollectorSite, record_family),
-           "heirs": (HeirsSite, record_heirs)}
+           "heirs": (HeirsSite, record_heirs), "links": (LinksSite, record_links)}
 
 
 def write(layout, stem):
