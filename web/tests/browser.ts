@@ -32,6 +32,7 @@ type SiteKey =
   | "clocks"
   | "chromiumFlag"
   | "ports"
+  | "release"
   | "word"
   | "background"
   | "data";

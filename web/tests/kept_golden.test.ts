@@ -1,18 +1,20 @@
-// The store that the app of 221f6e1e wrote: tests/golden/browser/README.md.
+// The store that the app of a release wrote: tests/golden/browser/README.md.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { Session } from "../src/api/types";
 import { hasAppCopy, lists, stored } from "./away_phone";
 import { ask, plays, site, until } from "./browser";
 import {
+  bar,
   hasSentAll,
   homeId,
   keepWhole,
   lyrics,
   named,
+  order,
   play,
   seek,
   setLine,
@@ -32,17 +34,19 @@ interface Golden {
   stores: Record<string, [key: string | [string, number], value: unknown][]>;
 }
 
-const file = "../tests/golden/browser/221f6e1e.json.gz";
+const file = `../tests/golden/browser/${site.release}.json.gz`;
+const hasVersion2 = site.release !== "221f6e1e";
 const phone = await signedInPhone();
 const { page } = phone;
-const [album, ebb, flow, film] = await Promise.all([
+const [album, ebb, flow, film, day] = await Promise.all([
   named("Tides"),
   named("Ebb"),
   named("Flow"),
   named("Salt"),
+  named("Day"),
 ]);
-const login = (await ask<Session>(page, "session")).login?.id ?? "";
-const ids = [homeId, login, ...[album, ebb, flow, film].map(({ id }) => id)];
+const { id: login = "", user = "" } = (await ask<Session>(page, "session")).login ?? {};
+const ids = [homeId, login, ...[album, ebb, flow, film, day].map(({ id }) => id), user];
 
 /** Runs in the page. It replaces the store by `golden`, if that is given, and returns the store. */
 async function exchange(golden?: Golden): Promise<Omit<Golden, "ids">> {
@@ -82,7 +86,12 @@ async function exchange(golden?: Golden): Promise<Omit<Golden, "ids">> {
 }
 
 if (process.env.HEARTH_WRITE_GOLDEN && !existsSync(file)) {
-  await keepWhole(page, album, film);
+  await keepWhole(page, album, film, day);
+  rmSync(`${site.media}/Tunnel/3.mp3`);
+  await order("rescan");
+  await switchLine(phone, "flight");
+  await switchLine(phone, "open");
+  await lists(page, day.title, /removed from the library/);
   await switchLine(phone, "flight");
   await play(page, flow);
   await seek(page, 30);
@@ -98,14 +107,29 @@ if (process.env.HEARTH_WRITE_GOLDEN && !existsSync(file)) {
   );
 }
 
+let text = gunzipSync(readFileSync(file)).toString();
+(JSON.parse(text) as Golden).ids.forEach((id, at) => (text = text.replaceAll(id, ids[at] ?? "")));
+await hasAppCopy(page);
+await page.goto(`${site.url}/icon.svg`);
+await setLine(phone, "flight");
+await page.evaluate(exchange, JSON.parse(text) as Golden);
+await page.goto(site.url);
+
+if (hasVersion2) {
+  test("its queue is at the place where it was paused", async () => {
+    await bar(page).getByText(flow.title, { exact: true }).waitFor();
+    const position = page.locator(".player-bar [aria-label=Position]");
+    await until("it is past 30 s", async () => Number(await position.inputValue()) >= 30);
+  });
+
+  test("a song that has left the library still plays", async () => {
+    await lists(page, day.title, /removed from the library/);
+    await play(page, day);
+    await tap(page, "Pause");
+  });
+}
+
 test("its album, cover, lyrics, remuxed film and subtitles play without the home", async () => {
-  let text = gunzipSync(readFileSync(file)).toString();
-  (JSON.parse(text) as Golden).ids.forEach((id, at) => (text = text.replaceAll(id, ids[at] ?? "")));
-  await hasAppCopy(page);
-  await page.goto(`${site.url}/icon.svg`);
-  await setLine(phone, "flight");
-  await page.evaluate(exchange, JSON.parse(text) as Golden);
-  await page.goto(site.url);
   for (const { title } of [album, film]) await lists(page, title, /^Kept/);
   await page.getByText("Waiting for the home: 3 changes.").waitFor();
   await play(page, album, "Ebb");

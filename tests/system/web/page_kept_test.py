@@ -62,7 +62,7 @@ class KeptPageTest(unittest.TestCase):
         pc.operate("backup", "restore", file)
         self.start()
 
-    def run_in_browser(self, name):
+    def run_in_browser(self, name, **site):
         pc, clocks, port = self.household.pc, Clocks(self.work), free_port()
         orders = {"change": self.change, "restore": self.restore, "rescan": lambda _: pc.rescan(),
                   "stock": lambda _: self.household.stock()}
@@ -88,10 +88,14 @@ class KeptPageTest(unittest.TestCase):
                   media=self.media, key=key, clocks=clocks.file,
                   ports=f"{port} {pc.public} {server.server_port}",
                   chromiumFlag=["--ignore-certificate-errors", "--no-proxy-server",
-                                f"--host-resolver-rules=MAP music.example 127.0.0.1:{port}"])
+                                f"--host-resolver-rules=MAP music.example 127.0.0.1:{port}"],
+                  **site)
 
     def test_the_store_of_221f6e1e_opens_whole(self):
-        self.run_in_browser("kept_golden")
+        self.run_in_browser("kept_golden", release="221f6e1e")
+
+    def test_the_store_of_cb2f41ca_opens_whole(self):
+        self.run_in_browser("kept_golden", release="cb2f41ca")
 
     def test_what_is_kept_stays_and_follows_the_library(self):
         self.run_in_browser("kept")
