@@ -67,13 +67,20 @@ http::RouteHandler page_route(const ApiContext& context,
 void show_item(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values) {
   const auto home = home_of(values);
   const auto item = item_of(values.at("item"));
+  const auto query = http::Query::parse(exchange->request().query);
+  const auto follows_heirs = query ? flag_in(*query, "followHeirs") : false;
   if (!home || !item) {
     exchange->respond(http::problem_of(home ? item.error() : home.error()));
     return;
   }
+  if (!follows_heirs) {
+    exchange->respond(http::problem_of(follows_heirs.error()));
+    return;
+  }
   const auto show = [urls = urls_for(context, exchange->request(), home.value())](
                         const home::Item& found) { return ok(item_json(found, urls)); };
-  context.library.show(home.value(), item.value(), answering<home::Item>(exchange, show), true);
+  context.library.show(home.value(), item.value(), answering<home::Item>(exchange, show),
+                       follows_heirs.value());
 }
 
 http::RouteHandler view_route(const ApiContext& context, home::View view) {

@@ -45,23 +45,12 @@ Result<ItemId> container_of(const http::Query& query, const http::PathValues& va
   return !view.empty() ? view_named(view) : parent.empty() ? ItemId{} : item_of(parent);
 }
 
-Result<bool> listing_flag(const http::Query& query, std::string_view name) {
-  constexpr std::array<std::string_view, 4> yes{"", "true", "1", "yes"};
-  constexpr std::array<std::string_view, 3> no{"false", "0", "no"};
-  const auto text = ascii_lower(http::trimmed(query.find(name).value_or("false")));
-  const bool is_set = std::ranges::count(yes, text) != 0;
-  if (!is_set && std::ranges::count(no, text) == 0) {
-    return Error{ErrorCode::value_invalid, fmt::format("{} is neither true nor false", name)};
-  }
-  return is_set;
-}
-
 /// The flags travel as ids of views in `like`, which older homes ignore.
 Result<ItemId> like_in(const http::Query& query) {
   auto like = query.find("like") ? item_of(*query.find("like")) : ItemId{};
   for (const auto& [name, view] :
        {std::pair("music", home::View::songs), {"folders", home::View::photos}}) {
-    const auto is_set = like ? listing_flag(query, name) : like.error();
+    const auto is_set = like ? flag_in(query, name) : like.error();
     if (!is_set) {
       return is_set.error();
     }
@@ -76,7 +65,7 @@ Result<home::FilmFilter> film_filter_in(const http::Query& query) {
   const auto text_of = [&query](std::string_view name) {
     return std::string(http::trimmed(query.find(name).value_or("")));
   };
-  const auto unwatched = listing_flag(query, "unwatched");
+  const auto unwatched = flag_in(query, "unwatched");
   if (!unwatched) {
     return unwatched.error();
   }
@@ -117,6 +106,17 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
 }
 
 }  // namespace
+
+Result<bool> flag_in(const http::Query& query, std::string_view name) {
+  constexpr std::array<std::string_view, 4> yes{"", "true", "1", "yes"};
+  constexpr std::array<std::string_view, 3> no{"false", "0", "no"};
+  const auto text = ascii_lower(http::trimmed(query.find(name).value_or("false")));
+  const bool is_set = std::ranges::count(yes, text) != 0;
+  if (!is_set && std::ranges::count(no, text) == 0) {
+    return Error{ErrorCode::value_invalid, fmt::format("{} is neither true nor false", name)};
+  }
+  return is_set;
+}
 
 Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text) {
   std::vector<home::SortKey> keys;

@@ -20,6 +20,8 @@ namespace hearth::gateway {
 /// The number called `name`, or zero if it is absent. Error: `value_invalid`.
 [[nodiscard]] Result<std::uint32_t> number_in(const http::Query& query, std::string_view name,
                                               std::uint32_t least, std::uint32_t most);
+/// The flag called `name`, or false if it is absent. Error: `value_invalid`.
+[[nodiscard]] Result<bool> flag_in(const http::Query& query, std::string_view name);
 /// Reads a text such as "artist,-date". Error: `value_invalid`.
 [[nodiscard]] Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text);
 

@@ -2,6 +2,7 @@
 
 #include "messages/base/language.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/playback_request.hpp"
@@ -72,7 +73,7 @@ Result<void> check_playback(const home::Item& item, const media::PlaybackChoices
 }
 
 nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& asked,
-                                 const MediaUrls& urls) {
+                                 const MediaUrls& urls, bool takes_media_playlist) {
   constexpr std::array actions{"", "keep", "remux", "convert"};
   const auto plan = media::plan_playback(item, asked.device, asked.choices);
   nlohmann::ordered_json json{{"url", planned_url(item, plan, asked, urls)},
@@ -95,6 +96,12 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
     download.format = home::RenditionFormat::hls_fragment;
     download.is_background = true;
     json["segmentsUrl"] = urls.renditions_url(item) + "/index.json?" + film_query(download);
+    // On an SDR screen, Apple's player refuses a variant that is marked as HDR. Given the media
+    // playlist, it tone-maps by itself.
+    if (takes_media_playlist && !asked.lists_subtitles && plan.rendition.copies_video &&
+        item.details.picture.transfer != home::Transfer::sdr) {
+      json["url"] = urls.renditions_url(item) + "/index.m3u8?" + film_query(plan.rendition);
+    }
   }
   if (plan.subtitles.track && !plan.rendition.burnt_subtitle) {
     json["subtitles"]["url"] = subtitle_url(urls.renditions_url(item), *plan.subtitles.track);
@@ -115,13 +122,7 @@ std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
     return fmt::format("{}/stream?format={}&{}", base, media::extension_of(item, rendition),
                        film_query(rendition));
   }
-  // On an SDR screen, Apple's player refuses a variant that is marked as HDR. Given the media
-  // playlist, it tone-maps by itself.
-  const bool hides_range = asked.is_for_receiver && !asked.lists_subtitles &&
-                           rendition.copies_video &&
-                           item.details.picture.transfer != home::Transfer::sdr;
-  auto url =
-      fmt::format("{}/{}.m3u8?{}", base, hides_range ? "index" : "master", film_query(rendition));
+  auto url = fmt::format("{}/master.m3u8?{}", base, film_query(rendition));
   if (asked.lists_subtitles) {
     const auto track = rendition.burnt_subtitle ? std::nullopt : plan.subtitles.track;
     url += track ? fmt::format("&subtitles=1&track={}", *track) : "&subtitles=1";
@@ -134,12 +135,16 @@ http::RouteHandler playback_route(const ApiContext& context) {
     const auto home = home_of(values);
     const auto id = home ? item_of(values.at("item")) : home.error();
     const auto request = id ? playback_request(exchange->request()) : id.error();
-    if (!request) {
-      exchange->respond(http::problem_of(request.error()));
+    // It is in the query, because earlier releases refuse an unknown member of the body.
+    const auto query = http::Query::parse(exchange->request().query);
+    const auto media_playlist = query ? flag_in(*query, "mediaPlaylist") : false;
+    if (!request || !media_playlist) {
+      exchange->respond(http::problem_of(request ? media_playlist.error() : request.error()));
       return;
     }
     const auto usual = urls_for(context, exchange->request(), home.value());
     const auto answer = [exchange, asked = request.value(), usual,
+                         takes_media_playlist = media_playlist.value(),
                          login = context.login](const Result<home::Item>& shown) {
       const auto item = shown ? version_for(shown.value(), asked) : shown;
       const auto checked = item ? check_playback(item.value(), asked.choices) : item.error();
@@ -149,7 +154,8 @@ http::RouteHandler playback_route(const ApiContext& context) {
       }
       const bool is_signed = asked.is_for_receiver && !login.is_zero();
       auto json = plan_json(item.value(), asked,
-                            is_signed ? for_receiver(usual, login, item.value().id) : usual);
+                            is_signed ? for_receiver(usual, login, item.value().id) : usual,
+                            takes_media_playlist);
       if (const auto speed = item.value().context.slow_percent;
           speed != 0 && json["picture"]["action"] == "convert") {
         json["conversionSpeedPercent"] = speed;

@@ -60,7 +60,7 @@ class User:
 
     def others(self, ids):
         """What lists show, and what asking for `ids` does."""
-        asked = [self.call(f"items/{each}") for each in ids]
+        asked = [self.call(f"items/{each}?followHeirs=true") for each in ids]
         return [item for name in self.lists for item in self.page(name)] + [*filter(None, asked)]
 
 

@@ -368,7 +368,8 @@ class HeirsFolderTest(FoldersTest):
 
     def test_a_former_id_leads_to_its_heir(self):
         former = self.site.credentials[REPLACED["Upgraded"][0]]
-        self.assertEqual(self.site.ask(f"items/{former}")["fileName"], "Fox (2015) - 4K.mkv")
+        heir = self.site.ask(f"items/{former}?followHeirs=true")
+        self.assertEqual(heir["fileName"], "Fox (2015) - 4K.mkv")
 
     def test_the_older_of_two_namesakes_keeps_the_id_and_the_marks_of_their_series(self):
         series = self.site.ask(f"items/{self.site.credentials['series']}")

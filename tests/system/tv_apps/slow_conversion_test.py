@@ -1,6 +1,7 @@
 """A home that converts too slowly takes cheaper settings, then a smaller version, and says so."""
 
 import http.client
+import itertools
 import json
 import pathlib
 import re
@@ -14,6 +15,8 @@ from outputs.screen_test import Page
 from suite import PATIENCE
 from tv_apps.slow_home import slow_ffmpeg
 from tv_apps.tv_site import HOST, PROFILE, TvHome
+
+HDR_PLAYER = {"hdr": True, "codecs": [{"codec": "h264", "profiles": ["high 10"]}]}
 
 
 class PublicAddress:
@@ -48,8 +51,9 @@ class SlowConversionTest(unittest.TestCase):
              "-preset ultrafast -pix_fmt yuv420p10le -color_trc smpte2084")
         cls.home.start()
 
-    def plan(self, title, **wish):
-        return self.home.call(f"items/{self.home.item(title)['id']}/playback", "POST", wish)
+    def plan(self, title, query="", status=None, **wish):
+        return self.home.call(f"items/{self.home.item(title)['id']}/playback{query}", "POST", wish,
+                              status)
 
     def get(self, url):
         status, _, body = plain_request(self.home.port, url[url.index("/media/"):], {})
@@ -84,11 +88,23 @@ class SlowConversionTest(unittest.TestCase):
             return page.orders["track"]["url"]
 
     def test_a_copied_picture_leads_to_no_encoder(self):
-        player = {"hdr": True, "codecs": [{"codec": "h264", "profiles": ["high 10"]}]}
-        (variant,) = self.entries(self.plan("Sun", **player)["url"])
+        (variant,) = self.entries(self.plan("Sun", **HDR_PLAYER)["url"])
         self.assertRegex(variant, "copy=(picture|both)")
-        native = self.plan("Sun", forReceiver=True, **player)["url"]
+        native = self.plan("Sun", "?mediaPlaylist=true", forReceiver=True, **HDR_PLAYER)["url"]
         self.assertEqual(native, variant)
+
+    def test_a_plan_has_a_multivariant_playlist_unless_the_request_asks_for_the_other(self):
+        for query, receiver, subtitles, hdr in itertools.product(
+                ("", "?mediaPlaylist=false", "?mediaPlaylist=true"), *[(False, True)] * 3):
+            wish = HDR_PLAYER | {"forReceiver": receiver, "hlsSubtitles": subtitles, "hdr": hdr}
+            with self.subTest(query=query, **wish):
+                plan = self.plan("Sun", query, **wish)
+                is_media_playlist = query.endswith("true") and hdr and not subtitles
+                self.assertEqual((plan["hls"], b"#EXT-X-STREAM-INF" in self.get(plan["url"])),
+                                 (True, not is_media_playlist))
+
+    def test_a_flag_that_is_neither_true_nor_false_is_refused(self):
+        self.assertIn("mediaPlaylist", self.plan("Sun", "?mediaPlaylist=maybe", 400)["detail"])
 
     def test_cheaper_settings_come_first_and_then_a_smaller_version_and_a_warning(self):
         self.assertEqual(self.width_for_tv_app(), 128)

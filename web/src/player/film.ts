@@ -59,7 +59,8 @@ export function planQuestion(
     maxHeight: limit?.height,
     atLeast,
   };
-  return { path: `${homePath(item.home)}/items/${item.id}/playback`, request };
+  const query = isSafari() ? "?mediaPlaylist=true" : "";
+  return { path: `${homePath(item.home)}/items/${item.id}/playback${query}`, request };
 }
 
 /** Asks what a new `Film` will ask first. Safari's plan would hand out a receiver's URL unasked. */

@@ -95,8 +95,8 @@ export function fetchPage(listing: Listing, paging: Query): Promise<Page> {
 }
 
 export function fetchItem(home: string, id: string, isFresh = false): Promise<Item> {
-  const ask = async () =>
-    itemOf(home, await get<Item>(`${homePath(home)}/items/${encodeURIComponent(id)}`));
+  const path = `${homePath(home)}/items/${encodeURIComponent(id)}?followHeirs=true`;
+  const ask = async () => itemOf(home, await get<Item>(path));
   return isFresh ? ask() : orKept(ask, () => keptItem(id), isKept(id));
 }
 

@@ -273,10 +273,28 @@ class HistoryTest(WorksSite):
         for _ in range(2):
             self.pc.call("POST", f"items/{former['id']}/plays?{LATE}")
         self.assertEqual(self.plays(BETTER_FOX), [1])
-        self.assertEqual(self.pc.call("GET", f"items/{former['id']}")["id"], heir["id"])
         self.assertEqual(self.pc.status_at(former["mediaUrl"]), 410)
         self.pc.call("PUT", "queue", {"items": [former["id"]]})
         self.assertEqual([each["id"] for each in self.pc.view("queue")], [heir["id"]])
+
+    def test_a_former_id_is_gone_unless_the_request_asks_for_its_heir(self):
+        former = self.add(FOX)["id"]
+        self.move(FOX)
+        heir = self.add(BETTER_FOX)["id"]
+        for query in ("", "?followHeirs=false"):
+            self.assertEqual(self.pc.call("GET", f"items/{former}{query}", status=410)["code"],
+                             "item_gone")
+        for item in (former, heir):
+            self.assertEqual(self.pc.call("GET", f"items/{item}?followHeirs=true")["id"], heir)
+        self.pc.call("GET", f"items/{heir}?followHeirs=maybe", status=400)
+
+    def test_commands_fail_for_a_former_id(self):
+        former = self.add(FOX)["id"]
+        self.move(FOX)
+        self.add(BETTER_FOX)
+        for command in (("library", "show", former), ("get", former, "-o", self.work / "got")):
+            with self.assertRaisesRegex(AssertionError, ": 3 hearth: the file .* is not there"):
+                self.pc.ask(*command)
 
     def test_a_subsonic_app_scrobbles_and_stars_under_a_former_id(self):
         former = self.add_song("Shore/1.ogg")["id"]
@@ -297,7 +315,7 @@ class HistoryTest(WorksSite):
         former = self.add(FOX, PRIVATE_FOX, "Films/Up (2009).mkv")
         as_ben = self.limit_ben("Films")
         self.move(FOX)
-        self.assertEqual(as_ben(f"items/{former['id']}")["status"], 404)
+        self.assertEqual(as_ben(f"items/{former['id']}?followHeirs=true")["status"], 404)
 
     def test_a_change_of_limits_leaves_the_marks_on_the_original(self):
         original = self.add("Videos/beach.mkv")["id"]
