@@ -73,6 +73,9 @@ std::string take_nfo_tag(std::string_view& text) {
     return "&lt;";
   }
   text.remove_prefix(end + 1);
+  if (is_one_of(ascii_lower(name), "<br </br")) {
+    return " ";  // Plots hold HTML, in which a line break has no end tag.
+  }
   std::string plain(name);
   if (name == "<rating" || name == "<uniqueid") {
     for (const auto* attribute : {"name", "max", "type"}) {

@@ -116,6 +116,14 @@ TEST(NfoFile, KeepsItsTextAmongAttributesCommentsAndSections) {
   EXPECT_EQ(film.details.film.plot, "<b> &amp; c");
 }
 
+TEST(NfoFile, TakesALineBreakOfHtmlForASpace) {
+  for (const std::string inside : {"<br>", "<BR />", "<br/>", "<br><br>", "<br></br>", " <b/>"}) {
+    const auto film =
+        parse_nfo("<movie><plot>One." + inside + "Two.</plot><genre>Drama</genre></movie>");
+    EXPECT_EQ(film.details.film.plot + '|' + film.details.genre, "One. Two.|Drama") << inside;
+  }
+}
+
 TEST(NfoFile, IsReadInAnyEncodingAndAsFarAsItGoes) {
   std::string wide = "\xFF\xFE";
   for (const char c : std::string("<tvshow><title>Am\xE9lie</title></tvshow>")) {
