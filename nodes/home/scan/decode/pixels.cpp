@@ -190,7 +190,15 @@ Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box
   if (!header || std::int64_t{header->size.width} * header->size.height > decoded_pixels_max) {
     return {};
   }
-  return thumbnail_jpeg(vips_thumbnail_source, open_vips_source(picture).get(), orientation, box);
+  auto jpeg =
+      thumbnail_jpeg(vips_thumbnail_source, open_vips_source(picture).get(), orientation, box);
+  if (!jpeg.empty() || picture.read(4, 4) != "ftyp") {
+    return jpeg;
+  }
+  // libvips prefers the thumbnail inside a HEIF file, but cannot decode those of some cameras.
+  const auto source = open_vips_source(picture);
+  const ImagePtr whole(vips_image_new_from_source(source.get(), "", nullptr));
+  return thumbnail_jpeg(vips_thumbnail_image, whole.get(), orientation, box);
 }
 
 Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box) {
