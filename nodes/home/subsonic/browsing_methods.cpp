@@ -3,6 +3,7 @@
 #include "actors/library/entries/list_key.hpp"
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
@@ -63,16 +64,15 @@ void get_music_folders(const CallPtr& call) {
   });
 }
 
-void get_indexes(const CallPtr& call) {
-  const bool is_conditional = call->parameters().text("ifModifiedSince") != "-1";
-  const auto since_ms = is_conditional ? call->parameters().large_number("ifModifiedSince") : 0;
-  if (!call->check_parameters()) {
-    return;
-  }
+/// `state` changes with the library, and not with plays or the queue.
+void send_indexes(const CallPtr& call, std::uint64_t since_ms, std::uint64_t state) {
+  const auto digest = std::make_shared<std::uint64_t>(state);
   // The home orders folders by their names, and the index by their sort names.
   const auto folders = std::make_shared<std::map<std::string, std::pair<char, Element>>>();
   const auto files = std::make_shared<ElementList>(call->list("child"));
-  const auto add = [call, folders, files](const home::Item& item) {
+  const auto add = [call, folders, files, digest](const home::Item& item) {
+    const auto& marks = item.context.marks;
+    *digest = home::stable_hash(home::stable_hash(*digest, marks.favourite_at_ms), marks.rating);
     if (is_folder(item)) {
       folders->try_emplace(home::ListKey().text(home::sort_name_of(item)).then(item.id),
                            index_letter(item), index_entry_of(call->format(), item));
@@ -80,16 +80,35 @@ void get_indexes(const CallPtr& call) {
       files->add(child_of(call->format(), item));
     }
   };
-  read_list(call, {call->music_folder()}, {Span{}}, add, [call, folders, files, since_ms] {
+  read_list(call, {call->music_folder()}, {Span{}}, add, [=] {
     LetterIndex index(call->format());
     for (const auto& [key, folder] : *folders) {
       index.add(folder.first, folder.second);
     }
-    const auto changed_ms = static_cast<std::uint64_t>(call->unchanged_since_ms());
+    auto& [seen, seen_at_ms] = call->user_state().indexes[call->music_folder()];
+    if (std::exchange(seen, *digest) != *digest || seen_at_ms == 0) {
+      seen_at_ms = std::max(unix_now_ms(), seen_at_ms + 1);
+    }
+    const auto changed_ms = static_cast<std::uint64_t>(seen_at_ms);
     auto body = call->element();
     body.number("lastModified", changed_ms).text("ignoredArticles", home::ignored_articles);
     call->succeed("indexes", changed_ms > since_ms ? body.list(index.groups()).list(*files) : body);
   });
+}
+
+void get_indexes(const CallPtr& call) {
+  const bool is_conditional = call->parameters().text("ifModifiedSince") != "-1";
+  const auto since_ms = is_conditional ? call->parameters().large_number("ifModifiedSince") : 0;
+  if (!call->check_parameters()) {
+    return;
+  }
+  const auto on_view = [call, since_ms](const home::ItemsPage& page) {
+    const auto version = page.items.empty() ? ItemVersion{} : page.items.front().version;
+    send_indexes(call, since_ms,
+                 version.is_zero() ? call->revision() : home::stable_hash(to_text(version)));
+  };
+  call->ask(home::ShowItem{home::view_id(home::View::artists)}, on_view,
+            Call::IfMissing::empty_page);
 }
 
 /// An older home gives the view no version, and its answer is built each time.

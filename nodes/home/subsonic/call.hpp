@@ -26,6 +26,8 @@ struct UserState {
   std::string player = {};
   /// For each playlist: the digest of its entries, and when it last changed.
   std::map<ItemId, std::pair<std::uint64_t, std::int64_t>> playlists = {};
+  /// The same for the index of each music folder.
+  std::map<ItemId, std::pair<std::uint64_t, std::int64_t>> indexes = {};
 };
 
 /// The body of an answer to `getArtists`, which is long and seldom changes.

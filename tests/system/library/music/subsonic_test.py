@@ -325,6 +325,16 @@ class SubsonicTest(SubsonicSite):
         self.assertEqual(self.album_list("frequent"), ["Shore", "Hills"])
         self.assertEqual(self.album_list("recent"), ["Hills", "Shore"])
 
+    def test_a_saved_queue_leaves_the_index_unchanged_and_a_starred_folder_does_not(self):
+        before = self.app.get("getIndexes")
+        since = {"ifModifiedSince": before["lastModified"]}
+        self.app.call("savePlayQueue", id=self.songs["Buoy"], current=self.songs["Buoy"])
+        self.assertNotIn("index", self.app.get("getIndexes", **since))
+        folder = before["index"][0]["artist"][0]["id"]
+        self.app.call("star", id=folder)
+        self.addCleanup(self.app.call, "unstar", id=folder)
+        self.assertIn("index", self.app.get("getIndexes", **since))
+
     def test_the_queue_and_bookmarks_are_kept(self):
         songs = [self.songs[title] for title in ("Buoy", "Cliff", "Buoy")]
         self.app.call("savePlayQueue", id=songs, current=songs[1], position=1500)
