@@ -173,6 +173,7 @@ hearth_layer(machines FOLDER actors
     library/names/video_path.hpp library/names/video_roles.hpp
     library/works/album_credits.hpp library/works/album_editions.hpp library/works/film_cards.hpp
     library/works/film_work.hpp library/works/import_limits.hpp library/works/photo_copies.hpp
+    library/works/likeness.hpp
     library/works/recording.hpp library/works/recording_index.hpp library/works/split_images.hpp
     link/authorization.hpp link/channel_machine.hpp link/data_pool_machine.hpp link/data_preface.hpp
     link/detour_policy.hpp link/dial_plan.hpp link/failure_detector.hpp link/frame_sender.hpp

@@ -50,6 +50,7 @@ hearth_test(library
     actors/library/films/film_names_test.cpp
     actors/library/music/music_library_test.cpp
     actors/library/personal/heirs_test.cpp actors/library/personal/personal_following_test.cpp
+    actors/library/personal/lookalikes_test.cpp
     actors/library/personal/personal_log_test.cpp actors/library/personal/personal_taste_test.cpp
     actors/library/personal/personal_views_test.cpp
     actors/library/views/catalogue_index_test.cpp actors/library/views/library_views_test.cpp

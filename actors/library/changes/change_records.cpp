@@ -4,6 +4,7 @@
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/names/film_names.hpp"
 
 #include <algorithm>
 #include <set>
@@ -126,13 +127,19 @@ Result<void> rewrite_later_action(PersonalChanged& event, ChangeOrder& order,
                : Error{ErrorCode::value_invalid,
                        "only a series can be hidden: give an episode's seriesId"};
   }
-  const auto files = expand_containers(items, {wanted.item});
+  auto files = expand_containers(items, {wanted.item});
   if (!files) {
     return files.error();
   }
   if (wanted.action == PersonalAction::set_unwatched && !wanted.imported.empty()) {
     restore_progress(wanted.imported, files.value(), event, order, items);
     return {};
+  }
+  if (const auto group = items.find(wanted.item);
+      wanted.action == PersonalAction::set_unwatched && group && group->is_group()) {
+    for (const auto episode : deleted_episodes_in(items, group->slot())) {
+      files.value().push_back(items.id(episode));  // "Next up" would go on after it.
+    }
   }
   for (const auto& id : files.value()) {
     if (!order.claim(MarkAspect::watched, id)) {
@@ -196,6 +203,28 @@ std::vector<ChangePersonal> changes_for_heirs(const ChangePersonal& wanted,
     }
     change.id = changes.empty() ? wanted.id : change.id;
     changes.push_back(std::move(change));
+  }
+  return changes;
+}
+
+std::vector<ChangePersonal> positions_in_other_versions(const ChangePersonal& change,
+                                                        const LibraryItems& items) {
+  const auto& store = items.store();
+  const auto file = store.find(change.item);
+  std::vector<ChangePersonal> changes;
+  if (change.action != PersonalAction::set_position || file == no_slot) {
+    return changes;
+  }
+  const auto& cards = items.index().cards();
+  for (const auto& version : cards.versions(file)) {
+    const auto& own = cards.work_at(file);
+    const auto& other = cards.work_at(version.front());
+    const auto [shorter_ms, longer_ms] = std::minmax(own.length_ms, other.length_ms);
+    // A film in parts states no length.
+    if (version.front() != file && own.cut == other.cut && shorter_ms != 0 &&
+        longer_ms - shorter_ms <= same_cut_slack_ms) {
+      changes.push_back(further_change(change, store.at(version.front()).id));
+    }
   }
   return changes;
 }

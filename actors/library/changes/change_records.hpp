@@ -17,6 +17,11 @@ namespace hearth::home {
 [[nodiscard]] std::vector<ChangePersonal> changes_for_heirs(const ChangePersonal& wanted,
                                                             const Succession& succession);
 
+/// `change` for the other versions of the same cut, if it sets a position in a film. A caller such
+/// as the household's TV may see only one of them.
+[[nodiscard]] std::vector<ChangePersonal> positions_in_other_versions(const ChangePersonal& change,
+                                                                      const LibraryItems& items);
+
 /// Watching an episode brings a hidden series back into "Next up". Nothing if `wanted` does not.
 [[nodiscard]] std::optional<ChangePersonal> unhiding_by(const ChangePersonal& wanted,
                                                         const LibraryItems& items);

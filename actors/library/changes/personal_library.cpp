@@ -188,6 +188,9 @@ Result<ItemsPage> PersonalLibrary::make_change(const ChangePersonal& wanted,
     if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
       return recorded.error();
     }
+    for (const auto& other : positions_in_other_versions(event.change, items)) {
+      static_cast<void>(record({event.account, event.at_ms, other}, items, step));
+    }
     if (const auto unhiding = unhiding_by(wanted, items)) {
       static_cast<void>(make_change(*unhiding, caller, step));
     }

@@ -5,10 +5,12 @@
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"
+#include "actors/library/works/likeness.hpp"
 #include "actors/library/works/recording.hpp"
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 #include <unordered_set>
 #include <utility>
 
@@ -44,18 +46,40 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }
 
+/// The known files in the folder of an episode's series. Empty for any other entry.
+std::vector<Slot> known_beside(const CatalogueEntry& episode, const CatalogueStore& known) {
+  const auto folder = episode.series.title.empty() ? split_path(episode.path).first
+                                                   : std::string_view(episode.series.path);
+  return episode.item.details.film.episode == 0 ? std::vector<Slot>() : known.below(folder);
+}
+
 /// Whether an episode has the bytes of a known one of its series, but another number.
 bool is_renumbered(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto& facts = episode.item.details.film;
-  const auto folder = episode.series.title.empty() ? split_path(episode.path).first
-                                                   : std::string_view(episode.series.path);
-  return facts.episode != 0 && episode.fingerprint != 0 &&
-         std::ranges::any_of(known.below(folder), [&](Slot slot) {
+  return episode.fingerprint != 0 &&
+         std::ranges::any_of(known_beside(episode, known), [&](Slot slot) {
            const auto& other = film_facts(known.at(slot));
            return known.at(slot).fingerprint == episode.fingerprint &&
                   known.at(slot).id != episode.item.id &&
                   (other.season != facts.season || other.episode != facts.episode);
          });
+}
+
+/// The known episodes of which `episode` may be a release under another title.
+std::vector<Slot> retitled_by(const CatalogueEntry& episode, const CatalogueStore& known) {
+  const auto numbers = [](const FilmFacts& facts) {
+    return std::tie(facts.keys.film, facts.season, facts.episode, facts.last_episode, facts.part);
+  };
+  const auto& own = episode.item.details.film;
+  auto slots = known_beside(episode, known);
+  std::erase_if(slots, [&](Slot slot) {
+    const auto& other = known.at(slot);
+    const auto label = film_facts(other).keys.label;
+    const auto [shorter_ms, longer_ms] = std::minmax(episode.item.duration_ms, other.duration_ms);
+    return numbers(own) != numbers(film_facts(other)) || label == 0 || label == own.keys.label ||
+           known.text(other.folder) != episode.folder || longer_ms - shorter_ms > longer_ms / 6;
+  });
+  return slots;
 }
 
 /// The file that has all of an exported film or episode and nothing else, or `no_slot`.
@@ -132,7 +156,8 @@ void RecordingTracker::track(const ItemId& id, const LibraryItems& items) {
 void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
   // `review` must learn that the file was missing, even if that was before the last start.
   const auto* added = std::get_if<ItemAdded>(&event);
-  if (added != nullptr && known_.store().find(added->entry.item.id) != no_slot) {
+  if (added != nullptr && (known_.store().find(added->entry.item.id) != no_slot ||
+                           !retitled_by(added->entry, known_.store()).empty())) {
     returned_.insert(added->entry.item.id);
   }
   const auto* changed = std::get_if<ItemChanged>(&event);
@@ -194,6 +219,13 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
     const auto slot = known.find(id);
     const auto now = slot == no_slot || known.at(slot).is_folder() ? no_slot : store.find(id);
     const bool was_missing = returned_.erase(id) != 0;
+    // An episode may return under another title. Two that lie side by side are two works.
+    if (const auto file = was_missing && slot == no_slot ? store.find(id) : no_slot;
+        file != no_slot &&
+        std::ranges::any_of(retitled_by(store.entry(file), known),
+                            [&](Slot each) { return store.find(known.at(each).id) == no_slot; })) {
+      returned_.insert(id);
+    }
     if (now == no_slot || is_described_alike(known, slot, store, now)) {
       continue;
     }
@@ -235,6 +267,15 @@ void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems&
                                return may_succeed(former, store.at(slot));
                              });
     auto succession = is_hopeless ? std::nullopt : find_succession(items, &known, id, true);
+    for (auto at = returned_.begin(); !succession && !is_hopeless && at != returned_.end(); ++at) {
+      if (const auto file = store.find(*at);
+          file != no_slot && may_succeed(former, store.at(file)) && items.find(*at) &&
+          std::ranges::count(retitled_by(store.entry(file), known), known.find(id)) != 0) {
+        add_copy(known.find(id), file, items, found);
+        found.successions.at(id).is_guess = true;
+        return true;
+      }
+    }
     if (!succession) {
       return store.find(id) != no_slot;  // Its own file keeps the marks, outside of the scope.
     }
@@ -295,7 +336,8 @@ void RecordingTracker::add_copy(Slot former, Slot copy, const LibraryItems& item
                                  .length_ms = entry.duration_ms,
                                  .heirs = {{heir}},
                                  .adds_plays = entry.kind != ItemKind::video,
-                                 .is_guess = !is_upgrade(known.entry(former), store.entry(copy)),
+                                 .is_guess = is_mere_likeness(before, after) ||
+                                             !is_upgrade(known.entry(former), store.entry(copy)),
                                  .is_on_other_album = before.album != after.album};
   // An album follows its song into a corrected copy of itself, but not onto another album.
   if (before.album == after.album ||

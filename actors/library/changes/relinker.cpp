@@ -1,6 +1,7 @@
 #include "actors/library/changes/relinker.hpp"
 
 #include "actors/library/changes/inheritance.hpp"
+#include "actors/library/changes/witnesses.hpp"
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/lists/catalogue_index.hpp"
 #include "actors/library/names/text_folding.hpp"
@@ -93,6 +94,11 @@ std::vector<ItemId> take_surplus_imports(std::vector<ItemId>& queue, const Catal
   return surplus;
 }
 
+bool is_known_album(const ItemId& id, const CatalogueStore& known) {
+  const auto slot = known.find(id);
+  return slot != no_slot && known.at(slot).collection == Collection::album;
+}
+
 LibraryView view_of(const AccountId& account, const LibraryScope& scope, const RelinkStep& step) {
   LibraryView view(step.catalogue, scope);
   view.set_account(account, step.log.of(account), &step.tracker.known().store());
@@ -162,6 +168,8 @@ void Relinker::settle(const RelinkStep& step) {
   }
   for (auto& [account, follower] : followers_) {
     follower.due = std::max(follower.due, touched ? Due::watched : Due::all);
+    std::ranges::copy_if(follower.watched, std::back_inserter(unreviewed_),
+                         [&known](const ItemId& id) { return is_known_album(id, known); });
     follower.watched.insert(removed_.begin(), removed_.end());
     const auto& successions = step.log.of(account).successions();
     for (const auto slot : changed_) {
@@ -212,12 +220,31 @@ void Relinker::release_all(const CatalogueStore& known) {
 }
 
 bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
+  const LibraryView whole(step.catalogue);
+  const auto& known = step.tracker.known().store();
   while (!unreviewed_.empty() && budget.has_room()) {
+    const auto ids = take_last(unreviewed_, ids_at_once);
+    auto albums = ids;
+    std::erase_if(albums, [&known](const ItemId& id) { return !is_known_album(id, known); });
+    if (!albums.empty() && !step.index.prepare_groups(whole, budget)) {
+      append_ids(unreviewed_, ids);
+      break;
+    }
     budget.spend(ids_at_once);
-    const auto detached =
-        step.tracker.review(take_last(unreviewed_, ids_at_once), step.catalogue.store(), budget);
+    const auto detached = step.tracker.review(ids, step.catalogue.store(), budget);
     for (const auto& [account, data] : step.log.accounts()) {
       relink(account, {detached}, step);
+    }
+    for (const auto& id : albums) {
+      const auto witness = known.find(known.at(known.find(id)).parent);
+      const auto former =
+          set_aside_displaced_album(id, step.index.items(whole), step.tracker.known());
+      for (const auto& [account, follower] : followers_) {
+        // For an account that does not see the former album, the id has always meant another.
+        if (!former.is_zero() && known.is_in(follower.scope, witness)) {
+          relink(account, {.renamed = {{id, former}}}, step);
+        }
+      }
     }
   }
   const auto is_followed = [&](const auto& each) { return follow(each.first, step, budget); };

@@ -3,6 +3,7 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/names/text_folding.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -51,6 +52,9 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
   auto entry = container.is_entry() ? store.entry(container.slot()) : CatalogueEntry();
   entry.item = items.item(container);
   entry.item.parent = {};
+  if (!items.view().scope().is_all()) {
+    entry.item.details.year = 0;  // All accounts share this, and others may have a namesake here.
+  }
   const auto files = expand_containers(items, {entry.item.id});
   for (const auto& file : files ? files.value() : std::vector<ItemId>()) {
     const auto holders = holders_of(store.find(file), entry.item.collection, items);
@@ -81,6 +85,46 @@ ItemId holder_of_witness(const StoredEntry& described, const LibraryItems& items
                            ? holders_of(witness->slot(), described.collection, items)
                            : std::vector<ItemId>();
   return described.track < holders.size() ? holders[described.track] : ItemId{};
+}
+
+ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, KnownItems& known) {
+  const auto& store = items.store();
+  const auto& described = known.store();
+  const auto& before = described.at(described.find(id));
+  const auto witness = described.find(before.parent);
+  const auto album = items.groups().find(id);
+  if (witness == no_slot || album == no_slot || items.groups().at(album).id != id ||
+      items.groups().at(album).year == before.year) {
+    return {};
+  }
+  const Ref ref(Ref::Table::groups, album);
+  if (holder_of_witness(before, items) == id) {  // Its year was corrected.
+    choose_witness(ref, items, known);
+    return {};
+  }
+  const auto& song = described.at(witness);
+  const auto is_of_former = [&](Slot file) {
+    const auto& other = store.at(file);
+    return album_folder(store, other) == album_folder(described, song) ||
+           (store.find(song.id) == no_slot && caseless(other.title()) == caseless(song.title()));
+  };
+  const auto is_on_its_disc = [&](Slot file) {
+    return disc_of(store, store.at(file)) == disc_of(described, song);
+  };
+  // The years of a compilation's songs, and those of a set's discs, tell nothing.
+  const auto& now = items.groups().at(album);
+  const auto& files = items.groups().files(album);
+  if (before.year == 0 || now.year == 0 || now.is_compilation || now.title.empty() ||
+      std::ranges::any_of(files, is_of_former) || std::ranges::none_of(files, is_on_its_disc)) {
+    return {};
+  }
+  auto former = described.entry(described.find(id));
+  while (described.find(former.item.id) != no_slot) {
+    former.item.id = overwritten_id(former.item);
+  }
+  known.put(former);
+  choose_witness(ref, items, known);
+  return former.item.id;
 }
 
 bool has_returned(const StoredEntry& described, const LibraryItems& items) {

@@ -90,6 +90,9 @@ void FilmDescriber::describe_photo(Slot slot, Item& item) {
   // The files of a shot share their folder, and so their scope.
   for (const auto other : shots_.others(photo)) {
     context.other_files.push_back(store.at(other).id);
+    if (auto& heart = item.context.marks.favourite_at_ms; heart == 0 && context.shot.is_zero()) {
+      heart = items_.marks({Ref::Table::entries, other}).favourite_at_ms;
+    }
     if (context.motion.is_zero()) {  // An edit moves as its original does.
       context.motion = motion_id(store.at(other));
     }

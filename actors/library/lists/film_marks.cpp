@@ -1,5 +1,6 @@
 #include "actors/library/lists/film_marks.hpp"
 
+#include "actors/library/entries/photo_shots.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "actors/library/lists/whole_film.hpp"
 
@@ -7,6 +8,7 @@
 #include <limits>
 #include <map>
 #include <tuple>
+#include <utility>
 
 namespace hearth::home {
 
@@ -104,6 +106,23 @@ void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   event.change = neutral_change(event.change.id);
 }
 
+/// A shot is shown with the heart of any of its files, so removing that heart removes all.
+void unfavourite_shot(PersonalChanged& event, const LibraryItems& items) {
+  const auto photo = items.store().find(event.change.item);
+  if (event.change.action != PersonalAction::unfavourite || photo == no_slot) {
+    return;
+  }
+  for (const auto other : PhotoShots(items.store()).others(items.store().at(photo))) {
+    if (auto marks = items.marks({Ref::Table::entries, other});
+        std::exchange(marks.favourite_at_ms, 0) != 0) {
+      if (event.replaced.empty()) {
+        state_as_marks(event, items.marks({Ref::Table::entries, photo}));
+      }
+      event.replaced.push_back({items.store().at(other).id, marks});
+    }
+  }
+}
+
 }  // namespace
 
 Slot group_formerly(const LibraryItems& items, const ItemId& id) {
@@ -143,6 +162,7 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
     const auto ref = id.is_zero() ? std::nullopt : items.find(id);
     return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
   };
+  unfavourite_shot(event, items);
   // A position is saved every few seconds, and the latest one counts wherever it is.
   if (event.replaced.empty() && event.change.action <= PersonalAction::count_play &&
       !holders_of(event.change.item).empty()) {

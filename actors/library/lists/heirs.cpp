@@ -114,6 +114,21 @@ CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, con
   return entry;
 }
 
+/// The card of the file that has the former one's path, if that may be another cut of `work`.
+std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile& former,
+                                     Work work) {
+  const auto& index = items.index().cards();
+  const auto here =
+      items.store().find(former.store.text(former.entry().folder), former.store.path(former.slot));
+  if (here == no_slot || former.entry().year == 0) {  // Editing programs reuse names like "Export".
+    return {};
+  }
+  work.cut = ~work.cut;
+  auto cards = index.cards_of(work);
+  std::erase_if(cards, [&](auto& card) { return card.front().front() != index.lead_of(here); });
+  return cards;
+}
+
 std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
                                                   const FormerFile& former) {
   // The caller's scope says how its own cards are named, but nothing about a file outside of it.
@@ -126,6 +141,10 @@ std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
     return index.work_at(card.front().front());
   };
   auto cards = index.cards_of(work);
+  const bool is_recut = cards.empty();
+  if (is_recut) {
+    cards = recut_in_place(items, former, work);
+  }
   // A file that is still to be read again may turn out to be another work.
   std::erase_if(cards, [&](const FilmCard& card) {
     return !film_facts(items.store().at(card.front().front())).keys.is_complete;
@@ -141,8 +160,16 @@ std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
     return std::pair(each.first != work.first || each.last != work.last, episode_count(each));
   });
   FoundSuccession succession{{former.entry().id, former.entry().duration_ms}};
+  succession.is_guess = is_recut;
   const auto add = [&](const Heir& heir, const Work& held, std::uint64_t length_ms) {
-    succession.heirs.push_back(placed_heir(heir, held, length_ms, work, succession.length_ms));
+    auto& placed = succession.heirs.emplace_back(
+        placed_heir(heir, held, length_ms, work, succession.length_ms));
+    // A position beyond the end of a shorter cut keeps its distance from the end.
+    const auto position_ms = items.view().personal().marks_of(succession.former).position_ms;
+    if (held.first == work.first && held.last == work.last && work.part == 0 && length_ms != 0 &&
+        length_ms <= position_ms && length_ms < succession.length_ms) {
+      placed.start_ms = -static_cast<std::int64_t>(succession.length_ms - length_ms);
+    }
   };
   for (std::uint64_t next = work.first; next <= work.last && !cards.empty();) {
     Work rest{.first = static_cast<std::uint32_t>(next), .last = work.last};

@@ -36,7 +36,10 @@ bool follows_episode(const StoredEntry& later, const StoredEntry& episode) {
                          other.episode >= one.episode &&
                          other.episode <= std::max(one.episode, one.last_episode) &&
                          (other.episode != one.episode || other.part <= one.part);
-  return !is_repeat && is_watched_before(episode, later);
+  const bool has_other_title = other.episode == one.episode &&
+                               other.last_episode == one.last_episode && one.keys.label != 0 &&
+                               other.keys.label != 0 && other.keys.label != one.keys.label;
+  return (!is_repeat || has_other_title) && is_watched_before(episode, later);
 }
 
 /// The earliest of `episodes` that follows `after`, which may be null.
@@ -106,18 +109,12 @@ struct LastPlayed {
 };
 
 LastPlayed last_deleted_in(const LibraryItems& items, Slot group) {
-  const auto& own = items.groups().at(group);
-  const bool is_season = own.collection == Collection::season;
-  const auto series = is_season ? series_holding(items.groups(), group) : group;
-  const auto holder = [&items](Ref ref) { return series_of_deleted(items, ref); };
-  const auto& deleted = deleted_episodes(items);
+  const bool is_season = items.groups().at(group).collection == Collection::season;
   LastPlayed last;
-  const auto end = std::ranges::upper_bound(deleted, series, {}, holder);
-  for (auto at = std::ranges::lower_bound(deleted, series, {}, holder); at < end; ++at) {
-    const auto& episode = items.view().known()->at(at->slot());
-    if (is_season ? film_facts(episode).season == film_facts(items.store().at(own.picture)).season
-                  : watched_season(episode) != 0) {
-      last.take(episode, items.marks(*at));
+  for (const auto ref : deleted_episodes_in(items, group)) {
+    const auto& episode = items.view().known()->at(ref.slot());
+    if (is_season || watched_season(episode) != 0) {
+      last.take(episode, items.marks(ref));
     }
   }
   last.marks.position_ms = 0;  // It cannot be continued.
@@ -125,6 +122,21 @@ LastPlayed last_deleted_in(const LibraryItems& items, Slot group) {
 }
 
 }  // namespace
+
+Refs deleted_episodes_in(const LibraryItems& items, Slot group) {
+  const auto& own = items.groups().at(group);
+  const bool is_season = own.collection == Collection::season;
+  const auto series = is_season ? series_holding(items.groups(), group) : group;
+  const auto holder = [&items](Ref ref) { return series_of_deleted(items, ref); };
+  const auto& all = deleted_episodes(items);
+  Refs deleted(std::ranges::lower_bound(all, series, {}, holder),
+               std::ranges::upper_bound(all, series, {}, holder));
+  std::erase_if(deleted, [&](Ref ref) {
+    return is_season && film_facts(items.view().known()->at(ref.slot())).season !=
+                            film_facts(items.store().at(own.picture)).season;
+  });
+  return deleted;
+}
 
 std::set<Slot> series_with_deleted_episodes(const LibraryItems& items) {
   std::set<Slot> series;

@@ -15,7 +15,7 @@ namespace hearth::home {
 [[nodiscard]] Slot series_holding(const LibraryGroups& groups, Slot season);
 
 /// The episode after `episode`, or `no_slot`. A special without a place in a season follows only
-/// specials, and other versions of the same episode are passed over.
+/// specials, and files with the same numbers are passed over unless they have another title.
 [[nodiscard]] Slot episode_after(const LibraryItems& items, Slot episode);
 
 struct SeriesProgress {
@@ -31,6 +31,9 @@ struct SeriesProgress {
 
 /// The series of which the caller has watched an episode that is gone.
 [[nodiscard]] std::set<Slot> series_with_deleted_episodes(const LibraryItems& items);
+
+/// The watched episodes of a series or a season that are gone. Empty for any other group.
+[[nodiscard]] Refs deleted_episodes_in(const LibraryItems& items, Slot group);
 
 /// `group` is a series or a season.
 [[nodiscard]] SeriesProgress progress_in(const LibraryItems& items, Slot group);

@@ -56,7 +56,10 @@ Work work_of(const CatalogueStore& store, const LibraryScope& scope, const Store
   }
   work.place = hash_of(folder);
   if (facts.role == VideoRole::episode && keys.film != 0) {
-    const auto series = series_of(store, scope, entry);
+    auto series = series_of(store, scope, entry);
+    if (series.folder == nullptr && !scope.is_all() && read_season_name(series.title)) {
+      series = series_of(store, LibraryScope::all(), entry);  // Any series has a "Season 1".
+    }
     work.season = stable_hash(keys.film, facts.season) | 1U;
     work.name = title_hash(series.title, stable_hash(work.season, series.year));
     work.first = facts.episode;
@@ -94,8 +97,13 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   const bool is_vouched_for =
       (have_same_id || (one.own_folder != 0 && one.own_folder == other.own_folder)) &&
       (one.season == 0 || one.last != 0);
-  const bool differ = is_vouched_for ? lengths_differ && one.label != other.label
-                                     : lengths_differ || differ_in_label(one, other);
+  bool differ = lengths_differ || differ_in_label(one, other);
+  if (is_vouched_for && one.season == 0) {
+    differ = lengths_differ && one.label != other.label;
+  } else if (is_vouched_for) {
+    // Two cartoons may share a number, and the name of a recording often lacks a title.
+    differ = differ && differ_if_known(one.label, other.label);
+  }
   return differ ? WorkVerdict::different : WorkVerdict::same;
 }
 

@@ -6,6 +6,7 @@
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"
 #include "actors/library/works/import_limits.hpp"
+#include "actors/library/works/likeness.hpp"
 
 #include <algorithm>
 #include <array>
@@ -17,7 +18,7 @@ namespace hearth::home {
 namespace {
 
 /// Why two files are taken for one recording, the weakest reason first.
-enum class Evidence : std::uint8_t { none, place, tags, sound, id, file, bytes };
+enum class Evidence : std::uint8_t { none, likeness, place, tags, sound, id, file, bytes };
 
 /// Folds `text`, and drops its spaces and punctuation unless it has nothing else.
 std::string letters_of(std::string_view text) {
@@ -65,6 +66,24 @@ bool have_same_sound(const Recording& lost, const Recording& found) {
   return lost.sound != 0 && lost.sound == found.sound && std::ranges::count(agreements, true) >= 2;
 }
 
+/// A photo whose metadata was edited while it was moved, or the reissue of a song in its folder.
+bool are_alike(const Recording& lost, const Recording& found) {
+  constexpr std::uint64_t metadata_bytes_max = 8192;  // ExifTool pads new XMP data to about 3 KiB.
+  if (lost.kind != found.kind || lost.folder.empty()) {
+    return false;
+  }
+  if (lost.kind == ItemKind::image) {
+    return lost.stem == found.stem && lost.taken_at_s && lost.taken_at_s == found.taken_at_s &&
+           gap_between(lost.size, found.size) <= metadata_bytes_max;
+  }
+  const auto place = [](const Recording& song) {
+    return std::tie(song.folder, song.directory, song.title, song.artist, song.album, song.track);
+  };
+  return lost.kind == ItemKind::audio && lost.is_tagged() && lost.track != 0 &&
+         place(lost) == place(found) && agree_if_known(lost.disc, found.disc) &&
+         have_like_lengths(lost, found) && (lost.id.empty() || found.id.empty());
+}
+
 Evidence evidence_for(const Recording& lost, const Recording& found) {
   if (lost.kind != found.kind) {
     return Evidence::none;
@@ -109,7 +128,8 @@ using Rank = std::tuple<bool, bool, Evidence, bool, std::ptrdiff_t, std::uint64_
 /// Among the copies of a recording, the one on the same album wins, and then the nearest.
 std::optional<Rank> rank_of(const Recording& lost, const Recording& found,
                             const StoredEntry& entry) {
-  const auto evidence = evidence_for(lost, found);
+  const auto evidence = std::max(evidence_for(lost, found),
+                                 are_alike(lost, found) ? Evidence::likeness : Evidence::none);
   if (evidence == Evidence::none) {
     return std::nullopt;
   }
@@ -127,9 +147,11 @@ std::optional<Rank> rank_of(const Recording& lost, const Recording& found,
 }  // namespace
 
 std::array<std::uint64_t, 7> lookup_keys(const Recording& file) {
+  const bool is_dated_photo = file.kind == ItemKind::image && file.taken_at_s;
   return {file.fingerprint,
           file.disk_key,
-          file.sound,
+          is_dated_photo ? stable_hash(file.stem, static_cast<std::uint64_t>(*file.taken_at_s))
+                         : file.sound,
           file.size == 0 ? 0 : stable_hash(file.title, file.size),
           file.id.empty() ? 0 : stable_hash(file.id),
           file.is_tagged()
@@ -186,6 +208,10 @@ bool is_replaced(const Recording& before, const Recording& after) {
 
 bool have_same_content(const Recording& one, const Recording& other) {
   return have_same_bytes(one, other) || have_same_sound(one, other);
+}
+
+bool is_mere_likeness(const Recording& lost, const Recording& found) {
+  return are_alike(lost, found) && evidence_for(lost, found) == Evidence::none;
 }
 
 bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir) {

@@ -1,131 +1,14 @@
 // Personal data while films, episodes and books are replaced by other releases.
 
-#include "actors/library/names/video_roles.hpp"
-#include "tests/support/stored_library.hpp"
+#include "tests/actors/library/personal/heirs_fixture.hpp"
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
-#include <iterator>
-#include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace hearth::home {
 namespace {
-
-class HeirsTest : public ::testing::Test {
- public:
-  static constexpr std::uint64_t minute_ms = 60'000;
-
-  static CatalogueEntry video(const std::string& path, std::uint64_t minutes = 60) {
-    auto entry = testing::entry_at(path, ItemKind::video);
-    entry.item.duration_ms = minutes * minute_ms;
-    entry.item.title.clear();
-    entry.series = identify_video({entry.folder, entry.path, true}, entry.item);
-    return entry;
-  }
-  static CatalogueEntry chapter(const std::string& path, std::uint32_t track,
-                                std::uint64_t minutes) {
-    auto entry = testing::track_at(path, {"Ann", "Tale", track});
-    entry.item.details.is_audiobook = true;
-    entry.item.duration_ms = minutes * minute_ms;
-    return entry;
-  }
-
-  void add(const CatalogueEntry& entry) {
-    library.put({entry});
-    follow({library.machine.store().find(entry.item.id)});
-  }
-  void add(const std::string& path, std::uint64_t minutes = 60) { add(video(path, minutes)); }
-  void remove(const std::string& path) {
-    const auto slot = library.machine.store().find(testing::id_at(path));
-    personal->note(ItemRemoved{testing::id_at(path)}, library.machine.store());
-    library.apply({ItemRemoved{testing::id_at(path)}});
-    follow({slot});
-  }
-  void restart() {
-    std::ranges::for_each(std::exchange(appends_, {}), [this](auto& each) { log_.write(each); });
-    ASSERT_TRUE(personal.emplace().recover(log_.log, library.machine.store()));
-    follow({});
-  }
-
-  ItemId change(ChangePersonal wanted) {
-    wanted.id = {{1, ++changes_}};
-    caller.now += Millis(1);
-    static_cast<void>(view());
-    return personal->change(wanted, caller, step()).value().items.at(0).id;
-  }
-  void mark(PersonalAction action, const std::string& path, std::uint64_t minutes = 0) {
-    change({.action = action, .item = testing::id_at(path), .position_ms = minutes * minute_ms});
-  }
-  void make_playlist(const std::vector<std::string>& paths) {
-    ChangePersonal wanted{PersonalAction::create_playlist, {}, "List"};
-    std::ranges::transform(paths, std::back_inserter(wanted.items), testing::id_at);
-    wanted.edit.sets_sharing = wanted.edit.is_shared = true;
-    playlist = change(wanted);
-  }
-
-  /// The names of the playlist's files, with a question mark after a missing one.
-  std::string entries() {
-    const auto page = library.index.browse({playlist, "", 99, {.with_missing = true}}, view());
-    std::string text;
-    for (const auto& item : page.value().items) {
-      text += (text.empty() ? "" : "|") + item.context.file_name;
-      text += item.context.is_missing ? "?" : "";
-    }
-    return text;
-  }
-  /// The plays and the position in minutes, and a star for a favourite.
-  std::string marks(const std::string& path) {
-    const auto page = library.index.show({testing::id_at(path)}, view());
-    const auto& own = page.value().items.at(0).context.marks;
-    return std::to_string(own.play_count) + '@' + std::to_string(own.position_ms / minute_ms) +
-           (own.favourite_at_ms == 0 ? "" : "*");
-  }
-  std::size_t count_of(View which) {
-    return library.index.browse({view_id(which), "", 99}, view()).value().items.size();
-  }
-  /// Adds a watched file and another one, and deletes the first. Returns how many cards the two
-  /// were, and the marks of the second.
-  std::string replace(const CatalogueEntry& first, const CatalogueEntry& second) {
-    add(first);
-    mark(PersonalAction::set_watched, first.path);
-    add(second);
-    const auto cards = count_of(View::films) + count_of(View::episodes);
-    remove(first.path);
-    return std::to_string(cards) + ' ' + marks(second.path);
-  }
-  void become_child() {
-    caller.scope = LibraryScope({{testing::media_root, "Kids"}});
-    caller.account = {{7}};
-  }
-
-  testing::StoredLibrary library;
-  std::optional<PersonalLibrary> personal{std::in_place};
-  LibraryCaller caller{.scope = LibraryScope::all(),
-                       .family = [](const AccountId&) { return std::optional<std::string>(""); }};
-  ItemId playlist;
-
- private:
-  PersonalStep step() { return {library.machine, library.index, appends_}; }
-  LibraryView view() {
-    auto budget = WorkBudget::unlimited();
-    EXPECT_TRUE(personal->meet(caller, step(), budget));
-    return personal->view_for(caller, library.machine);
-  }
-  void follow(const std::vector<Slot>& slots) {
-    auto budget = WorkBudget::unlimited();
-    personal->touch(slots);
-    personal->settle(step());
-    EXPECT_TRUE(personal->advance(step(), budget));
-  }
-
-  std::vector<storage::Append> appends_;
-  test::Disk log_;
-  std::uint8_t changes_ = 0;
-};
 
 TEST_F(HeirsTest, AnotherReleaseTakesOverWhetherItComesFirstOrLast) {
   const std::vector<std::vector<std::string>> works{
@@ -322,6 +205,8 @@ const std::vector<FilePair> pairs_of_one_work{
     {"TV/Late Talk/Late Talk - 2024-03-05 - TBA HDTV-720p.mkv",
      "TV/Late Talk/Late Talk - 2024-03-05 - Ann Archer WEBDL-1080p.mkv"},
     {"TV/Quay {tvdb-11}/S01E01.mkv", "Shows/The Quay (2019) {tvdb-11}/S01E01.mkv"},
+    {"TV/Quay/Quay - S01E01.mkv", "TV/Quay/Quay - S01E01 - Tide WEBDL-1080p.mkv", 84},
+    {"TV/Quay/Quay - S01E01 - Tide.mkv", "TV/Quay/Quay.S01E01.Tide.720p.mkv", 84},
     {"TV/Quay/Quay.S01E00.720p.mkv", "TV/Quay/Quay.S01E00.Pilot.1080p.mkv"}};
 INSTANTIATE_TEST_SUITE_P(Names, OneWorkTest, ::testing::ValuesIn(pairs_of_one_work));
 
@@ -331,6 +216,10 @@ const std::vector<FilePair> pairs_of_two_works{
     {"Anime/Quay {tvdb-11}/Season 1/S01E01.mkv", "TV/Quay {tvdb-22}/Season 1/S01E01.mkv"},
     {"Anime/Quay/Quay - S01E01.mkv", "TV/Quay/Quay - S01E01.mkv", 24},
     {"Anime/Quay/Quay - S01E01 - Tide.mkv", "TV/Quay/Quay - S01E01 - Dawn.mkv"},
+    {"Anime/Quay/Quay - S01E01.mkv", "TV/Quay/Quay - S01E01 - Tide.mkv", 84},
+    {"TV/Quay/Season 1/Quay - S01E01 - Low Tide.mkv",
+     "TV/Quay/Season 1/Quay - S01E01 - Kite Day.mkv"},
+    {"TV/Quay {tvdb-11}/S01E01 - Low Tide.mkv", "TV/Quay {tvdb-11}/S01E01 - Kite Day.mkv"},
     {"Videos/Wedding (2019) - Ceremony.mkv", "Videos/Wedding (2019) - Party.mkv"},
     {"Videos/Wedding (2019) 4K Drone.mkv", "Videos/Wedding (2019).mkv"},
     {"Videos/Wedding (2019) (1).mkv", "Videos/Wedding (2019) (2).mkv"},
