@@ -182,6 +182,7 @@ hearth_layer(machines FOLDER actors
     link/link_self.hpp link/link_session.hpp link/name_history.hpp link/node_list_gossip.hpp
     link/outbox.hpp link/parking_policy.hpp link/parking_wish.hpp link/peer_probe.hpp
     link/prelude.hpp link/reassembly.hpp link/rejection.hpp link/request_table.hpp
+    link/root_census.hpp
     link/session_table.hpp link/spare_table.hpp link/stream_merge.hpp link/time_sync.hpp
     link/tunnel_table.hpp link/twin_arbiter.hpp
     raft/ballot.hpp raft/freshness.hpp raft/inflight_window.hpp raft/message_check.hpp

@@ -62,7 +62,7 @@ hearth_layer(messages FOLDER messages
     home/access_codec.cpp seal/md5.cpp
     directory/avatar_image.cpp directory/suspension_codec.cpp
     seal/join_token.cpp
-    seal/node_list_rules.cpp
+    seal/node_list_rules.cpp seal/root_changes.cpp
     base/address_range.cpp home/path_codec.cpp home/path_beacon.cpp
     seal/aes_block.cpp
     seal/aes_gcm.cpp seal/media_frames.cpp
@@ -82,7 +82,7 @@ hearth_layer(messages FOLDER messages
     replication/operator_messages.hpp replication/raft_messages.hpp replication/raft_types.hpp
     replication/replication_messages.hpp
     seal/digest.hpp seal/folder_id.hpp seal/identity.hpp seal/init.hpp seal/key_words.hpp
-    seal/node_list.hpp seal/node_list_rules.hpp
+    seal/node_list.hpp seal/node_list_rules.hpp seal/root_changes.hpp
     seal/noise.hpp seal/random.hpp seal/recovery_key.hpp seal/short_hash.hpp
     seal/sealed_secret.hpp seal/stream_keys.hpp seal/ticket.hpp
     directory/account_page_messages.hpp seal/password.hpp

@@ -6,6 +6,7 @@
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/edge_permit.hpp"
 #include "messages/seal/join_token.hpp"
+#include "messages/seal/root_changes.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -14,6 +15,12 @@ namespace hearth::fleet {
 namespace {
 
 constexpr Timer absence_tick{1, Millis{1000}};
+
+/// A member has the root changes from its download, and older releases could not read them.
+Bytes list_for_member(BytesView signed_list) {
+  const auto plain = seal::split_root_changes(signed_list).list;
+  return {plain.begin(), plain.end()};
+}
 
 }  // namespace
 
@@ -39,7 +46,7 @@ FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant 
 /// The link's list may be older than an amendment that is still on its way there.
 void FleetMachine::adopt(Bytes signed_list) {
   auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
-  if (list && list.value().version() > list_.version()) {
+  if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
     list_ = std::move(list.value());
     signed_list_ = std::move(signed_list);
     root_list_ = seal::root_list_of(signed_list_);
@@ -101,7 +108,8 @@ Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeI
       return Error{ErrorCode::value_invalid, "an edge needs a domain and a port"};
     }
     out.commands.push_back({Outcome::permitted, {id}});
-    return FleetChanged{signed_list_, seal::sign_edge_permit(id, change.service, config_.self)};
+    return FleetChanged{list_for_member(signed_list_),
+                        seal::sign_edge_permit(id, change.service, config_.self)};
   }
   const seal::ListedNode member{change.keys, Role::super_peer, change.region, change.control,
                                 change.data};
@@ -113,7 +121,7 @@ Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeI
   if (!amended) {
     return amended.error();
   }
-  return FleetChanged{signed_list_, {}};
+  return FleetChanged{list_for_member(signed_list_), {}};
 }
 
 Result<void> FleetMachine::amend(const Result<seal::NodeList>& changed, FleetNews news,

@@ -2,6 +2,7 @@
 
 #include "actors/link/link_output.hpp"
 #include "actors/link/rejection.hpp"
+#include "actors/link/root_census.hpp"
 #include "actors/runtime/durations.hpp"
 #include "actors/runtime/peer_clocks.hpp"
 
@@ -42,6 +43,8 @@ class LinkCounters {
   std::atomic<std::shared_ptr<const Servers>> servers{std::make_shared<const Servers>()};
   /// A dormant home has left its directories, and has not failed to reach one since.
   std::atomic<bool> needs_no_directory = false;
+  /// See `NodeListGossip::census`. Never null.
+  std::atomic<std::shared_ptr<const RootCensus>> root_census{std::make_shared<const RootCensus>()};
   /// See `HandshakeQueue`.
   std::atomic<Instant> overloaded_until = Instant{};
 

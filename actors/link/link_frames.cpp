@@ -187,7 +187,7 @@ void LinkMachine::on_frame(LinkSession& session, const FrameReceived& frame, con
       break;
     case FrameKind::duplicate: on_duplicate(session, frame, at); break;
     case FrameKind::list_version:
-      if (gossip_.on_version(session.number, frame.body)) {
+      if (gossip_.on_version(session.number, frame.body, header.correlation)) {
         send_gossip(at.now);
       } else {
         reject(session.number, Rejection::malformed, at);

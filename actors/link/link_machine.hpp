@@ -107,6 +107,7 @@ class LinkMachine final {
   [[nodiscard]] const Bytes& signed_list() const { return gossip_.signed_list(); }
   /// See `LinkCounters`.
   [[nodiscard]] bool needs_no_directory() const { return idle_.needs_no_directory(); }
+  [[nodiscard]] RootCensus root_census() const { return gossip_.census(); }
   [[nodiscard]] Instant overloaded_until() const { return hellos_.overloaded_until(); }
 
   // ---- for tests and metrics ----

@@ -177,7 +177,8 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
   outputs_.emplace_back(PeerUp{*session.peer});
   session.tells_time = is_listed(proven.role) && (proven.features & feature_time) != 0;
   if ((proven.features & self_.features & feature_node_lists) != 0) {
-    gossip_.add(number);
+    gossip_.add(number, proven.role,
+                self_.role == Role::super_peer && proven.role == Role::directory);
     send_gossip(at.now);
   }
   pump(proven.node, at.now);

@@ -42,6 +42,7 @@ LinkShell::LinkShell(const Parts& parts, LinkOptions options)
     : parts_(parts), machine_(with_clock(std::move(options), parts.wall)) {
   parts_.counters->clocks.lost_all();  // the process before may have used the same counters
   parts_.counters->servers = std::make_shared<const LinkCounters::Servers>();
+  parts_.counters->root_census = std::make_shared<const RootCensus>();
 }
 
 caf::message_handler LinkShell::handlers() {
@@ -147,6 +148,10 @@ void LinkShell::settle() {
   }
   if (const bool needs_none = machine_.needs_no_directory(); is_excused != needs_none) {
     is_excused = needs_none;
+  }
+  if (const auto census = machine_.root_census(); census != root_census_) {
+    root_census_ = census;
+    parts_.counters->root_census = std::make_shared<const RootCensus>(census);
   }
   arm();
 }

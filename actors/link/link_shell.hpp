@@ -76,6 +76,7 @@ class LinkShell final {
   std::vector<caf::actor> watchers_;
   std::map<NodeId, PeerInfo> up_;
   std::vector<Instant> alarms_;  ///< Under way, the earliest last.
+  RootCensus root_census_;       ///< As the counters have it.
 };
 
 }  // namespace hearth::link

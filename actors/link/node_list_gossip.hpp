@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/link/outbox.hpp"
+#include "actors/link/root_census.hpp"
 #include "messages/seal/node_list.hpp"
 
 #include <map>
@@ -12,7 +13,8 @@
 namespace hearth::link {
 
 /// NodeListGossip holds a link's signed node list and decides which sessions are sent it. Peers
-/// announce their versions, and the one with the newer list sends it, once for each version.
+/// announce their versions, and the one with the newer list sends it, once for each version. From
+/// the same announcements it counts who has followed a change of the root keys.
 ///
 /// Call `add` and `remove` as sessions come and go, and send what `take_frames` returns after every
 /// other call and at `wake_at`. Pure.
@@ -21,16 +23,20 @@ class NodeListGossip {
   /// A server with thousands of sessions sends a new list in bursts of this size and period.
   static constexpr std::size_t burst_bytes = std::size_t{4} << 20U;
   static constexpr Millis burst_period{250};
+  /// A super-peer tells the directories its census at most this often, however many homes come.
+  static constexpr Millis report_period{1000};
 
   /// `signed_list` has been verified, and has `version`.
   NodeListGossip(std::vector<SigningKey> roots, seal::SignedListBytes signed_list,
                  seal::NodeListVersion version);
 
-  void add(std::uint64_t session);
+  /// `gets_reports` is set by a super-peer for its sessions with directories.
+  void add(std::uint64_t session, Role role = Role::client, bool gets_reports = false);
   void remove(std::uint64_t session);
 
-  /// Takes the body of a `list_version` frame. Returns false if it breaks the protocol.
-  [[nodiscard]] bool on_version(std::uint64_t session, BytesView body);
+  /// Takes a `list_version` frame. Returns false if it breaks the protocol.
+  [[nodiscard]] bool on_version(std::uint64_t session, BytesView body,
+                                std::uint64_t correlation = 0);
 
   /// Makes `signed_list` the current list if it is newer. Expiry plays no part: the clock may be
   /// wrong, and the newer of two expired lists is still the better one.
@@ -38,21 +44,45 @@ class NodeListGossip {
   [[nodiscard]] Result<seal::NodeList> adopt(BytesView signed_list);
 
   [[nodiscard]] std::vector<std::pair<std::uint64_t, OutFrame>> take_frames(Instant now);
-  [[nodiscard]] Instant wake_at() const { return behind_.empty() ? Instant::max() : burst_end_; }
+  [[nodiscard]] Instant wake_at() const;
+
+  /// In a directory: the servers that it hears, and the homes that the super-peers report.
+  [[nodiscard]] RootCensus census() const;
 
   /// The answer to a `list_request`.
   [[nodiscard]] Bytes download() const;
   [[nodiscard]] const Bytes& signed_list() const { return signed_list_; }
 
  private:
+  /// The number of root changes, then the version.
+  using Rank = std::pair<std::uint64_t, seal::NodeListVersion>;
+
+  struct Peer {
+    Role role = Role::none;
+    bool has_announced = false;
+    std::optional<std::uint64_t> generation = {};  ///< None in a release before root changes.
+    Rank sent = {};                                ///< Of the last list that it was sent.
+    RootCensus reported = {};                      ///< By a super-peer.
+  };
+
+  /// Adds `peer` to the counts if `sign` is 1, and takes it out if that is -1.
+  void tally(const Peer& peer, std::int64_t sign);
+  [[nodiscard]] OutFrame version_frame(std::uint64_t session) const;
+
   std::vector<SigningKey> roots_;
   seal::SignedListBytes signed_list_;
-  seal::NodeListVersion version_;
-  std::map<std::uint64_t, seal::NodeListVersion> sent_;  ///< The last list sent, by session.
+  Rank rank_;
+  std::map<std::uint64_t, Peer> peers_;  ///< By session.
   std::set<std::uint64_t> to_announce_;
   std::set<std::uint64_t> behind_;  ///< Sessions that wait for the list.
   Instant burst_end_{};
   std::size_t burst_sent_ = 0;
+  RootCensus attached_;  ///< The homes that have a session with this node.
+  RootCensus heard_;     ///< The sum of the reports, and the servers.
+  std::int64_t super_peers_ = 0;
+  std::set<std::uint64_t> to_report_;  ///< The sessions of directories, in a super-peer.
+  RootCensus reported_;
+  Instant report_due_{};
 };
 
 }  // namespace hearth::link

@@ -1,6 +1,7 @@
 #include "messages/seal/join_token.hpp"
 
 #include "messages/seal/node_list_codec.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "messages/seal/signed_body.hpp"
 
 #include <array>
@@ -47,8 +48,9 @@ bool verify_member(const SigningKey& member, const NodeId& client, const Signatu
 }
 
 NodeList root_list_of(BytesView signed_list) {
-  const auto amendment = decode_amendment(split_signature(signed_list).value().body);
-  const auto root_bytes = amendment ? amendment->root_list : signed_list;
+  const auto plain = split_root_changes(signed_list).list;
+  const auto amendment = decode_amendment(split_signature(plain).value().body);
+  const auto root_bytes = amendment ? amendment->root_list : plain;
   return decode_node_list(split_signature(root_bytes).value().body).value();
 }
 

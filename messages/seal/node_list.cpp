@@ -3,6 +3,7 @@
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/seal/node_list_codec.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "messages/seal/signed_body.hpp"
 
 #include <algorithm>
@@ -169,8 +170,9 @@ Bytes sign_node_list(const NodeList& list, const SecretKey& root_seed) {
 
 Result<Bytes> amend_node_list(BytesView signed_list, const NodeList& amended,
                               const Identity& directory) {
-  const auto earlier = decode_amendment(split_signature(signed_list).value().body);
-  const auto root_bytes = earlier ? earlier->root_list : signed_list;
+  const auto plain = split_root_changes(signed_list).list;
+  const auto earlier = decode_amendment(split_signature(plain).value().body);
+  const auto root_bytes = earlier ? earlier->root_list : plain;
   const auto root_list = decode_node_list(split_signature(root_bytes).value().body);
   if (!root_list || !is_delegate(root_list.value(), directory.keys.signing)) {
     return Error{ErrorCode::not_allowed, "the root has not delegated the node list to this node"};
@@ -181,19 +183,27 @@ Result<Bytes> amend_node_list(BytesView signed_list, const NodeList& amended,
     return checked.error();
   }
   const auto body = encode_node_list(amended);
-  return with_signature(amendment_domain,
-                        encode_amendment({root_bytes, directory.keys.signing, body}),
-                        directory.signing_seed);
+  const auto amendment = encode_amendment({root_bytes, directory.keys.signing, body});
+  return with_root_changes(with_signature(amendment_domain, amendment, directory.signing_seed),
+                           signed_list);
 }
 
 Result<NodeList> verify_node_list(BytesView signed_list, const std::vector<SigningKey>& roots,
                                   WallTime now) {
-  const auto parts = split_signature(signed_list);
+  const auto in_force = verify_root_changes(signed_list, roots);
+  if (!in_force) {
+    return in_force.error();
+  }
+  const auto plain = split_root_changes(signed_list).list;
+  const auto parts = split_signature(plain);
   const auto amendment = parts ? decode_amendment(parts->body) : std::nullopt;
-  auto list = amendment ? verify_amendment(*amendment, *parts, roots)
-                        : verify_root_list(signed_list, roots);
+  auto list = amendment ? verify_amendment(*amendment, *parts, in_force.value())
+                        : verify_root_list(plain, in_force.value());
   if (!list) {
     return list;
+  }
+  if (list.value().serial < first_serial_of(generation_of(signed_list))) {
+    return out_of_bounds("the node list was signed before the root keys were changed");
   }
   if (now > list.value().not_after) {
     return out_of_bounds("the node list is over");

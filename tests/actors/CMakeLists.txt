@@ -23,6 +23,7 @@ hearth_test(actors
     actors/link/authorization_matrix_test.cpp actors/link/data_preface_test.cpp
     actors/link/link_authorization_test.cpp actors/link/link_channel_test.cpp
     actors/link/link_credit_test.cpp actors/link/link_dial_test.cpp actors/link/link_gossip_test.cpp
+    actors/link/root_gossip_test.cpp
     actors/link/link_hostile_test.cpp actors/link/link_idle_test.cpp
     actors/link/link_overload_test.cpp
     actors/link/link_machine_test.cpp actors/link/link_parts_test.cpp actors/link/link_rest_test.cpp

@@ -6,6 +6,7 @@ hearth_test(messages
     messages/pairing_link_test.cpp messages/replication_codec_test.cpp
     messages/seal_digest_test.cpp messages/seal_identity_test.cpp
     messages/seal_node_list_test.cpp messages/seal_noise_test.cpp
+    messages/seal_root_changes_test.cpp
     messages/seal_noise_vectors_test.cpp messages/seal_recovery_key_test.cpp
     messages/seal_stream_test.cpp
     messages/seal_password_test.cpp messages/shared_vector_test.cpp
