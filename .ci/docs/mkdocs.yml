@@ -59,6 +59,7 @@ nav:
       - docs/operating/kubernetes.md
       - docs/operating/certificates.md
       - docs/operating/quorum_loss.md
+      - docs/operating/root_keys.md
       - docs/operating/events.md
       - docs/operating/capacity.md
       - docs/operating/alerts.md

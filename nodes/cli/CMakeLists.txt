@@ -18,7 +18,7 @@ hearth_layer(cli FOLDER nodes/cli
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
-    start_commands.cpp
+    start_commands.cpp trust/root_commands.cpp export/exported_lists.cpp
   HEADERS access/commands.hpp access/grant_requests.hpp access/grant_text.hpp account/commands.hpp
     account/joining.hpp account/page_text.hpp account/recovery_key_io.hpp
     account/secret_input.hpp api_command.hpp cluster_text.hpp command.hpp doctor/doctor_command.hpp
@@ -28,7 +28,8 @@ hearth_layer(cli FOLDER nodes/cli
     recovery/stopped_folder.hpp remembered_choices.hpp role_flags.hpp role_joining.hpp
     service/commands.hpp store_lookup.hpp backup/commands.hpp doctor/data_steps.hpp
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
-    doctor/browser_path.hpp doctor/server_load.hpp outside_commands.hpp
+    doctor/browser_path.hpp doctor/server_load.hpp outside_commands.hpp trust/root_commands.hpp
+    export/exported_lists.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::node_publish hearth::node_query hearth::node_stress fmt::fmt

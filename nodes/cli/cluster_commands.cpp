@@ -4,6 +4,7 @@
 #include "nodes/cli/doctor/network_steps.hpp"
 #include "nodes/cli/doctor/server_load.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/trust/root_commands.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
@@ -176,6 +177,10 @@ Result<ExitCode> check(const ClusterFlags& flags) {
                       std::back_inserter(others));
   }
   const auto folder = client.value().folders().front();
+  if (known) {
+    std::ranges::move(root_change_findings(known.value().nodes.bytes, folder),
+                      std::back_inserter(others));
+  }
   const auto store = ask_event_store(folder);
   if (const auto full = disk_problem(exports::server_above(folder).value_or(folder),
                                      store ? store.value() : "")) {
@@ -372,6 +377,7 @@ void add_cluster_commands(CLI::App& app, Invocation& invocation) {
   add_export_commands(*group, invocation);
   add_restore_command(*group, invocation);
   add_trust_commands(*group, invocation);
+  add_root_commands(*group, invocation);
 }
 
 }  // namespace hearth::cli

@@ -2,6 +2,7 @@
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/cli/trust/node_entry.hpp"
+#include "nodes/cli/trust/root_commands.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/cluster/admin/nodes_file.hpp"
 #include "nodes/cluster/roles/roles.hpp"
@@ -159,6 +160,7 @@ void add_node_commands(CLI::App& app, Invocation& invocation) {
   status_command->callback([flags, &invocation] { report(invocation, status(*flags)); });
 
   add_drain_commands(*group, invocation);
+  add_node_trust_command(*group, invocation);
 }
 
 }  // namespace hearth::cli

@@ -148,7 +148,12 @@ Verdict MachineSteps::node_list() {
     return {Status::broken, known.error().detail,
             "copy the file node_list from any other machine of this cluster"};
   }
-  list_ = std::move(known.value().nodes.list);
+  list_ = known.value().nodes.list;
+  if (are_other_roots_offered(known.value().nodes, nodes_.front().cluster_file.parent_path())) {
+    return {Status::warning, "a server claims new root keys that the old ones have not signed",
+            "ask the service's operator whether that is true. If it is, type `hearth node trust "
+            "INVITATION` with their new invitation"};
+  }
   if (const auto warning = expiry_warning(list_, SystemClock().now())) {
     return verdict_on(Status::warning, *warning);
   }

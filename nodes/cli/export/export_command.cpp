@@ -75,9 +75,12 @@ Result<void> follow_store(Exporter& exporter) {
     return lists.error();
   }
   for (auto& stored : lists.value()) {
-    if (stored.list.serial > exporter.nodes.list.serial) {
+    if (stored.list.serial == exporter.nodes.list.serial) {
+      continue;
+    }
+    if (supersedes(stored, exporter.nodes)) {
       exporter.nodes = std::move(stored);
-    } else if (stored.list.serial < exporter.nodes.list.serial) {
+    } else {
       exporter.older.push_back(exports::list_name(stored.list));
     }
   }

@@ -1,8 +1,10 @@
 // cluster restore
 
 #include "actors/replication/group_restore.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/export/export_text.hpp"
+#include "nodes/cli/export/exported_lists.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
@@ -44,6 +46,7 @@ struct RestoreFlags {
   std::string yes_lose;
   std::string root;  ///< With `address`: make a whole `hearth serve` in `folder.data`.
   std::string address;
+  bool accepts_removed_root = false;
   bool dry_run = false;
   bool json = false;
 };
@@ -63,6 +66,7 @@ struct Scene {
   RestoreReport report;
   std::shared_ptr<store::ObjectStore> folder = {};
   SignedList lost = {};         ///< The list under which the exports were made.
+  SignedList newest = {};       ///< It has every known change of the root keys.
   seal::Endpoint address = {};  ///< Of a `hearth serve`.
 };
 
@@ -154,23 +158,6 @@ Result<std::pair<Restorable, std::uint64_t>> read_store(store::ObjectStore& fold
                fmt::format("{} has no export that is whole{}", folder.location(), why)};
 }
 
-/// The node lists of before the loss, newest first.
-Result<std::vector<SignedList>> lists_of(const RestoreFlags& flags, store::ObjectStore& folder,
-                                         const Cluster& cluster) {
-  if (flags.exported_under.empty()) {
-    auto lists = exports::load_lists(folder, cluster);
-    return lists && lists.value().empty()
-               ? Error{ErrorCode::not_found,
-                       fmt::format("{} has no node list that a root key of {} has signed, so it "
-                                   "holds no exports of this cluster: check --from",
-                                   folder.location(), cluster.name)}
-               : std::move(lists);
-  }
-  auto list = load_node_list(flags.exported_under, cluster);
-  return list ? Result<std::vector<SignedList>>(std::vector{std::move(list.value())})
-              : list.error();
-}
-
 Result<Target> target_of(const RestoreFlags& flags, const NodeOptions& options,
                          const Cluster& cluster) {
   if (flags.folder.data.empty()) {
@@ -199,6 +186,7 @@ Result<NodeOptions> restore_options(const RestoreFlags& flags) {
   options.data = std::filesystem::path(flags.folder.data) / "directory";
   options.cluster = flags.folder.cluster.empty() ? options.data.parent_path() / trust::cluster_file
                                                  : std::filesystem::path(flags.folder.cluster);
+  options.node_list = options.cluster.parent_path() / "node_list";
   if (!is_there(options.cluster)) {
     return Error{ErrorCode::not_found, options.cluster.string() +
                                            " is not there: give --cluster a copy of cluster.toml, "
@@ -207,15 +195,20 @@ Result<NodeOptions> restore_options(const RestoreFlags& flags) {
   return options;
 }
 
-/// Its directory is there only if the command is repeated. A wrong root key fails here, before
-/// anything is written, unless it comes from a pipe, which can be read only once.
-Result<Target> rebuilt_target_of(const RestoreFlags& flags, const NodeOptions& options,
-                                 const Cluster& cluster) {
-  if (std::error_code ignored; !std::filesystem::is_fifo(flags.root, ignored)) {
-    if (const auto root = trust::load_root(flags.root, cluster); !root) {
-      return root.error();
-    }
+/// A wrong root key fails here, before anything is written, unless it comes from a pipe, which can
+/// be read only once.
+Result<void> check_root(const RestoreFlags& flags, const Cluster& cluster, BytesView signed_list) {
+  if (std::error_code ignored;
+      flags.root.empty() || std::filesystem::is_fifo(flags.root, ignored)) {
+    return {};
   }
+  const auto root = trust::load_root(flags.root, cluster, signed_list);
+  return root ? Result<void>() : root.error();
+}
+
+/// Its directory is there only if the command is repeated.
+Result<Target> rebuilt_target_of(const RestoreFlags& /*flags*/, const NodeOptions& options,
+                                 const Cluster& /*cluster*/) {
   if (!is_there(options.data / "identity")) {
     return Target{};
   }
@@ -301,9 +294,13 @@ Result<Scene> look(const RestoreFlags& flags) {
     return opened.error();
   }
   auto& folder = *opened.value();
-  const auto lists = lists_of(flags, folder, cluster.value());
-  auto found =
-      lists ? read_store(folder, cluster.value(), lists.value(), key.value()) : lists.error();
+  const auto known = exports::exported_lists(
+      folder, cluster.value(),
+      {options.value().node_list, flags.exported_under, flags.accepts_removed_root});
+  const auto checked =
+      known ? check_root(flags, cluster.value(), known.value().newest.bytes) : known.error();
+  auto found = checked ? read_store(folder, cluster.value(), known.value().lists, key.value())
+                       : checked.error();
   if (!found) {
     return found.error();
   }
@@ -312,7 +309,8 @@ Result<Scene> look(const RestoreFlags& flags) {
   scene.report = {scene.cluster.name, {}, folder.location(), serial, std::move(restorable), {}};
   scene.folder = opened.value();
   scene.address = address.value();
-  for (const auto& each : lists.value()) {
+  scene.newest = known.value().newest;
+  for (const auto& each : known.value().lists) {
     scene.lost = each.list.serial == serial ? each : scene.lost;
   }
   if (const auto& directory = scene.target.directory) {
@@ -322,7 +320,7 @@ Result<Scene> look(const RestoreFlags& flags) {
     }
     scene.was_done = done.value();
     scene.report.directory = NewDirectory{directory->id(), directory->data()};
-    scene.report.lost_but_listed = lost_but_listed(lists.value(), scene.target);
+    scene.report.lost_but_listed = lost_but_listed(known.value().lists, scene.target);
   }
   const auto looked = look_for_server_files(flags, scene);
   return looked ? Result<Scene>(std::move(scene)) : looked.error();
@@ -370,11 +368,13 @@ Result<void> make_them_count(const Scene& scene) {
 Result<void> rebuild(const RestoreFlags& flags, Scene& scene) {
   scene.target = {};
   const auto lock = DataFolder::open(flags.folder.data, ServerFolder::role);
-  auto nodes =
-      lock ? exports::rebuild_server(
-                 {lock.value()->path(), scene.address, flags.root}, scene.cluster, scene.lost,
-                 scene.report.server_files.value_or(exports::ServerFiles{}), wall_now())
-           : lock.error();
+  // Households that have followed a root change take no list without it.
+  const bool is_changed = !seal::continues_roots(scene.lost.bytes, scene.newest.bytes);
+  auto nodes = lock ? exports::rebuild_server(
+                          {lock.value()->path(), scene.address, flags.root}, scene.cluster,
+                          is_changed ? scene.newest : scene.lost,
+                          scene.report.server_files.value_or(exports::ServerFiles{}), wall_now())
+                    : lock.error();
   auto directory = nodes ? open_stopped(lock.value()->path() / "directory") : nodes.error();
   if (!directory) {
     return directory.error();
@@ -451,6 +451,8 @@ void add_restore_command(CLI::App& cluster, Invocation& invocation) {
   command->add_option("--key", flags->key, "Secret key, FILE of `export-key`")->required();
   command->add_option("--exported-under", flags->exported_under,
                       "The node list of before the loss [the newest in the store]");
+  command->add_flag("--accept-removed-root", flags->accepts_removed_root,
+                    "Also take exports that were made under a root key that was removed since");
   command->add_option("--yes-lose", flags->yes_lose,
                       "Name of the cluster: all others are gone for good [asks on a terminal]");
   auto* root = command->add_option("--root", flags->root,

@@ -1,5 +1,6 @@
 // cluster recover
 
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
 #include "nodes/cluster/admin/recovery_plan.hpp"
@@ -42,6 +43,7 @@ struct Survivors {
   seal::NodeList nodes;
   std::unique_ptr<StoppedDirectory> directory;
   RecoveryPlan plan;
+  std::size_t generation = 0;  ///< Of the root keys that signed `nodes`.
 };
 
 Result<Survivor> survivor_of(const StoppedDirectory& directory, const Cluster& cluster) {
@@ -76,7 +78,7 @@ Result<Survivors> look(const RecoverFlags& flags) {
   if (nodes) {
     // The directory starts with the newest list that it has, so no older one may be planned with.
     const auto newest = newest_node_list(nodes.value(), options.value().data, cluster.value());
-    if (newest.list.serial > nodes.value().list.serial) {
+    if (newest.list.serial != nodes.value().list.serial) {
       return Error{
           ErrorCode::value_invalid,
           fmt::format(
@@ -99,7 +101,8 @@ Result<Survivors> look(const RecoverFlags& flags) {
     return plan.error();
   }
   return Survivors{std::move(cluster.value()), std::move(nodes.value().list),
-                   std::move(directory.value()), std::move(plan.value())};
+                   std::move(directory.value()), std::move(plan.value()),
+                   seal::generation_of(nodes.value().bytes)};
 }
 
 Result<void> keep_evidence(const Survivors& scene) {
@@ -117,7 +120,9 @@ Result<void> carry_out(const RecoverFlags& flags, Survivors& scene) {
   auto done = recovery::check_plan(scene.plan, flags.even_if_behind);
   done = done ? confirm_loss(flags.yes_lose, scene.cluster.name) : done;
   // From then on it starts with no list that lets the others in.
-  done = done ? follow_node_list(scene.directory->data(), scene.cluster, scene.nodes) : done;
+  done =
+      done ? follow_node_list(scene.directory->data(), scene.cluster, scene.nodes, scene.generation)
+           : done;
   done = done ? keep_evidence(scene) : done;
   return done ? scene.directory->write(recovery::appends_of(scene.plan)) : done;
 }

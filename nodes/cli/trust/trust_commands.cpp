@@ -1,6 +1,7 @@
 // cluster init|sign|nodes
 
 #include "messages/seal/random.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
@@ -176,11 +177,15 @@ Result<std::optional<SigningKey>> write_invite_file(const TrustFlags& flags, con
     return invitation.error();
   }
   auto& [addresses, roots, secret] = invitation.value();
-  if (roots != fingerprint_of(cluster.value().roots)) {
+  const auto last = load_node_list(flags.out, cluster.value());
+  const auto history =
+      seal::root_history(last ? last.value().bytes : Bytes(), cluster.value().roots);
+  if (!is_pinned_in(invitation.value(), history)) {
     return Error{
         ErrorCode::already_exists,
         fmt::format("{} invites to other root keys: name another file", flags.invite_file)};
   }
+  roots = fingerprint_of(history.back());
   addresses.clear();
   for (const auto& node : nodes) {
     if (node.role == Role::directory && addresses.size() < Invitation::addresses_max) {

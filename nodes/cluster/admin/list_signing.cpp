@@ -1,9 +1,11 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 
+#include "messages/seal/root_changes.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -35,19 +37,16 @@ std::vector<NodeId> directories_of(const std::vector<seal::ListedNode>& nodes) {
 }
 
 /// What the list that is to be replaced says; serial 0 before the first one.
-Result<seal::NodeList> list_before(const fs::path& path, const Cluster& cluster) {
+Result<SignedList> list_before(const fs::path& path, const Cluster& cluster) {
   auto loaded = load_node_list(path, cluster);
   if (loaded && loaded.value().list.is_delegated()) {
     // Other servers may have changed the list since. `hearth serve` has its directory beside it.
     const auto folder = path.parent_path();
     auto known = newest_node_list(std::move(loaded.value()), folder / "directory", cluster);
-    return refresh_node_list(std::move(known), cluster, folder, Refresh::thorough).list;
+    return refresh_node_list(std::move(known), cluster, folder, Refresh::thorough);
   }
-  if (loaded) {
-    return std::move(loaded.value().list);
-  }
-  if (loaded.error().code != ErrorCode::not_found) {
-    return loaded.error();
+  if (loaded || loaded.error().code != ErrorCode::not_found) {
+    return loaded;
   }
   if (!cluster.founders.empty()) {
     return Error{ErrorCode::not_found,
@@ -55,15 +54,23 @@ Result<seal::NodeList> list_before(const fs::path& path, const Cluster& cluster)
                              "before. Take the last one from any node, its serial is needed",
                              path.string())};
   }
-  return seal::NodeList{};
+  return SignedList{};
 }
 
 }  // namespace
 
-Result<seal::Identity> load_root(const fs::path& path, const Cluster& cluster) {
+Result<seal::Identity> load_root(const fs::path& path, const Cluster& cluster,
+                                 BytesView signed_list) {
   auto root = load_identity(path);
-  const auto& known = cluster.roots;
+  const auto history = seal::root_history(signed_list, cluster.roots);
+  const auto& known = history.back();
   if (root && std::find(known.begin(), known.end(), root.value().keys.signing) == known.end()) {
+    if (history.size() > 1) {
+      return Error{ErrorCode::identity_unknown,
+                   fmt::format("{} is not one of the present root keys, which `hearth cluster "
+                               "roots` shows: it was replaced, or is another cluster's",
+                               path.string())};
+    }
     return Error{ErrorCode::identity_unknown,
                  fmt::format("{}, {}, is no root key of the cluster {}: cluster.toml names {} and "
                              "signs with none else",
@@ -99,19 +106,29 @@ Result<Cluster> make_trust_root(const fs::path& folder, const std::string& name,
 Result<ListSigned> sign_nodes(const ListOrder& order, std::vector<seal::ListedNode> nodes,
                               WallTime now) {
   auto cluster = load_cluster(order.cluster);
-  auto root = cluster ? load_root(order.root, cluster.value()) : cluster.error();
-  auto before = root ? list_before(order.list, cluster.value()) : root.error();
-  if (!before) {
-    return before.error();
+  const auto signed_before = cluster ? list_before(order.list, cluster.value()) : cluster.error();
+  const auto chain = signed_before ? signed_before.value().bytes : Bytes();
+  const auto root = cluster ? load_root(order.root, cluster.value(), chain) : cluster.error();
+  if (!root || !signed_before) {
+    return root ? signed_before.error() : root.error();
   }
-  const auto serial = std::max(before.value().serial + 1, order.serial_least);
+  const auto& before = signed_before.value().list;
+  const auto generation = seal::generation_of(chain);
+  if (before.serial >= seal::first_serial_of(generation + 1) - 1) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("the newest node list has the serial {}, which no operator reaches: "
+                             "if a root key was stolen, type `hearth cluster replace-root`",
+                             before.serial)};
+  }
+  const auto serial =
+      std::max(before.serial + 1, seal::first_serial_of(generation) + order.serial_least);
   ListSigned done{{serial, now + order.life, std::move(nodes)},
-                  std::move(before.value().nodes),
+                  before.nodes.get(),
                   cluster.value().founders.empty()};
-  if (order.delegates.value_or(before.value().is_delegated())) {
+  if (order.delegates.value_or(before.is_delegated())) {
     done.list.lease = order.life;
   }
-  done.list.sign_up_key = order.sign_up_key.value_or(before.value().sign_up_key);
+  done.list.sign_up_key = order.sign_up_key.value_or(before.sign_up_key);
   if (auto checked = seal::check_node_list(done.list); !checked) {
     return checked.error();
   }
@@ -120,7 +137,14 @@ Result<ListSigned> sign_nodes(const ListOrder& order, std::vector<seal::ListedNo
     return Error{ErrorCode::value_invalid,
                  "no directory is listed: nobody would know accounts and homes"};
   }
-  const auto bytes = seal::sign_node_list(done.list, root.value().signing_seed);
+  if (const auto first = seal::root_history(chain, cluster.value().roots).front();
+      std::ranges::find(first, root.value().keys.signing) == first.end()) {
+    write_stderr(
+        "warning: machines of release 0.6.0 or older do not know this key, and keep their present "
+        "list until they are upgraded: `hearth cluster roots` counts them\n");
+  }
+  const auto bytes =
+      seal::with_root_changes(seal::sign_node_list(done.list, root.value().signing_seed), chain);
   if (auto written = write_file(order.list, bytes, 0644); !written) {
     return written.error();
   }

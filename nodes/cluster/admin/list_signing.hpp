@@ -27,9 +27,10 @@ inline constexpr std::chrono::days node_list_life{30};
 [[nodiscard]] Result<Cluster> make_trust_root(const std::filesystem::path& folder,
                                               const std::string& name, std::uint32_t groups);
 
-/// The root key of `cluster` in the file `path`. Errors: `identity_unknown`, those of reading.
+/// The root key of `cluster` in the file `path`, which the changes in the verified `signed_list`
+/// must not have removed. Errors: `identity_unknown`, those of reading.
 [[nodiscard]] Result<seal::Identity> load_root(const std::filesystem::path& path,
-                                               const Cluster& cluster);
+                                               const Cluster& cluster, BytesView signed_list);
 
 struct ListOrder {
   std::filesystem::path cluster;  ///< cluster.toml.
@@ -39,7 +40,7 @@ struct ListOrder {
   /// Whether directories may renew and amend the list. Nothing: as in the list before.
   std::optional<bool> delegates = {};
   std::optional<SigningKey> sign_up_key = {};  ///< Nothing: as in the list before.
-  std::uint64_t serial_least = 0;
+  std::uint64_t serial_least = 0;  ///< Counted from the first serial of the present root keys.
 };
 
 struct ListSigned {

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/server_folder.hpp"
 
 #include "messages/seal/random.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/link/list_fetch.hpp"
@@ -21,8 +22,9 @@ namespace fs = std::filesystem;
 constexpr const char* server_list_file = "node_list";
 
 Invitation invitation_to(const std::vector<ServerEntry>& servers, const Cluster& cluster,
-                         const seal::SignUpSecret& secret) {
-  Invitation invitation{{}, fingerprint_of(cluster.roots), secret};
+                         BytesView signed_list, const seal::SignUpSecret& secret) {
+  Invitation invitation{
+      {}, fingerprint_of(seal::root_history(signed_list, cluster.roots).back()), secret};
   for (const auto& server : servers) {
     if (invitation.addresses.size() < Invitation::addresses_max) {
       invitation.addresses.push_back(
@@ -70,7 +72,8 @@ Result<void> ServerFolder::found(const fs::path& path, const ServerEntry& server
     return made.error();
   }
   auto& cluster = made.value();
-  const auto invitation = invitation_to({server}, cluster, seal::random_id<seal::SignUpSecret>());
+  const auto invitation =
+      invitation_to({server}, cluster, {}, seal::random_id<seal::SignUpSecret>());
   cluster.name = cluster_name_of(invitation.roots);
   auto saved = save_cluster(path / trust::cluster_file, cluster);
   saved = saved ? save_invitation(path, invitation) : saved;
@@ -152,11 +155,13 @@ Result<fs::path> ServerFolder::root_file(const std::string& given) const {
     if (fs::is_fifo(given, ignored)) {
       return fs::path(given);
     }
-    const auto key = trust::load_root(given, cluster_);
+    const auto key = trust::load_root(given, cluster_, nodes_.bytes);
     return key ? Result(fs::path(given)) : key.error();
   }
   for (const auto name : trust::root_files) {
-    if (is_there(path_ / name)) {
+    const bool may_be_removed = seal::generation_of(nodes_.bytes) > 0;
+    if (is_there(path_ / name) &&
+        (!may_be_removed || trust::load_root(path_ / name, cluster_, nodes_.bytes))) {
       return path_ / name;
     }
   }
@@ -193,8 +198,7 @@ Result<void> ServerFolder::wait_until_followed(const SignedList& before) const {
   constexpr int pause_ms = 100;
   const auto directory = path_ / "directory";
   for (int waited_ms = 0; waited_ms < 10'000; waited_ms += pause_ms) {
-    const bool is_followed =
-        newest_node_list(before, directory, cluster_).list.version() >= list().version();
+    const bool is_followed = !supersedes(nodes_, newest_node_list(before, directory, cluster_));
     if (is_followed || !is_in_use(directory)) {
       return {};
     }
@@ -217,7 +221,7 @@ Result<Invitation> ServerFolder::invitation() const {
                  "this server does not have the current invitation: type `hearth invite` on the "
                  "server that replaced it, or `hearth invite --replace` here"};
   }
-  return invitation_to(servers_of(list()), cluster_, kept.value().secret);
+  return invitation_to(servers_of(list()), cluster_, nodes_.bytes, kept.value().secret);
 }
 
 Result<void> ServerFolder::replace_invitation() {
@@ -226,7 +230,9 @@ Result<void> ServerFolder::replace_invitation() {
   auto amended = list();
   amended.sign_up_key = seal::sign_up_key_of(secret);
   auto done = amend(std::move(amended));
-  done = done ? save_invitation(path_, invitation_to(servers_of(list()), cluster_, secret)) : done;
+  done = done ? save_invitation(path_,
+                                invitation_to(servers_of(list()), cluster_, nodes_.bytes, secret))
+              : done;
   return done ? wait_until_followed(before) : done;
 }
 

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/store_folder.hpp"
 
 #include "messages/base/little_endian.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/common/store/open_store.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/temporary_folder.hpp"
@@ -189,7 +190,8 @@ Result<std::vector<SignedList>> load_lists(store::ObjectStore& folder, const Clu
     }
   }
   std::sort(lists.begin(), lists.end(), [](const SignedList& one, const SignedList& other) {
-    return one.list.serial > other.list.serial;
+    return std::pair(seal::generation_of(one.bytes), one.list.serial) >
+           std::pair(seal::generation_of(other.bytes), other.list.serial);
   });
   return lists;
 }

@@ -2,6 +2,7 @@
 
 #include "messages/seal/edge_permit.hpp"
 #include "messages/seal/join_token.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/fleet/join_tokens.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/process/short_node.hpp"
@@ -68,8 +69,9 @@ Result<JoinClient> JoinClient::open(const NodeOptions& node, MemberOptions optio
                              node.node_list.string())};
   }
   auto self = init_node_folder(node.data, role == Role::super_peer ? "super-peer" : "edge");
-  const auto followed =
-      self ? follow_node_list(node.data, client.cluster_, client.known_.list) : self.error();
+  const auto followed = self ? follow_node_list(node.data, client.cluster_, client.known_.list,
+                                                seal::generation_of(client.known_.bytes))
+                             : self.error();
   if (!followed) {
     return followed.error();
   }
@@ -89,7 +91,7 @@ void JoinClient::learn(const Bytes& signed_list) {
     return;
   }
   auto list = seal::verify_node_list(signed_list, cluster_.roots, WallTime{});
-  if (list && list.value().version() > known_.list.version()) {
+  if (list && supersedes({signed_list, list.value()}, known_)) {
     known_ = {signed_list, std::move(list.value())};
   }
 }
@@ -136,12 +138,13 @@ Result<void> JoinClient::ask(fleet::Action action, const std::stop_token& stop) 
     }
     request.token_proof = seal::prove_token(token.value(), client.id);
   }
-  auto joined =
-      run_request(client, {client.id, cluster_.roots, known_.list, std::move(request)}, stop);
+  const auto roots = seal::root_history(known_.bytes, cluster_.roots).back();
+  auto joined = run_request(client, {client.id, roots, known_.list, std::move(request)}, stop);
   if (!joined) {
     return explained(joined.error());
   }
-  known_ = {std::move(joined.value().signed_list), std::move(joined.value().list)};
+  known_ = {seal::with_root_changes(joined.value().signed_list, known_.bytes),
+            std::move(joined.value().list)};
   permit_ = std::move(joined.value().permit);
   return {};
 }

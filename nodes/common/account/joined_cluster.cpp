@@ -1,11 +1,20 @@
 #include "nodes/common/account/joined_cluster.hpp"
 
+#include "messages/seal/root_changes.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/support/files/files.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace hearth::cli::account {
+
+bool claims_descent(BytesView signed_list, const seal::RootKeys& pinned,
+                    const seal::RootKeys& roots) {
+  return std::ranges::any_of(seal::root_history(signed_list, pinned), [&roots](const auto& each) {
+    return std::ranges::find_first_of(each, roots) != each.end();
+  });
+}
 
 Result<void> check_same_cluster(const Invitation& invitation,
                                 const std::filesystem::path& cluster_file,
@@ -13,6 +22,29 @@ Result<void> check_same_cluster(const Invitation& invitation,
   const auto known = load_cluster(cluster_file);
   if (!known || fingerprint_of(known.value().roots) == invitation.roots) {
     return known ? Result<void>() : known.error();
+  }
+  const auto& roots = known.value().roots;
+  const auto filed = load_node_list(cluster_file.parent_path() / "node_list", known.value());
+  const auto held = filed ? newest_node_list(filed.value(), folder, known.value()).bytes : Bytes();
+  const auto history = seal::root_history(held, roots);
+  if (is_pinned_in(invitation, history)) {
+    return {};
+  }
+  const auto fetched = fetch_cluster(invitation);
+  if (fetched &&
+      claims_descent(fetched.value().nodes.bytes, fetched.value().cluster.roots, roots)) {
+    const auto& offered = fetched.value().nodes;
+    if (seal::generation_of(offered.bytes) > 0 && seal::continues_roots(offered.bytes, held) &&
+        seal::verify_root_changes(offered.bytes, roots)) {
+      return store_node_list(folder, offered);
+    }
+    return Error{
+        ErrorCode::wrong_role,
+        fmt::format("{} trusts the root keys {}, which have not signed the change to the "
+                    "invitation's keys {}: if the service's operator confirms the new "
+                    "ones, type `hearth node trust INVITATION` here, which keeps everything",
+                    folder.string(), to_text(fingerprint_of(history.back())),
+                    to_text(invitation.roots))};
   }
   return Error{ErrorCode::wrong_role,
                fmt::format("{} belongs to the cluster {}, and the invitation is for another one: "
@@ -32,7 +64,7 @@ Result<void> join_cluster(const Invitation& invitation, const std::filesystem::p
     return fetched.error();
   }
   const auto& [cluster, nodes] = fetched.value();
-  auto done = follow_node_list(folder, cluster, nodes.list);
+  auto done = follow_node_list(folder, cluster, nodes.list, seal::generation_of(nodes.bytes));
   done = done ? write_file(folder / "node_list", nodes.bytes, 0644) : done;
   done = done ? save_invitation(folder, invitation) : done;
   return done ? save_cluster(cluster_file, cluster) : done;  // Last: it says that all is there.

@@ -18,8 +18,14 @@ namespace hearth::cli::account {
 /// Undoes `join_cluster` in a folder whose device has not come into an account there.
 void forget_cluster(const std::filesystem::path& folder);
 
-/// Errors: `wrong_role` if `cluster_file`, which `folder` goes by, has other roots than
-/// `invitation`.
+/// Whether `signed_list` names one of `roots`, in its chain or else among `pinned`. Anybody can
+/// make such a list, so this only tells a mistaken invitation from one worth asking the owner
+/// about.
+[[nodiscard]] bool claims_descent(BytesView signed_list, const std::vector<SigningKey>& pinned,
+                                  const std::vector<SigningKey>& roots);
+
+/// Errors: `wrong_role` unless the roots of `cluster_file`, which `folder` goes by, are those of
+/// `invitation` or have signed the change to them.
 [[nodiscard]] Result<void> check_same_cluster(const Invitation& invitation,
                                               const std::filesystem::path& cluster_file,
                                               const std::filesystem::path& folder);

@@ -2,6 +2,7 @@
 
 #include "messages/link/list_download.hpp"
 #include "messages/seal/random.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/support/network/tunnel_routes.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
@@ -120,10 +121,34 @@ std::vector<seal::Endpoint> addresses_to_ask(const seal::NodeList& list,
   return chosen;
 }
 
+std::optional<FetchedCluster> invited_cluster(const link::ListDownload& answer,
+                                              const Invitation& invitation) {
+  const auto history = seal::root_history(answer.signed_list, answer.roots);
+  const auto proves = [&answer](const seal::RootKeys& roots) {
+    return seal::verify_root_changes(answer.signed_list, roots).ok();
+  };
+  const auto pinned = std::ranges::find(history, invitation.roots, fingerprint_of);
+  if (pinned == history.end()) {
+    return std::nullopt;
+  }
+  auto list = seal::verify_node_list(answer.signed_list, *pinned, WallTime{});
+  if (!list) {
+    return std::nullopt;
+  }
+  return FetchedCluster{{cluster_name_of(fingerprint_of(history.front())),
+                         *std::find_if(history.begin(), pinned, proves),
+                         {}},
+                        {answer.signed_list, std::move(list.value())}};
+}
+
 }  // namespace
 
 std::string cluster_name_of(const RootFingerprint& roots) {
   return "hearth-" + to_text(roots).substr(0, 8);
+}
+
+bool is_pinned_in(const Invitation& invitation, const std::vector<seal::RootKeys>& history) {
+  return std::ranges::find(history, invitation.roots, fingerprint_of) != history.end();
 }
 
 Result<FetchedCluster> fetch_cluster(const Invitation& invitation, const std::stop_token& stop) {
@@ -140,12 +165,8 @@ Result<FetchedCluster> fetch_cluster(const Invitation& invitation, const std::st
                "the server at " + place +
                    " is not the one that made this invitation: check that "
                    "it was copied correctly, or ask for a new one"};
-    if (fingerprint_of(answer->roots) != invitation.roots) {
-      continue;
-    }
-    if (auto list = seal::verify_node_list(answer->signed_list, answer->roots, WallTime{})) {
-      return FetchedCluster{{cluster_name_of(invitation.roots), std::move(answer->roots), {}},
-                            {std::move(answer->signed_list), std::move(list.value())}};
+    if (auto found = invited_cluster(*answer, invitation)) {
+      return std::move(*found);
     }
   }
   return failure;
@@ -157,15 +178,22 @@ SignedList refresh_node_list(SignedList known, const Cluster& cluster,
   auto deadline = std::chrono::steady_clock::now() + refresh_patience;
   Downloads downloads(addresses_to_ask(known.list, folder));
   while (auto answer = downloads.next(deadline, stop)) {
-    auto list = seal::verify_node_list(answer->signed_list, cluster.roots, WallTime{});
-    if (list && list.value().version() > known.list.version()) {
-      known = {std::move(answer->signed_list), list.value()};
+    auto bytes = seal::with_root_changes(answer->signed_list, known.bytes);
+    auto list = seal::verify_node_list(bytes, cluster.roots, WallTime{});
+    if (list && supersedes({bytes, list.value()}, known)) {
+      known = {std::move(bytes), list.value()};
     }
     if (list && mode == Refresh::quick) {
       deadline = std::min(deadline, std::chrono::steady_clock::now() + second_opinion);
     }
   }
   return known;
+}
+
+bool are_other_roots_offered(const SignedList& known, const std::filesystem::path& folder) {
+  Downloads downloads(addresses_to_ask(known.list, folder));
+  const auto answer = downloads.next(std::chrono::steady_clock::now() + refresh_patience, {});
+  return answer && seal::generation_of(answer->signed_list) > seal::generation_of(known.bytes);
 }
 
 }  // namespace hearth

@@ -21,7 +21,12 @@ struct FetchedCluster {
 /// The name of a cluster that is known by an invitation. Every machine derives the same one.
 [[nodiscard]] std::string cluster_name_of(const RootFingerprint& roots);
 
-/// Asks the addresses of `invitation`. Blocks for at most 10 s.
+/// Whether `invitation` has the fingerprint of one of the generations in `history`.
+[[nodiscard]] bool is_pinned_in(const Invitation& invitation,
+                                const std::vector<std::vector<SigningKey>>& history);
+
+/// Asks the addresses of `invitation`. The cluster has the oldest root keys from which the list can
+/// be proven, so that all machines agree on them whenever they joined. Blocks for at most 10 s.
 /// Errors: `unreachable`, `identity_unknown` (another cluster answers there).
 [[nodiscard]] Result<FetchedCluster> fetch_cluster(const Invitation& invitation,
                                                    const std::stop_token& stop = {});
@@ -37,5 +42,10 @@ enum class Refresh : std::uint8_t {
                                            const std::filesystem::path& folder,
                                            Refresh mode = Refresh::quick,
                                            const std::stop_token& stop = {});
+
+/// Whether the first server to answer claims root changes that `known`, which was just refreshed,
+/// lacks. Nothing proves the claim. Blocks for at most 2 s.
+[[nodiscard]] bool are_other_roots_offered(const SignedList& known,
+                                           const std::filesystem::path& folder);
 
 }  // namespace hearth

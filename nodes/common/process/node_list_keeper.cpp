@@ -1,7 +1,9 @@
 #include "nodes/common/process/node_list_keeper.hpp"
 
 #include "actors/link/link_self.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/process/root_census_file.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -30,7 +32,9 @@ Result<void> NodeListKeeper::load() {
   current_ = newest_node_list(configured.value(), options_.data, cluster_);
   auto done = link::is_listed(role_) ? check_server() : Result<void>();
   // Only the file's serial is followed, so that a release that knows only the file still starts.
-  done = done ? follow_node_list(options_.data, cluster_, configured.value().list) : done;
+  done = done ? follow_node_list(options_.data, cluster_, configured.value().list,
+                                 seal::generation_of(configured.value().bytes))
+              : done;
   done = done ? store_node_list(options_.data, current_) : done;
   const bool plays_on = !done && role_ == Role::home && done.error().code == ErrorCode::disk_full;
   return plays_on ? Result<void>() : done;
@@ -70,7 +74,10 @@ Result<void> NodeListKeeper::check_listed(const seal::NodeList& list) const {
 }
 
 Result<bool> NodeListKeeper::poll(const link::LinkCounters& link, Instant now) {
-  const auto before = current_.list.version();
+  const auto rank = [this] {
+    return std::pair(seal::generation_of(current_.bytes), current_.list.version());
+  };
+  const auto before = rank();
   if (const auto read = file_.changed() ? read_changed_file() : Result<void>(); !read) {
     return read.error();
   }
@@ -79,9 +86,15 @@ Result<bool> NodeListKeeper::poll(const link::LinkCounters& link, Instant now) {
     offer(*from_link_);
   }
   download_if_cut_off(link, now);
+  download_if_estranged(now);
   renew_if_due();
-  if (current_.list.version() == before) {
+  record_census(*link.root_census.load());
+  if (rank() == before) {
     return false;
+  }
+  if (rank().second.serial != before.second.serial) {
+    invitation_due_ = now;
+    invitation_pause_ = Millis{0};
   }
   if (const auto stored = store_node_list(options_.data, current_); !stored) {
     logs::warning("node_list.not_stored", "the node list will be fetched again after a restart",
@@ -99,14 +112,19 @@ Result<void> NodeListKeeper::read_changed_file() {
   const auto loaded = link::is_listed(role_)
                           ? load_current_node_list(options_.node_list, cluster_, clock_.now())
                           : load_node_list(options_.node_list, cluster_);
-  if (!loaded || seal::is_rollback(loaded.value().list.serial, current_.list.serial)) {
-    logs::warning("node_list.refused", "the node list is not used",
-                  {{"why", loaded ? "its serial is not higher" : loaded.error().detail}});
+  const auto generation = loaded ? seal::generation_of(loaded.value().bytes) : 0;
+  if (!loaded || !seal::continues_roots(loaded.value().bytes, current_.bytes) ||
+      (generation == seal::generation_of(current_.bytes) &&
+       seal::is_rollback(loaded.value().list.serial, current_.list.serial))) {
+    logs::warning(
+        "node_list.refused", "the node list is not used",
+        {{"why", loaded ? "its serial is not higher, or it lacks a change of the root keys"
+                        : loaded.error().detail}});
     return {};
   }
   const auto& list = loaded.value().list;
-  auto followed = follow_node_list(options_.data, cluster_, list);
-  if (!followed || !seal::supersedes(list, current_.list.version())) {
+  auto followed = follow_node_list(options_.data, cluster_, list, generation);
+  if (!followed || !supersedes(loaded.value(), current_)) {
     return followed;
   }
   current_ = loaded.value();
@@ -115,18 +133,18 @@ Result<void> NodeListKeeper::read_changed_file() {
 
 void NodeListKeeper::offer(const Bytes& signed_list) {
   auto list = seal::verify_node_list(signed_list, cluster_.roots, WallTime{});
-  if (!list || !seal::supersedes(list.value(), std::max(current_.list.version(), struck_by_))) {
+  if (!list || !supersedes({signed_list, list.value()}, is_struck() ? struck_by_ : current_)) {
     return;
   }
   if (check_listed(list.value())) {
     current_ = {signed_list, std::move(list.value())};
     return;
   }
-  struck_by_ = list.value().version();
+  struck_by_ = {signed_list, std::move(list.value())};
   logs::warning("node_list.struck",
                 "the newest node list omits this node, so the others refuse it: stop it, or have "
                 "it signed in again",
-                {{"serial", std::to_string(struck_by_.serial)}});
+                {{"serial", std::to_string(struck_by_.list.serial)}});
 }
 
 void NodeListKeeper::download_if_cut_off(const link::LinkCounters& link, Instant now) {
@@ -141,7 +159,8 @@ void NodeListKeeper::download_if_cut_off(const link::LinkCounters& link, Instant
   const bool is_only_directory = std::all_of(nodes.begin(), nodes.end(), [this](const auto& each) {
     return each.role != Role::directory || each.keys == self_.keys;
   });
-  if (has_directory || link.needs_no_directory || is_only_directory) {
+  // The directory that a struck server still hears may be a thief's.
+  if (!is_struck() && (has_directory || link.needs_no_directory || is_only_directory)) {
     download_due_.reset();
     download_pause_ = Millis{0};
     return;
@@ -151,8 +170,33 @@ void NodeListKeeper::download_if_cut_off(const link::LinkCounters& link, Instant
   }
   download_pause_ = seal::next_download_pause(download_pause_);
   download_due_ = now + download_pause_;
+  download(current_);
+}
+
+/// A thief's list may have led this node to servers that will never tell it of a root change. So
+/// while the list names none of the invitation's addresses, those are asked, ever more rarely.
+void NodeListKeeper::download_if_estranged(Instant now) {
+  if (downloaded_.valid() || now < invitation_due_) {
+    return;
+  }
+  constexpr Millis pause_max = std::chrono::hours(6);
+  invitation_pause_ = std::clamp(2 * invitation_pause_, Millis{1000}, pause_max);
+  invitation_due_ = now + invitation_pause_;
+  const auto invitation = load_invitation(options_.cluster.parent_path());
+  const auto is_invited = [&invitation](const seal::ListedNode& node) {
+    return std::ranges::find_first_of(node.control, invitation.value().addresses) !=
+           node.control.end();
+  };
+  if (invitation && std::ranges::none_of(current_.list.nodes.get(), is_invited)) {
+    auto without_addresses = current_;
+    without_addresses.list.nodes = {};
+    download(std::move(without_addresses));
+  }
+}
+
+void NodeListKeeper::download(SignedList known) {
   std::packaged_task<SignedList(std::stop_token)> task(
-      [this, known = current_](const std::stop_token& stop) {
+      [this, known = std::move(known)](const std::stop_token& stop) {
         return refresh_node_list(known, cluster_, options_.cluster.parent_path(), Refresh::thorough,
                                  stop);
       });
@@ -167,6 +211,13 @@ void NodeListKeeper::renew_if_due() {
   }
   if (const auto bytes = seal::renewal_if_due(current_.bytes, current_.list, self_, clock_.now())) {
     offer(*bytes);
+  }
+}
+
+/// A census that cannot be written is tried again at the next poll.
+void NodeListKeeper::record_census(const link::RootCensus& census) {
+  if (role_ == Role::directory && census != census_ && write_root_census(options_.data, census)) {
+    census_ = census;
   }
 }
 

@@ -34,7 +34,7 @@ class NodeListKeeper {
   [[nodiscard]] const Cluster& cluster() const { return cluster_; }
   [[nodiscard]] const SignedList& current() const { return current_; }
   /// Whether a newer list than `current` was seen that omits this node.
-  [[nodiscard]] bool is_struck() const { return struck_by_ > current_.list.version(); }
+  [[nodiscard]] bool is_struck() const { return supersedes(struck_by_, current_); }
 
  private:
   [[nodiscard]] Result<void> check_server();
@@ -42,7 +42,10 @@ class NodeListKeeper {
   [[nodiscard]] Result<void> read_changed_file();
   void offer(const Bytes& signed_list);
   void download_if_cut_off(const link::LinkCounters& link, Instant now);
+  void download_if_estranged(Instant now);
+  void download(SignedList known);
   void renew_if_due();
+  void record_census(const link::RootCensus& census);
 
   NodeOptions options_;
   seal::Identity self_;
@@ -52,9 +55,12 @@ class NodeListKeeper {
   Cluster cluster_;
   SignedList current_;
   std::shared_ptr<const Bytes> from_link_;  ///< The last one that was looked at.
-  seal::NodeListVersion struck_by_;         ///< The last list that was reported to omit this node.
+  SignedList struck_by_;                    ///< The last list that was reported to omit this node.
   std::optional<Instant> download_due_;     ///< Nothing while a directory is connected.
   Millis download_pause_{0};
+  Instant invitation_due_{};  ///< See `download_if_estranged`.
+  Millis invitation_pause_{0};
+  std::optional<link::RootCensus> census_;  ///< As a directory has last recorded it.
   std::future<SignedList> downloaded_;
   std::jthread download_;
 };

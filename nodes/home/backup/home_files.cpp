@@ -1,5 +1,6 @@
 #include "nodes/home/backup/home_files.hpp"
 
+#include "messages/seal/root_changes.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/config/cluster_file.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
@@ -42,7 +43,8 @@ bool shows_damage(const Result<T>& read) {
 bool are_cluster_files_damaged(const fs::path& data) {
   const auto cluster = load_cluster(data / "cluster.toml");
   const auto list = cluster ? load_node_list(data / "node_list", cluster.value()) : cluster.error();
-  return shows_damage(list ? check_may_follow(data, cluster.value(), list.value().list)
+  return shows_damage(list ? check_may_follow(data, cluster.value(), list.value().list,
+                                              seal::generation_of(list.value().bytes))
                            : list.error());
 }
 

@@ -24,6 +24,7 @@ from releases.compat_family import FamilySite
 from releases.compat_served import ServedSite
 from releases.compat_site import (GOLDEN, HOUSEHOLDS, HTTP, ROLES, SERVERS, Site, corrected,
                                   known_part)
+from servers.root_site import FIRST_SERIAL, RootSite
 from suite import PATIENCE
 
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
@@ -320,6 +321,39 @@ class EmbeddingTest(unittest.TestCase):
 
         before = play(old)
         self.assertEqual(play(new), before)
+
+
+@unittest.skipUnless(OLD_CORRECTS and "replace-root" not in run(OLD_PROGRAM, "cluster", "--help"),
+                     "only the last releases without root changes are tried")
+class RootChangeVersionsTest(RootSite):
+    def test_an_old_home_is_named_keeps_working_and_follows_once_it_is_upgraded(self):
+        home = self.home("ann", OLD_PROGRAM)
+        self.wait_for_homes(too_old=1)
+        self.assertEqual(self.check().returncode, 0)
+        self.assertIn("homes of 0.6.0 or older: 1",
+                      self.replace("root-1.key", "root-2.key", "3.key", "--yes"))
+        home.said(f"node_list.taken.*{FIRST_SERIAL}")
+        self.assertIn("ask their owners to upgrade", self.check().stdout)
+        self.invitation = self.server.operate("invite")
+        homes = (home, self.home("ben", OLD_PROGRAM))
+        for each in homes:
+            self.assert_serves(each)
+            each.stop()
+        self.move_server("localhost:20998", "3.key")
+        for each in homes:
+            each.start("home", until="node.ready")
+        self.wait_for_homes(following=2)
+        self.assertEqual(self.check().returncode, 0)
+
+    def test_an_old_server_serves_a_new_home_and_changes_its_key_once_it_is_upgraded(self):
+        self.server.stop()
+        self.server.start("serve", until="Hearth serves", program=OLD_PROGRAM)
+        home = self.home("ann")
+        self.assert_serves(home)
+        self.server.stop()
+        self.server.start("serve", until="Hearth serves")
+        self.replace("root-1.key", "root-2.key", "3.key", "--yes")
+        self.wait_for_homes(following=1)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 #include "nodes/common/support/config/node_list_file.hpp"
 
+#include "messages/seal/root_changes.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "storage/input/toml_text.hpp"
@@ -24,7 +25,8 @@ constexpr const char* followed_list_file = "node_list_followed";
 /// What `follow_node_list` keeps.
 struct Followed {
   std::vector<std::string> roots;
-  std::int64_t serial = 0;
+  std::int64_t serial = 0;  ///< TOML has no unsigned numbers, so the highest serials are negative.
+  std::int64_t generation = 0;
   friend bool operator==(const Followed&, const Followed&) = default;
 };
 
@@ -53,7 +55,8 @@ Result<std::optional<Followed>> load_followed(const fs::path& path) {
       }
     }
     followed.serial = table["serial"].value_or(std::int64_t{0});
-    if (followed.serial > 0 && !followed.roots.empty()) {
+    followed.generation = table["generation"].value_or(std::int64_t{0});
+    if (followed.serial != 0 && !followed.roots.empty()) {
       return std::optional(followed);
     }
   }
@@ -64,9 +67,11 @@ Result<std::optional<Followed>> load_followed(const fs::path& path) {
 }
 
 Result<void> save_followed(const fs::path& path, const Followed& followed) {
+  const auto generation =
+      followed.generation == 0 ? "" : fmt::format("generation = {}\n", followed.generation);
   return write_file(path,
-                    fmt::format("roots = [\"{}\"]\nserial = {}\n",
-                                fmt::join(followed.roots, "\", \""), followed.serial),
+                    fmt::format("roots = [\"{}\"]\nserial = {}\n{}",
+                                fmt::join(followed.roots, "\", \""), followed.serial, generation),
                     0600);
 }
 
@@ -77,6 +82,10 @@ bool share_a_root(const Followed& before, const Followed& now) {
 }
 
 }  // namespace
+
+bool supersedes(const SignedList& offered, const SignedList& known) {
+  return seal::outranks(offered.bytes, offered.list.version(), known.bytes, known.list.version());
+}
 
 Result<SignedList> load_node_list(const fs::path& path, const Cluster& cluster) {
   auto bytes = read_file(path, node_list_bytes_max);
@@ -105,7 +114,7 @@ Result<SignedList> load_current_node_list(const fs::path& path, const Cluster& c
 
 SignedList newest_node_list(SignedList known, const fs::path& data, const Cluster& cluster) {
   auto stored = load_node_list(data / newest_list_file, cluster);
-  const bool is_newer = stored && seal::supersedes(stored.value().list, known.list.version());
+  const bool is_newer = stored && supersedes(stored.value(), known);
   return is_newer ? std::move(stored.value()) : std::move(known);
 }
 
@@ -142,8 +151,9 @@ Result<void> check_region(const seal::NodeList& list, const NodeId& self,
 }
 
 Result<void> check_may_follow(const fs::path& data, const Cluster& cluster,
-                              const seal::NodeList& list) {
-  const Followed now{texts_of(cluster.roots), static_cast<std::int64_t>(list.serial)};
+                              const seal::NodeList& list, std::size_t generation) {
+  const Followed now{texts_of(cluster.roots), static_cast<std::int64_t>(list.serial),
+                     static_cast<std::int64_t>(generation)};
   const auto before = load_followed(data / followed_list_file);
   if (!before) {
     return before.error();
@@ -156,7 +166,9 @@ Result<void> check_may_follow(const fs::path& data, const Cluster& cluster,
                                "each cluster a data folder of its own",
                                data.string(), cluster.name, known.roots.front())};
     }
-    if (seal::is_rollback(list.serial, static_cast<std::uint64_t>(known.serial))) {
+    if (now.generation < known.generation ||
+        (now.generation == known.generation &&
+         seal::is_rollback(list.serial, static_cast<std::uint64_t>(known.serial)))) {
       return Error{ErrorCode::value_invalid,
                    fmt::format("the node list has the serial {}, and the node in {} has followed "
                                "{} already: give it the newest list",
@@ -167,13 +179,14 @@ Result<void> check_may_follow(const fs::path& data, const Cluster& cluster,
 }
 
 Result<void> follow_node_list(const fs::path& data, const Cluster& cluster,
-                              const seal::NodeList& list) {
+                              const seal::NodeList& list, std::size_t generation) {
   const auto path = data / followed_list_file;
-  const Followed now{texts_of(cluster.roots), static_cast<std::int64_t>(list.serial)};
+  const Followed now{texts_of(cluster.roots), static_cast<std::int64_t>(list.serial),
+                     static_cast<std::int64_t>(generation)};
   if (const auto before = load_followed(path); before && before.value() == now) {
     return {};
   }
-  const auto allowed = check_may_follow(data, cluster, list);
+  const auto allowed = check_may_follow(data, cluster, list, generation);
   return allowed ? save_followed(path, now) : allowed;
 }
 

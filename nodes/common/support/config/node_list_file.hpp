@@ -21,6 +21,9 @@ struct SignedList {
   seal::NodeList list;
 };
 
+/// Whether `offered` replaces `known`: see `seal::outranks`.
+[[nodiscard]] bool supersedes(const SignedList& offered, const SignedList& known);
+
 /// The list at `path`, if a root of `cluster` signed it, however old it is. Errors: `not_found`,
 /// `not_readable`, and those of `seal::verify_node_list`; the detail names the file.
 [[nodiscard]] Result<SignedList> load_node_list(const std::filesystem::path& path,
@@ -49,14 +52,17 @@ struct SignedList {
 [[nodiscard]] Result<void> check_region(const seal::NodeList& list, const NodeId& self,
                                         const std::string& region);
 
-/// Remembers in the data folder `data`, durably, that its node follows `list` of `cluster`.
-/// Errors: `value_invalid` when it has followed a list with a higher serial; `wrong_role` when it
+/// Remembers in the data folder `data`, durably, that its node follows `list` of `cluster`, which
+/// came after `generation` changes of the root keys.
+/// Errors: `value_invalid` when it has followed a later list; `wrong_role` when it
 /// has followed another cluster; `message_malformed`; those of writing.
 [[nodiscard]] Result<void> follow_node_list(const std::filesystem::path& data,
-                                            const Cluster& cluster, const seal::NodeList& list);
+                                            const Cluster& cluster, const seal::NodeList& list,
+                                            std::size_t generation = 0);
 
 /// What `follow_node_list` would refuse. It writes nothing.
 [[nodiscard]] Result<void> check_may_follow(const std::filesystem::path& data,
-                                            const Cluster& cluster, const seal::NodeList& list);
+                                            const Cluster& cluster, const seal::NodeList& list,
+                                            std::size_t generation = 0);
 
 }  // namespace hearth

@@ -1,0 +1,115 @@
+#include "nodes/cluster/admin/root_replacement.hpp"
+
+#include "messages/seal/join_token.hpp"
+#include "nodes/cluster/admin/list_signing.hpp"
+#include "nodes/cluster/admin/nodes_file.hpp"
+#include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+
+#include <algorithm>
+
+namespace hearth::cli::trust {
+namespace {
+
+Result<void> load_present_keys(const RootOrder& order, RootPlan& plan) {
+  for (const auto& path : {order.removed, order.kept}) {
+    auto key = load_root(path, plan.cluster, plan.newest.bytes);
+    if (!key) {
+      return key.error();
+    }
+    plan.present.push_back(std::move(key.value()));
+  }
+  if (plan.present.front().keys == plan.present.back().keys) {
+    return Error{ErrorCode::value_invalid,
+                 "both files hold the same key, and one key cannot change the root keys: give the "
+                 "other one with --root, or use --lost-keys"};
+  }
+  return {};
+}
+
+Result<void> choose_nodes(const RootOrder& order, const SignedList& base, seal::NodeList& next) {
+  // `hearth serve` changes its super-peer by an amendment. Elsewhere, those are members, which
+  // could never leave a list that a root key has signed them into.
+  const auto server = load_identity(order.folder / "directory" / "identity");
+  next.nodes = server ? base.list.nodes : seal::root_list_of(base.bytes).nodes;
+  if (!order.nodes.empty()) {
+    auto file = read_nodes_file(order.nodes);
+    if (!file || !file.value().problems.empty()) {
+      return file ? Error{ErrorCode::value_invalid, file.value().problems.front()} : file.error();
+    }
+    next.nodes = std::move(file.value().nodes);
+  }
+  const auto is_directory = [](const auto& node) { return node.role == Role::directory; };
+  if (server ? next.find(server.value().id) == nullptr
+             : std::ranges::none_of(next.nodes.get(), is_directory)) {
+    return Error{
+        ErrorCode::value_invalid,
+        "the new list would lack this cluster's directory: name your servers with --nodes"};
+  }
+  return seal::check_node_list(next);
+}
+
+}  // namespace
+
+Result<RootPlan> plan_root_change(const RootOrder& order, WallTime now) {
+  const auto cluster = load_cluster(order.folder / cluster_file);
+  const auto own =
+      cluster ? load_node_list(order.folder / "node_list", cluster.value()) : cluster.error();
+  if (!own) {
+    return own.error();
+  }
+  RootPlan plan;
+  plan.cluster = cluster.value();
+  plan.newest =
+      refresh_node_list(newest_node_list(own.value(), order.folder / "directory", plan.cluster),
+                        plan.cluster, order.folder, Refresh::thorough);
+  const auto generation = seal::generation_of(plan.newest.bytes);
+  if (plan.cluster.roots.size() != seal::roots_per_generation ||
+      generation == seal::root_changes_max) {
+    return Error{ErrorCode::value_invalid,
+                 "root keys can be replaced only if cluster.toml names two, and at most 64 times"};
+  }
+  if (auto loaded = order.kept.empty() ? Result<void>() : load_present_keys(order, plan); !loaded) {
+    return loaded.error();
+  }
+  // The thief's lists look like the operator's, and signing one anew would make it last.
+  const bool is_of_kept_key =
+      !plan.present.empty() &&
+      seal::verify_node_list(seal::split_root_changes(plan.newest.bytes).list,
+                             {plan.present.back().keys.signing}, WallTime{})
+          .ok();
+  plan.is_newest_doubted = !is_of_kept_key && seal::root_list_of(plan.newest.bytes) !=
+                                                  seal::root_list_of(own.value().bytes);
+  const auto& base = plan.is_newest_doubted ? own.value() : plan.newest;
+  plan.next = base.list;
+  plan.next.serial = seal::first_serial_of(generation + 1);
+  plan.next.revision = 0;
+  plan.next.not_after = base.list.is_delegated()
+                            ? now + base.list.lease
+                            : std::clamp<WallTime>(base.list.not_after, now + node_list_life,
+                                                   now + node_list_life_max);
+  const auto chosen = choose_nodes(order, base, plan.next);
+  return chosen ? Result<RootPlan>(std::move(plan)) : chosen.error();
+}
+
+Result<SignedList> sign_root_change(const RootOrder& order, const RootPlan& plan) {
+  const bool is_lost = plan.present.empty();
+  if (auto made = is_lost ? make_folder(order.out) : Result<void>(); !made) {
+    return made.error();
+  }
+  // The key that stays signs the list, because releases that cannot follow the change know it.
+  const auto signer =
+      is_lost ? create_identity(order.out / root_files.front()) : Result(plan.present.back());
+  const auto added =
+      signer ? create_identity(is_lost ? order.out / root_files.back() : order.out) : signer;
+  if (!added) {
+    return added.error();
+  }
+  const auto chain = seal::add_root_change(plan.newest.bytes, plan.cluster.roots, plan.present,
+                                           {signer.value(), added.value()});
+  const auto list = seal::sign_node_list(plan.next, signer.value().signing_seed);
+  return SignedList{seal::with_root_changes(list, chain), plan.next};
+}
+
+}  // namespace hearth::cli::trust

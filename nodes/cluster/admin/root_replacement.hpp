@@ -1,0 +1,36 @@
+#pragma once
+// Replacing root keys: docs/dev/decisions/0046-both-root-keys-sign-a-change.md.
+
+#include "messages/seal/root_changes.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+
+#include <filesystem>
+#include <vector>
+
+namespace hearth::cli::trust {
+
+struct RootOrder {
+  std::filesystem::path folder;  ///< Has cluster.toml and node_list.
+  /// The files of the key to remove and of the one that stays. Both are empty if a key is lost.
+  std::filesystem::path removed;
+  std::filesystem::path kept;
+  std::filesystem::path out;    ///< The new key's file, or the folder for two new keys.
+  std::filesystem::path nodes;  ///< A nodes.toml to sign. Empty: the nodes of the present list.
+};
+
+struct RootPlan {
+  Cluster cluster;
+  SignedList newest;                    ///< The newest list anywhere, which may be a thief's.
+  bool is_newest_doubted = false;       ///< If so, `next` follows the folder's own list.
+  std::vector<seal::Identity> present;  ///< The removed key and the kept one, or none.
+  seal::NodeList next;
+};
+
+/// Asks the servers for their lists, and writes nothing.
+/// Errors: `identity_unknown` (a key is not in force), `value_invalid`, those of reading.
+[[nodiscard]] Result<RootPlan> plan_root_change(const RootOrder& order, WallTime now);
+
+/// Creates the new keys and returns the signed list. Errors: `already_exists`, those of writing.
+[[nodiscard]] Result<SignedList> sign_root_change(const RootOrder& order, const RootPlan& plan);
+
+}  // namespace hearth::cli::trust
