@@ -23,7 +23,6 @@ hearth_test(actors
     actors/link/authorization_matrix_test.cpp actors/link/data_preface_test.cpp
     actors/link/link_authorization_test.cpp actors/link/link_channel_test.cpp
     actors/link/link_credit_test.cpp actors/link/link_dial_test.cpp actors/link/link_gossip_test.cpp
-    actors/link/root_gossip_test.cpp
     actors/link/link_hostile_test.cpp actors/link/link_idle_test.cpp
     actors/link/link_overload_test.cpp
     actors/link/link_machine_test.cpp actors/link/link_parts_test.cpp actors/link/link_rest_test.cpp
@@ -100,5 +99,7 @@ hearth_test(stream_frames
     messages/seal_media_frames_test.cpp
     support/golden_file.cpp
   LINKS hearth::machines)
+
+hearth_test(root_gossip SOURCES actors/link/root_gossip_test.cpp LINKS hearth::machines)
 
 hearth_test(fair_shares SOURCES actors/relay/fair_shares_test.cpp LINKS hearth::machines)
