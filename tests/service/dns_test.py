@@ -41,12 +41,14 @@ class DnsTest(unittest.TestCase):
         process = subprocess.Popen([*map(str, command)], stderr=subprocess.DEVNULL)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
+        return process
 
     def serve(self, *flags):
         edge_port = free_port()
-        for address in EDGES.values():
-            self.spawn("socat", f"TCP-LISTEN:{edge_port},bind={address},fork,reuseaddr",
-                       f"TCP:{self.cluster.edge['address']}")
+        self.fronts = {
+            region: self.spawn("socat", f"TCP-LISTEN:{edge_port},bind={address},fork,reuseaddr",
+                               f"TCP:{self.cluster.edge['address']}")
+            for region, address in EDGES.items()}
         done = self.cluster.run(
             "dns", "generate", "--domain", f"hearth.localhost:{edge_port}", "--out", self.work,
             "--listen", f"127.0.0.1:{self.port}", "--run-dir", self.work / "run", "--json", *flags,
@@ -84,6 +86,15 @@ class DnsTest(unittest.TestCase):
         self.assertEqual(self.region_for(TOKYO), "ap")
         self.assertEqual(self.cluster.run("node", "undrain", "--data", folder).returncode, 0)
         wait_for("its return", lambda: self.region_for(CHICAGO) == "us", pause=0.2)
+
+    def test_a_name_server_without_ipv6_fails_over(self):
+        # Nothing answers at these addresses, which are set aside for documentation.
+        self.serve("--network", f"eu={PARIS}", "--network", f"ap={TOKYO}",
+                   *(f"--edge={region}=2001:db8::{n}" for n, region in enumerate(EDGES, 1)))
+        wait_for("the nearest region", lambda: self.region_for(PARIS) == "eu")
+        self.fronts["eu"].kill()
+        wait_for("the next region", lambda: self.region_for(PARIS) == "us", pause=0.2)
+        self.assertEqual(self.region_for(TOKYO), "ap")
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 #include <map>
 #include <numbers>
+#include <set>
 #include <sstream>
 
 namespace hearth::cli {
@@ -92,20 +93,46 @@ std::string map_section(const DnsPlan& plan) {
   return text + fmt::format("      nets => {{\n{}      }}\n", networks);
 }
 
+std::set<std::string> addresses_of(const DnsRegion& region, int family) {
+  auto addresses = region.addresses;
+  std::erase_if(addresses, [family](const std::string& address) {
+    return (address.find(':') != std::string::npos) != (family == 6);
+  });
+  return addresses;
+}
+
+/// The name of a resource, and the address family that it leaves unchecked, or 0.
+using View = std::pair<std::string, int>;
+
+/// gdnsd fails a region if one of its families fails, so a name server that cannot reach a family
+/// would find all regions down. It then takes the next view, which checks only the other family.
+std::vector<View> views_of(const DnsPlan& plan) {
+  const auto dual = std::ranges::count_if(plan.regions, [](const DnsRegion& region) {
+    return !addresses_of(region, 4).empty() && !addresses_of(region, 6).empty();
+  });
+  std::vector<View> views;
+  // A region with one family would stay up in this view, and get the others' clients.
+  if (dual == 0 || dual == std::ssize(plan.regions)) {
+    views.emplace_back("edges", 0);
+  }
+  if (dual > 0) {
+    views.insert(views.end(), {{"edges-by-ipv4", 6}, {"edges-by-ipv6", 4}});
+  }
+  return views;
+}
+
 /// gdnsd wants each address family by itself. A region counts while any of its edges does.
-std::string addresses_section(const DnsRegion& region) {
+std::string addresses_section(const DnsRegion& region, int unchecked) {
   std::string text;
-  for (const bool is_v6 : {false, true}) {
-    std::string entries;
-    std::size_t count = 0;
-    for (const auto& address : region.addresses) {
-      if ((address.find(':') != std::string::npos) == is_v6) {
-        entries += fmt::format(", edge{} => \"{}\"", ++count, address);
-      }
+  for (const int family : {4, 6}) {
+    const auto addresses = addresses_of(region, family);
+    const bool has_other = addresses.size() < region.addresses.size();
+    std::string entries = family == unchecked && has_other ? ", service_types => up" : "";
+    for (std::size_t count = 0; const auto& address : addresses) {
+      entries += fmt::format(", edge{} => \"{}\"", ++count, address);
     }
-    if (count > 0) {
-      text += fmt::format("          addrs_v{} => {{ up_thresh => 0.001{} }}\n", is_v6 ? 6 : 4,
-                          entries);
+    if (!addresses.empty()) {
+      text += fmt::format("          addrs_v{} => {{ up_thresh => 0.001{} }}\n", family, entries);
     }
   }
   return fmt::format("        {0} => {{\n          service_types => edge-{0}\n{1}        }}\n",
@@ -115,17 +142,26 @@ std::string addresses_section(const DnsRegion& region) {
 }  // namespace
 
 std::string gdnsd_config(const DnsPlan& plan) {
-  std::string regions;
-  for (const auto& region : plan.regions) {
-    regions += addresses_section(region);
+  std::string resources;
+  std::string names;
+  std::string targets;
+  for (const auto& [name, unchecked] : views_of(plan)) {
+    resources += fmt::format("    {} => {{\n      map => nearest\n      dcmap => {{\n", name);
+    for (const auto& region : plan.regions) {
+      resources += addresses_section(region, unchecked);
+    }
+    resources += "      }\n    }\n";
+    names += " " + name;
+    targets += fmt::format("    {0} => %geoip!{0}\n", name);
   }
   return fmt::format(
       "# Written by `hearth dns generate`, which replaces it.\n{}{}"
       "plugins => {{ geoip => {{\n"
       "  maps => {{\n    nearest => {{\n{}    }}\n  }}\n"
-      "  resources => {{\n    edges => {{\n      map => nearest\n      dcmap => {{\n{}      }}\n"
-      "    }}\n  }}\n}} }}\n",
-      options_section(plan), checks_section(plan), map_section(plan), regions);
+      "  resources => {{\n{}  }}\n"
+      "}}, metafo => {{ resources => {{ edges => {{\n"
+      "  datacenters => [{} ]\n  dcmap => {{\n{}  }}\n}} }} }} }}\n",
+      options_section(plan), checks_section(plan), map_section(plan), resources, names, targets);
 }
 
 std::string gdnsd_zone(const DnsPlan& plan) {
@@ -136,7 +172,8 @@ std::string gdnsd_zone(const DnsPlan& plan) {
   for (const auto& name : plan.nameservers) {
     text += fmt::format("@ 86400 NS {}.\n", name);
   }
-  return text + "@ 5/5 DYNA geoip!edges\n* 5/5 DYNA geoip!edges\n";
+  return text + fmt::format("@ 5/5 DYNA {0}!edges\n* 5/5 DYNA {0}!edges\n",
+                            views_of(plan).size() > 1 ? "metafo" : "geoip");
 }
 
 std::string added_records(const std::string& zone) {
