@@ -54,6 +54,11 @@ relay::EngineCounts EdgeEngineMachine::counts() const {
 
 EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& source, Instant now) {
   EdgeEffects out;
+  constexpr std::uint32_t calls_for_a_rate = 20;
+  if (++calls_ >= calls_for_a_rate && now - calls_since_ >= std::chrono::seconds(1)) {
+    const std::chrono::duration<double> span = now - std::exchange(calls_since_, now);
+    out.emplace_back(CallsCounted{std::exchange(calls_, 0) / span.count()});
+  }
   const bool has_room = make_room(source, limits_.spare, out);
   const auto& browser =
       browsers_.emplace(id, Browser{source, std::make_unique<Pending>()}).first->second;

@@ -83,7 +83,7 @@ struct Abandon {
 };
 using EdgeEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, relay::ShutDown,
                                 relay::Close, Connect, OpenData, Abandon, RouteWanted, Refusal,
-                                link::ParkingWish, SuperPeerTried>;
+                                link::ParkingWish, SuperPeerTried, CallsCounted>;
 using EdgeEffects = std::vector<EdgeEffect>;
 
 /// EdgeEngineMachine decides what happens to the connections of an edge, without any system call.
@@ -168,6 +168,8 @@ class EdgeEngineMachine {
   std::uint64_t last_attempt_ = 0;
   std::uint64_t refused_ = 0;
   std::size_t admitted_ = 0;
+  std::uint32_t calls_ = 0;
+  Instant calls_since_{};
   std::map<ConnectionId, Browser> browsers_;
   std::map<ConnectionId, ConnectionId> browser_by_upstream_;
   std::map<std::uint64_t, ConnectionId> browser_by_attempt_;

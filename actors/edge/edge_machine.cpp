@@ -14,6 +14,8 @@ namespace {
 constexpr Timer edge_tick{1, Millis{250}};
 constexpr Millis lookup_budget{1500};
 constexpr Millis introduction_pause{2000};
+/// A very slow edge must still hear that others do better.
+constexpr Millis verdict_budget{20'000};
 constexpr Millis domain_pause{1000};
 /// For this long, a super-peer that failed to bring a home is that home's last choice.
 constexpr Millis failure_memory{30'000};
@@ -68,7 +70,9 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
   } else if (const auto* load = std::get_if<EdgeCrowded>(&input)) {
     fitness_.is_crowded = load->is_crowded;
   } else if (const auto* trial = std::get_if<SuperPeerTried>(&input)) {
-    fitness_.tried(trial->super_peer, trial->has_worked);
+    fitness_.tried(trial->super_peer, trial->has_worked, now);
+  } else if (const auto* calls = std::get_if<CallsCounted>(&input)) {
+    fitness_.count_calls(calls->per_s);
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
   }
@@ -147,16 +151,31 @@ void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
     const bool compares = (server.info.features & link::feature_troubles) != 0;
     const bool is_wanted = !server.is_ready || server.info.role == Role::super_peer || compares;
-    if (is_wanted && server.introduction == 0 && now >= server.introduce_at) {
+    const bool is_in_doubt = fitness_.is_in_doubt(id);
+    const auto pause = is_in_doubt ? EdgeFitness::pause_in_doubt : introduction_pause;
+    if (server.introduction != 0) {
+      fitness_.awaited(id, std::chrono::floor<Millis>(now - server.introduce_at), now);
+    } else if (is_wanted &&
+               (server.introduce_at == Instant{} || now >= server.introduce_at + pause)) {
       server.introduction = ++last_token_;
       server.introduce_at = now;
       const bool is_late = fitness_.is_late(id, now);
       server.timely_at = is_late ? server.timely_at : now;
-      const IntroduceEdge report{
-          config_.permit, is_leaving_ || (is_late && now - server.timely_at < leave_late_for),
-          server.is_ready ? fitness_.trouble() : Trouble::untold, is_late};
+      // Kept connections move away from a late super-peer, and from an edge that has left DNS.
+      const bool leaves = is_leaving_ || fitness_.has_just_withdrawn(now) ||
+                          (is_late && now - server.timely_at < leave_late_for);
+      const bool is_padded = server.info.role == Role::super_peer &&
+                             (is_in_doubt || now < routed_at_ + introduction_pause);
+      const IntroduceEdge report{config_.permit,
+                                 leaves,
+                                 server.is_ready ? fitness_.trouble() : Trouble::untold,
+                                 is_late,
+                                 fitness_.missed_percent(),
+                                 fitness_.calls_per_s(),
+                                 Bytes(is_padded ? padding_bytes_max : 0)};
       out.asks.push_back({.token = server.introduction,
                           .to = id,
+                          .budget = server.is_ready ? verdict_budget : Ask{}.budget,
                           .envelope = pack(header_to(server.info), report)});
     }
   }
@@ -222,12 +241,7 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
   for (auto& [id, server] : servers_) {
     if (server.introduction == answer.token) {
       server.introduction = 0;
-      const auto took = now - std::exchange(server.introduce_at, now + introduction_pause);
-      // Two late packets can follow each other by chance, so a delay is measured again at once.
-      if (answer.answer && took > server.info.round_trip + Lateness::margin &&
-          !fitness_.is_late(id, now) && fitness_.trouble() != Trouble::late) {
-        server.introduce_at = now;
-      }
+      const auto took = now - std::exchange(server.introduce_at, now);
       const auto is = [&answer](ErrorCode code) {
         return !answer.answer && answer.answer.error().code == code;
       };
@@ -253,7 +267,7 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
 
 /// Both kinds of trial ask for the edge itself, which is no home.
 void EdgeMachine::run_trials(Instant now, Effects& out) {
-  for (const auto& id : fitness_.take_trials(now)) {
+  for (const auto& id : fitness_.tick(now)) {
     const auto& server = servers_.at(id);
     if (server.info.role == Role::directory) {
       ask_location(label_of(config_.self), server, out);
@@ -324,6 +338,7 @@ bool EdgeMachine::serve(const RouteWanted& wanted, Instant now, Effects& out) {
     look_up(wanted.label, now, out);
   }
   if (server != nullptr) {
+    routed_at_ = now;
     out.commands.emplace_back(EdgeCommand(
         RouteFound{wanted.browser, route->home, server->info.node, server->data,
                    seal::data_key(server->info.exported),
@@ -431,13 +446,14 @@ void EdgeMachine::take_location(const Lookup& lookup, const Answered& answer, In
       answer.answer ? unpack<HomeLocated>(answer.answer.value()) : answer.answer.error();
   const bool is_unanswered = !located && located.error().code == ErrorCode::timed_out;
   if (lookup.label == label_of(config_.self)) {
-    return fitness_.tried(lookup.directory, !is_unanswered);
+    return fitness_.tried(lookup.directory, !is_unanswered, now);
   }
   if (is_unanswered) {
     fitness_.suspect(lookup.directory);
   }
   if (located && label_of(located.value().home) == lookup.label) {
     routes_.heard(lookup.label, located.value(), now);
+    fitness_.knows_routes = true;
     return serve_waiting(lookup.label, now, out);
   }
   // A directory that is cut off from the super-peers knows no home, so the next one gets a turn.

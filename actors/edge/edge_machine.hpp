@@ -61,8 +61,8 @@ struct EdgeCrowded {
 /// nothing.
 class EdgeMachine {
  public:
-  using External =
-      std::variant<RouteWanted, NewPermit, NameWanted, EdgeLeaving, EdgeCrowded, SuperPeerTried>;
+  using External = std::variant<RouteWanted, NewPermit, NameWanted, EdgeLeaving, EdgeCrowded,
+                                SuperPeerTried, CallsCounted>;
   using Command = std::variant<EdgeCommand, EdgeStatus, NameFound>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edge";
@@ -103,7 +103,7 @@ class EdgeMachine {
     bool is_refused = false;
     bool is_draining = false;
     std::uint64_t introduction = 0;     ///< The token of the one under way.
-    Instant introduce_at{};             ///< When that one left, or when the next is due.
+    Instant introduce_at{};             ///< When that one left, or the last one ended.
     Instant timely_at{};                ///< When it was last not late.
     std::uint64_t domain_question = 0;  ///< Of a directory: the token of the one under way.
     Instant ask_domain_at{};
@@ -149,6 +149,7 @@ class EdgeMachine {
   HeldBrowsers held_;
   EdgeFitness fitness_;
   Instant ticked_at_{};
+  Instant routed_at_ = Instant::min();  ///< When a browser last got a route.
   std::uint64_t last_token_ = 0;
   EdgeStatus shown_;
   EdgeService agreed_;

@@ -57,6 +57,11 @@ struct SuperPeerTried {
   bool has_worked = false;
 };
 
+/// How many connections the edge has lately accepted in a second, refused ones included.
+struct CallsCounted {
+  double per_s = 0;
+};
+
 using EdgeCommand = std::variant<RouteFound, NoRoute, SuperPeerLost, ServeDomain, TrySuperPeer>;
 
 }  // namespace hearth::edge

@@ -7,6 +7,33 @@
 
 namespace hearth {
 
+namespace {
+
+/// Edges that share a fault differ by chance. One is worse if it misses half as many requests
+/// again as another, and this many percent more.
+constexpr int missed_by_chance = 20;
+/// Any healthy machine takes so many calls a second.
+constexpr std::uint64_t calls_of_any_edge = 20;
+
+/// An older edge tells only its trouble.
+int missed_percent_of(const edge::IntroduceEdge& report) {
+  if (report.missed_percent > 0 || !is_fault(report.trouble)) {
+    return report.missed_percent;
+  }
+  return report.trouble == edge::Trouble::no_directory ? edge::missed_without_directories : 100;
+}
+
+/// An edge that is late under twice the load of the other may be as good as that one. Its load
+/// would overwhelm the other too, and strangers can cause it.
+bool is_worse(const edge::IntroduceEdge& one, const edge::IntroduceEdge& other) {
+  const bool is_loaded = one.calls_per_s > 2ULL * other.calls_per_s + calls_of_any_edge;
+  return is_fault(one.trouble) && !other.is_leaving &&
+         !(one.trouble == edge::Trouble::late && is_loaded) &&
+         missed_percent_of(one) >= 3 * missed_percent_of(other) / 2 + missed_by_chance;
+}
+
+}  // namespace
+
 Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeList& nodes,
                                      Instant now) {
   const auto request = unpack<edge::IntroduceEdge>(message.envelope);
@@ -18,8 +45,27 @@ Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeL
   auto& known = edges_[message.from];
   const bool is_same = known.session == message.session &&
                        is_fault(known.report.trouble) == is_fault(request.value().trouble);
-  known = {message.session, std::move(permit.value()), request.value(), now,
-           is_same ? known.same_since : now};
+  // A very slow edge loses its sessions before its fault has lasted in any of them.
+  const bool returns_late = known.session == message.session &&
+                            known.report.trouble == edge::Trouble::untold &&
+                            request.value().trouble == edge::Trouble::late;
+  const auto worse_since = is_same ? known.worse_since.value_or(now) : now;
+  known = {message.session,
+           std::move(permit.value()),
+           request.value(),
+           now,
+           is_same ? known.same_since : now,
+           std::nullopt};
+  known.report.padding = Bytes();
+  for (const auto& [id, other] : edges_) {
+    if (other.has_reported(now) && is_worse(known.report, other.report)) {
+      known.worse_since = worse_since;
+      if (returns_late && other.reported_at - other.same_since >= lasting_after) {
+        known.worse_since = known.same_since = now - lasting_after;
+        break;
+      }
+    }
+  }
   return {};
 }
 
@@ -33,24 +79,30 @@ Envelope EdgeSessions::answer(const NodeId& asker, const Header& request, Instan
 edge::TroublesListed EdgeSessions::troubles(Instant now) const {
   using edge::Trouble;
   edge::TroublesListed listed;
-  std::size_t serving = 0;
+  int spare = 0;  // The edges that can take more browsers, less those that should leave.
   int votes = 0;
   for (const auto& [id, each] : edges_) {
-    const auto trouble = each.report.trouble;
-    if (trouble == Trouble::untold || now - each.reported_at > report_life) {
+    if (!each.has_reported(now)) {
       continue;
     }
-    const bool is_lasting = each.reported_at - each.same_since >= lasting_after;
+    const auto trouble = each.report.trouble;
+    const auto has_lasted = [&edge = each](Instant since) {
+      return edge.reported_at - since >= lasting_after;
+    };
     votes += each.report.finds_late ? 1 : -1;
-    serving += is_lasting && !is_fault(trouble) && !each.report.is_leaving ? 1U : 0U;
+    if (each.worse_since) {
+      --spare;
+    } else if (trouble != Trouble::crowded && !each.report.is_leaving) {
+      ++spare;
+    }
     if (trouble != Trouble::none && listed.edges.size() < edge::troubles_max) {
-      listed.edges.push_back({id, each.permit.issuer, trouble, is_lasting});
+      listed.edges.push_back({id, each.permit.issuer, trouble, has_lasted(each.same_since),
+                              each.worse_since && has_lasted(*each.worse_since)});
     }
   }
   // Late edges still serve, and their load must not make the rest late too.
   for (auto& each : listed.edges) {
-    each.is_outdone = each.is_lasting && is_fault(each.trouble) &&
-                      serving >= (each.trouble == Trouble::late ? listed.edges.size() : 1);
+    each.is_outdone = each.is_outdone && (each.trouble != Trouble::late || spare >= 0);
   }
   listed.is_late = votes > 0;
   return listed;

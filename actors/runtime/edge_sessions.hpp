@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace hearth {
@@ -39,7 +40,12 @@ class EdgeSessions {
     seal::EdgePermit permit;
     edge::IntroduceEdge report;
     Instant reported_at;
-    Instant same_since;  ///< Since when it has had a fault, or has had none.
+    Instant same_since;                  ///< Since when it has had a fault, or has had none.
+    std::optional<Instant> worse_since;  ///< Since when another edge has done clearly better.
+
+    [[nodiscard]] bool has_reported(Instant now) const {
+      return report.trouble != edge::Trouble::untold && now - reported_at <= report_life;
+    }
   };
 
   [[nodiscard]] edge::TroublesListed troubles(Instant now) const;

@@ -10,15 +10,30 @@ void Lateness::observe(const NodeId& peer, Millis took, Instant now) {
   auto& known = known_[peer];
   auto& present = present_[peer];
   known.best = std::min(known.best, took);
-  present.is_delayed = took > known.best + std::max(margin, known.best);
+  present.is_delayed = is_delayed(peer, took);
   if (!present.is_delayed || 2 * delayed() > present_.size()) {
     present.outlier_since.reset();
   } else if (!present.outlier_since) {
     present.outlier_since = now;
   } else if (now - *present.outlier_since >= late_after) {
-    HEARTH_PROBE(true, "outlier: a server is late");
-    known.late_until = now + late_for;
+    find_late(peer, now);
   }
+}
+
+void Lateness::find_late(const NodeId& peer, Instant now) {
+  HEARTH_PROBE(true, "outlier: a server is late");
+  auto& known = known_[peer];
+  if (now >= known.late_until) {
+    const bool relapses = now < known.late_until + 3 * late_for;
+    known.stays_late = relapses ? std::min(2 * known.stays_late, late_for_most) : late_for;
+  }
+  known.late_until = now + known.stays_late;
+}
+
+bool Lateness::is_delayed(const NodeId& peer, Millis took, int round_trips) const {
+  const auto found = known_.find(peer);
+  const auto best = found == known_.end() ? best_max : found->second.best;
+  return took > round_trips * best + std::max(margin, best);
 }
 
 bool Lateness::is_late(const NodeId& peer, Instant now) const {

@@ -20,11 +20,17 @@ class Lateness {
   static constexpr Millis late_after{2000};
   /// A peer stays late for this long after its last delayed answer, so that work does not flap.
   static constexpr Millis late_for{20'000};
+  /// That time doubles up to this while the peer is late again soon after work has returned.
+  static constexpr Millis late_for_most{640'000};
 
   void observe(const NodeId& peer, Millis took, Instant now);
   /// The peer is no longer compared with. Its best time is kept for its return.
   void lose(const NodeId& peer) { present_.erase(peer); }
+  /// The caller has found by its own means that the peer is late.
+  void find_late(const NodeId& peer, Instant now);
 
+  /// Whether an exchange of so many round trips took too long for this peer.
+  [[nodiscard]] bool is_delayed(const NodeId& peer, Millis took, int round_trips = 1) const;
   [[nodiscard]] bool is_late(const NodeId& peer, Instant now) const;
   [[nodiscard]] bool are_all_delayed() const;
 
@@ -36,6 +42,7 @@ class Lateness {
   struct Known {
     Millis best = best_max;
     Instant late_until = Instant::min();
+    Millis stays_late = late_for;
   };
 
   [[nodiscard]] std::size_t delayed() const;

@@ -25,6 +25,10 @@ enum class Trouble : std::uint8_t { untold, none, crowded, late, no_directory, f
   return trouble >= Trouble::late && trouble <= Trouble::few_super_peers;
 }
 inline constexpr std::size_t troubles_max = 256;
+/// The percentage of requests that an edge counts as missed while only its route cache leads it.
+inline constexpr std::uint8_t missed_without_directories = 50;
+/// About what a home's answer to a TLS hello weighs.
+inline constexpr std::size_t padding_bytes_max = 4096;
 
 /// From an edge to a directory or super-peer, first in each session. Answer: `Accepted`, or
 /// `TroublesListed` if `trouble` is told.
@@ -34,7 +38,10 @@ struct IntroduceEdge {
   Bytes permit;
   bool is_leaving = false;  ///< The edge drains, and exits with its last connection.
   Trouble trouble = Trouble::untold;
-  bool finds_late = false;  ///< The edge finds the receiver late.
+  bool finds_late = false;          ///< The edge finds the receiver late.
+  std::uint8_t missed_percent = 0;  ///< Of its own requests. Releases up to 0.6 send 0.
+  std::uint32_t calls_per_s = 0;    ///< Of browsers and strangers, at their recent peak.
+  Bytes padding = {};               ///< It makes a narrow line show as a delay.
   friend bool operator==(const IntroduceEdge&, const IntroduceEdge&) = default;
 };
 

@@ -13,6 +13,9 @@ struct IntroduceEdge $Codec.message {
   trouble @2 :UInt8 $Codec.type("edge::Trouble");
       # 0 untold, 1 none, 2 crowded, 3 late, 4 no directory, 5 few super-peers.
   findsLate @3 :Bool;
+  missedPercent @4 :UInt8;
+  callsPerS @5 :UInt32;
+  padding @6 :Data $Codec.max("edge::padding_bytes_max") $Codec.omitEmpty;
 }
 
 struct ListTroubles $Codec.message {}

@@ -42,6 +42,7 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   void waited(Millis time) override { machine().waited(time); }
   void carry_out(edge::RouteWanted wanted) { actor(std::move(wanted)); }
   void carry_out(const edge::SuperPeerTried& trial) { actor(trial); }
+  void carry_out(const edge::CallsCounted& calls) { actor(calls); }
   void carry_out(link::ParkingWish wish) { pool_.want(std::move(wish)); }
   void carry_out(edge::OpenData order) {
     splicer_.charge_connection();

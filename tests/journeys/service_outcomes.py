@@ -79,7 +79,13 @@ class Watched:
              "--cacert", self.servers.root, "--connect-to", f"::{address}:443",
              f"https://{self.name}/"])
 
+    def is_ready(self):
+        """As Kubernetes asks."""
+        return not subprocess.call([*network.enter("lone"), "curl", "-sf", "-o", "/dev/null",
+                                    "--noproxy", "*", "http://127.0.0.1:24384/readyz"])
+
     def assert_well(self):
+        assert self.is_ready()
         assert self.addresses() == {LONE, HOSTS["edge"]}
         assert self.is_served(LONE)
         assert not self.first.json("cluster", "check")["findings"]
@@ -100,6 +106,7 @@ class Watched:
             took = time.monotonic() - began
             print(f"named and out of DNS after {took:.0f} s ... ", end="")
             assert took < 30
+            assert not self.is_ready()
             assert self.is_served(HOSTS["edge"])
             wait_for("the alert", lambda: any(each["alertname"] == "HearthEdgeWithdrawn"
                                               for each in self.prometheus.alerts()), pause=0.5)

@@ -12,6 +12,7 @@ namespace hearth::test {
 
 inline void fill(Filler& f, edge::IntroduceEdge& to) {
   f.bytes(to.permit, limits::ticket_bytes_max);
+  to.padding.resize(f.largest() ? edge::padding_bytes_max : 0);
 }
 
 inline void fill(Filler& /*f*/, relay::LeaveRelay& /*to*/) {}

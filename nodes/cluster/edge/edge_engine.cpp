@@ -46,6 +46,7 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
 
   void carry_out(RouteWanted wanted) const { ports_.route_wanted(std::move(wanted)); }
   void carry_out(const SuperPeerTried& trial) const { ports_.tried(trial); }
+  void carry_out(CallsCounted calls) const { ports_.counted(calls); }
   void carry_out(Refusal why) const { ports_.refused(why); }
 
   /// It follows an order, so `thread_` is set by now.

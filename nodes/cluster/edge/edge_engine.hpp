@@ -24,6 +24,7 @@ class EdgeEngine final {
     /// Whether an accepted socket must begin with a PROXY header. Empty: none does.
     std::function<bool(int socket)> is_proxied = {};
     std::function<void(SuperPeerTried)> tried = [](const SuperPeerTried& /*trial*/) {};
+    std::function<void(CallsCounted)> counted = [](CallsCounted /*calls*/) {};
   };
 
   /// Listens on the bound `listeners`. It takes so many `browsers`, in a process that may open

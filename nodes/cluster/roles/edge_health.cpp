@@ -37,7 +37,8 @@ void EdgeHealth::poll(Instant /*now*/) {
 HealthChecks EdgeHealth::checks() const {
   const std::lock_guard lock(mutex_);
   HealthCheck accepted{"super_peers", {}, true};
-  HealthCheck serving{"serving"};
+  // Kubernetes gives phones to every pod that is ready.
+  HealthCheck serving{"serving", {}, status_.is_withdrawn};
   if (status_.is_refused) {
     accepted.problems.push_back(fmt::format("the servers refuse the permit: {}", permit_remedy));
   } else if (status_.super_peers == 0) {
@@ -46,6 +47,8 @@ HealthChecks EdgeHealth::checks() const {
         "servers run, can be reached and are up to date");
   } else if (is_fault(status_.trouble)) {
     serving.problems.push_back(fmt::format("this edge {}", trouble_text(status_.trouble)));
+  } else if (status_.is_withdrawn) {
+    serving.problems.emplace_back("this edge has recovered, and takes phones again within 10 s");
   }
   return {accepted, serving, overload_.checks().front(),
           capacity_check("capacity", load_, "connections")};

@@ -75,7 +75,8 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   const auto started_engine = edge::EdgeEngine::start(
       std::move(listeners.value().sockets), service.domain, descriptor_limit(), browsers,
       {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal, ports,
-       proxy_rule(options), [&input](edge::SuperPeerTried trial) { input.post(trial); }});
+       proxy_rule(options), [&input](edge::SuperPeerTried trial) { input.post(trial); },
+       [&input](edge::CallsCounted calls) { input.post(calls); }});
   if (!started_engine) {
     return started_engine.error();
   }

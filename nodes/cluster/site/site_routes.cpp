@@ -40,7 +40,7 @@ http::Response unknown_page() {
 http::Response health_of(const http::Request& request, const SiteView& view) {
   const auto query = http::Query::parse(request.query);
   const auto name = query ? query->find("region") : std::nullopt;
-  if (!view.is_ready) {
+  if (!view.is_ready && !view.status.is_withdrawn) {
     return site_response(503, "text/plain", "This edge is not ready.\n");
   }
   if (const auto objection = view.status.objection(name); !objection.empty()) {

@@ -13,7 +13,7 @@ namespace hearth::cli {
       return "is near its limit on connections: add another edge, or give it more memory and "
              "descriptors";
     case edge::Trouble::late:
-      return "hears late from every server: look at its network and its processor";
+      return "hears late from most servers: look at its network and its processor";
     case edge::Trouble::no_directory:
       return "gets no answer from any directory: check its way to their ports";
     case edge::Trouble::few_super_peers:

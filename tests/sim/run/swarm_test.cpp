@@ -47,7 +47,9 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
                                      {"region-loss-rested", 1},
                                      {"edge-overload", 2},
                                      {"edge-overload", 8810003},
-                                     {"dormant-homes", 1}};
+                                     {"dormant-homes", 1},
+                                     {"slow-edge", 1},
+                                     {"one-edge-restarts-without-directories", 1}};
 
 const std::filesystem::path found_folder =
     std::filesystem::path(HEARTH_SOURCE_DIR) / "tests/sim/run/found";
