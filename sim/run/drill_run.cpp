@@ -176,6 +176,13 @@ class Run final {
   /// Ends the run as soon as it has failed by that probe or promise.
   void stop_at(std::string failure) { stop_at_ = std::move(failure); }
 
+  /// Leaves out the verification that follows the drill's duration.
+  drill::Users users_from(Millis from) {
+    counted_from_ = from;
+    play({}, 0);
+    return sampled_.users;
+  }
+
   DrillRun play(const Trace::Reader& reader, std::uint64_t read_from) {
     auto& trace = town_.world().trace();
     trace.read(reader, read_from);
@@ -291,6 +298,9 @@ class Run final {
     driver_.prepare(drill_);
     town_.begin(drill_.workload);
     town_.begin_probing(drill_);
+    if (counted_from_) {
+      town_.record().meter().users().count_from(engine.now() + *counted_from_);
+    }
     for (const auto& moment : drill::moments_of(drill_.method)) {
       engine.befall(moment.at, [this, moment] { on_moment(moment); });
     }
@@ -314,7 +324,7 @@ class Run final {
     }
     sampled_.users = town_.record().users();
     outcome_.work = load.work();
-    return true;
+    return !counted_from_;
   }
 
   void on_moment(const drill::Moment& moment) {
@@ -419,6 +429,7 @@ class Run final {
   drill::Sampled sampled_;
   drill::RunOutcome outcome_;
   std::string stop_at_;
+  std::optional<Millis> counted_from_;
 };
 
 }  // namespace
@@ -466,6 +477,10 @@ drill::RunOutcome run_until_failure(const drill::Drill& drill, std::uint64_t see
   Run run(drill, seed, {});
   run.stop_at(failure);
   return run.play({}, 0).outcome;
+}
+
+drill::Users users_from(const drill::Drill& drill, std::uint64_t seed, Millis from) {
+  return Run(drill, seed, {}).users_from(from);
 }
 
 }  // namespace hearth::sim

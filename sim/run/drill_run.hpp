@@ -30,4 +30,7 @@ struct DrillRun {
 [[nodiscard]] drill::RunOutcome run_until_failure(const drill::Drill& drill, std::uint64_t seed,
                                                   const std::string& failure);
 
+/// Plays `drill` for its duration, and counts the users' waits only from the time `from` on.
+[[nodiscard]] drill::Users users_from(const drill::Drill& drill, std::uint64_t seed, Millis from);
+
 }  // namespace hearth::sim

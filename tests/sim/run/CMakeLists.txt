@@ -17,3 +17,10 @@ hearth_test(sim_disasters
   LINKS hearth::sim_run
   COST 20)
 set_property(TEST sim_disasters_tests APPEND PROPERTY LABELS smoke)
+
+hearth_test(sick_servers
+  SOURCES sim/run/sick_servers_test.cpp
+  LINKS hearth::sim_run fmt::fmt
+  SHARDS 2 COST 30)
+# The sweep looks behind the layer's border, for the table of faults.
+target_include_directories(sick_servers_tests PRIVATE "${CMAKE_BINARY_DIR}/include_roots/drill_internal")
