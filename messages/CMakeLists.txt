@@ -99,7 +99,7 @@ hearth_layer(messages FOLDER messages
     home/cue_sheet.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp
     directory/service_messages.hpp
-    fleet/fleet_messages.hpp seal/join_token.hpp
+    fleet/fleet_messages.hpp fleet/roster_messages.hpp seal/join_token.hpp
     base/address_range.hpp home/path_messages.hpp home/path_beacon.hpp
     seal/aes_block.hpp
     seal/aes_gcm.hpp seal/media_frames.hpp

@@ -75,6 +75,11 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
     fitness_.count_calls(calls->per_s);
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
+    // Every server must have it before the former signer leaves the node list.
+    for (auto& [id, server] : servers_) {
+      server.introduce_at = server.introduction == 0 ? Instant{} : server.introduce_at;
+    }
+    introduce(now, out);
   }
   return out;
 }

@@ -3,6 +3,7 @@
 #include "actors/link/link_machine.hpp"
 
 #include "messages/envelope/header.hpp"
+#include "messages/fleet/roster_messages.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -31,6 +32,7 @@ LinkMachine::LinkMachine(LinkOptions options)
                    (signed_list().empty() ? 0 : feature_node_lists);
   self_.features |= feature_names | feature_wind_down | feature_heirs | feature_troubles |
                     std::uint64_t{self_.release} << release_shift;
+  self_.features |= feature_roster;
   self_.binding = seal::bind_keys(self_.identity, self_.role);
 }
 

@@ -1,5 +1,7 @@
 #include "messages/envelope/message_kind.hpp"
 
+#include "messages/fleet/roster_messages.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -107,6 +109,8 @@ constexpr std::array names{
     Name{troubles_listed, "troubles_listed"},
     Name{change_fleet, "change_fleet"},
     Name{fleet_changed, "fleet_changed"},
+    Name{fleet::ReportServer::kind, "report_server"},
+    Name{fleet::ServerReported::kind, "server_reported"},
 };
 
 }  // namespace

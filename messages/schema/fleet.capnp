@@ -1,11 +1,12 @@
 @0xd3a6c1f48b57e290;
-# How super-peers and edges join by token: docs/dev/formats/fleet.md.
+# How servers join by token, and report to directories: docs/dev/formats/fleet.md and roster.md.
 
 using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("fleet");
 $Codec.include("fleet/fleet_messages.hpp");
+$Codec.include("fleet/roster_messages.hpp");
 
 enum FleetAction $Codec.type("fleet::Action") {
   addSuperPeer @0;
@@ -35,4 +36,28 @@ struct ChangeFleet $Codec.message {
 struct FleetChanged $Codec.message {
   signedList @0 :Data $Codec.max("limits::envelope_bytes_max");
   permit @1 :Data $Codec.max("limits::ticket_bytes_max");  # Empty, except for an edge.
+}
+
+struct KnownEdge {
+  edge @0 :Data $Codec.id("NodeId");
+  issuer @1 :Data $Codec.id("NodeId");
+  domain @2 :Text $Codec.max("edge::domain_bytes_max") $Codec.member("service.domain");
+  port @3 :UInt16 $Codec.member("service.port");
+  notedAt @4 :UInt64;  # Seconds since 1970.
+  renewsItself @5 :Bool;
+  isForgotten @6 :Bool;
+}
+
+struct KnownEdges $Codec.record {
+  edges @0 :List(KnownEdge) $Codec.max("fleet::known_edges_max");
+}
+
+struct ReportServer $Codec.message {
+  diskProblem @0 :Text $Codec.max("fleet::disk_problem_bytes_max");
+  hasJoinToken @1 :Bool;
+}
+
+struct ServerReported $Codec.message {
+  permit @0 :Data $Codec.max("limits::ticket_bytes_max");
+  known @1 :KnownEdges;
 }

@@ -70,7 +70,7 @@ hearth_test(edge
   LINKS hearth::edge_machines)
 
 hearth_test(fleet
-  SOURCES actors/directory/fleet_machine_test.cpp
+  SOURCES actors/directory/fleet_machine_test.cpp actors/directory/roster_machine_test.cpp
   LINKS hearth::fleet_machines)
 
 hearth_test(objects

@@ -114,6 +114,7 @@ TEST(Golden, EveryEventHasTheBytesItAlwaysHad) {
   expect_golden("claim_ended", ClaimEvent{usual<directory::EndClaim>()});
   expect_golden("claim_refused", ClaimEvent{usual<directory::ClaimRefused>()});
   expect_golden("service_record", usual<directory::ServiceRecord>());
+  expect_golden("known_edges", usual<fleet::KnownEdges>());
   expect_golden("group_map", usual<directory::GroupMap>());
   expect_golden("share", usual<directory::Share>());
   expect_golden("account_page", usual<directory::AccountPage>());

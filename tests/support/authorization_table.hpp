@@ -5,6 +5,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/envelope/message_kind.hpp"
+#include "messages/fleet/roster_messages.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -136,6 +137,10 @@ inline const Standings in_any_account{Standing::manager, Standing::player, Stand
       {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
       {Role::super_peer, "browsers", leave_relay, {super_peer}},
       {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
+      // A client's report counts only if it is a known edge: roster_machine_test.cpp.
+      {Role::client, "roster", fleet::ReportServer::kind, everybody},
+      {Role::super_peer, "roster", fleet::ReportServer::kind, {super_peer}},
+      {Role::directory, "roster", fleet::ReportServer::kind, {directory}},
   };
   return table;
 }
@@ -154,7 +159,7 @@ inline const std::vector<MessageKind> never_sent{
     MessageKind::usage_shown, MessageKind::access_shown, MessageKind::home_located,
     MessageKind::edge_described, MessageKind::troubles_listed, MessageKind::fleet_changed,
     MessageKind::avatar_stored, MessageKind::avatar_fetched, MessageKind::object_fetched,
-    MessageKind::suspended_listed, MessageKind::addresses_shown,
+    MessageKind::suspended_listed, MessageKind::addresses_shown, fleet::ServerReported::kind,
     // Between groups, within `forwarded`.
     MessageKind::reserve_claim, MessageKind::find_claim, MessageKind::end_claim,
     MessageKind::settle_claim, MessageKind::share_news,

@@ -1,7 +1,8 @@
 #pragma once
-// Samples of the messages about join tokens: message_samples.hpp.
+// Samples of the messages about join tokens and the roster: message_samples.hpp.
 
 #include "messages/fleet/fleet_messages.hpp"
+#include "messages/fleet/roster_messages.hpp"
 #include "tests/support/filler.hpp"
 
 namespace hearth::test {
@@ -23,6 +24,28 @@ inline void fill(Filler& f, fleet::ChangeFleet& to) {
 inline void fill(Filler& f, fleet::FleetChanged& to) {
   f.bytes(to.signed_list, limits::node_list_bytes_max);
   f.bytes(to.permit, limits::ticket_bytes_max);
+}
+
+inline void fill(Filler& f, fleet::KnownEdges& to) {
+  to.edges.resize(f.largest() ? fleet::known_edges_max : 2);
+  for (auto& each : to.edges) {
+    f.id(each.edge);
+    f.id(each.issuer);
+    each.service = {f.largest() ? std::string(edge::domain_bytes_max, 'x') : "homes.test", 8443};
+    f.number(each.noted_at);
+  }
+  to.edges.front().renews_itself = true;
+  to.edges.back().is_forgotten = true;
+}
+
+inline void fill(Filler& f, fleet::ReportServer& to) {
+  f.text(to.disk_problem, fleet::disk_problem_bytes_max);
+  to.has_join_token = true;
+}
+
+inline void fill(Filler& f, fleet::ServerReported& to) {
+  f.bytes(to.permit, limits::ticket_bytes_max);
+  fill(f, to.known);
 }
 
 }  // namespace hearth::test

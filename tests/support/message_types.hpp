@@ -15,6 +15,7 @@
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/fleet/fleet_messages.hpp"
+#include "messages/fleet/roster_messages.hpp"
 #include "messages/home/access_messages.hpp"
 #include "messages/home/catalogue_events.hpp"
 #include "messages/home/home_messages.hpp"
@@ -54,7 +55,8 @@ using Messages = TypeList<
     home::ObjectFetched, home::ShowAddresses, home::AddressesShown, edge::IntroduceEdge,
     edge::LocateHome, edge::HomeLocated, edge::DescribeEdge, edge::EdgeDescribed,
     edge::OrderBrowserDial, edge::VouchForPair, edge::ListTroubles, edge::TroublesListed,
-    fleet::ChangeFleet, fleet::FleetChanged, directory::CompareService>;
+    fleet::ChangeFleet, fleet::FleetChanged, directory::CompareService, fleet::ReportServer,
+    fleet::ServerReported>;
 
 /// What log records and snapshots hold, and what is said on sockets of the same machine.
 using Records =
@@ -64,6 +66,6 @@ using Records =
              relay::RelayEvent, home::CatalogueEvent, home::CatalogueSnapshot, home::TrustEvent,
              client::ClientEvent, replication::GroupEvents, replication::OperatorOrder,
              replication::OperatorAnswer, directory::AccountUsage, directory::AccountSuspension,
-             directory::ServiceRecord>;
+             directory::ServiceRecord, fleet::KnownEdges>;
 
 }  // namespace hearth::test

@@ -28,7 +28,7 @@ TEST(LinkAuthorization, AllowsTheListedAndNothingElse) {
   for (const auto role :
        {Role::none, Role::directory, Role::super_peer, Role::home, Role::client}) {
     for (const std::string actor : {"accounts", "replicas", "relay", "home", "client", "browsers",
-                                    "fleet", "avatars", "", "Accounts"}) {
+                                    "fleet", "roster", "avatars", "", "Accounts"}) {
       for (const auto kind : test::every_kind()) {
         EXPECT_EQ(may_send(role, kind, actor), test::is_listed(role, actor, kind))
             << name_of(role) << " sends " << name_of(kind) << " to \"" << actor << '"';

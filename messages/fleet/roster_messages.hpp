@@ -1,0 +1,56 @@
+#pragma once
+// What directories learn of the other servers, and what they remember of edges:
+// docs/dev/formats/roster.md.
+
+#include "messages/base/ids.hpp"
+#include "messages/base/limits.hpp"
+#include "messages/edge/home_name.hpp"
+#include "messages/envelope/message_kind.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace hearth::link {
+inline constexpr std::uint64_t feature_roster = 1'073'741'824;  ///< `fleet::ReportServer`.
+}  // namespace hearth::link
+
+namespace hearth::fleet {
+
+inline constexpr std::size_t known_edges_max = 256;
+inline constexpr std::size_t disk_problem_bytes_max = 512;
+
+/// An edge whose permit a directory has accepted.
+struct KnownEdge {
+  NodeId edge = {};
+  NodeId issuer = {};
+  edge::EdgeService service = {};
+  std::uint64_t noted_at = 0;  ///< Seconds since 1970. Of two entries, the later one holds.
+  bool renews_itself = false;  ///< It has a join token, or belongs to a `hearth serve`.
+  bool is_forgotten = false;   ///< The operator has given it up.
+  friend bool operator==(const KnownEdge&, const KnownEdge&) = default;
+};
+
+/// The file `edges` of a directory.
+struct KnownEdges {
+  std::vector<KnownEdge> edges = {};
+  friend bool operator==(const KnownEdges&, const KnownEdges&) = default;
+};
+
+/// From any server to the actor "roster" of a directory with `link::feature_roster`.
+struct ReportServer {
+  static constexpr MessageKind kind = MessageKind{602};
+  std::string disk_problem = {};  ///< For the operator. Empty: none.
+  bool has_join_token = false;    ///< Of an edge.
+  friend bool operator==(const ReportServer&, const ReportServer&) = default;
+};
+
+struct ServerReported {
+  static constexpr MessageKind kind = MessageKind{603};
+  Bytes permit = {};      ///< For an edge, if the operator has signed it a new one here.
+  KnownEdges known = {};  ///< For a directory.
+  friend bool operator==(const ServerReported&, const ServerReported&) = default;
+};
+
+}  // namespace hearth::fleet
