@@ -6,6 +6,7 @@
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/trust/root_commands.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
+#include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
@@ -40,6 +41,7 @@ struct ClusterFlags {
   bool dry_run = false;
   std::string joins;   ///< As people name it; of `add` and `replace`.
   std::string leaves;  ///< Of `remove` and `replace`.
+  std::vector<std::string> kept_edges;
 };
 
 using Surveys = std::vector<replication::ClusterSurvey>;
@@ -277,6 +279,33 @@ std::vector<std::string> rehearsal(const Surveys& surveys, const std::vector<Gro
   return all;
 }
 
+/// The operator strikes `leaves` from the node list next, or has just done so.
+Result<void> keep_edges(const ClusterClient& client, const NodeId& leaves,
+                        const ClusterFlags& flags) {
+  const auto folders = client.folders();
+  const auto stays = std::ranges::find_if(folders, [&leaves](const auto& folder) {
+    const auto keys = load_identity(folder / "identity");
+    return keys && keys.value().id != leaves;
+  });
+  const auto& directory = stays == folders.end() ? folders.front() : *stays;
+  const auto edges = known_edges(directory);
+  if (edges.edges.empty() && flags.kept_edges.empty()) {
+    return {};
+  }
+  auto known = newest_list_at(directory.string(), "");
+  if (!known) {
+    return flags.kept_edges.empty() ? Result<void>() : known.error();
+  }
+  auto& staying = known.value().nodes.list;
+  std::erase_if(staying.nodes.edit(), [&leaves](const auto& node) { return node.id() == leaves; });
+  const bool may_ask = !flags.json && !flags.dry_run && stays != folders.end();
+  const auto chosen = choose_edges(edges, staying, {flags.kept_edges, may_ask});
+  if (!chosen || flags.dry_run) {
+    return chosen ? Result<void>() : chosen.error();
+  }
+  return sign_edges(directory, staying, chosen.value());
+}
+
 Result<ExitCode> change(GoalKind kind, const ClusterFlags& flags) {
   const auto client = ClusterClient::find(flags.data);
   if (!client) {
@@ -293,6 +322,12 @@ Result<ExitCode> change(GoalKind kind, const ClusterFlags& flags) {
   const auto groups = groups_to_change(surveys.value(), goal.value());
   if (!groups) {
     return groups.error();
+  }
+  if (const auto kept = kind == GoalKind::add
+                            ? Result<void>()
+                            : keep_edges(client.value(), goal.value().leaves, flags);
+      !kept) {
+    return kept.error();
   }
   if (flags.dry_run) {
     print_steps(flags, rehearsal(surveys.value(), groups.value(), goal.value()));
@@ -346,11 +381,13 @@ void add_member_commands(CLI::App& cluster, const std::shared_ptr<ClusterFlags>&
   add->callback([flags, finish] { finish(change(GoalKind::add, *flags)); });
   auto* remove = add_member_command(*group, "remove", "Take a directory out", *flags);
   remove->add_option("directory", flags->leaves, names_help)->required();
+  add_keep_edge_option(*remove, flags->kept_edges);
   remove->callback([flags, finish] { finish(change(GoalKind::remove, *flags)); });
   auto* replace = add_member_command(
       *group, "replace", "Let a new directory take the place of one, while all goes on", *flags);
   replace->add_option("old", flags->leaves, names_help)->required();
   replace->add_option("new", flags->joins, names_help)->required();
+  add_keep_edge_option(*replace, flags->kept_edges);
   replace->callback([flags, finish] { finish(change(GoalKind::replace, *flags)); });
 }
 
@@ -371,7 +408,7 @@ void add_cluster_commands(CLI::App& app, Invocation& invocation) {
       ->callback([flags, finish] { finish(check(*flags)); });
   add_member_commands(*group, flags, finish);
   add_server_change_commands(*group, invocation);
-  add_permit_edge_command(*group, invocation);
+  add_edge_commands(*group, invocation);
   add_quota_command(*group, invocation);
   add_recover_command(*group, invocation);
   add_export_commands(*group, invocation);

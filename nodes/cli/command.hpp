@@ -7,6 +7,7 @@
 
 #include <CLI/App.hpp>
 #include <string>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -63,8 +64,10 @@ void add_serve_commands(CLI::App& app, Invocation& invocation);
 /// admit|retire of the group `cluster`. In serve/server_commands.cpp.
 void add_server_change_commands(CLI::App& cluster, Invocation& invocation);
 
-/// permit-edge of the group `cluster`. In edge_commands.cpp.
-void add_permit_edge_command(CLI::App& cluster, Invocation& invocation);
+/// permit-edge|edges of the group `cluster`. In edge_commands.cpp.
+void add_edge_commands(CLI::App& cluster, Invocation& invocation);
+/// --keep-edge, of commands that take a signer of permits away. In edge_commands.cpp.
+void add_keep_edge_option(CLI::App& command, std::vector<std::string>& kept);
 
 /// config check|show.
 void add_config_commands(CLI::App& app, Invocation& invocation);

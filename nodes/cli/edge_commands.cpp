@@ -1,14 +1,19 @@
-// cluster permit-edge
+// cluster permit-edge|edges
 
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
+#include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <memory>
 
 namespace hearth::cli {
@@ -75,9 +80,107 @@ Result<void> permit_edge(const PermitFlags& flags) {
   return {};
 }
 
+struct EdgesFlags {
+  std::string data;
+  std::vector<std::string> kept;
+  std::string forgotten;
+  bool json = false;
+};
+
+/// A forgotten edge is shown for as long as its permit holds.
+void print_edges(const std::filesystem::path& directory, const seal::NodeList& list, bool json) {
+  std::vector<std::string> lines;
+  for (const auto& each : known_edges(directory).edges) {
+    const auto* signer = list.find(each.issuer);
+    if (signer == nullptr && (each.is_forgotten || each.renews_itself)) {
+      continue;
+    }
+    const auto* state = is_there(waiting_permit(directory, each.edge)) ? "waiting"
+                        : signer == nullptr                            ? "refused"
+                        : each.renews_itself                           ? "automatic"
+                                                                       : "valid";
+    const auto seen = time_text(WallTime(std::chrono::seconds(each.noted_at)));
+    lines.push_back(json
+                        ? json_object({{"edge", json_text(to_text(each.edge))},
+                                       {"domain", json_text(each.service.domain)},
+                                       {"port", std::to_string(each.service.port)},
+                                       {"signer", json_text(to_text(each.issuer))},
+                                       {"permit", json_text(state)},
+                                       {"seen", json_text(seen)}})
+                        : fmt::format("{}  {}:{}  {}, signed by {} ({:.8}), seen {:.10}",
+                                      to_text(each.edge), each.service.domain, each.service.port,
+                                      state, signer == nullptr ? "a former server" : signer->region,
+                                      to_text(each.issuer), seen));
+  }
+  if (json) {
+    lines = {json_object({{"edges", json_array(lines)}})};
+  } else if (lines.empty()) {
+    lines = {"This directory knows no edge."};
+  }
+  fmt::print("{}\n", fmt::join(lines, "\n"));
+}
+
+Result<void> forget_edge(const std::filesystem::path& directory, const std::string& id) {
+  const auto edge = find_known_edge(known_edges(directory), id);
+  if (!edge) {
+    return edge.error();
+  }
+  const auto file = waiting_permit(directory, edge.value().edge);
+  auto done = make_folder(file.parent_path());
+  if (done = done ? write_file(file, std::string_view(), 0644) : done; done) {
+    write_stderr("The edge is forgotten. Its permit holds for as long as its signer is listed.\n");
+  }
+  return done;
+}
+
+Result<void> show_edges(const EdgesFlags& flags) {
+  const auto client = ClusterClient::find(flags.data);
+  if (!client) {
+    return client.error();
+  }
+  const auto directory = client.value().folders().front();
+  if (const auto role = role_of_folder(directory); role && role.value() != "directory") {
+    return Error{ErrorCode::wrong_role, "only a directory knows the edges: name one with --data"};
+  }
+  const auto known = newest_list_at(directory.string(), "");
+  if (!known || !flags.forgotten.empty()) {
+    return known ? forget_edge(directory, flags.forgotten) : known.error();
+  }
+  const auto& list = known.value().nodes.list;
+  if (!flags.kept.empty()) {
+    const auto chosen = choose_edges(known_edges(directory), list, {flags.kept});
+    if (auto done = chosen ? sign_edges(directory, list, chosen.value()) : chosen.error(); !done) {
+      return done;
+    }
+  }
+  print_edges(directory, list, flags.json);
+  return {};
+}
+
+void add_edges_command(CLI::App& cluster, Invocation& invocation) {
+  auto* command =
+      cluster.add_subcommand("edges", "List the edges and their signers, or sign an edge anew");
+  const auto flags = std::make_shared<EdgesFlags>();
+  command->add_option("--data", flags->data,
+                      "Data folder of a directory or server [one of yours that runs]");
+  add_keep_edge_option(*command, flags->kept);
+  command->add_option("--forget", flags->forgotten, "Id of an edge that is gone, or is not yours")
+      ->excludes("--keep-edge");
+  command->add_flag("--json", flags->json, "Print JSON");
+  command->callback([flags, &invocation] { report(invocation, show_edges(*flags)); });
+}
+
 }  // namespace
 
-void add_permit_edge_command(CLI::App& cluster, Invocation& invocation) {
+void add_keep_edge_option(CLI::App& command, std::vector<std::string>& kept) {
+  command
+      .add_option("--keep-edge", kept,
+                  "Id of an edge whose permit this directory signs anew. Repeat it for more")
+      ->allow_extra_args(false);
+}
+
+void add_edge_commands(CLI::App& cluster, Invocation& invocation) {
+  add_edges_command(cluster, invocation);
   auto* command = cluster.add_subcommand("permit-edge", "Let an edge serve a domain for browsers");
   const auto flags = std::make_shared<PermitFlags>();
   command->add_option("edge", flags->edge, "The id that `hearth node init edge` printed")

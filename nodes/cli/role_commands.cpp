@@ -2,6 +2,7 @@
 #include "nodes/cli/remembered_choices.hpp"
 #include "nodes/cli/role_flags.hpp"
 #include "nodes/cli/role_joining.hpp"
+#include "nodes/cluster/roles/disk_reserve.hpp"
 #include "nodes/common/client/outside_client.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
@@ -104,12 +105,20 @@ Result<void> run_role(const std::string& role, const RoleFlags& flags, const Set
           return run_home(chosen, signals, ask_outside);
         });
   }
-  return run_with(gateway_options(settings), flags.ready_fd, stop, run_gateway);
+  auto options = gateway_options(settings);
+  if (const auto owner = options ? role_of_folder(options.value().node.data) : options.error();
+      owner && owner.value() == role) {
+    refill_disk_reserve(options.value().node.data, Reserve::quarter);
+  }
+  return run_with(std::move(options), flags.ready_fd, stop, run_gateway);
 }
 
 Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
   if (flags.isolated) {
     ::unsetenv(join_token_variable);
+  }
+  if (const auto data = data_folder_of(role, flags); data && !is_in_use(data.value())) {
+    draw_on_disk_reserve(data.value());
   }
   const auto given = settings_of(role, flags);
   if (!given) {

@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
+#include "nodes/cluster/roles/disk_reserve.hpp"
 #include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
 #include "nodes/common/process/disk_health.hpp"
@@ -14,7 +15,6 @@
 #include "nodes/common/support/program/stop_signals.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
-#include "nodes/launch/disk_reserve.hpp"
 #include "nodes/launch/server_edge.hpp"
 #include "nodes/launch/server_setup_text.hpp"
 #include "nodes/launch/supervisor.hpp"
@@ -90,6 +90,12 @@ Result<void> update_entry(ServerFolder& folder, const ServerEntry& self) {
   }
   if (listed->address == self.address && listed->region == self.region) {
     return folder.replace_super_peer(self);
+  }
+  if (listed->address != self.address) {
+    write_stderr(fmt::format(
+        "Warning: a household that knows no other address than {} must start once with --join and "
+        "a current invitation.\n",
+        to_text(listed->address)));
   }
   const auto root = folder.root_file({});
   return root ? folder.sign(with_server(folder.list(), self), root.value(), SystemClock().now())
@@ -248,6 +254,18 @@ Result<void> announce_server(const ServerFolder& folder, const ServerEntry& self
                                                   : Result<void>();
 }
 
+void warn_of_new_urls(const ServeFlags& flags, const ServerEdge& edge) {
+  ServeFlags remembered;
+  remembered.data = flags.data;
+  if (const auto before = ServerEdge::choose(remembered);
+      before && before.value().is_on() && before.value().service != edge.service) {
+    write_stderr(fmt::format(
+        "Warning: this server leaves {}:{}. If the service follows, phones and TVs must sign in "
+        "again, and links that were sent stop working.\n",
+        before.value().service.domain, before.value().service.port));
+  }
+}
+
 }  // namespace
 
 Result<int> serve(const ServeFlags& flags) {
@@ -264,6 +282,7 @@ Result<int> serve(const ServeFlags& flags) {
     return free.error();
   }
   const auto& edge = chosen.value();
+  warn_of_new_urls(flags, edge);
   auto& self = entry.value();
   const auto& data = lock.value()->path();
   auto folder = set_up(data, flags, self);

@@ -6,6 +6,7 @@
 #include "nodes/cli/recovery/stopped_folder.hpp"
 #include "nodes/cluster/admin/catching_up.hpp"
 #include "nodes/cluster/admin/key_file.hpp"
+#include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/store_folder.hpp"
@@ -190,15 +191,21 @@ std::vector<std::string> delete_all(store::ObjectStore& folder, std::vector<std:
   return files;
 }
 
-/// A directory that belongs to no `hearth serve` has no such files.
+/// A directory that belongs to no `hearth serve` has only its edges to save.
 Result<void> export_server_files(const Exporter& exporter, WallTime time) {
   const auto server = exports::server_above(exporter.data);
-  if (!server) {
+  const auto edges = read_file(exporter.data / known_edges_file, limits::envelope_bytes_max);
+  if (!server && !edges) {
     return {};
   }
   // A lone server's files are the service's settings, even before its directory has recorded them.
   const bool is_alone = servers_of(exporter.nodes.list).size() == 1;
-  const auto files = is_alone ? exports::read_server_files(*server) : agreed_server_files(*server);
+  auto files = !server    ? Result(exports::ServerFiles{})
+               : is_alone ? exports::read_server_files(*server)
+                          : agreed_server_files(*server);
+  if (files && edges) {
+    files.value()[known_edges_file].assign(edges.value().begin(), edges.value().end());
+  }
   return files ? exports::save_server_files(*exporter.folder, files.value(), exporter.identity,
                                             exporter.key, time)
                : files.error();

@@ -6,6 +6,7 @@
 #include "nodes/cli/export/export_text.hpp"
 #include "nodes/cli/export/exported_lists.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
+#include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
@@ -44,6 +45,7 @@ struct RestoreFlags {
   std::string key;
   std::string exported_under;
   std::string yes_lose;
+  std::vector<std::string> kept_edges;
   std::string root;  ///< With `address`: make a whole `hearth serve` in `folder.data`.
   std::string address;
   bool accepts_removed_root = false;
@@ -68,6 +70,7 @@ struct Scene {
   SignedList lost = {};         ///< The list under which the exports were made.
   SignedList newest = {};       ///< It has every known change of the root keys.
   seal::Endpoint address = {};  ///< Of a `hearth serve`.
+  fleet::KnownEdges edges = {};
 };
 
 /// Reads `file` to its end, as a restore would.
@@ -231,6 +234,9 @@ Result<void> look_for_server_files(const RestoreFlags& flags, Scene& scene) {
     return saved.error();
   }
   auto& [files, bad] = saved.value();
+  if (const auto edges = files.extract(known_edges_file)) {
+    scene.edges = parse_known_edges(Bytes(edges.mapped().begin(), edges.mapped().end()));
+  }
   if (server || !flags.root.empty() || (!directory && !files.empty())) {
     own.value().merge(files);
     scene.report.server_files = std::move(own.value());
@@ -401,6 +407,7 @@ Result<void> carry_out(const RestoreFlags& flags, Scene& scene) {
                                       listed.size())};
   done = done && !flags.root.empty() ? rebuild(flags, scene) : done;
   done = done ? bring_server_files(scene) : done;
+  done = done ? restore_known_edges(scene.target.directory->data(), scene.edges, wall_now()) : done;
   done = done ? follow_node_list(scene.target.directory->data(), scene.cluster, scene.target.nodes)
               : done;
   done = done ? bring_rows(scene) : done;
@@ -421,7 +428,14 @@ Result<void> restore(const RestoreFlags& flags) {
   }
   const bool was_done = scene.value().was_done;
   const bool acts = !was_done && !flags.dry_run;
-  auto carried = acts ? carry_out(flags, scene.value()) : Result<void>();
+  const auto& [nodes, directory] = scene.value().target;
+  const auto kept =
+      choose_edges(scene.value().edges, nodes, {flags.kept_edges, acts && !flags.json});
+  auto carried = kept ? Result<void>() : kept.error();
+  carried = carried && acts ? carry_out(flags, scene.value()) : carried;
+  if (carried && acts) {
+    carried = sign_edges(directory->data(), nodes, kept.value(), std::nullopt);
+  }
   if (flags.json) {
     fmt::print("{}", exports::restore_json(scene.value().report, was_done || (acts && carried)));
   } else if (carried && acts && scene.value().report.server_files) {
@@ -461,6 +475,7 @@ void add_restore_command(CLI::App& cluster, Invocation& invocation) {
                                       "With --root: HOST or HOST:PORT of a lost server");
   root->needs(address)->needs("--data");
   address->needs(root);
+  add_keep_edge_option(*command, flags->kept_edges);
   command->add_flag("--dry-run", flags->dry_run, "Only say what would come back, and what is lost");
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, restore(*flags)); });

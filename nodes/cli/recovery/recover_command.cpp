@@ -3,6 +3,7 @@
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
+#include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/recovery_plan.hpp"
 #include "nodes/cluster/admin/recovery_text.hpp"
 #include "nodes/cluster/admin/stopped_directory.hpp"
@@ -31,6 +32,7 @@ constexpr std::size_t evidence_bytes_max = std::size_t{64} << 20U;
 struct RecoverFlags {
   FolderFlags folder;
   std::vector<std::string> beside;
+  std::vector<std::string> kept_edges;
   std::string yes_lose;
   bool even_if_behind = false;
   bool dry_run = false;
@@ -139,7 +141,16 @@ Result<ExitCode> recover(const RecoverFlags& flags) {
   }
   const bool was_done = recovery::is_done(plan);
   const bool acts = !was_done && !flags.dry_run;
-  const auto carried = acts ? carry_out(flags, scene.value()) : Result<void>();
+  const auto& data = scene.value().directory->data();
+  const auto& nodes = scene.value().nodes;
+  const auto kept = choose_edges(known_edges(data), nodes, {flags.kept_edges, acts && !flags.json});
+  if (!kept) {
+    return kept.error();
+  }
+  auto carried = acts ? carry_out(flags, scene.value()) : Result<void>();
+  if (carried && !flags.dry_run) {
+    carried = sign_edges(data, nodes, kept.value(), std::nullopt);
+  }
   if (flags.json) {
     fmt::print("{}\n", recovery::plan_json(plan, was_done || (acts && carried.ok())));
   }
@@ -170,6 +181,7 @@ void add_recover_command(CLI::App& cluster, Invocation& invocation) {
                     "Go on although one of those has more");
   command->add_option("--yes-lose", flags->yes_lose,
                       "Name of the cluster: the others are gone for good [asks on a terminal]");
+  add_keep_edge_option(*command, flags->kept_edges);
   command->add_flag("--dry-run", flags->dry_run, "Only say what would be done, and lost");
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] {

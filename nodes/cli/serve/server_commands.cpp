@@ -23,6 +23,7 @@ struct ServerFlags {
   std::string data;
   std::string server;  ///< An admission request, or an address.
   std::string root;
+  std::vector<std::string> kept_edges;
   bool replace = false;
   bool json = false;
 };
@@ -58,8 +59,10 @@ Result<void> invite(ServerFolder& folder, const ServerFlags& flags) {
 }
 
 ServerChange server_change(const ServerFlags& flags) {
-  return {flags.root, SystemClock().now(),
-          [](const std::string& step) { write_stderr(step + "\n"); }};
+  return {flags.root,
+          SystemClock().now(),
+          [](const std::string& step) { write_stderr(step + "\n"); },
+          {flags.kept_edges, !flags.json}};
 }
 
 Result<void> print_servers(const ServerFolder& folder, const ServerFlags& flags) {
@@ -157,6 +160,9 @@ void add_server_change_commands(CLI::App& cluster, Invocation& invocation) {
     auto& flags = bind_task(*command, invocation, task);
     command->add_option("server", flags.server, argument)->required();
     command->add_option("--root", flags.root, "File of a root key [one in the data folder]");
+    if (task == retire) {
+      add_keep_edge_option(*command, flags.kept_edges);
+    }
   };
   add("admit", "Let another `hearth serve` join the cluster",
       "The request that `hearth serve --join` prints", admit);

@@ -130,6 +130,29 @@ std::string lines(std::string_view word, const Nodes& nodes) {
   return text;
 }
 
+/// Signing changes nothing until the list is published, so the operator can still prevent both.
+void warn_of_losses(const trust::ListSigned& done) {
+  const auto gone = without(done.before, done.list.nodes);
+  // Every signing strikes the super-peers that have joined with a token.
+  if (std::ranges::any_of(gone, [&done](const auto& node) {
+        return node.role == Role::directory || !done.list.is_delegated();
+      })) {
+    write_stderr(
+        "warning: phones cannot connect through an edge whose permit a struck node has signed. "
+        "Before you publish this list, see `hearth cluster edges` at a directory that stays\n");
+  }
+  const auto is_still_reached = [&done](const seal::ListedNode& known) {
+    return std::ranges::any_of(done.list.nodes, [&known](const auto& node) {
+      return std::ranges::find_first_of(node.control, known.control) != node.control.end();
+    });
+  };
+  if (!done.before.empty() && std::ranges::none_of(done.before, is_still_reached)) {
+    write_stderr(
+        "warning: no address of the last list is left, so a household that is off now must start "
+        "once with --join and a current invitation, or get the new list\n");
+  }
+}
+
 void print_signed(const TrustFlags& flags, const trust::ListSigned& done) {
   const auto& list = done.list;
   const auto added = without(list.nodes, done.before);
@@ -228,6 +251,7 @@ Result<ExitCode> sign(const TrustFlags& given) {
   if (!done) {
     return done.error();
   }
+  warn_of_losses(done.value());
   print_signed(flags, done.value());
   return ExitCode::ok;
 }

@@ -50,6 +50,16 @@ Result<void> reach_goal(const ServerFolder& folder, const replication::MemberGoa
   return groups.error().code == reached ? Result<void>() : groups.error();
 }
 
+/// Call it before `staying` become the whole node list.
+Result<void> keep_edges_under(std::vector<seal::ListedNode> staying, const ServerFolder& folder,
+                              const ServerChange& change) {
+  auto list = folder.list();
+  list.nodes = std::move(staying);
+  const auto directory = folder.path() / "directory";
+  const auto chosen = choose_edges(known_edges(directory), list, change.edges);
+  return chosen ? sign_edges(directory, list, chosen.value()) : chosen.error();
+}
+
 }  // namespace
 
 Result<void> admit_server(ServerFolder& folder, const ServerEntry& server,
@@ -94,7 +104,8 @@ Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
       auto nodes = folder.list().nodes.get();
       std::erase(nodes, lone);
       const auto root = folder.root_file(change.root);
-      return root ? folder.sign(std::move(nodes), root.value(), change.now) : root.error();
+      const auto kept = root ? keep_edges_under(nodes, folder, change) : root.error();
+      return kept ? folder.sign(std::move(nodes), root.value(), change.now) : kept;
     }
   }
   if (!server) {
@@ -111,8 +122,16 @@ Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
                  "a server cannot retire itself: type this on a server that stays, with --root"};
   }
   const auto root = folder.root_file(change.root);
-  auto left =
-      root ? reach_goal(folder, {replication::GoalKind::remove, {}, server->id()}) : root.error();
+  if (!root) {
+    return root.error();
+  }
+  change.progress(fmt::format(
+      "Phones can no longer connect through {0}, so take it out of the domain's DNS records. A "
+      "household that knows no other server than {0} must start once with --join and a current "
+      "invitation.",
+      address.host));
+  auto left = keep_edges_under(without_server(folder.list(), server->id()), folder, change);
+  left = left ? reach_goal(folder, {replication::GoalKind::remove, {}, server->id()}) : left;
   if (!left) {
     return left;
   }

@@ -2,6 +2,7 @@
 // Adding and removing a `hearth serve`: the node list and the Raft membership in one step. Both
 // operations can be repeated after an interruption.
 
+#include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 
 #include <functional>
@@ -13,6 +14,7 @@ struct ServerChange {
   std::string root;  ///< File of a root key. Empty: one in the server's folder.
   WallTime now;
   std::function<void(const std::string&)> progress;
+  EdgeChoice edges = {};  ///< Of those that a retired server has permitted.
 };
 
 /// Lists `server`, waits up to a minute for it to start, and makes it a voter.
@@ -22,7 +24,8 @@ struct ServerChange {
 
 /// Takes the server at `address` out of the Raft groups, and strikes it from the list. The address
 /// may also be that of a super-peer that belongs to no server.
-/// Errors: `not_found`, `value_invalid` (it is the folder's own), those of `change_members`.
+/// Errors: `not_found`, `value_invalid` (it is the folder's own), those of `change_members` and
+/// `sign_edges`.
 [[nodiscard]] Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
                                          const ServerChange& change);
 

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/server_files.hpp"
 
 #include "actors/replication/export_pieces.hpp"
+#include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/common/process/node_options.hpp"
@@ -36,10 +37,11 @@ Result<ServerFiles> open_server_files(store::ObjectStore& folder, const StoredFi
   ServerFiles files;
   const auto read = read_pieces(folder, file, key, [&files](const replication::ExportPiece& piece) {
     const std::string text(piece.bytes.begin(), piece.bytes.end());
-    for (const std::string name : server_file_names) {
-      if (text.starts_with(name + "\n")) {
-        files[name] = text.substr(name.size() + 1);
-      }
+    const auto name = text.substr(0, text.find('\n'));
+    if (name != text &&
+        (name == known_edges_file ||
+         std::count(server_file_names.begin(), server_file_names.end(), name) > 0)) {
+      files[name] = text.substr(name.size() + 1);
     }
     return Result<void>();
   });

@@ -9,6 +9,7 @@
 #include "nodes/cluster/roles/export_health.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/cluster/roles/roles.hpp"
+#include "nodes/cluster/roles/roster.hpp"
 #include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/common/process/avatar_workers.hpp"
 #include "nodes/common/process/log_copy.hpp"
@@ -50,7 +51,7 @@ Error with_way_back(const Error& error, const DirectoryOptions& options) {
 /// The service's findings name hosts, so only the operator's socket has them, and /readyz does not.
 HealthChecks operators_checks(const NodeProcess& process, const CertificateFile& certificates,
                               const directory::ServiceView& service,
-                              const CertificateOrders& orders) {
+                              const CertificateOrders& orders, const Roster& roster) {
   auto all = process.link_checks();
   std::ranges::copy(certificates.checks(), std::back_inserter(all));
   auto found = service_findings(service.state());
@@ -63,6 +64,7 @@ HealthChecks operators_checks(const NodeProcess& process, const CertificateFile&
     found.problems.push_back(std::string(OperatorSocket::warning_prefix) + warning);
   }
   all.push_back({"service", std::move(found.problems)});
+  all.push_back({"roster", roster.findings()});
   return all;
 }
 
@@ -91,16 +93,16 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
                    directory::quota_setting(process.membership().quota_bytes));
   const auto certificates = std::make_shared<CertificateFile>(options.node.cluster, service);
   process.watch(certificates);
-  const auto checks = [&process, certificates, service, orders] {
-    return operators_checks(process, *certificates, *service, *orders);
+  Roster roster(process, service, {});
+  const auto checks = [&process, certificates, service, orders, &roster] {
+    return operators_checks(process, *certificates, *service, *orders, roster);
   };
   ActorInput<replication::OperatorInput> input;
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
-  auto listening = OperatorSocket::serve(
-      process.data(),
-      {post,
-       [&process] { return process.log().copy_to(LogCopy::path_in(process.data()).string()); },
-       checks});
+  const auto copy_log = [&process] {
+    return process.log().copy_to(LogCopy::path_in(process.data()).string());
+  };
+  auto listening = OperatorSocket::serve(process.data(), {post, copy_log, checks});
   if (!listening) {
     return listening.error();
   }
@@ -125,7 +127,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
       },
       {.avatars = options.node.store ? avatars.port() : nullptr, .service = service});
   actors.insert(actors.end(), admission.value().begin(), admission.value().end());
-  actors.push_back(dump.value()->actor());
+  actors.insert(actors.end(), {dump.value()->actor(), roster.actor()});
   auto served = process.start(std::move(actors));
   if (served) {
     served = process.serve({});

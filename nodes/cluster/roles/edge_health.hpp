@@ -10,7 +10,7 @@
 namespace hearth::cli {
 
 inline constexpr std::string_view permit_remedy =
-    "issue a new one with `hearth cluster permit-edge`";
+    "sign a new one with `hearth cluster edges --keep-edge` or `hearth cluster permit-edge`";
 
 /// EdgeHealth has the checks and metrics of an edge.
 class EdgeHealth final : public HealthSource {

@@ -8,6 +8,7 @@
 #include "nodes/cluster/fleet/member.hpp"
 #include "nodes/cluster/roles/edge_health.hpp"
 #include "nodes/cluster/roles/edge_site.hpp"
+#include "nodes/cluster/roles/roster.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tunnel_server.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
@@ -97,12 +98,12 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
       process.identity().id, std::move(permit), process.membership().nodes});
   const auto is_idle = [&engine] { return engine.counters().connections == 0; };
   const auto begin_drain = [&input] { input.post(edge::EdgeLeaving{}); };
-  member.attach(process, {begin_drain, is_idle, [&input](Bytes renewed) {
-                            input.post(edge::NewPermit{std::move(renewed)});
-                          }});
+  const auto renew = [&input](Bytes renewed) { input.post(edge::NewPermit{std::move(renewed)}); };
+  member.attach(process, {begin_drain, is_idle, renew});
+  Roster roster(process, {}, {options.permit, service, options.member.tokens.is_set(), renew});
   auto outcome =
       process.start({node_actor<edge::EdgeMachine>(std::move(machine), command, input.spawned()),
-                     events.actor()});
+                     events.actor(), roster.actor()});
   if (outcome) {
     outcome = process.serve(listeners.value().bound);
   }
@@ -147,8 +148,17 @@ Result<void> run_edge(const EdgeOptions& options, StopSignals& stop) {
     return permit.error();
   }
   auto& process = *opened.value();
-  const auto verified =
-      seal::verify_edge_permit(permit.value(), process.identity().id, process.membership().nodes);
+  const auto verify = [&process](const Bytes& bytes) {
+    return seal::verify_edge_permit(bytes, process.identity().id, process.membership().nodes);
+  };
+  // The signer may have been replaced while this edge was off.
+  if (auto fetched = verify(permit.value()) ? Bytes() : fetch_permit(process); !fetched.empty()) {
+    if (auto written = write_file(options.permit, fetched, 0644); !written) {
+      return written;
+    }
+    permit = std::move(fetched);
+  }
+  const auto verified = verify(permit.value());
   if (!verified) {
     return Error{verified.error().code, fmt::format("{}: {}; {}", options.permit.string(),
                                                     verified.error().detail, permit_remedy)};

@@ -3,6 +3,7 @@
 #include "messages/envelope/codec.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
+#include "nodes/cluster/roles/repeating.hpp"
 #include "nodes/cluster/roles/service_store.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
 #include "nodes/common/support/config/toml_file.hpp"
@@ -11,7 +12,6 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
-#include <condition_variable>
 #include <mutex>
 #include <sstream>
 #include <system_error>
@@ -22,18 +22,6 @@ namespace {
 
 constexpr const char* service_record_file = "service";
 constexpr std::size_t service_record_bytes_max = 64U << 10U;
-
-template <class Task>
-std::jthread repeating_twice_a_second(const Task& task) {
-  return std::jthread([task](const std::stop_token& stop) {
-    std::mutex mutex;
-    std::unique_lock lock(mutex);
-    for (std::condition_variable_any stopped; !stop.stop_requested();) {
-      task();
-      stopped.wait_for(lock, stop, Millis{500}, [] { return false; });
-    }
-  });
-}
 
 directory::ServiceView::Lock thread_lock() {
   return [mutex = std::make_shared<std::mutex>()] {

@@ -5,6 +5,7 @@
 #include "nodes/cluster/relay/splice_engine.hpp"
 #include "nodes/cluster/roles/relay_gauges.hpp"
 #include "nodes/cluster/roles/roles.hpp"
+#include "nodes/cluster/roles/roster.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
 #include "nodes/common/process/drain_socket.hpp"
@@ -158,10 +159,11 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
       splice.order(std::move(order));
     }
   };
+  Roster roster(process, {}, {});
   auto started =
       process.start({super_peer_actor(process.membership(), process.clock(),
                                       {command, input.spawned()}, fitting_limits(room.value())),
-                     dump.actor()});
+                     dump.actor(), roster.actor()});
   if (started) {
     started = process.serve(listeners.value().bound);
   }

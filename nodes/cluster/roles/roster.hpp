@@ -1,0 +1,58 @@
+#pragma once
+
+#include "actors/directory/service_view.hpp"
+#include "actors/fleet/roster_machine.hpp"
+#include "nodes/common/process/node_process.hpp"
+
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace hearth::cli {
+
+/// Roster runs a server's `RosterMachine`, and does its blocking work on a thread of its own: it
+/// looks at the disk, and stores a directory's edges or an edge's new permit. It also refills the
+/// disk reserve. Pass `actor()` to `process.start`, and stop the process before this ends.
+class Roster {
+ public:
+  struct Edge {
+    std::filesystem::path permit_file = {};
+    edge::EdgeService service = {};
+    bool has_join_token = false;
+    std::function<void(Bytes)> take_permit = {};  ///< Called once the file has it.
+  };
+
+  /// A directory gives its `view`, an edge its `edge`, and a super-peer neither.
+  Roster(NodeProcess& process, std::shared_ptr<directory::ServiceView> view, Edge edge);
+
+  [[nodiscard]] NodeActor actor();
+  /// Of a directory: a cause and a remedy for each refused edge and each full disk. Any thread.
+  [[nodiscard]] std::vector<std::string> findings() const;
+
+ private:
+  [[nodiscard]] fleet::RosterState state() const;
+  void look();
+  void keep_edges(const fleet::RosterState& shown, fleet::RosterFacts& facts);
+  void keep_permit(const fleet::RosterState& shown);
+
+  NodeProcess& process_;
+  std::shared_ptr<directory::ServiceView> view_;
+  Edge edge_;
+  bool is_of_server_;        ///< The process belongs to a `hearth serve`.
+  fleet::KnownEdges saved_;  ///< What the file has.
+  Bytes last_permit_;
+  ActorInput<fleet::RosterMachine> input_;
+  mutable std::mutex mutex_;
+  fleet::RosterState state_;
+  std::jthread thread_;
+};
+
+/// For an edge whose permit has ended: asks the directories for one that the operator has signed
+/// anew, for up to 3 s. Call it before `process.start`. Returns no bytes if there is none.
+[[nodiscard]] Bytes fetch_permit(const NodeProcess& process);
+
+}  // namespace hearth::cli
