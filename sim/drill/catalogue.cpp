@@ -153,6 +153,17 @@ constexpr CatalogueEntry entries[] = {
      "Everything to and from the directory that leads takes 400 ms longer.", within},
     {61, "edge-serves-nobody",
      "An edge restarts and reaches no directory, but DNS and phones still reach it.", within},
+    {62, "directory-replaced-phones",
+     "One directory of three is replaced by a new machine, as the manual describes, while phones "
+     "play.",
+     within},
+    {63, "key-stolen-phones",
+     "The stolen directory that permitted the edges is struck while phones play.", within},
+    {64, "quorum-loss-phones",
+     "Two of three directories are destroyed while phones play; the third becomes the only voter.",
+     beyond},
+    {65, "restore-phones",
+     "All directories are destroyed while phones play, and are restored from the export.", beyond},
 };
 
 }  // namespace

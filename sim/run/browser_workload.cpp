@@ -162,7 +162,6 @@ class BrowserWorkload::Browser final {
     }
   }
 
-  /// The edge's permit is worth nothing once the directory that signed it is replaced.
   void finish(bool is_served) {
     auto& scene = people_.scene();
     auto& record = people_.record();
@@ -186,7 +185,6 @@ class BrowserWorkload::Browser final {
     } else {
       record.meter().ended(wait_, now(), std::nullopt);
       if (scene.healed_at && began > *scene.healed_at + edge_recovers_within &&
-          !has_fault<drill::ReplaceNode>(scene.method) &&
           !has_fault<drill::FailAuthorities>(scene.method)) {
         scene.violate("P6", home_.name(), "does not serve a browser through the edge");
       }

@@ -365,6 +365,9 @@ void SimNode::renew(const seal::Identity& identity) {
 void SimNode::permit_edge(const std::string& domain, const seal::Identity& issuer) {
   edge_domain_ = domain;
   edge_permit_ = seal::sign_edge_permit(id(), {domain, edge_port}, issuer);
+  if (up()) {
+    life_->edge->actor(edge::NewPermit{edge_permit_});
+  }
 }
 
 void SimNode::take_list(const Bytes& signed_list) {

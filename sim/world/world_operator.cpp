@@ -1,5 +1,6 @@
 // World: what the operator does to the node list and to the machines that it names.
 
+#include "sim/world/sim_edge.hpp"
 #include "sim/world/world.hpp"
 
 #include <range/v3/view/concat.hpp>
@@ -21,6 +22,18 @@ bool is_directory(const SimNode& node) {
 
 bool is_server(const SimNode& node) {
   return is_directory(node) || node.spec().role == drill::Role::super_peer;
+}
+
+/// The operator confirms every edge, and a directory that stays signs it anew.
+void keep_edges(World& world, const seal::NodeList& staying) {
+  const auto& directories = world.nodes(drill::Role::directory);
+  const auto signer = std::ranges::find_if(
+      directories, [&staying](const SimNode* each) { return staying.find(each->id()) != nullptr; });
+  for (auto* edge : world.nodes(drill::Role::edge)) {
+    if (signer != directories.end()) {
+      edge->permit_edge(edge_domain, (*signer)->member().self);
+    }
+  }
 }
 
 }  // namespace
@@ -108,6 +121,7 @@ void World::replace_directories(const SimNode* survivor) {
       }
     }
   }
+  keep_edges(*this, list_);
   publish_list();
 }
 
@@ -136,7 +150,12 @@ void World::strike(const SimNode& node) {
 }
 
 void World::strike(const NodeId& id) {
+  const auto* struck = list_.find(id);
+  const bool may_have_signed = struck != nullptr && struck->role == Role::directory;
   std::erase_if(list_.nodes.edit(), [&id](const auto& node) { return node.id() == id; });
+  if (may_have_signed) {
+    keep_edges(*this, list_);
+  }
   publish_list();
 }
 
