@@ -1,0 +1,300 @@
+"""The operator follows the runbooks while a phone plays. See README.md beside it."""
+
+import contextlib
+import itertools
+import shutil
+import subprocess
+import sys
+import threading
+
+import network
+from edge_site import DOMAIN
+from household import DATA, MEDIA, TRACK
+from machine import eventually, step
+from years_servers import ANY_PORTS, HOSTS, Servers
+
+OWN_FILES = ("--cluster", "cluster.toml", "--node-list", "node_list")
+PAUSE_BETWEEN_SONGS_S = 0.3
+
+
+def assert_plays(phone):
+    assert phone.play("dawn") == TRACK.read_bytes()
+
+
+@contextlib.contextmanager
+def playing(phone):
+    """The phone searches and fetches its song again and again, and no request may fail."""
+    ended, outcomes = threading.Event(), []
+
+    def play():
+        while not ended.wait(PAUSE_BETWEEN_SONGS_S):
+            try:
+                outcomes.append(assert_plays(phone))
+            except AssertionError as error:
+                outcomes.append(error)
+
+    player = threading.Thread(target=play)
+    player.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        player.join()
+    assert outcomes and not any(outcomes), (len(outcomes), [each for each in outcomes if each])
+    assert_plays(phone)
+    print(f"{len(outcomes)} songs ... ", end="")
+
+
+def start_edge(servers, signer, signers_data, files):
+    """Starts the edge to which the domain leads, and returns its id."""
+    edge = servers.machine("edge", "edge")
+    identity = edge.json("node", "init", "edge", "--data", "data")["id"]
+    signer.hearth("cluster", "permit-edge", identity, "--domain", DOMAIN, "--data", signers_data,
+                  "--out", edge.folder / "data/permit")
+    for name in ("cluster.toml", "node_list"):
+        shutil.copy(files / name, edge.folder)
+    edge.start("edge", "--data", "data", "--listen", "[::]:443", "--admin", "127.0.0.1:0",
+               *OWN_FILES)
+    return identity
+
+
+def join_household(servers, name, host):
+    """Returns a home, and a phone that has played from it."""
+    home = servers.machine(name, host)
+    servers.join_home(home, name, "--media", MEDIA / "Music", *ANY_PORTS)
+    phone = servers.phone(home)
+    eventually(lambda: assert_plays(phone))
+    return home, phone
+
+
+class Founded:
+    """A cluster that was founded by hand: three directories, two super-peers and an edge, whose
+    permit the first directory has signed. Every node has its own files, and a new one new ports."""
+
+    @step("Three directories, two super-peers and an edge start")
+    def __init__(self, servers):
+        self.servers, self.ports = servers, itertools.count(7000)
+        self.operator = servers.machine("operator", "server")
+        self.root_key = "root-1.key"
+        self.ids, self.blocks, self.commands = {}, {}, {}
+        self.operator.hearth("cluster", "init", "repairs", "--out", ".", "--groups", 2)
+        self.directories = [self.create("directory") for _ in range(3)]
+        self.relays = [self.create("super-peer") for _ in range(2)]
+        self.sign()
+        for node in self.directories + self.relays:
+            self.start(node)
+        servers.invitation = (self.operator.folder / "invitation").read_text().strip()
+        self.edge = start_edge(servers, self.directories[0], "data", self.operator.folder)
+        self.keep_edge = ("--keep-edge", self.edge)
+        self.assert_healthy()
+
+    def create(self, role):
+        control, data = (f"{network.PUBLIC['server']}:{next(self.ports)}" for _ in range(2))
+        node = self.servers.machine(f"{role}-{len(self.ids) + 1}", "server")
+        relays = role == "super-peer"
+        self.ids[node] = node.json("node", "init", role, "--data", "data")["id"]
+        self.blocks[node] = node.hearth("node", "show", "--data", "data", "--region", "eu",
+                                        "--control-address", control,
+                                        *(("--data-address", data) if relays else ()))
+        self.commands[node] = (role, "--data", "data", "--listen", control, "--admin",
+                               "127.0.0.1:0", *(("--data-listen", data) if relays else ()))
+        return node
+
+    def sign(self, without=()):
+        for node in without:
+            del self.blocks[node]
+            self.directories.remove(node)
+        (self.operator.folder / "nodes.toml").write_text("\n".join(self.blocks.values()))
+        self.operator.hearth("cluster", "sign", "nodes.toml", "--root", self.root_key,
+                             "--invite-file", "invitation")
+
+    def publish(self, node):
+        for name in ("cluster.toml", "node_list"):
+            shutil.copy(self.operator.folder / name, node.folder / "new")
+            (node.folder / "new").rename(node.folder / name)
+
+    def start(self, node):
+        self.publish(node)
+        node.start(*self.commands[node], *OWN_FILES)
+
+    def add_directory(self, without=()):
+        """Lists and starts a new one, which is no member yet."""
+        new = self.create("directory")
+        self.directories.append(new)
+        self.sign(without)
+        self.publish(self.relays[0])
+        self.start(new)
+        return new
+
+    def operate(self, *arguments, code=0):
+        """Runs a command of `hearth cluster` at the oldest directory."""
+        return self.directories[0].json("cluster", *arguments, "--data", "data", code=code)
+
+    def change_members(self, *arguments, at=None):
+        """The runbook says to repeat it, which is needed until the new directory is known."""
+        at = at or self.directories[0]
+        eventually(lambda: at.hearth("cluster", "member", *arguments, "--data", "data"))
+
+    def assert_healthy(self):
+        eventually(lambda: self.operate("check"))
+
+    def assert_signer_is_oldest(self):
+        """So the next step strikes the signer again."""
+        def check():
+            edges = self.operate("edges")["edges"]
+            assert [(each["edge"], each["signer"], each["permit"]) for each in edges] == [
+                (self.edge, self.ids[self.directories[0]], "valid")], edges
+        eventually(check)
+
+    def replace_lost(self, is_stolen=False):
+        """Replaces the oldest directory, which has lost its disk or runs on in a thief's hands."""
+        old, stays = self.directories[:2]
+        if not is_stolen:
+            old.close()
+        stays.hearth("cluster", "edges", "--data", "data", *self.keep_edge)
+        new = self.add_directory(without=[old])
+        self.change_members("replace", self.ids[old], self.ids[new])
+
+    def replace_running(self):
+        """Replaces the oldest directory, which votes until its successor has caught up."""
+        old, stays = self.directories[:2]
+        new = self.add_directory()
+        self.change_members("replace", self.ids[old], self.ids[new], *self.keep_edge, at=stays)
+        self.sign(without=[old])
+        self.publish(stays)
+        old.stop()
+
+    def replace_root(self):
+        self.operator.hearth("cluster", "replace-root", "root-1.key", "--root", "root-2.key",
+                             "--out", "root-3.key", "--data", ".", "--yes")
+        self.publish(self.directories[0])
+        self.root_key = "root-3.key"
+        eventually(lambda: self.assert_homes_follow(1))
+
+    def assert_homes_follow(self, count):
+        roots = self.operate("roots")
+        assert (roots["changes"], roots["serversBehind"]) == (1, 0), roots
+        assert roots["homes"] == {"following": count, "behind": 0, "tooOld": 0}, roots
+
+    def rebuild(self, lost, *command):
+        """Stops all directories, and makes the oldest one that is not `lost` the only voter."""
+        for node in self.directories:
+            node.close()
+        added = [self.create("directory") for _ in lost]
+        self.directories += added
+        self.sign(without=lost)
+        voter, *others = self.directories
+        for node in (voter, *self.relays):
+            self.publish(node)
+        voter.hearth("cluster", *command, "--data", "data", *OWN_FILES, "--yes-lose", "repairs",
+                     *self.keep_edge)
+        self.start(voter)
+        for node in others:
+            self.start(node)
+            self.change_members("add", self.ids[node])
+
+
+def run_directories(servers, with_root=False):
+    cluster = Founded(servers)
+    _, phone = join_household(servers, "ann", "home")
+    absent, absent_phone = join_household(servers, "ben", "stranger")
+    absent.stop()
+    repairs = [("The first directory loses its disk, and is replaced", cluster.replace_lost),
+               ("The second one is replaced while it runs", cluster.replace_running),
+               ("A root key is replaced", cluster.replace_root if with_root else None),
+               ("The third one is replaced while it runs", cluster.replace_running)]
+    for title, repair in repairs:
+        if repair:
+            with step(title), playing(phone):
+                repair()
+                cluster.assert_healthy()
+                cluster.assert_signer_is_oldest()
+    with step("The home that was off comes back by itself, and its phone plays"):
+        absent.start("home", *servers.acme_flags, *ANY_PORTS)
+        eventually(lambda: assert_plays(absent_phone))
+        if with_root:
+            eventually(lambda: cluster.assert_homes_follow(2))
+
+
+def run_root(servers):
+    run_directories(servers, with_root=True)
+
+
+def run_disasters(servers):
+    cluster = Founded(servers)
+    _, phone = join_household(servers, "ann", "home")
+
+    def assert_recovered():
+        cluster.assert_healthy()
+        cluster.assert_signer_is_oldest()
+        eventually(lambda: assert_plays(phone))
+
+    with step("The key of the edge's signer is stolen"), playing(phone):
+        cluster.replace_lost(is_stolen=True)
+        assert_recovered()
+    with step("Two directories are lost, among them the new signer"):
+        cluster.rebuild(cluster.directories[:2], "recover")
+        assert_recovered()
+    with step("All directories are lost, and are restored from an export"):
+        key = cluster.operator.folder / "exports.key"
+        servers.exports.mkdir()
+        cluster.operator.hearth("cluster", "export-key", key)
+        cluster.operate("export", "--to", servers.exports, "--key", f"{key}.pub", *OWN_FILES)
+        cluster.rebuild(list(cluster.directories), "restore", "--from", servers.exports, "--key",
+                        key)
+        assert_recovered()
+
+
+def run_servers(servers):
+    with step("A server starts, and permits an edge that runs by itself"):
+        first = servers.running["two"] = servers.machine("first", "two")
+        servers.invitation = first.start("serve", "--public", HOSTS["two"],
+                                         until=r"(hearth://\S+)\n")[1]
+        servers.offline.mkdir()
+        shutil.move(first.folder / DATA / "server/root-1.key", servers.offline)
+        edge = start_edge(servers, first, DATA / "server", first.folder / DATA / "server")
+    _, phone = join_household(servers, "ann", "home")
+    absent, absent_phone = join_household(servers, "ben", "stranger")
+    absent.stop()
+    with step("A second server is added"), playing(phone):
+        servers.add("second", "three", admitter="two")
+        servers.assert_healthy()
+    with step("The first is drained and retired, so the service has moved"), playing(phone):
+        first.hearth("node", "drain", "--wait")
+        second = servers.running["three"]
+        second.hearth("cluster", "retire", HOSTS["two"], "--root", servers.offline / "root-1.key",
+                      "--keep-edge", edge)
+        servers.running.pop("two").close()
+        servers.assert_healthy()
+    with step("The home that knew only the first server returns with a current invitation"):
+        absent.start("home", "--join", second.hearth("invite").strip(), *servers.acme_flags,
+                     *ANY_PORTS)
+        eventually(lambda: assert_plays(absent_phone))
+    with step("The server's folder moves to another machine with its address"):
+        second.stop()
+        third = servers.running["three"] = servers.machine("third", "three")
+        shutil.copytree(second.folder / DATA, third.folder / DATA,
+                        ignore=shutil.ignore_patterns("*.sock"))
+        third.start("serve", until="hearth://")
+        servers.assert_healthy()
+        eventually(lambda: assert_plays(phone))
+
+
+PARTS = {"directories": run_directories, "root": run_root, "disasters": run_disasters,
+         "servers": run_servers}
+
+
+def main(work):
+    with Servers(work) as servers:
+        PARTS[sys.argv[3]](servers)
+
+
+if __name__ == "__main__":
+    # `root` has all steps of `directories`.
+    chosen = sys.argv[1:] or ["root", "disasters", "servers"]
+    if chosen[0] != "--inside" and not PARTS.keys() >= set(chosen):
+        sys.exit(f"choose from: {' '.join(PARTS)}")
+    if chosen[0] == "--inside" or len(chosen) == 1:
+        network.run_isolated(main)
+    else:
+        sys.exit(any(subprocess.call([sys.executable, "-B", __file__, part]) for part in chosen))
