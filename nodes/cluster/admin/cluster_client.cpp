@@ -17,7 +17,7 @@ namespace fs = std::filesystem;
 using replication::OperatorAnswer;
 
 /// Longer than a directory takes to hear that the others are silent.
-constexpr Millis patience{6000};
+constexpr Millis survey_patience{6000};
 
 Error nobody_runs() {
   return {ErrorCode::unreachable,
@@ -107,7 +107,7 @@ std::vector<fs::path> ClusterClient::folders() const {
 Result<std::string> ClusterClient::send(std::string_view text) const {
   Error last = nobody_runs();
   for (const auto& socket : sockets_) {
-    auto answer = give_order(socket, text, patience);
+    auto answer = give_order(socket, text, survey_patience);
     if (answer) {
       return answer;
     }
