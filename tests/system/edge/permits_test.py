@@ -11,10 +11,8 @@ import tempfile
 import unittest
 
 from cluster import FILMS, PROGRAM, EdgeCluster, free_port, wait_for
-from servers.serve_test import DEGRADED, NOT_FOUND, OK, USAGE, Machine
+from servers.serve_test import DEGRADED, NOT_FOUND, OK, UNREACHABLE, USAGE, Machine
 from suite import PATIENCE
-
-TRY_AGAIN = 75
 
 
 class Edge(Machine):
@@ -40,7 +38,8 @@ class Edge(Machine):
         wait_for("the servers to accept the edge", self.is_healthy, pause=0.3)
 
     def is_healthy(self):
-        return self.attempt("node", "status", "--data", self.data).returncode == OK
+        status = self.attempt("node", "status", "--json", "--data", self.data)
+        return json.loads(status.stdout)["healthy"]
 
 
 class RetiredSignerTest(unittest.TestCase):
@@ -106,7 +105,7 @@ class RetiredSignerTest(unittest.TestCase):
         edge = self.edge("edge")
         edge.stop()
         self.assertIn("has not fetched",
-                      self.second.run(*self.retire, "--keep-edge", edge.id, code=TRY_AGAIN))
+                      self.second.run(*self.retire, "--keep-edge", edge.id, code=UNREACHABLE))
         self.second.run(*self.retire, "--keep-edge", edge.id)
         self.assertEqual(self.permits()[edge.id], "waiting")
         self.second.stop()
