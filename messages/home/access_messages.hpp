@@ -29,14 +29,31 @@ enum class GrantKind : std::uint8_t {
 inline constexpr std::size_t person_folders_max = 64;
 inline constexpr std::size_t shown_grants_max = 2000;
 inline constexpr std::size_t link_contents_max = 32;
+/// Release 0.6 refuses more, so further ones are kept in `LinkReach::more_folders`.
 inline constexpr std::size_t link_folders_max = 1000;
+/// Of each longer list in a `LinkReach`. The longest playlist fits with all that goes with it.
+inline constexpr std::size_t link_files_max = 5 * playlist_items_max;
+/// Release 0.6 refuses more, so further ones travel in `LinkDoubts::more_withheld`.
 inline constexpr std::size_t withheld_examples_max = 3;
+inline constexpr std::size_t more_withheld_max = 97;
 
 /// ContentMark recognises the content of a file. A value of zero is unknown, and matches nothing.
 struct ContentMark {
   std::uint64_t fingerprint = 0;
   std::uint32_t sound = 0;  ///< Retagging keeps it.
   friend auto operator<=>(const ContentMark&, const ContentMark&) = default;
+};
+
+/// GivenFile is content that a link may give. It is repeated for each `successor_key` of its file.
+struct GivenFile {
+  std::uint32_t sound = 0;
+  std::uint64_t fingerprint = 0;
+  std::uint32_t item = 0;  ///< A hash of the id of its file, which retagging keeps.
+  /// A hash of its folder and of what a better copy must share with it. Zero: nothing replaces it.
+  std::uint64_t successor_key = 0;
+  std::uint32_t length_ms = 0;  ///< Of one episode. Zero for a part of a film.
+  bool is_spare = false;        ///< It has arrived as a better copy, and the link has not shown it.
+  friend auto operator<=>(const GivenFile&, const GivenFile&) = default;
 };
 
 /// LinkReach is what the owner gave when they made or confirmed a link.
@@ -50,6 +67,11 @@ struct LinkReach {
   std::uint64_t files_revision = 0;
   bool is_approved = false;  ///< False if the home has inferred all this for an older link.
   bool is_series = false;
+  bool has_files = false;                 ///< False for a link that a release before 0.7 stored.
+  bool has_earlier_heirs = false;         ///< Such a release had followed to some of `files`.
+  std::vector<GivenFile> files = {};      ///< Sorted.
+  std::vector<ContentMark> rivals = {};   ///< Copies that lay beside `files`, and were not chosen.
+  std::vector<ItemId> more_folders = {};  ///< They continue `folders`.
   friend bool operator==(const LinkReach&, const LinkReach&) = default;
 };
 
@@ -58,6 +80,8 @@ struct LinkDoubts {
   std::uint32_t withheld_count = 0;   ///< The files of its item that the link was not given.
   std::vector<ItemId> withheld = {};  ///< The first `withheld_examples_max` of them.
   bool is_untraced = false;           ///< An earlier release may have added files without a record.
+  std::vector<ItemId> more_withheld = {};  ///< They continue `withheld`.
+  std::uint32_t digest = 0;                ///< Of the content of all withheld files. Never zero.
   friend bool operator==(const LinkDoubts&, const LinkDoubts&) = default;
 };
 
@@ -94,6 +118,8 @@ struct Grant {
   bool has_all_parts = false;
   LinkReach reach = {};    ///< Of a link, and never in answers.
   LinkDoubts doubts = {};  ///< Of a link, and only in answers.
+  /// Of a link: it gives photos and videos only as the home renders them, never as their files.
+  bool hides_originals = false;
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 
@@ -111,7 +137,7 @@ enum class AccessAction : std::uint8_t {
   /// `grant` of a link, its `name` unless that is empty, and `lifetime_s` since it was created.
   amend = 9,
   erase = 10,    ///< The personal data of `person`, who may have been removed.
-  confirm = 11,  ///< `grant` of a link, which is given all that its item has now.
+  confirm = 11,  ///< `grant` of a link, which is given all that its item has now, and `digest`
 };
 
 /// Manages the grants of the caller's account. Answer: `AccessShown`. Errors: `login_needed` for a
@@ -138,6 +164,9 @@ struct ManageAccess {
   /// Of a person who is created. They replace those of a person who exists.
   std::vector<ItemId> folders = {};
   bool with_created = false;  ///< All that a login has created ends too, even after the login.
+  /// The `LinkDoubts::digest` that the owner was shown. Zero: any. Error: `item_changed`.
+  std::uint32_t digest = 0;
+  bool hides_originals = false;  ///< Of a link that is created.
   friend bool operator==(const ManageAccess&, const ManageAccess&) = default;
 };
 
@@ -150,7 +179,7 @@ struct AccessShown {
 
 /// A record of the stream "access". Its snapshot is one such record that puts every grant.
 struct AccessChanged {
-  static constexpr std::size_t encoded_bytes_max = std::size_t{64} << 20U;
+  static constexpr std::size_t encoded_bytes_max = std::size_t{2} << 30U;
   std::vector<Grant> put = {};
   std::vector<GrantId> removed = {};
   friend bool operator==(const AccessChanged&, const AccessChanged&) = default;

@@ -38,6 +38,15 @@ struct Work {
   lengthMs @12 :UInt64;
 }
 
+struct GivenFile {
+  sound @0 :UInt32;
+  fingerprint @1 :UInt64;
+  item @2 :UInt32;
+  successorKey @3 :UInt64;
+  lengthMs @4 :UInt32;
+  isSpare @5 :Bool;
+}
+
 struct LinkReach {
   isKnown @0 :Bool;
   folders @1 :List(Data) $Codec.id("ItemId") $Codec.max("home::link_folders_max") $Codec.omitEmpty;
@@ -46,12 +55,19 @@ struct LinkReach {
   filesRevision @4 :UInt64;
   isApproved @5 :Bool;
   isSeries @6 :Bool;
+  hasFiles @7 :Bool;
+  hasEarlierHeirs @8 :Bool;
+  files @9 :List(GivenFile) $Codec.max("home::link_files_max") $Codec.omitEmpty;
+  rivals @10 :List(ContentMark) $Codec.max("home::link_files_max") $Codec.omitEmpty;
+  moreFolders @11 :List(Data) $Codec.id("ItemId") $Codec.max("home::link_files_max") $Codec.omitEmpty;
 }
 
 struct LinkDoubts {
   withheldCount @0 :UInt32;
   withheld @1 :List(Data) $Codec.id("ItemId") $Codec.max("home::withheld_examples_max");
   isUntraced @2 :Bool;
+  moreWithheld @3 :List(Data) $Codec.id("ItemId") $Codec.max("home::more_withheld_max") $Codec.omitEmpty;
+  digest @4 :UInt32;
 }
 
 struct Grant {
@@ -75,6 +91,7 @@ struct Grant {
   hasAllParts @17 :Bool;
   reach @18 :LinkReach $Codec.omitEmpty;
   doubts @19 :LinkDoubts $Codec.omitEmpty;
+  hidesOriginals @20 :Bool;
 }
 
 enum AccessAction {
@@ -107,6 +124,8 @@ struct ManageAccess $Codec.message {
   person @11 :Text $Codec.max("limits::name_bytes_max");
   folders @12 :List(Data) $Codec.id("ItemId") $Codec.max("home::person_folders_max");
   withCreated @13 :Bool;
+  digest @14 :UInt32;
+  hidesOriginals @15 :Bool;
 }
 
 struct AccessShown $Codec.message {
