@@ -174,6 +174,9 @@ struct AccessShown {
   static constexpr MessageKind kind = MessageKind::access_shown;
   std::vector<Grant> grants = {};  ///< The oldest first.
   std::string public_url = {};     ///< Of the home. Empty: it has none.
+  /// The items of the links that a list leaves out in the LAN. Only the home's own API asks from
+  /// there, so this does not travel.
+  std::vector<ItemId> unlisted_items = {};
   friend bool operator==(const AccessShown&, const AccessShown&) = default;
 };
 
