@@ -56,6 +56,7 @@ hearth_layer(machines FOLDER actors
     library/lists/film_context.cpp library/lists/film_filter.cpp library/lists/film_lists.cpp
     library/lists/music_filter.cpp
     library/lists/film_marks.cpp library/lists/followed_files.cpp library/lists/heirs.cpp
+    library/lists/given_files.cpp
     library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
     library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/linked_item.cpp
     library/lists/list_search.cpp library/lists/marked_lists.cpp library/lists/music_context.cpp
@@ -156,6 +157,7 @@ hearth_layer(machines FOLDER actors
     library/lists/film_context.hpp library/lists/film_filter.hpp library/lists/film_lists.hpp
     library/lists/music_filter.hpp
     library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
+    library/lists/given_files.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
     library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/linked_item.hpp
     library/lists/list_search.hpp library/lists/marked_lists.hpp library/lists/music_context.hpp

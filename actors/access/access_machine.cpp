@@ -60,9 +60,7 @@ class AccessMachine::Impl {
     if (!grants) {
       return grants.error();
     }
-    for (auto& grant : grants.value()) {
-      prepare_for_answer(grant, step.question, step.context);
-    }
+    prepare_for_answer(grants.value(), step.question, step.context);
     return AccessShown{std::move(grants.value()), public_url_};
   }
 

@@ -161,12 +161,20 @@ Result<void> point_at(const Item& item, Grant& link) {
   return {};
 }
 
-void prepare_for_answer(Grant& grant, const ManageAccess& question, const AccessContext& context) {
-  if (question.action == AccessAction::list || is_change(question)) {
-    context.add_findings(grant);
+void prepare_for_answer(std::vector<Grant>& grants, const ManageAccess& question,
+                        const AccessContext& context) {
+  constexpr std::size_t long_lists_max = 20;  // The answer must have room for all links.
+  std::size_t long_lists = 0;
+  for (auto& grant : grants) {
+    if (question.action == AccessAction::list || is_change(question)) {
+      context.add_findings(grant);
+    }
+    if (!grant.doubts.more_withheld.empty() && ++long_lists > long_lists_max) {
+      grant.doubts.more_withheld.clear();
+    }
+    grant.contents.clear();
+    grant.reach = {};
   }
-  grant.contents.clear();
-  grant.reach = {};
 }
 
 AccessChanged with_new_contents(const std::vector<Grant>& links, const AccessContext& context) {
@@ -245,7 +253,15 @@ bool manages_links(const ManageAccess& question) {
 Result<Grant> amended(Grant link, const ManageAccess& question, const AccessContext& context) {
   link.secret.clear();
   if (question.action == AccessAction::confirm) {
-    return context.updated(link, true);
+    auto found = link;
+    context.add_findings(found);
+    if (question.digest == 0 || question.digest == found.doubts.digest) {
+      return context.updated(link, true);
+    }
+    if (found.doubts == LinkDoubts{}) {
+      return link;  // It is a retry, or the files have gone.
+    }
+    return Error{ErrorCode::item_changed, "the link withholds other files now"};
   }
   if (!question.name.empty()) {
     link.name = trimmed_name(question.name);

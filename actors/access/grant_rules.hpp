@@ -58,7 +58,8 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 /// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
 /// Adds the fields that only answers have, and clears those that none has.
-void prepare_for_answer(Grant& grant, const ManageAccess& question, const AccessContext& context);
+void prepare_for_answer(std::vector<Grant>& grants, const ManageAccess& question,
+                        const AccessContext& context);
 
 /// Puts those of `links` that `AccessContext::updated` changes.
 [[nodiscard]] AccessChanged with_new_contents(const std::vector<Grant>& links,

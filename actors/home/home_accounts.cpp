@@ -365,4 +365,24 @@ void HomeMachine::end_streams(const std::vector<directory::Device>& trusted,
   }
 }
 
+/// What the owner adds to a playlist is chosen, so its links are given that in the same step.
+Result<LibraryAnswer> HomeMachine::ask_library(const LibraryQuestion& question,
+                                               const LibraryCaller& asker, Instant now,
+                                               HomeEffects& effects) {
+  const auto* change = std::get_if<ChangePersonal>(&question);
+  if (change == nullptr || !asker.account.is_zero() ||
+      (change->action != PersonalAction::extend_playlist &&
+       change->action != PersonalAction::replace_playlist)) {
+    return library_.answer(question, asker, effects);
+  }
+  const auto before = library_.entries_of(change->item);
+  auto answer = library_.answer(question, asker, effects);
+  auto context = access_context(now);
+  context.updated = [&](const Grant& link, bool /*is_approved*/) {
+    return answer && link.item == change->item ? library_.edited(link, before) : link;
+  };
+  access_.note_contents(context, effects.appends);
+  return answer;
+}
+
 }  // namespace hearth::home

@@ -151,8 +151,9 @@ void HomeMachine::pass_to_library(const HomeExternal& input, Instant now, HomeEf
   if (has_room && (disk != nullptr || std::holds_alternative<ScanWalked>(input))) {
     auto context = access_context(now);
     context.updated = [this](const Grant& link, bool /*is_approved*/) {
-      return link.reach.folders.empty() && link.reach.work == Work{} ? library_.updated(link, false)
-                                                                     : link;
+      const auto& reach = link.reach;
+      const bool is_due = !reach.has_files || (reach.folders.empty() && reach.work == Work{});
+      return is_due ? library_.updated(link, false) : link;
     };
     access_.note_contents(context, effects.appends);
   }
@@ -162,7 +163,12 @@ void HomeMachine::pass_to_library(const HomeExternal& input, Instant now, HomeEf
   // Until a scan ends, a deleted album may be listed as one with its namesake.
   if (has_room && std::holds_alternative<ScanFinished>(input) &&
       library_.describe().scan.state == ScanState::idle) {
-    access_.note_contents(access_context(now), effects.appends);
+    auto arrivals = library_.take_arrivals();
+    auto context = access_context(now);
+    context.updated = [&](const Grant& link, bool /*is_approved*/) {
+      return library_.updated(link, false, &arrivals);
+    };
+    access_.note_contents(context, effects.appends);
     warm_persons(now);
   }
 }

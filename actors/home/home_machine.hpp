@@ -198,6 +198,8 @@ class HomeMachine {
                                const LibraryQuestion& question, Instant now, HomeEffects& effects);
   Result<LibraryAnswer> answer_caller(const AccessCaller& caller, const LibraryQuestion& question,
                                       Instant now, HomeEffects& effects);
+  Result<LibraryAnswer> ask_library(const LibraryQuestion& question, const LibraryCaller& asker,
+                                    Instant now, HomeEffects& effects);
   [[nodiscard]] LibraryMachine::Found locate(const Result<AccessCaller>& caller,
                                              const StreamRequest& request, Instant now) const;
   [[nodiscard]] ObjectRequests::Locate object_locator(Instant now) const;

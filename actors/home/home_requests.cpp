@@ -444,7 +444,7 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
         link ? library_.open_link(link.value(), caller.knows_cards, family_scopes()) : link.error();
     return linked ? library_answer(linked.value().answer(question)) : linked.error();
   }
-  return library_.answer(question, asker, effects);
+  return ask_library(question, asker, now, effects);
 }
 
 LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
@@ -472,7 +472,7 @@ LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
   auto unnarrowed = request;
   unnarrowed.within.clear();
   return library_.find(unnarrowed, linked.value().scope_for(request.item),
-                       linked.value().knows_cards());
+                       linked.value().knows_cards(), linked.value().approved());
 }
 
 ObjectRequests::Locate HomeMachine::object_locator(Instant now) const {

@@ -229,7 +229,7 @@ Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards
     return Error{ErrorCode::item_gone, "what this link was made for is gone"};
   }
   if (!files.withheld.empty()) {
-    const auto known = followed_link(link, index_.items(view));
+    const auto known = updated(link, false);
     auto narrowed = view.of_account({}, scope_of_given(files, view.store()));
     narrowed.set_knows_cards(knows_cards);
     return LinkedItem(index_, narrowed,
@@ -242,14 +242,27 @@ Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards
       file != no_slot && view.store().at(file).is_media() && !link.has_all_parts;
   view.set_knows_cards(knows_cards && !is_one_file);
   if (file == no_slot || !view.store().at(file).is_folder()) {
-    view.set_approved({link.reach.personal_revision, link.reach.files_revision});
+    view.set_approved(approval_of(link, index_.items(view)));
   }
   return LinkedItem(index_, view, link.item, link.has_all_parts);
 }
 
-Grant LibraryMachine::updated(const Grant& link, bool is_approved) const {
+Grant LibraryMachine::updated(const Grant& link, bool is_approved, Arrivals* arrivals) const {
   const auto view = view_for_links();
-  return (is_approved ? approved_link : followed_link)(link, index_.items(view));
+  const auto items = index_.items(view);
+  const LinkUpdates updates{items, personal_.known(), link_salt_};
+  return is_approved ? updates.approved(link) : updates.followed(link, arrivals);
+}
+
+Grant LibraryMachine::edited(const Grant& link, const std::vector<ItemId>& before) const {
+  const auto view = view_for_links();
+  return LinkUpdates{index_.items(view), personal_.known(), link_salt_}.edited(link, before);
+}
+
+std::vector<ItemId> LibraryMachine::entries_of(const ItemId& playlist) const {
+  const auto view = view_for_links();
+  const auto& all = view.personal().playlists();
+  return all.contains(playlist) ? all.at(playlist).items : std::vector<ItemId>();
 }
 
 LinkDoubts LibraryMachine::doubts(const Grant& grant, const FamilyScopes& family) const {
@@ -352,8 +365,9 @@ std::string LibraryMachine::path_of(const CatalogueEntry& entry, const LibraryVi
 // ---- streams ----
 
 LibraryMachine::Found LibraryMachine::find(const StreamRequest& request, const LibraryScope& scope,
-                                           bool knows_cards) const {
+                                           bool knows_cards, const LinkApproval& approved) const {
   auto view = LibraryView(catalogue_, scope).within(request.within);
+  view.set_approved(approved);
   view.set_knows_cards(knows_cards);
   const auto file = file_holding(view.store(), request.item);
   const auto looked_up = view.look_up(file);

@@ -1,5 +1,7 @@
 #include "actors/library/library_machine.hpp"
 
+#include "actors/library/names/stable_hash.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -19,6 +21,11 @@ Result<void> LibraryMachine::recover(const storage::LogReader& log) {
   }
   folders_.restore(catalogue_);
   return personal_.recover(log, catalogue_.store());
+}
+
+void LibraryMachine::set_id_salt(std::string salt) {
+  link_salt_ = stable_hash(salt);
+  scan_.set_salt(std::move(salt));
 }
 
 void LibraryMachine::start_scan(HomeEffects& effects) {
@@ -103,6 +110,7 @@ void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
   };
   const auto write = [&](const CatalogueEvent& event) {
     personal_.note(event, catalogue_.store());
+    arrivals_.note(event, catalogue_.store());
     catalogue_.apply(event);
     folders_.apply(event);
     events.push_back(event);

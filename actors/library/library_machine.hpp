@@ -10,6 +10,7 @@
 #include "actors/library/changes/personal_library.hpp"
 #include "actors/library/indexes/library_view.hpp"
 #include "actors/library/lists/catalogue_index.hpp"
+#include "actors/library/lists/given_files.hpp"
 #include "actors/library/lists/index_file.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/header.hpp"
@@ -20,6 +21,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace hearth::home {
@@ -45,7 +47,7 @@ class LibraryMachine {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   /// Saves the index for the next start. It takes long, so it is for a home that has stopped.
   void save_index() { index_file_.save(log_, catalogue_, index_); }
-  void set_id_salt(std::string salt) { scan_.set_salt(std::move(salt)); }
+  void set_id_salt(std::string salt);
 
   /// Starts a run, or another one after that which goes on: it may be past what changed since.
   void start_scan(HomeEffects& effects);
@@ -92,15 +94,21 @@ class LibraryMachine {
     StreamSource source;
   };
   [[nodiscard]] Found find(const StreamRequest& request, const LibraryScope& scope,
-                           bool knows_cards = true) const;
+                           bool knows_cards = true, const LinkApproval& approved = {}) const;
 
   /// The owner's item `root` as the holder of a link to it sees it. Valid until the next change.
   [[nodiscard]] LinkedItem linked(const ItemId& root) const;
   /// Likewise for a stored link. Error: `item_gone` if its id has come to name something else.
   [[nodiscard]] Result<LinkedItem> open_link(const Grant& link, bool knows_cards = true,
                                              const FamilyScopes& family = {}) const;
-  /// See link_contents.hpp.
-  [[nodiscard]] Grant updated(const Grant& link, bool is_approved) const;
+  /// See `LinkUpdates`.
+  [[nodiscard]] Grant updated(const Grant& link, bool is_approved,
+                              Arrivals* arrivals = nullptr) const;
+  [[nodiscard]] Grant edited(const Grant& link, const std::vector<ItemId>& before) const;
+  /// Those since the last call.
+  [[nodiscard]] Arrivals take_arrivals() { return std::exchange(arrivals_, {}); }
+  /// Empty unless the owner has such a playlist.
+  [[nodiscard]] std::vector<ItemId> entries_of(const ItemId& playlist) const;
   [[nodiscard]] LinkDoubts doubts(const Grant& grant, const FamilyScopes& family = {}) const;
   /// The item of a link, or the folders of a person, if they are gone. A missing drive loses none.
   [[nodiscard]] std::vector<ItemId> lost_by(const Grant& grant) const;
@@ -130,6 +138,8 @@ class LibraryMachine {
   FolderIds folders_;
   PersonalLibrary personal_;
   LibraryScan scan_;
+  Arrivals arrivals_;
+  std::uint64_t link_salt_ = 0;
   bool is_disk_full_ = false;
   bool is_between_scans_ = false;
   bool has_personal_work_ = false;

@@ -200,6 +200,15 @@ TEST(Golden, VersionFourOfGrantsHasTheBytesItAlwaysHad) {
   expect_golden("access_reach", home::AccessChanged{{link, {.person = "Ben"}, screen}});
 }
 
+TEST(Golden, VersionFiveOfGrantsHasTheBytesItAlwaysHad) {
+  const home::LinkReach reach{.has_files = true,
+                              .has_earlier_heirs = true,
+                              .files = {{1, 2, 3, 4, 5, true}},
+                              .rivals = {{6, 7}},
+                              .more_folders = {ItemId{{8}}}};
+  expect_golden("access_files", home::AccessChanged{{{.reach = reach, .hides_originals = true}}});
+}
+
 TEST(Golden, AnErasureOfPersonalDataHasTheBytesItAlwaysHad) {
   home::PersonalChanged record{AccountId{{1}}, 2, usual<home::ChangePersonal>()};
   record.erases = true;

@@ -38,6 +38,7 @@ class PersonalLibrary {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const CatalogueStore& store);
   [[nodiscard]] LibraryView view_for(const LibraryCaller& caller,
                                      const CatalogueMachine& catalogue) const;
+  [[nodiscard]] const CatalogueStore& known() const { return tracker_.known().store(); }
 
   /// Errors: see `ChangePersonal`.
   [[nodiscard]] Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,

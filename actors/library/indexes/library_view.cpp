@@ -50,7 +50,7 @@ Item LibraryView::shown(Slot slot) const {
     const auto top = store().find(store().text(entry.folder), "");
     item.parent = top == no_slot ? item.parent : store().at(top).id;
   }
-  if (!has_cover(store(), scope_, entry)) {
+  if (!shows_cover(entry)) {
     item.art_extension.clear();
   }
   hide_kept_pictures(item, entry.art_extension != TextId::empty);
@@ -138,6 +138,20 @@ LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {
   narrowed.scope_ = LibraryScope(std::move(places));
   narrowed.is_narrowed_ = true;
   return narrowed;
+}
+
+bool LibraryView::shows_cover(const StoredEntry& entry) const {
+  const auto cover = approved_.gives ? cover_file(store(), entry) : no_slot;
+  return has_cover(store(), scope_, entry) && (cover == no_slot || gives(cover));
+}
+
+bool LibraryView::shows_picture(const StoredEntry& entry) const {
+  return entry.is_media() && (entry.kind != ItemKind::audio || shows_cover(entry));
+}
+
+Slot cover_file(const CatalogueStore& store, const StoredEntry& entry) {
+  const auto& path = store.text(entry.art_path);
+  return path.empty() ? no_slot : store.find(store.text(entry.folder), path);
 }
 
 bool has_cover(const CatalogueStore& store, const LibraryScope& scope, const StoredEntry& entry) {

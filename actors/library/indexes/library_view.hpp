@@ -38,10 +38,13 @@ struct ForeignPlaylist {
   AccountId account = {};
 };
 
-/// Playlists leave out the entries that were guessed after these revisions. See `LinkReach`.
-struct ApprovedRevisions {
+/// What the owner has approved for a link. See `LinkReach`.
+struct LinkApproval {
+  /// Playlists leave out the entries that were guessed after these revisions.
   std::uint64_t personal = UINT64_MAX;
   std::uint64_t files = UINT64_MAX;
+  std::function<bool(Slot)> gives = {};  ///< Whether it may give a file's content. Empty: any.
+  std::uint64_t stamp = 0;               ///< It changes with the answers of `gives`.
 };
 
 /// `machine` outlives it. For one answer: nothing changes meanwhile.
@@ -55,7 +58,7 @@ class LibraryView {
                    const CatalogueStore* known = nullptr);
   void set_household(Household household) { household_ = std::move(household); }
   void set_knows_cards(bool knows_cards) { knows_cards_ = knows_cards; }
-  void set_approved(const ApprovedRevisions& approved) { approved_ = approved; }
+  void set_approved(const LinkApproval& approved) { approved_ = approved; }
   /// The view of only those of `folders` that are in this one. No folders, or the root among them,
   /// leave it as it is.
   [[nodiscard]] LibraryView within(const std::vector<ItemId>& folders) const;
@@ -82,7 +85,11 @@ class LibraryView {
   [[nodiscard]] const std::vector<ForeignPlaylist>& foreign_playlists() const;
   /// The data of `playlist_files_account`.
   [[nodiscard]] const PersonalData& followed_files() const;
-  [[nodiscard]] const ApprovedRevisions& approved() const { return approved_; }
+  [[nodiscard]] const LinkApproval& approved() const { return approved_; }
+  [[nodiscard]] bool gives(Slot file) const { return !approved_.gives || approved_.gives(file); }
+  /// As the free functions, but without a cover file that a link does not give.
+  [[nodiscard]] bool shows_cover(const StoredEntry& entry) const;
+  [[nodiscard]] bool shows_picture(const StoredEntry& entry) const;
   [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
   /// False for a gateway of an earlier release. It gets each file of a film as an item by itself,
   /// and each part leads to the next. Cached lists and stored marks must not depend on this.
@@ -106,11 +113,13 @@ class LibraryView {
   const CatalogueStore* known_ = nullptr;
   Household household_;
   mutable std::optional<std::vector<ForeignPlaylist>> foreign_playlists_;
-  ApprovedRevisions approved_;
+  LinkApproval approved_;
   bool is_narrowed_ = false;
   bool knows_cards_ = true;
 };
 
+/// The picture beside the file that is its cover, or `no_slot`.
+[[nodiscard]] Slot cover_file(const CatalogueStore& store, const StoredEntry& entry);
 /// Whether the file has an embedded cover, or a cover file in `scope`.
 [[nodiscard]] bool has_cover(const CatalogueStore& store, const LibraryScope& scope,
                              const StoredEntry& entry);

@@ -56,9 +56,7 @@ std::uint16_t picture_stamp_of(const LibraryView& view, const ItemId& picture) {
     return 0;
   }
   const auto& entry = store.at(file);
-  const auto cover = entry.art_path != TextId::empty && has_cover(store, view.scope(), entry)
-                         ? store.find(store.text(entry.folder), store.text(entry.art_path))
-                         : no_slot;
+  const auto cover = view.shows_cover(entry) ? cover_file(store, entry) : no_slot;
   const auto& version = store.at(cover == no_slot ? file : cover).version;
   return static_cast<std::uint16_t>(id_hash(version.view()));
 }
@@ -120,7 +118,7 @@ std::string ItemDescriber::name_of(const CatalogueStore& store, Slot file) const
 }
 
 void ItemDescriber::describe_file(Slot slot, Item& item) {
-  if (has_picture(items_.store(), items_.view().scope(), items_.store().at(slot))) {
+  if (items_.view().shows_picture(items_.store().at(slot))) {
     item.context.picture = item.id;
   }
   if (item.kind == ItemKind::audio) {
@@ -168,8 +166,7 @@ void ItemDescriber::describe_list(Ref ref, Item& item) const {
   for (const auto member : members) {
     const auto& entry = items_.store().at(member.slot());
     item.duration_ms += entry.duration_ms;
-    if (item.context.picture.is_zero() &&
-        has_picture(items_.store(), items_.view().scope(), entry)) {
+    if (item.context.picture.is_zero() && items_.view().shows_picture(entry)) {
       item.context.picture = entry.id;
     }
   }

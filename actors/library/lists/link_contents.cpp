@@ -1,7 +1,9 @@
 #include "actors/library/lists/link_contents.hpp"
 
-#include "actors/library/lists/library_lists.hpp"
+#include "actors/library/entries/film_files.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/marks/entry_origins.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/works/recording.hpp"
 
 #include <algorithm>
@@ -18,37 +20,6 @@ bool is_known_by_id(Ref ref, const LibraryItems& items) {
   return items.is_folder(ref) || (!ref.is_entry() && !ref.is_group());
 }
 
-/// A track of a disc image has the content of the image.
-ContentMark mark_of_file(const CatalogueStore& store, Slot slot) {
-  const auto& entry = store.at(slot);
-  const auto& file =
-      entry.is_cue_track() ? store.at(store.find(entry.lists->cue->cut.image)) : entry;
-  return {file.fingerprint, file.sound};
-}
-
-/// With all versions of episodes. A playlist file counts together with its entries, so that it can
-/// be edited.
-std::vector<Slot> files_below(Ref root, const LibraryItems& items) {
-  std::set<Slot> files;
-  for (Refs waiting{root}; !waiting.empty();) {
-    const auto ref = waiting.back();
-    waiting.pop_back();
-    if (ref.is_entry()) {
-      files.insert(ref.slot());
-      for (const auto& version :
-           items.index().cards().versions(root.is_group() ? ref.slot() : no_slot)) {
-        files.insert(version.begin(), version.end());
-      }
-    }
-    if (!items.is_media(ref)) {
-      const auto list = open_list(items, {ref});
-      const auto& members = list.members();
-      waiting.insert(waiting.end(), members.begin(), members.end());
-    }
-  }
-  return {files.begin(), files.end()};
-}
-
 /// The folder that a link needs for this file. A scan may not have listed it yet.
 const StoredFields& folder_for_link(const CatalogueStore& store, Slot file) {
   const auto& entry = store.at(file);
@@ -56,8 +27,8 @@ const StoredFields& folder_for_link(const CatalogueStore& store, Slot file) {
   return folder == no_slot ? entry : store.at(folder);
 }
 
-bool is_in_contents(const Grant& link, const CatalogueStore& store, Slot file) {
-  const auto own = mark_of_file(store, file);
+bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file) {
+  const auto own = content_of(store, file);
   return own.fingerprint != 0 &&
          std::ranges::any_of(link.contents, [&own](const ContentMark& each) {
            return own.fingerprint == each.fingerprint ||
@@ -68,33 +39,37 @@ bool is_in_contents(const Grant& link, const CatalogueStore& store, Slot file) {
 /// A link without contents is new, or an earlier version has stored it.
 bool fits_link(const std::vector<Slot>& files, const Grant& link, const CatalogueStore& store) {
   return link.contents.empty() ||
-         std::ranges::any_of(files, [&](Slot file) { return is_in_contents(link, store, file); });
+         std::ranges::any_of(files, [&](Slot file) { return is_sampled(link, store, file); });
 }
 
-/// Whether these files are the link's own and no others, as far as its sample can tell.
-bool are_all_sampled(const std::vector<Slot>& files, const Grant& link,
-                     const CatalogueStore& store) {
-  const bool is_sample = link.contents.size() == link_contents_max;
-  return fits_link(files, link, store) && std::ranges::all_of(files, [&](Slot file) {
-           return is_in_contents(link, store, file) ||
-                  (is_sample && mark_of_file(store, file) > link.contents.back());
-         });
+bool are_all_given(const std::vector<Slot>& files, const Grant& link, const CatalogueStore& store) {
+  return std::ranges::all_of(files, [&](Slot file) {
+    return is_given(link, store, file) || is_sampled(link, store, file);
+  });
+}
+
+std::set<ItemId> folders_of(const Grant& link) {
+  std::set<ItemId> folders(link.reach.folders.begin(), link.reach.folders.end());
+  folders.insert(link.reach.more_folders.begin(), link.reach.more_folders.end());
+  return folders;
 }
 
 void give_folders(const std::vector<Slot>& files, const CatalogueStore& store, Grant& link) {
-  std::set<ItemId> folders(link.reach.folders.begin(), link.reach.folders.end());
-  for (auto at = files.begin(); at != files.end() && folders.size() < link_folders_max; ++at) {
+  auto folders = folders_of(link);
+  for (auto at = files.begin(); at != files.end() && folders.size() < link_files_max; ++at) {
     folders.insert(folder_for_link(store, *at).id);
   }
-  link.reach.folders.assign(folders.begin(), folders.end());
+  const auto cut = std::ranges::next(folders.begin(), link_folders_max, folders.end());
+  link.reach.folders.assign(folders.begin(), cut);
+  link.reach.more_folders.assign(cut, folders.end());
 }
 
 /// The lowest fingerprints are a fair sample, and one that seldom changes.
 void sample_contents(const std::vector<Slot>& files, const CatalogueStore& store, Grant& link) {
   std::set<ContentMark> marks;
   for (const auto file : files) {
-    if (store.at(file).fingerprint != 0) {
-      marks.insert(mark_of_file(store, file));
+    if (const auto content = content_of(store, file); content.fingerprint != 0) {
+      marks.insert({content.fingerprint, content.sound});
     }
   }
   link.contents.assign(marks.begin(), marks.end());
@@ -127,7 +102,7 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
 /// The media files in the link's folders.
 std::vector<Slot> files_in_reach(const Grant& link, const CatalogueStore& store) {
   std::vector<Slot> files;
-  for (const auto& id : link.reach.folders) {
+  for (const auto& id : folders_of(link)) {
     const auto folder = store.find(id);
     for (const auto slot :
          folder == no_slot ? std::vector<Slot>() : store.below(store.path(folder))) {
@@ -141,27 +116,67 @@ std::vector<Slot> files_in_reach(const Grant& link, const CatalogueStore& store)
   return files;
 }
 
-/// Points a link whose file is gone at a better copy in its place.
-void follow_upgrade(Grant& link, const LibraryItems& items) {
-  const auto& store = items.store();
+void point_at_file(Slot file, const CatalogueStore& store, Grant& link) {
+  link.item = store.at(file).id;
+  link.extension = store.text(store.at(file).extension);
+  link.has_all_parts =
+      link.has_all_parts ||
+      (link.reach.work.name != 0 && film_facts(store.at(file)).part > link.reach.work.part);
+  link.contents.clear();
+}
+
+/// The files that pass the checks for an upgrade of the link's file. That alone opens none.
+std::vector<Slot> upgrades_of(const Grant& link, const LibraryItems& items) {
   const auto& work = link.reach.work;
-  auto candidates = files_in_reach(link, store);
+  if (work.name == 0) {
+    return {};
+  }
+  auto candidates = files_in_reach(link, items.store());
   for (const auto& card : items.index().cards().cards_of(work)) {
     for (const auto& version : card) {
       candidates.push_back(version.front());
     }
   }
-  const auto found = std::ranges::find_if(candidates, [&](Slot file) {
-    const auto other = linked_work(store, file);
+  std::erase_if(candidates, [&](Slot file) {
+    const auto other = linked_work(items.store(), file);
     const bool is_whole = work.part == 0 || (work.part == 1 && link.has_all_parts);
-    return is_upgrade(work, other) && other.first == work.first && other.last == work.last &&
-           (is_whole ? other.part <= 1 : other.part == work.part);
+    return !is_upgrade(work, other) || other.first != work.first || other.last != work.last ||
+           (is_whole ? other.part > 1 : other.part != work.part);
   });
+  return candidates;
+}
+
+bool is_lost(const Grant& link, const LibraryItems& items) {
+  return !items.find(link.item) || files_of_link(link, items).is_another_item;
+}
+
+/// Points a link whose file is lost at the one that its owner is asked about, if there is any.
+Grant with_offered_file(Grant link, const LibraryItems& items) {
+  const auto ref = items.find(link.item);
+  if (is_lost(link, items)) {
+    const auto offered =
+        ref && items.is_media(*ref) ? std::vector{ref->slot()} : upgrades_of(link, items);
+    if (!offered.empty()) {
+      point_at_file(offered.front(), items.store(), link);
+    }
+  }
+  return link;
+}
+
+/// Points a link whose file is lost at a given copy in its place, or at the file itself if that has
+/// another id after a move or a restore.
+void follow_linked_file(Grant& link, const LibraryItems& items, const Arrivals& arrivals) {
+  const auto& store = items.store();
+  auto candidates = upgrades_of(link, items);
+  if (!link.extension.empty() && !link.contents.empty() &&
+      (arrivals.has_departed(link.contents[0].fingerprint) || !store.gone().contains(link.item))) {
+    const auto moved = arrivals.with_content(link.contents[0]);
+    candidates.insert(candidates.begin(), moved.begin(), moved.end());
+  }
+  const auto found =
+      std::ranges::find_if(candidates, [&](Slot file) { return is_given(link, store, file); });
   if (found != candidates.end()) {
-    link.item = store.at(*found).id;
-    link.extension = store.text(store.at(*found).extension);
-    link.has_all_parts = link.has_all_parts || film_facts(store.at(*found)).part > work.part;
-    link.contents.clear();
+    point_at_file(*found, store, link);
   }
 }
 
@@ -172,7 +187,7 @@ void follow_renaming(Grant& link, const LibraryItems& items) {
     by_group[linked_group(link, file, items)].push_back(file);
   }
   for (const auto& [group, files] : by_group) {
-    if (!group.is_zero() && are_all_sampled(files, link, items.store())) {
+    if (!group.is_zero() && are_all_given(files, link, items.store())) {
       link.item = group;
     }
   }
@@ -185,14 +200,96 @@ void follow_move(Grant& link, const std::vector<Slot>& files, const CatalogueSto
   for (const auto file : files) {
     by_folder[folder_for_link(store, file).id].push_back(file);
   }
-  if (std::ranges::none_of(link.reach.folders,
+  if (std::ranges::none_of(folders_of(link),
                            [&](const ItemId& id) { return by_folder.contains(id); })) {
     for (const auto& [folder, held] : by_folder) {
-      if (are_all_sampled(held, link, store)) {
+      if (are_all_given(held, link, store)) {
         give_folders(held, store, link);
       }
     }
   }
+}
+
+/// Stores what the link recognises its item by.
+void describe_item(Ref ref, const LinkedFiles& files, const LibraryItems& items, Grant& link) {
+  const auto& store = items.store();
+  sample_contents(ref.is_group() ? files.given : files_below(ref, items), store, link);
+  if (ref.is_group()) {
+    std::set<GivenFile> rows;
+    for (const auto file : files.given) {
+      rows.insert(content_of(store, file));
+    }
+    link.reach.files.clear();
+    add_rows({rows.begin(), rows.end()}, link.reach);
+  } else if (items.is_media(ref)) {
+    link.reach.work = linked_work(store, ref.slot());
+    link.reach.folders.clear();
+    if (link.reach.work.name != 0 && store.at(ref.slot()).kind == ItemKind::audio) {
+      give_folders({ref.slot()}, store, link);
+    }
+  }
+}
+
+/// Gives a link that is new, or that an earlier release has stored, what it shows now and the
+/// missing files of its playlist. It marks the heirs to which such a release had followed.
+void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
+  const auto& store = with.items.store();
+  const auto& view = with.items.view();
+  const auto& data = ref.is_entry() ? view.followed_files() : view.personal();
+  const auto revision = ref.is_entry() ? link.reach.files_revision : link.reach.personal_revision;
+  const auto stored = data.playlists().find(link.item);
+  const auto playlist = stored == data.playlists().end() ? Playlist{} : stored->second;
+  auto files = files_shown(ref, link, with.items);
+  std::vector<Slot> missing;
+  for (std::size_t at = 0; at < playlist.items.size(); ++at) {
+    const auto origin = origin_at(playlist, at);
+    const auto chosen = origin == EntryOrigin{} ? playlist.items[at] : origin.former;
+    const auto former = store.find(chosen) == no_slot ? with.known.find(chosen) : no_slot;
+    if (former == no_slot || with.known.at(former).fingerprint == 0) {
+      continue;
+    }
+    missing.push_back(former);
+    const auto heir = store.find(playlist.items[at]);
+    const auto* move = data.successions().find(chosen);
+    if (heir == no_slot || origin.guessed_at != 0 ||
+        (move != nullptr ? move->revision <= revision : link.reach.is_approved)) {
+      continue;
+    }
+    const auto found = rows_of(store, {heir}, with.salt).front();
+    const auto is_copy = [&found](const GivenFile& each) {
+      return each.fingerprint == found.fingerprint ||
+             (each.sound != 0 && each.sound == found.sound) ||
+             (each.successor_key != 0 && each.successor_key == found.successor_key);
+    };
+    if (std::ranges::any_of(rows_of(with.known, {former}, with.salt), is_copy)) {
+      continue;
+    }
+    // A film may well have been upgraded, but another picture never is a better copy.
+    if (store.at(heir).kind == ItemKind::image) {
+      std::erase(files, heir);
+    } else {
+      link.reach.has_earlier_heirs = true;
+    }
+  }
+  add_rows(rows_of(with.known, missing, with.salt), link.reach);
+  give_files(store, files, with.salt, true, link.reach);
+}
+
+/// Releases before 0.7 stored only a sample of a link's content.
+Grant with_known_files(Grant link, const LinkUpdates& with) {
+  if (link.reach.has_files) {
+    return link;
+  }
+  if (const auto ref = with.items.find(link.item); !is_lost(link, with.items)) {
+    if (is_closed(*ref, with.items)) {
+      give_first_files(*ref, with, link);
+    }
+  } else if (link.contents.size() == 1 && link.contents[0].fingerprint != 0) {
+    link.reach.files = {
+        {link.contents[0].sound, link.contents[0].fingerprint, item_hash(link.item)}};
+  }
+  link.reach.has_files = true;
+  return link;
 }
 
 }  // namespace
@@ -205,12 +302,13 @@ LinkedFiles files_of_link(const Grant& link, const LibraryItems& items) {
             !fits_link(files_below(*ref, items), link, store)};
   }
   const auto known = with_known_reach(link, items);
+  const auto folders = folders_of(known);
   LinkedFiles files;
   for (const auto file : files_below(*ref, items)) {
-    const bool is_given =
-        std::ranges::binary_search(known.reach.folders, folder_for_link(store, file).id) ||
-        (store.at(file).kind == ItemKind::audio && is_in_contents(known, store, file));
-    (is_given ? files.given : files.withheld).push_back(file);
+    const bool is_in_reach =
+        folders.contains(folder_for_link(store, file).id) ||
+        (store.at(file).kind == ItemKind::audio && are_all_given({file}, known, store));
+    (is_in_reach ? files.given : files.withheld).push_back(file);
   }
   files.is_another_item = files.given.empty();
   return files;
@@ -248,18 +346,58 @@ ItemId linked_group(const Grant& link, Slot file, const LibraryItems& items) {
   return groups.at(is_series ? series_holding(groups, group) : group).id;
 }
 
-Grant approved_link(Grant link, const LibraryItems& items) {
+Grant LinkUpdates::approved(Grant link) const {
+  link = with_offered_file(std::move(link), items);
   auto& reach = link.reach;
   reach.is_known = reach.is_approved = true;
   reach.personal_revision = items.view().personal().revision();
   reach.files_revision = items.view().followed_files().revision();
   if (const auto ref = items.find(link.item); ref && ref->is_group()) {
     give_folders(files_below(*ref, items), items.store(), link);
+  } else if (ref && reach.has_files && is_closed(*ref, items) && !is_lost(link, items)) {
+    std::erase_if(reach.files,
+                  [&](const GivenFile& each) { return each.is_spare || items.is_media(*ref); });
+    give_files(items.store(), with_companions(files_below(*ref, items), link, items), salt, true,
+               reach);
   }
-  return followed_link(std::move(link), items);
+  link = followed(std::move(link), nullptr);
+  link.reach.has_earlier_heirs = false;
+  return link;
 }
 
-Grant followed_link(Grant link, const LibraryItems& items) {
+Grant LinkUpdates::edited(Grant link, const std::vector<ItemId>& before) const {
+  const auto& store = items.store();
+  const auto ref = items.find(link.item);
+  if (!ref || ref->table() != Ref::Table::playlists || !link.reach.has_files) {
+    return link;
+  }
+  const auto& playlist = items.playlist(*ref);
+  const std::multiset<ItemId> earlier(before.begin(), before.end());
+  const std::multiset<ItemId> now(playlist.items.begin(), playlist.items.end());
+  std::set<std::uint32_t> removed;
+  for (const auto& id : before) {
+    if (!now.contains(id)) {
+      removed.insert(item_hash(id));
+    }
+  }
+  // An entry that stays may have the same content as one that goes.
+  auto files = removed.empty() ? std::vector<Slot>() : files_shown(*ref, link, items);
+  std::erase_if(link.reach.files,
+                [&](const GivenFile& each) { return removed.contains(each.item); });
+  std::vector<Slot> added;
+  for (std::size_t at = 0; at < playlist.items.size(); ++at) {
+    const auto& id = playlist.items[at];
+    if (now.count(id) > earlier.count(id) && origin_at(playlist, at) == EntryOrigin{} &&
+        store.find(id) != no_slot) {
+      added.push_back(store.find(id));
+    }
+  }
+  std::ranges::copy(with_companions(added, link, items), std::back_inserter(files));
+  give_files(store, files, salt, false, link.reach);
+  return link;
+}
+
+Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
   const auto& store = items.store();
   link = with_known_reach(std::move(link), items);
   // After a restore, revisions that the owner has approved come a second time.
@@ -267,41 +405,48 @@ Grant followed_link(Grant link, const LibraryItems& items) {
       std::min(link.reach.personal_revision, items.view().personal().revision());
   link.reach.files_revision =
       std::min(link.reach.files_revision, items.view().followed_files().revision());
-  auto ref = items.find(link.item);
-  if (!ref && link.contents.empty()) {
+  if (!items.find(link.item) && link.contents.empty()) {
     // A deleted file has left its fingerprint. Otherwise nothing will ever match.
     const auto gone = store.gone().find(link.item);
     link.contents = {{gone == store.gone().end() ? 0 : gone->second.trace.content, 0}};
   }
-  if (!ref || files_of_link(link, items).is_another_item) {
-    if (link.reach.work.name != 0) {
-      follow_upgrade(link, items);
-    } else {
-      follow_renaming(link, items);
-    }
-    ref = items.find(link.item);
+  link = with_known_files(std::move(link), *this);
+  if (arrivals != nullptr) {
+    arrivals->admit(store, salt, link.reach);
   }
+  if (link.reach.work.name == 0 && is_lost(link, items)) {
+    follow_renaming(link, items);
+  }
+  if (arrivals != nullptr && is_lost(link, items)) {
+    follow_linked_file(link, items, *arrivals);
+  }
+  const auto ref = items.find(link.item);
   if (ref && ref->is_group()) {
     link.reach.is_series = items.groups().at(ref->slot()).collection == Collection::series;
     follow_move(link, files_below(*ref, items), store);
   }
   const auto files = files_of_link(link, items);
-  if (!ref || is_known_by_id(*ref, items) || files.is_another_item) {
+  if (!ref || files.is_another_item) {
     return link;
   }
-  sample_contents(ref->is_group() ? files.given : files_below(*ref, items), store, link);
-  if (items.is_media(*ref)) {
-    link.reach.work = linked_work(store, ref->slot());
-    link.reach.folders.clear();
-    if (link.reach.work.name != 0 && store.at(ref->slot()).kind == ItemKind::audio) {
-      give_folders({ref->slot()}, store, link);
-    }
+  if (!is_known_by_id(*ref, items)) {
+    describe_item(*ref, files, items, link);
+  }
+  if (arrivals != nullptr && is_closed(*ref, items)) {
+    // The files may have been moved or retagged. Nothing is known yet of those on a missing drive.
+    auto shown = files_shown(*ref, link, items);
+    std::erase_if(shown, [&store](Slot file) { return store.is_unavailable(file); });
+    std::erase_if(link.reach.files, [&store](const GivenFile& each) {
+      return each.fingerprint == 0 && !store.has_unavailable();
+    });
+    give_files(store, shown, salt, false, link.reach);
   }
   return link;
 }
 
-LinkDoubts doubts_about(const Grant& link, const LibraryItems& items) {
+LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
   const auto& store = items.store();
+  const auto link = with_offered_file(stored, items);
   const auto ref = items.find(link.item);
   auto files = files_of_link(link, items);
   LinkDoubts doubts;
@@ -312,21 +457,35 @@ LinkDoubts doubts_about(const Grant& link, const LibraryItems& items) {
       places.insert(folder_for_link(store, file).parent);
     }
     doubts.is_untraced = !link.reach.is_approved && places.size() > 1;
-  } else if (ref && !files.is_another_item && !items.is_media(*ref) && !items.is_folder(*ref)) {
-    auto view = items.view();
-    view.set_approved({link.reach.personal_revision, link.reach.files_revision});
-    std::ranges::set_difference(files_below(*ref, items), files_below(*ref, {view, items.index()}),
-                                std::back_inserter(files.withheld));
+  } else if (ref && !files.is_another_item && !items.is_folder(*ref)) {
+    const auto withheld = [&](bool with_covers) {
+      auto all = files_below(*ref, items);
+      all = is_closed(*ref, items) ? with_companions(all, link, items, with_covers) : all;
+      const auto shown =
+          is_lost(stored, items) ? std::vector<Slot>() : files_shown(*ref, link, items);
+      std::erase_if(all, [&shown](Slot file) { return std::ranges::binary_search(shown, file); });
+      return all;
+    };
+    // A new cover alone is not worth a question, but a confirmation allows it too.
+    files.withheld = withheld(!withheld(false).empty());
+    const auto& data = ref->is_entry() ? items.view().followed_files() : items.view().personal();
     doubts.is_untraced =
-        !link.reach.is_approved &&
-        !(ref->is_entry() ? view.followed_files() : view.personal()).has_all_origins();
+        link.reach.has_earlier_heirs ||
+        (!link.reach.is_approved && !items.is_media(*ref) && !data.has_all_origins());
   }
-  doubts.withheld_count = static_cast<std::uint32_t>(files.withheld.size());
+  std::ranges::sort(files.withheld, {}, [&](Slot file) {
+    return std::pair(store.at(file).id != link.item, store.at(file).id);
+  });
+  std::uint64_t digest = 0;
   for (const auto file : files.withheld) {
-    doubts.withheld.push_back(store.at(file).id);
+    digest = stable_hash(digest, static_cast<std::int64_t>(content_of(store, file).fingerprint));
+    auto& named =
+        doubts.withheld.size() < withheld_examples_max ? doubts.withheld : doubts.more_withheld;
+    named.push_back(store.at(file).id);
   }
-  std::ranges::sort(doubts.withheld);
-  doubts.withheld.resize(std::min(doubts.withheld.size(), withheld_examples_max));
+  doubts.more_withheld.resize(std::min(doubts.more_withheld.size(), more_withheld_max));
+  doubts.withheld_count = static_cast<std::uint32_t>(files.withheld.size());
+  doubts.digest = doubts == LinkDoubts{} ? 0 : static_cast<std::uint32_t>(digest >> 32U) | 1U;
   return doubts;
 }
 

@@ -45,12 +45,15 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (is_folder_) {
     return view_.find(item).has_value();
   }
+  const auto& store = view_.store();
+  const auto slot = store.find(item);
+  if (slot != no_slot && store.at(slot).is_media() && !view_.gives(slot)) {
+    return false;
+  }
   if (item == root_ || index_.lists(root_, item, view_)) {
     return true;
   }
   // The video of a Live Photo goes with its photo, and a series has all that it shows.
-  const auto& store = view_.store();
-  const auto slot = store.find(item);
   const auto still = slot == no_slot ? no_slot : still_of(store, store.at(slot));
   if (still != no_slot) {
     return contains(store.at(still).id);

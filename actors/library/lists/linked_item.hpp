@@ -21,6 +21,7 @@ class LinkedItem {
   /// Returns the scope in which to open `item`. It is empty if the link does not contain the item.
   [[nodiscard]] LibraryScope scope_for(const ItemId& item) const;
   [[nodiscard]] bool knows_cards() const { return view_.knows_cards(); }
+  [[nodiscard]] const LinkApproval& approved() const { return view_.approved(); }
 
  private:
   [[nodiscard]] bool contains(const ItemId& item) const;

@@ -50,7 +50,7 @@ std::vector<ItemId> approved_songs(const LibraryItems& items, const SmartQuery& 
     return view.personal().successions().has_guessed(id, view.approved().personal) ||
            view.followed_files().successions().has_guessed(id, view.approved().files);
   };
-  if (view.approved().personal != ApprovedRevisions{}.personal &&
+  if (view.approved().personal != LinkApproval{}.personal &&
       std::ranges::any_of(songs, is_guessed)) {
     if (const auto rules = parse_smart_rules(query.rules);
         !rules || rules.value().is_personal || !rules.value().references.empty()) {
@@ -72,13 +72,15 @@ Refs playlist_entries(const LibraryItems& items, Ref playlist, bool with_missing
   if (const auto query = smart_query_of(items, playlist)) {
     return items.files_among(approved_songs(items, *query));
   }
-  if (playlist.is_entry()) {
-    return entries_of_file(items, playlist.slot(), with_missing);
-  }
   // What somebody else lacks, or has imported, is their own affair.
-  return items.files_among(
-      approved_entries(items.playlist(playlist), items.view().approved().personal),
-      with_missing && items.foreign(playlist) == nullptr);
+  auto entries = playlist.is_entry()
+                     ? entries_of_file(items, playlist.slot(), with_missing)
+                     : items.files_among(approved_entries(items.playlist(playlist),
+                                                          items.view().approved().personal),
+                                         with_missing && items.foreign(playlist) == nullptr);
+  std::erase_if(entries,
+                [&](Ref ref) { return ref.is_entry() && !items.view().gives(ref.slot()); });
+  return entries;
 }
 
 /// A narrowed view is shown to other people, who should not see unrelated playlists.
@@ -195,7 +197,7 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
   }
   const auto& approved = items.view().approved();
   return '#' + std::to_string(stamp) + '#' + std::to_string(approved.personal) + '#' +
-         std::to_string(approved.files);
+         std::to_string(approved.files) + '#' + std::to_string(approved.stamp);
 }
 
 PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs& members) {

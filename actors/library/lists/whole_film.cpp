@@ -90,7 +90,7 @@ std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& 
     const bool has_own_name =
         name_stem(file.name()).size() == name_stem(video.name()).size() + label.size();
     const auto [shorter_ms, longer_ms] = std::minmax(file.duration_ms, item.duration_ms);
-    if (std::ranges::count(cards.sounds_of(parts.back()), slot) == 0 ||
+    if (!items.view().gives(slot) || std::ranges::count(cards.sounds_of(parts.back()), slot) == 0 ||
         (!has_own_name && longer_ms - shorter_ms > same_cut_slack_ms) ||
         details.sounds.size() == sounds_max ||
         (details.sounds.empty() && !details.audio_codec.empty())) {  // It is yet to be read again.
@@ -215,8 +215,9 @@ FilmVersion version_holding(const LibraryItems& items, Slot video) {
 
 FilmVersion joined_parts(const LibraryItems& items, Slot video) {
   auto parts = version_holding(items, video);
-  const auto fits = [&store = items.store(), video](Slot part) {
-    return part == video || has_same_streams(store.at(part), store.at(video));
+  const auto fits = [&items, &store = items.store(), video](Slot part) {
+    return part == video ||
+           (items.view().gives(part) && has_same_streams(store.at(part), store.at(video)));
   };
   return std::ranges::all_of(parts, fits) ? parts : FilmVersion{video};
 }

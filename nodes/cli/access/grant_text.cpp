@@ -38,6 +38,12 @@ std::string user_note(const Json& grant) {
          (grant.contains("lanOnly") ? " (home network only)" : "");
 }
 
+std::string withheld_text(const Json& link) {
+  const auto count = number_at(link, "withheldCount");
+  return fmt::format("It withholds {} {} that you have not confirmed", count,
+                     count == 1 ? "file" : "files");
+}
+
 std::string fields_text(const Json& json,
                         std::initializer_list<std::pair<const char*, const char*>> fields) {
   std::string text;
@@ -89,7 +95,12 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
       if (flag_at(grant, "needsCheck")) {
         text += number_at(grant, "withheldCount") == 0
                     ? "  An earlier release may have added files to it.\n"
-                    : "  It leaves out files that only resemble those that you shared.\n";
+                    : "  " + withheld_text(grant) + ".\n";
+        for (const auto& file : list_at(grant, "withheld")) {
+          text += file.is_string()
+                      ? "    hearth library show " + printable(file.get<std::string>()) + '\n'
+                      : "";
+        }
         text += "  Check its item, and then revoke it, or share all of that: hearth link confirm " +
                 shown_at(grant, "id") + '\n';
       }
@@ -103,6 +114,10 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
 }
 
 std::string confirmed_text(const GrantNoun& /*noun*/, const Json& link) {
+  if (flag_at(link, "needsCheck")) {
+    return fmt::format("The link {} still lacks some of its item. {}: share its folder instead.\n",
+                       label_of(link), withheld_text(link));
+  }
   return fmt::format("The link {} {}.\n", label_of(link),
                      flag_at(link, "lost") ? "still shows nothing, because its item is gone"
                                            : "now shows all that its item has");

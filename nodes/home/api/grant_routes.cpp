@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -88,6 +89,9 @@ Error with_remedy(const Error& error, const GrantRoute& route) {
                                                  "access: free some space there and try again",
                                                  noun_for(kind))}
                  : error;
+    case ErrorCode::item_changed:
+      return {error.code,
+              "the link withholds other files now, so none was allowed: check it again"};
     case ErrorCode::folder_unknown:
       return {error.code, "a person can be limited only to folders that the library has now"};
     default: return error;
@@ -193,13 +197,26 @@ Result<void> read_revocation(const http::Request& request, home::ManageAccess& q
              : Error{ErrorCode::value_invalid, "withCreated is true or false"};
 }
 
+Result<void> read_confirmation(const http::Request& request, home::ManageAccess& question) {
+  const auto body = json_body(request, {{"check"}});
+  if (!body || !body.value().contains("check")) {
+    return body ? Result<void>() : body.error();
+  }
+  const auto text = body.value().value("check", "");
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), question.digest, 16);
+  return read.ptr == text.data() + text.size() && question.digest != 0
+             ? Result<void>()
+             : Error{ErrorCode::value_invalid, "check takes the value that the listed link has"};
+}
+
 Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Request& request,
                                        const http::PathValues& values) {
   home::ManageAccess question{.action = route.action, .grant_kind = route.kind};
   Result<void> read;
   if (values.contains("id")) {
     question.grant = home::GrantId::parse(values.at("id")).value_or(home::GrantId{});
-    read = read_revocation(request, question);
+    read = route.action == AccessAction::confirm ? read_confirmation(request, question)
+                                                 : read_revocation(request, question);
   } else if (route.action == AccessAction::erase) {
     read = read_erasure(request, question);
   } else if (route.action == AccessAction::approve) {
@@ -253,9 +270,15 @@ struct GrantWriter {
       json["lost"] = true;
     }
     if (link.doubts != home::LinkDoubts{}) {
+      auto withheld = link.doubts.withheld;
+      withheld.insert(withheld.end(), link.doubts.more_withheld.begin(),
+                      link.doubts.more_withheld.end());
       json.update({{"needsCheck", true},
                    {"withheldCount", link.doubts.withheld_count},
-                   {"withheld", ids_json(link.doubts.withheld)}});
+                   {"withheld", ids_json(withheld)}});
+    }
+    if (link.doubts.digest != 0) {
+      json["check"] = fmt::format("{:08x}", link.doubts.digest);
     }
     return json;
   }

@@ -137,13 +137,13 @@ class ManagedHousehold(Household):
         return self.scanned(f"{told} by {new}")
 
     def upgrade(self):
-        """Replaces a film or episodes in their place, which must keep their links working."""
+        """Replaces a film or episodes in their place. With an id, that keeps their links working."""
         old = self.pick([each for each in self.releases if each.work.kind != "song"])
         if not old or sum(each.work == old.work for each in self.releases) > 1:
             return None
         told, place = f"upgrade {old}", self.free_place(old, old.files[0].parent.parent)
         self.remove_release(old)
-        self.upgraded = old.files
+        self.upgraded = old.files if "{" in old.work.folder else []
         return self.scanned(f"{told} to {self.add_release(old.work, old.shape, place)}")
 
     def take_away(self, release):

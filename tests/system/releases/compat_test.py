@@ -364,7 +364,7 @@ class HeirsFolderTest(FoldersTest):
     def test_the_owner_is_asked_about_the_links_that_withhold_files(self):
         links = self.site.ask("links")["links"]
         self.assertCountEqual([each["title"] for each in links if each.get("needsCheck")],
-                              ["Leaked", "Split away"])
+                              ["Leaked", "Split away", "Upgraded"])
 
     def test_a_former_id_leads_to_its_heir(self):
         former = self.site.credentials[REPLACED["Upgraded"][0]]

@@ -20,6 +20,10 @@ def name_of(path):
     return path.rsplit("/", 1)[1]
 
 
+def with_id(path):
+    return f"{path[:-4]} {{tmdb-7}}{path[-4:]}"
+
+
 class WorksSite(HomeTest):
     def setUp(self):
         super().setUp()
@@ -151,10 +155,11 @@ class LinksTest(WorksSite):
         self.assert_gives(PRIVATE_FOX)
 
     def test_a_later_upgrade_in_place_takes_over_from_a_hidden_heir(self):
-        self.link(self.playlist(self.add(FOX, PRIVATE_FOX)))
-        self.move(FOX)
-        self.add(BETTER_FOX)
-        self.assert_gives(BETTER_FOX)
+        film, private, better = map(with_id, (FOX, PRIVATE_FOX, BETTER_FOX))
+        self.link(self.playlist(self.add(film, private)))
+        self.move(film)
+        self.add(better)
+        self.assert_gives(better)
 
     def test_an_entry_that_is_added_by_a_former_id_opens_no_heir(self):
         former, playlist = self.add(FOX, PRIVATE_FOX), self.playlist()
@@ -196,12 +201,13 @@ class LinksTest(WorksSite):
         self.assert_gives()
 
     def test_a_film_follows_only_an_upgrade_in_its_place(self):
-        self.link(self.add(FOX, PRIVATE_FOX)["id"])
-        self.assert_gives(FOX)
-        self.move(FOX)
+        film, private, better = map(with_id, (FOX, PRIVATE_FOX, BETTER_FOX))
+        self.link(self.add(film, private)["id"])
+        self.assert_gives(film)
+        self.move(film)
         self.assert_gives()
-        self.add(BETTER_FOX)
-        self.assert_gives(BETTER_FOX)
+        self.add(better)
+        self.assert_gives(better)
 
     def test_a_song_follows_a_new_rip_in_its_place(self):
         self.link(self.add_song("Shore/1.ogg")["id"])
