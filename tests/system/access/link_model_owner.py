@@ -80,11 +80,14 @@ class Owner:
                 link.allowed |= self.better_copies(link)
         self.former_places = {each: (each.folder, each.identity) for each in self.disk.contents}
         folders = {each["title"]: each["id"] for each in self.pc.call("GET", "items")["items"]}
-        self.folders, self.items = folders, {
-            self.disk.at[folder, item["fileName"]]: item
-            for folder, id_ in folders.items()
-            for item in self.pc.call("GET", f"items?parent={id_}&limit=500")["items"]
-        }
+        self.folders, self.items = (
+            folders,
+            {
+                self.disk.at[folder, item["fileName"]]: item
+                for folder, id_ in folders.items()
+                for item in self.pc.call("GET", f"items?parent={id_}&limit=500")["items"]
+            },
+        )
 
     def better_copies(self, link):
         places = {(each.folder, each.identity) for each in link.allowed}
@@ -170,7 +173,11 @@ class Owner:
         """Replaces the only copy of a work in its folder, which must keep its links working."""
         identities = [each.identity for each in self.files()]
         old = self.pick(
-            [each for each in self.files() if each.identity and identities.count(each.identity) == 1]
+            [
+                each
+                for each in self.files()
+                if each.identity and identities.count(each.identity) == 1
+            ]
         )
         if not old:
             return None

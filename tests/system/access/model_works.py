@@ -137,7 +137,7 @@ class ManagedHousehold(Household):
         return self.scanned(f"{told} by {new}")
 
     def upgrade(self):
-        """Replaces a film or episodes in their place. With an id, that keeps their links working."""
+        """Replaces a film or episodes in their place. With an id, their links keep working."""
         old = self.pick([each for each in self.releases if each.work.kind != "song"])
         if not old or sum(each.work == old.work for each in self.releases) > 1:
             return None
