@@ -22,6 +22,7 @@ class Link:
     owed: set = dataclasses.field(default_factory=set)
     passed_over: set = dataclasses.field(default_factory=set)  # They lay beside a chosen copy.
     folders: set = dataclasses.field(default_factory=set)
+    stand_ins: set = dataclasses.field(default_factory=set)  # They took a deleted file's place.
 
     def __repr__(self):
         return f"the link to the {self.kind} of step {self.since}"
@@ -194,6 +195,7 @@ class Owner:
         for link in self.links:
             if old in link.owed:
                 link.owed.add(self.touched[-1])
+                link.stand_ins.add(self.touched[-1])
         return told
 
     CHANGES = {overwrite: 5, export: 4, delete: 5, bring_back: 4, move: 5, retag: 1}
@@ -287,6 +289,7 @@ class Owner:
         owed = set(link.owed)
         self.choose(link, contents)
         link.owed = owed | (set(contents) & self.entries(link))
+        link.stand_ins |= link.owed - owed
         told, link.since = f"confirm {contents} for {link}", self.clock
         return told
 
@@ -340,4 +343,8 @@ class Owner:
             told = self.chance.choices(list(self.STEPS), self.STEPS.values())[0](self)
         self.pc.rescan()
         self.note_scan()
+        for link in self.links:
+            # A stand-in leaves the owner's own album when the deleted file returns.
+            if link.kind == "album" and link.owed & link.stand_ins:
+                link.owed -= link.stand_ins - self.entries(link)
         return told
