@@ -61,7 +61,12 @@ class AccessMachine::Impl {
       return grants.error();
     }
     prepare_for_answer(grants.value(), step.question, step.context);
-    return AccessShown{std::move(grants.value()), public_url_};
+    AccessShown shown{std::move(grants.value()), public_url_};
+    if (step.question.action == AccessAction::list && is_in_lan(step)) {
+      shown.unlisted_items = items_linked_outside_lan(
+          log_.of(step.caller.account, step.question.grant_kind), step.context.time);
+    }
+    return shown;
   }
 
  private:
@@ -152,13 +157,6 @@ class AccessMachine::Impl {
   [[nodiscard]] Grant draft(GrantKind kind, const AccessCaller& from,
                             const AccessStep& step) const {
     const auto* creator = log_.find(from.grant);
-    auto creators = creator != nullptr ? creator->creators : std::vector<GrantId>();
-    if (creator != nullptr) {
-      constexpr std::ptrdiff_t generations_max = 100;
-      creators.erase(creators.begin(),
-                     creators.end() - std::min(std::ssize(creators), generations_max - 1));
-      creators.push_back(creator->id);
-    }
     auto id = key_.id_for(kind, from.account, step.question.nonce);
     // A user name is only the start of an id, so another app password may have it.
     while (kind == GrantKind::app_password && log_.find(id) == nullptr &&
@@ -172,7 +170,7 @@ class AccessMachine::Impl {
             .created_at_ms = step.now_ms(),
             .is_lan_only = is_in_lan(step),
             .person = creator != nullptr ? creator->person : "",
-            .creators = std::move(creators)};
+            .creators = creator != nullptr ? lineage_of(*creator) : std::vector<GrantId>()};
   }
 
   /// The person that the question names, with the folders that it gives them. Nothing is stored.
@@ -248,6 +246,7 @@ class AccessMachine::Impl {
       return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
     }
     grant.expires_at_ms = expiry_of(grant, question);
+    grant.hides_originals = question.hides_originals;
     const auto item = step.context.find_item(question.item);
     auto pointed = item ? point_at(item.value(), grant) : item.error();
     grant = step.context.updated(grant, true);

@@ -84,7 +84,10 @@ std::string CredentialKey::secret_of(const Grant& grant) const {
   if (grant.kind == GrantKind::person) {
     return {};
   }
-  const auto code = derive("hearth grant secret 1", grant);
+  // A release that does not know `hides_originals` derives the other secret. It therefore refuses
+  // the URL, instead of serving the originals through it.
+  const auto code = derive(
+      grant.hides_originals ? "hearth rendered link secret 1" : "hearth grant secret 1", grant);
   return grant.kind == GrantKind::app_password ? password_from(code)
                                                : to_hex(code.view().first(secret_bytes));
 }

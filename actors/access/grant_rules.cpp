@@ -118,6 +118,30 @@ bool is_proof(const ManageAccess& question, const Grant& grant, const Credential
   return key.proves(grant, question.secret, question.salt);
 }
 
+bool may_tell_place(const StreamRequest& request, const Item& item) {
+  return request.rendition.format == RenditionFormat::original &&
+         (request.part == StreamPart::art || item.kind != ItemKind::audio);
+}
+
+std::vector<GrantId> lineage_of(const Grant& creator) {
+  constexpr std::ptrdiff_t generations_max = 100;
+  const auto& earlier = creator.creators;
+  std::vector lineage(earlier.end() - std::min(std::ssize(earlier), generations_max - 1),
+                      earlier.end());
+  lineage.push_back(creator.id);
+  return lineage;
+}
+
+std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants, WallTime time) {
+  std::vector<ItemId> items;
+  for (const auto& grant : grants) {
+    if (grant.kind == GrantKind::link && !grant.is_lan_only && !has_expired(grant, time)) {
+      items.push_back(grant.item);
+    }
+  }
+  return items;
+}
+
 bool signs_out(const ManageAccess& question, const AccessCaller& caller) {
   const bool may = caller.rights.is_app
                        ? question.grant_kind == GrantKind::app_password && !question.with_created

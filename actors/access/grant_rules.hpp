@@ -47,6 +47,14 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
                             const CredentialKey& key, const AccessCaller& caller,
                             const AccessContext& context);
 
+/// The file of a photo, a video or a cover may say where it was taken. Renditions have no metadata.
+[[nodiscard]] bool may_tell_place(const StreamRequest& request, const Item& item);
+/// The `creators` of a grant that `creator` makes.
+[[nodiscard]] std::vector<GrantId> lineage_of(const Grant& creator);
+/// The items of those of `grants` that are live links, and that a list in the LAN leaves out.
+[[nodiscard]] std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants,
+                                                           WallTime time);
+
 /// Whether a person's login or an app asks for its own end.
 [[nodiscard]] bool signs_out(const ManageAccess& question, const AccessCaller& caller);
 

@@ -1,6 +1,7 @@
 // HomeMachine: what it answers to super-peers, devices, logins, app passwords and links.
 
 #include "actors/access/credentials.hpp"
+#include "actors/access/grant_rules.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/home/served_caller.hpp"
 #include "actors/library/lists/linked_item.hpp"
@@ -471,8 +472,13 @@ LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
   }
   auto unnarrowed = request;
   unnarrowed.within.clear();
-  return library_.find(unnarrowed, linked.value().scope_for(request.item),
-                       linked.value().knows_cards(), linked.value().approved());
+  auto found = library_.find(unnarrowed, linked.value().scope_for(request.item),
+                             linked.value().knows_cards(), linked.value().approved());
+  if (link.value().hides_originals && found.header.error == 0 &&
+      may_tell_place(request, found.source.item)) {
+    return refusal({ErrorCode::not_allowed, ""});
+  }
+  return found;
 }
 
 ObjectRequests::Locate HomeMachine::object_locator(Instant now) const {

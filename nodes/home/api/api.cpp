@@ -189,7 +189,8 @@ std::string origin_of(const http::Request& request) {
 }
 
 MediaUrls urls_for(const ApiContext& context, const http::Request& request, const NodeId& home) {
-  return {context.capabilities, origin_of(request), home, context.now(), context.capability};
+  return {context.capabilities, origin_of(request), home,
+          context.now(),        context.capability, context.hides_originals};
 }
 
 http::RouteHandler browse_route(const ApiContext& context) {

@@ -111,13 +111,15 @@ Result<void> read_lifetime(const nlohmann::json& body, const char* what,
 }
 
 Result<void> read_link(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(
-      request, {{"item", JsonMember::Type::text, true}, {"expiresInS", JsonMember::Type::number}});
+  const auto body = json_body(request, {{"item", JsonMember::Type::text, true},
+                                        {"expiresInS", JsonMember::Type::number},
+                                        {"originals", JsonMember::Type::flag}});
   const auto item = body ? item_of(body.value().value("item", "")) : body.error();
   if (!item) {
     return item.error();
   }
   question.item = item.value();
+  question.hides_originals = !body.value().value("originals", true);
   return read_lifetime(body.value(), "a link", question);
 }
 
@@ -258,7 +260,9 @@ struct GrantWriter {
     linked.origin = origin_for(link);
     linked.capability = home::token_of(link);
     Json json{{"url", linked.origin + "/s/" + linked.capability}};
-    if (!link.extension.empty()) {
+    if (link.hides_originals) {
+      json["originals"] = false;
+    } else if (!link.extension.empty()) {
       home::Item file;
       file.id = link.item;
       file.extension = link.extension;
@@ -333,6 +337,9 @@ struct GrantWriter {
     }
     const auto* name = route.kind == GrantKind::app_password ? "appPasswords" : route.path;
     Json json{{name, std::move(grants)}};
+    if (!shown.unlisted_items.empty()) {
+      json["unlistedItems"] = ids_json(shown.unlisted_items);
+    }
     if (const auto similar = route.kind == GrantKind::person && !like.empty()
                                  ? home::similar_person(like, shown.grants)
                                  : std::nullopt) {

@@ -260,15 +260,20 @@ Json item_json(const home::Item& item, const MediaUrls& urls) {
   if (item.taken_at_s) {
     json["takenAt"] = time_text(*item.taken_at_s * 1000);
   }
-  if (!container) {
+  const bool has_original =
+      !container && (!urls.hides_originals || item.kind == home::ItemKind::audio);
+  if (has_original) {
     json["size"] = item.size;
   }
   add_text(json, "mime", item.mime);
   if (item.added_at_ms != 0) {
     json["addedAt"] = time_text(item.added_at_ms);
   }
-  if (!container) {
+  if (has_original) {
     json["mediaUrl"] = urls.media_url(item);
+  } else if (item.kind == home::ItemKind::image) {
+    json["mediaUrl"] = fmt::format("{}/thumbnail.jpg?size={}", urls.renditions_url(item),
+                                   media::rendered_side_max);
   }
   if (!item.art_extension.empty()) {
     json["artUrl"] = urls.art_url(item);

@@ -25,7 +25,8 @@ struct MediaUrls {
   std::string origin;  ///< Scheme, host and port.
   NodeId home;
   WallTime now;
-  std::string capability = {};  ///< As in `ApiContext`.
+  std::string capability = {};   ///< As in `ApiContext`.
+  bool hides_originals = false;  ///< Likewise.
 
   [[nodiscard]] std::string media_url(const home::Item& item) const;
   /// A slash and the name of a rendition complete it.

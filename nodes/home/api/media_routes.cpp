@@ -52,9 +52,8 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
       };
       // Subtitles begin where the stream with the same query does.
       const bool is_subtitle = file.starts_with("subtitle.");
-      const auto stream =
-          is_subtitle ? rendition_named("stream", *query, item.value()) : rendition;
-      stream && stream.value().format == home::RenditionFormat::mpegts
+      const auto stream = is_subtitle ? rendition_named("stream", *query, item.value()) : rendition;
+      stream&& stream.value().format == home::RenditionFormat::mpegts
           ? media::find_true_start(library, name.home, item.value(), stream.value(), send)
           : send(rendition.value().start_ms);
     }
@@ -66,11 +65,13 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
 }
 
 void serve_zip(media::MediaSource& library, const MediaName& name,
-               const http::ExchangePtr& exchange) {
-  library.show(name.home, name.item, [&library, name, exchange](const Result<home::Item>& item) {
-    item ? media::serve_archive(library, name.home, item.value(), exchange)
-         : exchange->respond(http::problem_of(item.error()));
-  });
+               const http::ExchangePtr& exchange, bool hides_originals) {
+  library.show(name.home, name.item,
+               [&library, name, exchange, hides_originals](const Result<home::Item>& item) {
+                 item ? media::serve_archive(library, name.home, item.value(), exchange, {},
+                                             hides_originals)
+                      : exchange->respond(http::problem_of(item.error()));
+               });
 }
 
 void serve_lyrics(media::MediaSource& library, const MediaName& name,
@@ -112,9 +113,12 @@ void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& co
       exchange->respond(
           http::problem(403, "capability_invalid", "This URL is over or was never given."));
     } else {
-      serve_media_request(
-          loop, context.library,
-          {{}, *name, is_original ? std::nullopt : std::optional(rendition->second)}, exchange);
+      serve_media_request(loop, context.library,
+                          {{},
+                           *name,
+                           is_original ? std::nullopt : std::optional(rendition->second),
+                           context.hides_originals},
+                          exchange);
     }
   };
   const auto path = std::string(is_art ? "/art" : "/media") + "/{capability}/{home}/{file}";
@@ -143,7 +147,7 @@ void serve_media_request(http::EventLoop& loop, media::MediaSource& library,
   } else if (*wanted.rendition == "lyrics.json") {
     serve_lyrics(library, name, exchange);
   } else if (*wanted.rendition == "archive.zip") {
-    serve_zip(library, name, exchange);
+    serve_zip(library, name, exchange, wanted.hides_originals);
   } else {
     serve_rendition(loop, library, name, *wanted.rendition, exchange);
   }

@@ -12,6 +12,7 @@
 #include "nodes/home/media/film_plan.hpp"
 #include "nodes/home/media/film_versions.hpp"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -75,7 +76,11 @@ Result<void> check_playback(const home::Item& item, const media::PlaybackChoices
 nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& asked,
                                  const MediaUrls& urls, bool takes_media_playlist) {
   constexpr std::array actions{"", "keep", "remux", "convert"};
-  const auto plan = media::plan_playback(item, asked.device, asked.choices);
+  auto choices = asked.choices;
+  if (urls.hides_originals && item.kind == home::ItemKind::video) {
+    choices.handling_min = std::max(choices.handling_min, media::Handling::remux);
+  }
+  const auto plan = media::plan_playback(item, asked.device, choices);
   nlohmann::ordered_json json{{"url", planned_url(item, plan, asked, urls)},
                               {"hls", media::is_hls(plan.rendition.format)}};
   const auto add = [&](const char* name, const media::StreamPlan& stream) {

@@ -119,8 +119,8 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
         const auto digits = std::max<std::size_t>(std::to_string(members.size()).size(), 2);
         name = fmt::format("{:0{}} - {}", ++position, digits, name);
       }
-      files_.push_back(
-          {unique(above, name, true), item.id, item.version, item.size, item.added_at_ms});
+      files_.push_back({unique(above, name, true), item.id, item.version, item.size,
+                        item.added_at_ms, item.kind});
     }
     if (!pending_.empty()) {
       browse({});

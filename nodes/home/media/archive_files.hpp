@@ -9,12 +9,16 @@
 
 namespace hearth::media {
 
+/// The longer side, in pixels, of a photo that a link gives in place of its original.
+inline constexpr std::uint32_t rendered_side_max = 4096;
+
 struct ArchiveFile {
   std::string path;  ///< Unique in its archive, also where case is ignored.
   ItemId item;
   ItemVersion version;
   std::uint64_t size = 0;
   std::int64_t added_at_ms = 0;
+  home::ItemKind kind = home::ItemKind::audio;
 };
 
 /// Whether `item` is a container that can be downloaded.

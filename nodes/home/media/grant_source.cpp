@@ -2,6 +2,7 @@
 
 #include "actors/access/rights.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -22,6 +23,26 @@ std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
     return std::nullopt;
   }
   return question;
+}
+
+/// Describes an item as a link that hides originals gives it. The home refuses the originals.
+void describe_rendered(home::Item& item) {
+  item.art_extension.clear();
+  if (item.kind == home::ItemKind::image) {
+    item.mime = "image/jpeg";
+    item.extension = "jpg";
+    auto& name = item.context.file_name;
+    name = name.substr(0, name.rfind('.')) + ".jpg";
+  }
+}
+
+Reply<home::LibraryAnswer> describing_rendered(Reply<home::LibraryAnswer> reply) {
+  return [done = std::move(reply)](Result<home::LibraryAnswer> answer) {
+    if (auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr) {
+      std::ranges::for_each(page->items, describe_rendered);
+    }
+    done(answer);
+  };
 }
 
 /// A home that is merely slow has not withdrawn anything.
@@ -178,7 +199,8 @@ void GrantSource::ask(const NodeId& home, const home::LibraryQuestion& question,
   } else if (grant_.kind != home::GrantKind::link) {
     below_.ask_as(grant_.id, home, question, std::move(reply));
   } else if (const auto narrowed = within_link(question, grant_.id)) {
-    below_.ask(home, *narrowed, std::move(reply));
+    below_.ask(home, *narrowed,
+               grant_.hides_originals ? describing_rendered(std::move(reply)) : std::move(reply));
   } else {
     refuse(ErrorCode::not_allowed);
   }

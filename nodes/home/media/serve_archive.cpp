@@ -20,8 +20,12 @@ class ArchiveResponse final : public StreamConsumer,
                               public std::enable_shared_from_this<ArchiveResponse> {
  public:
   ArchiveResponse(MediaSource& source, const NodeId& home, http::ExchangePtr exchange,
-                  http::Response head)
-      : source_(source), home_(home), exchange_(std::move(exchange)), head_(std::move(head)) {}
+                  http::Response head, bool hides_originals)
+      : source_(source),
+        home_(home),
+        exchange_(std::move(exchange)),
+        head_(std::move(head)),
+        hides_originals_(hides_originals) {}
   ~ArchiveResponse() override { finish(); }
 
   void start(const home::Item& container) {
@@ -36,7 +40,9 @@ class ArchiveResponse final : public StreamConsumer,
 
   void on_header(const home::StreamHeader& header) override {
     const auto self = shared_from_this();
-    if (header.size != entries_[current_].size) {
+    if (is_rendered(files_[current_])) {
+      entries_[current_].size = header.size;
+    } else if (header.size != entries_[current_].size) {
       on_failed({ErrorCode::item_changed, ""});
       return;
     }
@@ -66,8 +72,20 @@ class ArchiveResponse final : public StreamConsumer,
   }
 
  private:
+  [[nodiscard]] bool is_rendered(const ArchiveFile& file) const {
+    return hides_originals_ && file.kind == home::ItemKind::image;
+  }
+
   void on_files(const std::vector<ArchiveFile>& files) {
     files_ = files;
+    std::erase_if(files_, [this](const ArchiveFile& file) {
+      return hides_originals_ && file.kind == home::ItemKind::video;
+    });
+    if (files_.empty()) {
+      on_failed(
+          {ErrorCode::not_allowed, "this link plays its videos, but does not give their files"});
+      return;
+    }
     for (const auto& file : files_) {
       entries_.push_back({file.path, file.size, file.added_at_ms});
     }
@@ -81,7 +99,8 @@ class ArchiveResponse final : public StreamConsumer,
 
   void begin() {
     if (!std::exchange(has_begun_, true)) {
-      exchange_->begin(std::move(head_), zip_size(entries_));
+      exchange_->begin(std::move(head_),
+                       hides_originals_ ? http::length_unknown : zip_size(entries_));
     }
   }
 
@@ -98,10 +117,18 @@ class ArchiveResponse final : public StreamConsumer,
     if (!queue_.empty()) {
       write_next();
     } else if (current_ == files_.size()) {
+      if (hides_originals_) {
+        exchange_->end();
+      }
       finish();
     } else if (!stream_) {
       const auto& file = files_[current_];
-      stream_ = source_.open({home_, file.item, home::StreamPart::media, file.version}, *this);
+      Fetch fetch{home_, file.item, home::StreamPart::media, file.version};
+      if (is_rendered(file)) {
+        fetch.version = {};
+        fetch.rendition = {home::RenditionFormat::jpeg, rendered_side_max, rendered_side_max};
+      }
+      stream_ = source_.open(fetch, *this);
     }
   }
 
@@ -131,6 +158,7 @@ class ArchiveResponse final : public StreamConsumer,
   NodeId home_;
   http::ExchangePtr exchange_;
   http::Response head_;
+  bool hides_originals_;
   std::vector<ArchiveFile> files_;
   std::vector<ZipEntry> entries_;  ///< One for each of `files_`.
   std::size_t current_ = 0;
@@ -144,7 +172,7 @@ class ArchiveResponse final : public StreamConsumer,
 }  // namespace
 
 void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
-                   http::ExchangePtr exchange, http::Fields fields) {
+                   http::ExchangePtr exchange, http::Fields fields, bool hides_originals) {
   if (!has_archive(container)) {
     exchange->respond(http::problem_of(
         {ErrorCode::value_invalid,
@@ -159,7 +187,8 @@ void serve_archive(MediaSource& source, const NodeId& home, const home::Item& co
   head.fields.set("content-disposition", attachment_field(portable_name(name + ".zip")));
   head.fields.set("accept-ranges", "none");
   head.fields.set("cache-control", "no-store");
-  std::make_shared<ArchiveResponse>(source, home, std::move(exchange), std::move(head))
+  std::make_shared<ArchiveResponse>(source, home, std::move(exchange), std::move(head),
+                                    hides_originals)
       ->start(container);
 }
 

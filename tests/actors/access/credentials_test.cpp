@@ -17,4 +17,13 @@ TEST(Credentials, WhatATvAppHoldsNeverChanges) {
   EXPECT_EQ(to_hex(cipher.apply({3})), "8ab5990e9a913b7f41f6086fed6051be");
 }
 
+TEST(Credentials, ALinkThatHasLostItsFlagRefusesTheUrlThatHidOriginals) {
+  const CredentialKey key(seal::Identity{});
+  Grant link{.id = GrantId{{1}}, .kind = GrantKind::link, .hides_originals = true};
+  const auto secret = key.secret_of(link);
+  EXPECT_TRUE(key.proves(link, secret, {}));
+  link.hides_originals = false;
+  EXPECT_FALSE(key.proves(link, secret, {}));
+}
+
 }  // namespace hearth::home

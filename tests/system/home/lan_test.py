@@ -182,6 +182,7 @@ class PhonesTest(LanTest):
         self.assertEqual(Phone().send("GET", own["mediaUrl"])[0], 200)
         self.assertEqual([each["id"] for each in phone.call("GET", f"{phone.home}/links")["links"]],
                          [own["id"]])
+        self.assertEqual(phone.call("GET", f"{phone.home}/links")["unlistedItems"], [track])
 
     def test_a_home_without_a_screen_is_set_up_from_another_computer(self):
         server = self.machine("server")

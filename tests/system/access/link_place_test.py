@@ -1,0 +1,202 @@
+"""A link that hides originals tells no guest where a photo or a clip was taken."""
+
+import io
+import json
+import struct
+import unittest
+import urllib.parse
+import zipfile
+
+from ffmpeg_tools import make
+from home.backup_site import HomeTest
+from library.catalogue.prober_test import heic_from, with_app1
+
+LATITUDE = struct.pack("<6I", 48, 1, 51, 1, 277231, 10000)
+PLACE = b"+48.8577+002.2950/"
+XMP = b"http://ns.adobe.com/xap/1.0/\0"
+PLAYER = {
+    "mimes": ["video/mp4", "video/quicktime"],
+    "codecs": [{"codec": "h264"}, {"codec": "aac"}],
+}
+PHOTOS = ["Bay.jpg", "Cliff.heic", "IMG_1.jpg", "Moving.jpg"]
+
+
+def exif_with_place():
+    """A camera's time, and a GPS directory with a latitude."""
+    time = b"2023:08:01 10:00:00\0"
+    first = struct.pack("<HHHIIHHIII", 2, 0x8825, 4, 1, 38, 0x9003, 2, len(time), 92, 0)
+    gps = struct.pack("<HHHI4sHHIII", 2, 1, 2, 2, b"N", 2, 5, 3, 68, 0)
+    return b"II*\0" + struct.pack("<I", 8) + first + gps + LATITUDE + time
+
+
+def make_trip(folder, work):
+    """Photos, a Live Photo, a motion photo and a clip, each of which says where it was taken."""
+
+    def photo(colour):
+        jpeg = make(work / f"{colour}.jpg", [f"color={colour}:s=96x64"], "-frames 1").read_bytes()
+        return with_app1(jpeg, b"Exif\0\0" + exif_with_place())
+
+    def video(path, seconds):
+        return make(
+            path,
+            [f"testsrc=s=96x64:r=10:d={seconds}", f"sine=d={seconds}"],
+            "-preset ultrafast -pix_fmt yuv420p -movflags use_metadata_tags "
+            f"-metadata location={PLACE.decode()} -metadata creation_time=2023-08-01T10:00:00Z",
+        )
+
+    video(folder / "IMG_1.mov", 2)
+    video(folder / "Waves.mp4", 8)
+    frame = make(
+        work / "frame.mp4",
+        ["color=lime:s=96x64:r=1:d=1"],
+        "-c:v libx265 -x265-params log-level=none:info=0:pools=none -tag:v hvc1",
+    )
+    moving = with_app1(photo("yellow"), XMP + b'<rdf:Description GCamera:MotionPhoto="1"/>')
+    contents = [
+        photo("red"),
+        heic_from(frame.read_bytes(), exif_with_place()),
+        photo("blue"),
+        moving + video(work / "motion.mp4", 1).read_bytes(),
+    ]
+    for name, content in zip(PHOTOS, contents, strict=True):
+        (folder / name).write_bytes(content)
+
+
+def tells_place(data):
+    return LATITUDE in data or PLACE[1:8] in data
+
+
+def unzipped(data):
+    with zipfile.ZipFile(io.BytesIO(data)) as archive:
+        return {name.rsplit("/", 1)[1]: archive.read(name) for name in archive.namelist()}
+
+
+class LinkPlaceTest(HomeTest):
+    def setUp(self):
+        super().setUp()
+        self.trip = self.music / "Trip"
+        make_trip(self.trip, self.work)
+        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.folder = self.child("Trip")
+        self.files = self.pc.call("GET", f"items?parent={self.folder['id']}")["items"]
+
+    def child(self, name, parent=None):
+        query = f"?parent={parent['id']}" if parent else ""
+        listed = self.pc.call("GET", f"items{query}")["items"]
+        (found,) = (each for each in listed if each.get("fileName", each["title"]) == name)
+        return found
+
+    def link(self, item, **wishes):
+        """Returns the path of the link's API."""
+        url = self.pc.call("POST", "links", {"item": item["id"], **wishes}, 201)["url"]
+        return url.replace("/s/", "/api/v1/shared/")
+
+    def fetch(self, url, body=None):
+        status, _, data = self.pc.at_public(url, body=body)
+        self.assertEqual(status, 200, (url, data))
+        return data
+
+    def items_of(self, link):
+        """All that a guest is shown, with the videos of Live Photos."""
+        items = [json.loads(self.fetch(link))["item"]]
+        for item in items:
+            if item["kind"] == "container":
+                items += json.loads(self.fetch(f"{link}/items?parent={item['id']}"))["items"]
+            elif "motionId" in item:
+                items.append(json.loads(self.fetch(f"{link}/items/{item['motionId']}")))
+        return items
+
+    def streamed(self, url):
+        """The bytes behind a URL, and behind all that an HLS playlist names."""
+        data = self.fetch(url)
+        if not data.startswith(b"#EXTM3U"):
+            return data
+        lines = [
+            line.split('URI="')[1].split('"')[0] if 'URI="' in line else line
+            for line in data.decode().splitlines()
+        ]
+        parts = [line for line in lines if line and not line.startswith("#")]
+        return b"".join(self.streamed(urllib.parse.urljoin(url, part)) for part in parts)
+
+    def assert_hides_place(self, link, item):
+        """Tries the URLs that the guest is given, and those that a link to originals would have."""
+        self.assertFalse(tells_place(json.dumps(item).encode()), item)
+        token, home = link.rsplit("/", 1)[1], self.pc.base.split("/")[1]
+        if item["kind"] == "container":
+            return
+        for part in ("media", "art"):
+            for suffix in ("", ".jpg", "?size=4096"):
+                url = f"/{part}/{token}/{home}/{item['id']}{suffix}"
+                self.assertIn(self.pc.at_public(url)[0], (403, 410), url)
+        urls = [url for name, url in item.items() if name.endswith("Url")]
+        if item["kind"] == "video":
+            self.assertNotIn("mediaUrl", item)
+            plan = json.loads(self.fetch(f"{link}/items/{item['id']}/playback", PLAYER))
+            self.assertEqual(plan["picture"]["action"], "remux")
+            urls += [plan["url"], item["hlsUrl"] + "?container=mp4"]
+        else:
+            self.assertEqual(self.fetch(item["mediaUrl"])[:2], b"\xff\xd8")
+            self.assertRegex(item["fileName"], r"\.jpg$")
+        for url in urls:
+            data = self.streamed(url)
+            self.assertGreater(len(data), 100, url)
+            self.assertFalse(tells_place(data), url)
+
+    def test_no_route_of_any_kind_of_link_tells_the_place(self):
+        wish = {"name": "Album", "items": [each["id"] for each in self.files]}
+        album = self.pc.call("POST", "playlists", wish, 201)
+        before = {file: file.read_bytes() for file in self.trip.iterdir()}
+        self.assertTrue(all(map(tells_place, before.values())))
+        roles = set()
+        for target in (self.folder, album, *self.files):
+            link = self.link(target, originals=False)
+            for item in self.items_of(link):
+                with self.subTest(link=target["title"], item=item["title"]):
+                    self.assert_hides_place(link, item)
+                roles.add((item["kind"], item.get("role"), "motionId" in item))
+        self.assertLessEqual(
+            {("image", None, True), ("video", "motion", False), ("video", "clip", False)}, roles
+        )
+        self.assertEqual({file: file.read_bytes() for file in self.trip.iterdir()}, before)
+
+    def test_the_archive_has_rendered_photos_and_no_videos(self):
+        link = self.link(self.folder, originals=False)
+        files = unzipped(self.fetch(self.items_of(link)[0]["zipUrl"]))
+        self.assertEqual(sorted(files), [name.replace(".heic", ".jpg") for name in PHOTOS])
+        for name, data in files.items():
+            self.assertEqual(data[:2], b"\xff\xd8", name)
+            self.assertFalse(tells_place(data), name)
+
+    def test_a_song_stays_whole_and_its_cover_is_rendered(self):
+        song = make(self.trip / "Song.mp3", ["sine=d=1"], "-metadata title=Song")
+        (self.trip / "Bay.jpg").rename(self.trip / "cover.jpg")
+        self.pc.rescan()
+        link = self.link(self.child("Song.mp3", self.folder), originals=False)
+        (item,) = self.items_of(link)
+        self.assertEqual(self.fetch(item["mediaUrl"]), song.read_bytes())
+        self.assertFalse(tells_place(self.fetch(item["thumbnailUrl"])))
+        self.assertEqual(self.pc.at_public(item["mediaUrl"].replace("/media/", "/art/"))[0], 403)
+
+    def test_the_choice_outlasts_a_confirmation_and_a_restart(self):
+        link = self.link(self.folder, originals=False)
+        (listed,) = self.pc.call("GET", "links")["links"]
+        self.pc.call("POST", f"links/{listed['id']}/confirm")
+        self.pc.up().scanned()
+        self.assertIs(self.pc.call("GET", "links")["links"][0]["originals"], False)
+        self.assert_hides_place(link, self.items_of(link)[1])
+
+    def test_a_link_that_does_not_ask_gives_the_files_as_they_are(self):
+        on_disk = {file.name: file.read_bytes() for file in self.trip.iterdir()}
+        for wishes in ({}, {"originals": True}):
+            folder, *items = self.items_of(self.link(self.folder, **wishes))
+            files = items[: len(on_disk)]
+            given = {each["fileName"]: self.fetch(each["mediaUrl"]) for each in files}
+            self.assertEqual(given, on_disk)
+            self.assertEqual(unzipped(self.fetch(folder["zipUrl"])), on_disk)
+
+    def test_the_wish_must_be_a_boolean(self):
+        self.pc.call("POST", "links", {"item": self.folder["id"], "originals": "no"}, 400)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
