@@ -12,6 +12,7 @@ import {
   enter,
   hasSentAll,
   hears,
+  homeId,
   keepWhole,
   lyrics,
   named,
@@ -294,10 +295,75 @@ test("what a person may no longer see leaves their phone", async () => {
   );
 });
 
-test("a limited person's copy plays on while its file is away", async () => {
-  const portal = await named("Portal");
-  rmSync(`${site.media}/Tunnel/1.mp3`);
+/** Gives the phone a contact after a scan, until exactly these copies are locked. */
+async function hasLocked(...items: Item[]): Promise<void> {
+  const locked = async () =>
+    (await stored(page))?.copies.flatMap(({ key, isLocked }) => (isLocked ? key : [])).join();
   await learns(() => true);
-  await lists(page, "Portal", /removed from the library/);
+  await until(
+    "the locks are right",
+    async () => (await locked()) === items.map(({ id }) => id).join(),
+  );
+}
+
+test("a film that is taken from a child is locked, and returns without a download", async () => {
+  const [given, taken] = [`${site.media}/Tunnel/Salt (2020)`, `${site.media}/Films/Salt (2020)`];
+  renameSync(taken, given);
+  await order("rescan");
+  film = await named("Salt");
+  await keepWhole(page, film);
+  renameSync(given, taken);
+  await hasLocked(film);
+  await lists(page, "Salt", /1 file is locked/);
+  await inspect(page, "kept-locked");
+  await switchLine(phone, "flight");
+  await reload(page);
+  await go(page, `#/watch/${film.id}?from=0`);
+  await says(page, "This is locked");
+  await go(page, "#/kept");
+  await pauseDownloads(true);
+  renameSync(taken, given);
+  await switchLine(phone, "open");
+  await hasLocked();
+  assert.equal(await watch(page, film, "French"), "Du sel");
+  await pauseDownloads(false);
+});
+
+test("an unplugged drive locks nothing", async () => {
+  const portal = await named("Portal");
+  renameSync(site.media, `${site.media}-away`);
+  await learns(({ id, available }) => id === portal.id && available === false);
+  await hasLocked();
   await play(page, portal);
+  await tap(page, "Pause");
+  renameSync(`${site.media}-away`, site.media);
+  await learns(({ id, available }) => id === portal.id && available !== false);
+});
+
+test("a song that is taken from a child's kept playlist is locked, and not erased", async () => {
+  const [dark, day] = [await named("Dark"), await named("Day")];
+  const wish = { name: "Mine", items: [dark.id, day.id] };
+  await keepWhole(page, await ask<Item>(page, `homes/${homeId}/playlists`, "POST", wish));
+  renameSync(`${site.media}/Tunnel/2.mp3`, `${site.media}/Films/2.mp3`);
+  await hasLocked(dark);
+  await lists(page, "Mine", /1 file is locked/);
+  await switchLine(phone, "flight");
+  await go(page, "#/kept");
+  await page.locator(".kept a", { hasText: "Mine" }).click();
+  await button(page.locator("main"), "Play").click();
+  await hears(page, "Day");
+  await tap(page, "Pause");
+  await holds(new RegExp(`^${dark.id}$`));
+  await switchLine(phone, "open");
+});
+
+test("the copy of a person without limits plays on while its file is away", async () => {
+  const ebb = await named("Ebb");
+  await api("persons", "POST", { name: "Kid", everything: true });
+  await hasLocked();
+  await keepWhole(page, ebb);
+  rmSync(`${site.media}/Tides/1.mp3`);
+  await learns(() => true);
+  await lists(page, "Ebb", /removed from the library/);
+  await play(page, ebb);
 });

@@ -122,7 +122,7 @@ export function hasExtra({ name, original }: Extra): boolean {
 
 export function hasFile({ item, form, from }: Job): boolean {
   if (item.kind === "container" || (from && restOf(item, from + rewindS))) return true;
-  const copy = copyOf(item);
+  const copy = wholeCopy(item.id);
   return !!copy && isCurrent(copy, item) && copy.form === (form ?? copy.form);
 }
 

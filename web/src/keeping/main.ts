@@ -10,15 +10,7 @@ import { followHeirs } from "../player/saved_queue";
 import { isUnreached } from "../requests/offline";
 import { tell } from "../state/notices";
 import { homes, revision } from "../state/session";
-import {
-  allCopies,
-  amendCopy,
-  copyOf,
-  namesOf,
-  partialCopy,
-  pictureKey,
-  wholeCopy,
-} from "../store/copies";
+import { allCopies, amendCopy, namesOf, partialCopy, pictureKey, wholeCopy } from "../store/copies";
 import type { Keep } from "../store/database";
 import {
   forgetMarks,
@@ -32,7 +24,7 @@ import {
 import { successorOf, Survey, type Description } from "./descriptions";
 import { refreshExtras, tryAgain } from "./downloads";
 import { extrasOf } from "./forms";
-import { withLostEntries, withoutLostEntries } from "./lost_entries";
+import { updateLocks, withLostEntries, withoutLostEntries } from "./lost_entries";
 import { dropUnused } from "./unused";
 import { t } from "../words/words";
 
@@ -85,13 +77,13 @@ async function handDownAll(known: Keep, fresh: Description) {
   const lost = new Set<string>();
   const heirs = new Map<string, Item>();
   for (const former of itemsOf(known)) {
-    const copy = copyOf(former) ?? partialCopy(former.id);
+    const copy = wholeCopy(former.id) ?? partialCopy(former.id);
     if (!copy) continue;
     // Release 0.5 numbered subtitles as the description did that is now replaced.
     if (copy.plan && !copy.texts)
       await amendCopy(copy, { texts: subtitleNames(former, copy.plan.version) });
     const now = files.get(former.id) ?? (await successorOf(former));
-    if (!now && copyOf(former)) lost.add(former.id);
+    if (!now && wholeCopy(former.id)) lost.add(former.id);
     const heir = files.get(now?.id ?? "") ?? files.get(now?.cardId ?? "");
     if (heir) await handDown(former, heir);
     if (heir && heir.id !== former.id) heirs.set(former.id, heir);
@@ -118,6 +110,7 @@ async function follow(known: Keep, survey: Survey, home: Home | undefined): Prom
     scope.join() === known.scope?.join() ? known : { ...known, digests: {} },
   );
   const described = fresh ? itemsOf(fresh).filter(({ hasLeft }) => !hasLeft) : [];
+  if (scope.length > 0) await updateLocks(known, fresh);
   if (fresh === known) return described;
   const fates = fresh && (await handDownAll(known, fresh));
   if (JSON.stringify(keepOf(known.item.id)) !== JSON.stringify(known)) return [];

@@ -19,7 +19,7 @@ import { isOffline } from "../requests/client";
 import { opensOffline } from "../state/app_copy";
 import { downloadsOnlyOnWifi, pausesDownloads, qualityNames } from "../state/preferences";
 import { hrefOf } from "../state/session";
-import { allCopies, copyOf, partialCopy } from "../store/copies";
+import { allCopies, isLocked, partialCopy, wholeCopy } from "../store/copies";
 import type { Keep } from "../store/database";
 import { forgetEviction, itemsOf, keeps, keptFiles, wasEvicted } from "../store/keeps";
 import { bytes, facts } from "../text/format";
@@ -53,9 +53,10 @@ function counted<T>(count: () => T): T {
 
 function KeptEntry({ keep: { item, quality, hasLeft } }: { keep: Keep }) {
   const files = keptFiles(item);
-  const lacking = counted(() => files.filter((file) => !copyOf(file)));
+  const lacking = counted(() => files.filter(({ id }) => !wholeCopy(id)));
+  const locked = counted(() => files.filter(isLocked).length);
   const whole = files.length - lacking.length;
-  const begun = counted(() => files.flatMap((file) => copyOf(file) ?? partialCopy(file.id) ?? []));
+  const begun = counted(() => files.flatMap(({ id }) => wholeCopy(id) ?? partialCopy(id) ?? []));
   const problem = lacking
     .map(({ id, title, available }) => {
       const why = available === false ? t("Its drive is not connected.") : problems.value[id];
@@ -90,7 +91,18 @@ function KeptEntry({ keep: { item, quality, hasLeft } }: { keep: Keep }) {
               max={files.length}
             />
           )}
-          {hasLeft && <span class="about">{t("This has been removed from the library.")}</span>}
+          {hasLeft && !locked && (
+            <span class="about">{t("This has been removed from the library.")}</span>
+          )}
+          {locked > 0 && (
+            <span class="about">
+              {plural(
+                locked,
+                "{n} file is locked, because it is no longer in your library.",
+                "{n} files are locked, because they are no longer in your library.",
+              )}
+            </span>
+          )}
           {problem && <span class="problem">{problem}</span>}
         </span>
       </a>

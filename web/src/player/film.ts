@@ -1,6 +1,6 @@
 // Plays one film in the video element, in the way that the home's plan says.
 
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import type Hls from "hls.js";
 import { ApiError, filmUrl, subtitlesUrl, urlOf } from "../requests/client";
 import { homePath } from "../requests/library";
@@ -8,7 +8,7 @@ import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, rereadWhenSaved, savePosition } from "../library/changes";
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
-import { copyOf } from "../store/copies";
+import { copyOf, isLocked } from "../store/copies";
 import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
 import { diagnose, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
@@ -132,6 +132,11 @@ export class Film {
       "abort",
       wifiOrigin.subscribe(() => this.changeWay()),
     );
+    const locked = computed(() => isLocked(item));
+    signal.addEventListener(
+      "abort",
+      locked.subscribe((isNow) => isNow && this.intactUrl && this.play()),
+    );
   }
 
   /** Starts the film, or goes on from the same place with other choices. */
@@ -209,6 +214,8 @@ export class Film {
 
   /** If the new plan names the stream that is playing, that plays on. */
   private async load(): Promise<void> {
+    if (isLocked(this.item))
+      return this.fail(new Error(t("This is locked, because it is no longer in your library.")));
     const round = (this.round += 1);
     clearTimeout(this.timer);
     const plan = await this.fetchPlan().catch((error: ApiError) => error);
@@ -367,8 +374,8 @@ export class Film {
     const fileKbps = ((item.size ?? 0) * 8) / ((item.parts?.[0] ?? item).durationMs ?? Infinity);
     const neededKbps = Math.min(fileKbps, kbpsOf(this.automatic.peek()));
     const lower = Object.keys(qualityNames).filter((name) => kbpsOf(name) < neededKbps);
-    const kbps =
-      lower.length > 0 ? await measureLine(urlOf(item, "media") ?? "", neededKbps) : Infinity;
+    const url = urlOf(item, "media");
+    const kbps = url && lower.length > 0 ? await measureLine(url, neededKbps) : Infinity;
     if (round !== this.round || kbps === Infinity) return;
     this.automatic.value = lower.find((name) => kbpsOf(name) <= kbps) ?? "low";
     tell(t("The connection is slow, so the quality was lowered."));

@@ -75,17 +75,20 @@ export function nextKey(name: string): string {
   return newest.share < 1 ? newest.key : `${name} #${numberOf(newest) + 1}`;
 }
 
-/** The item's song or film. It may be of an earlier file, whose successor is not whole yet. */
-export const copyOf = ({ id }: Item): Copy | undefined => wholeCopy(id);
+export const isLocked = ({ id }: Item): boolean => !!wholeCopy(id)?.isLocked;
+
+/** The song or film to play. It may be of an earlier file, whose successor is not whole yet. */
+export const copyOf = (item: Item): Copy | undefined =>
+  isLocked(item) ? undefined : wholeCopy(item.id);
 
 /** Where a copy begins in its track, in seconds. Only the rest of a long track begins after 0. */
 export const startOfRest = ({ form }: Copy): number =>
   Number(new URLSearchParams(form).get("startMs")) / 1000;
 
 /** A copy that has the track from `seconds` to its end. */
-export function restOf({ id }: Item, seconds: number): Copy | undefined {
-  const copy = wholeCopy(`${id} rest`);
-  return copy && startOfRest(copy) <= seconds ? copy : undefined;
+export function restOf(item: Item, seconds: number): Copy | undefined {
+  const copy = wholeCopy(`${item.id} rest`);
+  return copy && !isLocked(item) && startOfRest(copy) <= seconds ? copy : undefined;
 }
 
 function close(key: string): void {

@@ -28,6 +28,8 @@ export interface Copy {
   key: string;
   /** The names under which it also plays, until those have a copy of their own. */
   heirs?: string[];
+  /** The person may no longer see its item, so it stays but does not play. */
+  isLocked?: boolean;
   /** Which conversion it is. */
   form: string;
   /** Changes when the library describes another file. */

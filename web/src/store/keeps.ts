@@ -3,7 +3,7 @@
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
-import { copiesLoaded, copyOf } from "./copies";
+import { copiesLoaded, wholeCopy } from "./copies";
 import {
   isClosed,
   lockedStores,
@@ -49,7 +49,7 @@ export function keptFiles(item: Item): Item[] {
 
 /** Whether the item is kept with all of its files. */
 export function isWhole(item: Item | undefined): boolean {
-  return !!item && keptItems.value.has(item.id) && keptFiles(item).every(copyOf);
+  return !!item && keptItems.value.has(item.id) && keptFiles(item).every(({ id }) => wholeCopy(id));
 }
 
 export const withMarks = (item: Item): Item =>
