@@ -1,6 +1,6 @@
 // The dialogs behind an item's menu. They are fetched when one is first opened.
 
-import { mdiDownload, mdiImage, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
+import { mdiDownload, mdiImage, mdiLinkVariant, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
 import { Fragment } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { get, send, urlOf } from "../requests/client";
@@ -13,21 +13,23 @@ import {
   homePath,
 } from "../requests/library";
 import type { Item, Link, PlaylistExport } from "../api/types";
-import { bytes, dayOf, length, listed, takenAt, when } from "../text/format";
+import { bytes, dayOf, facts, length, listed, takenAt, when } from "../text/format";
 import { creditsOf } from "../text/music";
 import { reachOf } from "../text/reach";
 import { saveText, saveUrl } from "../browser/save";
 import { useLoad } from "../ui/use_load";
-import { tell } from "../state/notices";
-import { hrefOf } from "../state/session";
-import { Button, Field, Form, Icon, Select } from "../ui/controls";
+import { offerUndo, tell } from "../state/notices";
+import { hrefOf, revision } from "../state/session";
+import { Button, Check, Field, Form, Icon, Select } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { changePlaylist } from "../library/changes";
-import { mayAskHome } from "../library/contents";
+import { mayAskHome, searchContents } from "../library/contents";
+import { fetchLinked } from "../library/links";
 import { ownPlaylist } from "../library/playlist_edits";
+import { addEntries } from "./playlist_actions";
 import { plural, t } from "../words/words";
 
 interface PlaylistsProps {
@@ -38,19 +40,34 @@ interface PlaylistsProps {
 }
 
 function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
+  // No list can be tapped before it is known which ones have a link.
   const playlists = useLoad(() =>
-    isAlbum ? fetchPhotoAlbums(home) : fetchAll({ home, view: "playlists" }),
+    Promise.all([
+      isAlbum ? fetchPhotoAlbums(home) : fetchAll({ home, view: "playlists" }),
+      fetchLinked(home),
+    ]),
   );
-  const add = async (name: string, id?: string) => {
-    await changePlaylist(home, "POST", id ? `${id}/items` : "", id ? { items } : { name, items });
+  const create = async (name: string) => {
+    await changePlaylist(home, "POST", "", { name, items });
     close();
     tell(t("Added to “{name}”.", { name }));
+  };
+  const add = async (playlist: Item, hasLink: boolean) => {
+    const undo = await addEntries(playlist, items);
+    const name = playlist.title;
+    close();
+    tell(
+      hasLink
+        ? t("Added to “{name}”, which is shared by a link.", { name })
+        : t("Added to “{name}”.", { name }),
+    );
+    offerUndo(undo);
   };
   return (
     <Dialog title={isAlbum ? t("Add to album") : t("Add to playlist")}>
       <Form
         submit={isAlbum ? t("Create album") : t("Create playlist")}
-        onSubmit={(read) => add(read("name"))}
+        onSubmit={(read) => create(read("name"))}
       >
         <Field
           label={isAlbum ? t("Name of a new album") : t("Name of a new playlist")}
@@ -60,15 +77,15 @@ function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
         />
       </Form>
       <Loaded of={playlists}>
-        {(all) => (
+        {([all, linked]) => (
           <div class="menu">
-            {all.filter(ownPlaylist).map(({ id, title }) => (
+            {all.filter(ownPlaylist).map((one) => (
               <Button
-                key={id}
-                icon={isAlbum ? mdiImage : mdiPlaylistMusic}
-                onClick={() => add(title, id)}
+                key={one.id}
+                icon={linked.has(one.id) ? mdiLinkVariant : isAlbum ? mdiImage : mdiPlaylistMusic}
+                onClick={() => add(one, linked.has(one.id))}
               >
-                {title}
+                {facts(one.title, linked.has(one.id) && t("Shared by a link"))}
               </Button>
             ))}
           </div>
@@ -78,9 +95,11 @@ function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
   );
 }
 
+const isPhoto = ({ kind, role }: Item) => kind === "image" || role === "clip";
+
 export function addToPlaylist(first: Item, others: Item[] = []): void {
   const items = [first, ...others].filter(({ home }) => home === first.home).map(({ id }) => id);
-  const isAlbum = [first, ...others].every(({ kind, role }) => kind === "image" || role === "clip");
+  const isAlbum = [first, ...others].every(isPhoto);
   void openDialog((close) => (
     <Playlists isAlbum={isAlbum} home={first.home} items={items} close={close} />
   ));
@@ -115,10 +134,43 @@ export const lifetimes: [string, string][] = [
   ["", t("Never")],
 ];
 
+/** Says what else a link to the item will come to give. */
+function growthOf({ kind, collection, rules }: Item): string | undefined {
+  if (rules) return t("The link also gives whatever its rules choose later.");
+  if (collection === "playlistFile") return undefined;
+  if (collection === "playlist") return t("The link also gives whatever you add to it later.");
+  return kind === "container"
+    ? t("The link also gives whatever is later added to its folders.")
+    : undefined;
+}
+
+/** Whether a link should hide the item's originals at first. Undefined: it will have no photos. */
+async function hasPhotos(item: Item): Promise<boolean | undefined> {
+  if (isPhoto(item) || item.photoAlbum) return true;
+  const mayHave = item.kind === "container" && /^(playlist.*)?$/.test(item.collection ?? "");
+  return mayHave ? (await searchContents(item)).hasSlides : undefined;
+}
+
+const placeNote = (givesOriginals: boolean) =>
+  givesOriginals
+    ? t("Original photos and videos can carry the place where they were taken.")
+    : t(
+        "Photos go out as JPEG pictures without the place where they were taken, which originals can carry. Videos play, but cannot be downloaded.",
+      );
+
+interface NewLinkProps {
+  item: Item;
+  photos?: Item[];
+  /** What the dialog chooses at first. Undefined: it offers no choice. */
+  hidesAtFirst?: boolean;
+}
+
 /** Photos become an album when their link is created. */
-function NewLink({ item, photos }: { item: Item; photos?: Item[] }) {
+function NewLink({ item, photos, hidesAtFirst }: NewLinkProps) {
   const album = useRef<Item>();
   const [link, setLink] = useState<Link>();
+  const [hides, setHides] = useState(hidesAtFirst);
+  const growth = growthOf(photos ? { ...item, collection: "playlist" } : item);
   const create = async (days: string) => {
     if (photos)
       album.current ??= await send<Item>("POST", `${homePath(item.home)}/playlists`, {
@@ -128,32 +180,51 @@ function NewLink({ item, photos }: { item: Item; photos?: Item[] }) {
     const body = {
       item: (album.current ?? item).id,
       expiresInS: days ? Number(days) * 86_400 : undefined,
+      originals: hides ? false : undefined,
     };
     setLink(await send<Link>("POST", `${homePath(item.home)}/links`, body));
+    revision.value += 1;
   };
   return (
     <Dialog title={t("Share a link")}>
       <p>
         {t("Anybody who has the link can play and download “{title}”, without an account.", {
           title: item.title,
-        })}
+        })}{" "}
+        {growth}
       </p>
       {photos && (
         <p class="about">{t("The selected photos are kept as an album, under Photos › Albums.")}</p>
+      )}
+      {link && hides && link.originals !== false && (
+        <p class="problem" role="alert">
+          {t("This home is too old to hide the place, so the link gives the originals.")}
+        </p>
       )}
       {link ? (
         <LinkDetails link={link} />
       ) : (
         <Form submit={t("Create link")} onSubmit={(read) => create(read("days"))}>
           <Select label={t("Expires")} name="days" options={lifetimes} />
+          {hides !== undefined && (
+            <>
+              <Check
+                label={t("Hide where photos were taken")}
+                checked={hides}
+                onChange={setHides}
+              />
+              <p class="about">{placeNote(!hides)}</p>
+            </>
+          )}
         </Form>
       )}
     </Dialog>
   );
 }
 
-export function shareLink(item: Item): void {
-  void openDialog(() => <NewLink item={item} />);
+export async function shareLink(item: Item): Promise<void> {
+  const hides = await hasPhotos(item);
+  void openDialog(() => <NewLink item={item} hidesAtFirst={hides} />);
 }
 
 /** Names photos by their first and last day. */
@@ -169,10 +240,8 @@ export function sharePhotos(chosen: Item[]): void {
   const photos = byTime(chosen);
   const [first, second] = photos;
   if (!first) return;
-  if (!second) return shareLink(first);
-  void openDialog(() => (
-    <NewLink item={{ ...first, title: nameOfPhotos(photos) }} photos={photos} />
-  ));
+  const item = second ? { ...first, title: nameOfPhotos(photos) } : first;
+  void openDialog(() => <NewLink item={item} photos={second && photos} hidesAtFirst />);
 }
 
 const tagNames: Record<string, string> = {
@@ -222,7 +291,7 @@ export function showDetails(item: Item): void {
     [t("Picture"), item.width && `${item.width} × ${item.height}`],
     [t("Length"), length(item.durationMs)],
     [t("File"), item.fileName],
-    [t("Size"), bytes(item.size ?? 0)],
+    [t("Size"), item.size !== undefined && bytes(item.size)],
   ].filter(([, value]) => value);
   void openDialog(() => (
     <Dialog title={t("Details of “{title}”", { title: item.title })}>
@@ -275,7 +344,11 @@ function Files({ files }: { files: Item[] }) {
   return (
     <ul class="entries">
       {files.map((file, at) => (
-        <Entry key={at} title={nameOf(file)} about={bytes(file.size ?? 0)}>
+        <Entry
+          key={at}
+          title={nameOf(file)}
+          about={file.size === undefined ? "" : bytes(file.size)}
+        >
           <a
             class="icon-button"
             href={urlOf(file, "media")}
@@ -295,7 +368,9 @@ function ShotFiles({ item }: { item: Item }) {
   const others = useLoad(() => Promise.all(otherFileIds.map((id) => fetchItem(home, id))));
   return (
     <Dialog title={t("Files of this shot")}>
-      <Loaded of={others}>{(all) => <Files files={[item, ...all]} />}</Loaded>
+      <Loaded of={others}>
+        {(all) => <Files files={[item, ...all].filter((file) => urlOf(file, "media"))} />}
+      </Loaded>
     </Dialog>
   );
 }
@@ -315,6 +390,9 @@ function Downloads({ title, load, archive }: DownloadsProps) {
   const sizeOf = (all: Item[]) => bytes(all.reduce((sum, { size }) => sum + (size ?? 0), 0));
   const action = (all: Item[]) => {
     const [n, size] = [all.length, sizeOf(all)];
+    // A picture that the home has yet to render has no size.
+    if (all.some((file) => file.size === undefined))
+      return archive ? t("Download all files as ZIP") : t("Download");
     if (!archive)
       return plural(n, "Download {n} file ({size})", "Download {n} files ({size})", { size });
     return n === downloadsMax
@@ -351,7 +429,7 @@ export function download(item: Item): void {
   const load = () =>
     item.parts
       ? Promise.all(item.parts.map(({ id }) => fetchItem(item.home, id)))
-      : fetchFiles(childrenOf(item), downloadsMax, () => true);
+      : fetchFiles(childrenOf(item), downloadsMax, (file) => !!urlOf(file, "media"));
   if (item.kind === "container" || item.parts)
     void openDialog(() => (
       <Downloads title={item.title} load={load} archive={urlOf(item, "zip")} />
@@ -359,7 +437,8 @@ export function download(item: Item): void {
   else saveFile(item);
 }
 
-export function downloadPhotos(photos: Item[]): void {
+export function downloadPhotos(chosen: Item[]): void {
+  const photos = chosen.filter((file) => urlOf(file, "media"));
   void openDialog(() => (
     <Downloads title={nameOfPhotos(byTime(photos))} load={() => Promise.resolve(photos)} />
   ));
@@ -371,4 +450,5 @@ export async function exportM3u({ home, id }: Item): Promise<void> {
 }
 
 export { playOn } from "../player/chooser";
+export { deletePlaylist, removeEntries, renamePlaylist } from "./playlist_actions";
 export { editPlaylist } from "./playlist_dialog";

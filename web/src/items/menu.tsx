@@ -30,19 +30,18 @@ import {
   mdiTelevisionClassic,
   mdiTrayPlus,
 } from "@mdi/js";
-import { isOffline } from "../requests/client";
+import { isOffline, urlOf } from "../requests/client";
 import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { creditsOf } from "../text/music";
 import { enqueue, playMix, playOne } from "../player/commands";
 import { offerUndo, tell } from "../state/notices";
-import { back, go, route } from "../state/router";
-import { can, canPlayOn, homes, hrefOf } from "../state/session";
+import { go, route } from "../state/router";
+import { canPlayOn, hrefOf } from "../state/session";
 import { keepOf, keptItems } from "../store/keeps";
 import { Button } from "../ui/controls";
-import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
+import { closeDialogs, openMenu, type Choice } from "../ui/dialog";
 import {
-  changePlaylist,
   isFavourite,
   isWatched,
   removeFavourites,
@@ -57,8 +56,9 @@ import {
   unknownContents,
   type Contents,
 } from "../library/contents";
+import { mayShare } from "../library/links";
 import { isFeature } from "./cover";
-import { moveEntry, removeEntries } from "../library/playlist_edits";
+import { moveEntry } from "../library/playlist_edits";
 import { askRating } from "./rating";
 import { t } from "../words/words";
 
@@ -70,9 +70,6 @@ export const dialogs = () => import("./dialogs").catch(notFetched);
 const progress = () => import("../library/progress").catch(notFetched);
 export const keeping = () => import("./keep_dialog").catch(notFetched);
 
-export const mayShare = (home: string): boolean =>
-  can("links") && mayAskHome() && !homes.value?.some(({ id, owner }) => id === home && owner);
-
 /** Where an item stands in one of the account's own playlists. */
 export interface Place {
   playlist: Item;
@@ -82,7 +79,7 @@ export interface Place {
 
 function entryChoices(item: Item, { playlist, index, isLast }: Place): (Choice | false)[] {
   const moveTo = (to: number) => () => moveEntry(playlist, index, to);
-  const remove = () => removeEntries(playlist, [item], [index]);
+  const remove = async () => (await dialogs()).removeEntries(playlist, [item], [index]);
   return [
     index > 0 && { text: t("Move up"), icon: mdiArrowUp, run: moveTo(index - 1) },
     !isLast && { text: t("Move down"), icon: mdiArrowDown, run: moveTo(index + 1) },
@@ -91,41 +88,11 @@ function entryChoices(item: Item, { playlist, index, isLast }: Place): (Choice |
 }
 
 function playlistChoices(playlist: Item): Choice[] {
-  const { home, id, title } = playlist;
-  const rename = (name: string) => changePlaylist(home, "PATCH", id, { name });
-  const remove = async () => {
-    if (
-      !(await confirm(
-        t("Delete “{title}”?", { title }),
-        playlist.photoAlbum
-          ? t("Its photos stay in the library.")
-          : t("Its tracks stay in the library."),
-        t("Delete"),
-      ))
-    )
-      return;
-    await changePlaylist(home, "DELETE", id);
-    tell(t("“{title}” is deleted.", { title }));
-    if (location.hash.includes(id)) back();
-  };
+  const open = (name: DialogName) => async () => (await dialogs())[name](playlist);
   return [
-    {
-      text: t("Rename"),
-      icon: mdiPencilOutline,
-      run: () =>
-        askName(
-          playlist.photoAlbum ? t("Rename") : t("Rename the playlist"),
-          t("Rename"),
-          title,
-          rename,
-        ),
-    },
-    {
-      text: t("Edit"),
-      icon: mdiPencilOutline,
-      run: async () => (await dialogs()).editPlaylist(playlist),
-    },
-    { text: t("Delete"), icon: mdiDeleteOutline, run: remove },
+    { text: t("Rename"), icon: mdiPencilOutline, run: open("renamePlaylist") },
+    { text: t("Edit"), icon: mdiPencilOutline, run: open("editPlaylist") },
+    { text: t("Delete"), icon: mdiDeleteOutline, run: open("deletePlaylist") },
   ];
 }
 
@@ -226,7 +193,13 @@ interface MoreProps {
 }
 
 type DialogName =
-  "download" | "exportM3u" | "shareLink" | "showCredits" | "showDetails" | "showShotFiles";
+  | "download"
+  | "exportM3u"
+  | "shareLink"
+  | "showCredits"
+  | "showDetails"
+  | "showShotFiles"
+  | `${"rename" | "edit" | "delete"}Playlist`;
 
 function openItemMenu(
   { item, place, play = () => playOne(item) }: MoreProps,
@@ -273,7 +246,12 @@ function openItemMenu(
         run: open("shareLink"),
       },
     keepChoice(item, canFetch, hasMusic),
-    canFetch && { text: t("Download"), icon: mdiDownload, run: open("download") },
+    canFetch &&
+      (item.kind === "container" || !!urlOf(item, "media")) && {
+        text: t("Download"),
+        icon: mdiDownload,
+        run: open("download"),
+      },
     canFetch &&
       !!item.otherFileIds && {
         text: t("Files of this shot"),

@@ -10,11 +10,12 @@ import {
 import type { Item } from "../api/types";
 import { mayAskHome } from "../library/contents";
 import { sequenceOf, type Sequence } from "../library/paged_list";
-import { ownPlaylist, removeEntries } from "../library/playlist_edits";
+import { ownPlaylist } from "../library/playlist_edits";
 import { playSlides } from "../player/commands";
 import { homeId } from "../state/session";
 import { RowEditor, type RowEditorProps } from "../ui/row_editor";
-import { dialogs, mayShare } from "./menu";
+import { mayShare } from "../library/links";
+import { dialogs } from "./menu";
 import { actionOn, addToPlaylist } from "./track_editor";
 import { t } from "../words/words";
 
@@ -34,7 +35,10 @@ export function PhotoEditor({ list, within, ...rest }: PhotoEditorProps) {
     mayAskHome() && action(t("Add to album"), mdiPlaylistPlus, addToPlaylist),
     action(t("Slide show"), mdiPlayBoxMultiple, (items) => playSlides(sequenceOf(items), 0)),
     action(t("Download"), mdiDownload, async (items) => (await dialogs()).downloadPhotos(items)),
-    album && action(t("Remove"), mdiPlaylistRemove, (items, at) => removeEntries(album, items, at)),
+    album &&
+      action(t("Remove"), mdiPlaylistRemove, async (items, at) =>
+        (await dialogs()).removeEntries(album, items, at),
+      ),
   ].filter((one) => !!one);
   return (
     <RowEditor

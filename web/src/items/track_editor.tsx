@@ -17,7 +17,7 @@ import { removeFavourites } from "../library/changes";
 import { isPlayable, knownContents, mayAskHome, searchContents } from "../library/contents";
 import { dialogs } from "./menu";
 import type { PagedList, Sequence } from "../library/paged_list";
-import { moveEntry, ownPlaylist, removeEntries } from "../library/playlist_edits";
+import { moveEntry, ownPlaylist } from "../library/playlist_edits";
 import { t } from "../words/words";
 
 const tracksMax = 2000;
@@ -66,7 +66,9 @@ function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
     hasMusic && action(t("Add to queue"), mdiTrayPlus, queueAt("last")),
     hasMusic && mayAskHome() && action(t("Add to playlist"), mdiPlaylistPlus, addToPlaylist),
     playlist &&
-      action(t("Remove"), mdiPlaylistRemove, (items, at) => removeEntries(playlist, items, at)),
+      action(t("Remove"), mdiPlaylistRemove, async (items, at) =>
+        (await dialogs()).removeEntries(playlist, items, at),
+      ),
     list.listing.view === "favourites" && action(t("Remove"), mdiHeartOffOutline, removeFavourites),
   ].filter((one) => !!one);
 }

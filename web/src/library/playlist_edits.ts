@@ -5,7 +5,6 @@
 import { ApiError } from "../requests/client";
 import { childrenOf, fetchAll, fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
-import { tellRemoved } from "../state/notices";
 import { changePlaylist } from "./changes";
 import { mayAskHome } from "./contents";
 import { listOf } from "./paged_list";
@@ -41,7 +40,7 @@ async function send(playlist: Item, edits: Edit[]): Promise<void> {
   }
 }
 
-function save(playlist: Item, edit: Edit): Promise<void> {
+export function save(playlist: Item, edit: Edit): Promise<void> {
   const edits: Edit[] = [];
   const batch = waiting.get(playlist.id) ?? {
     edits,
@@ -54,7 +53,7 @@ function save(playlist: Item, edit: Edit): Promise<void> {
   return batch.saved;
 }
 
-function expectAt(ids: string[], index: number, entry?: Item): string {
+export function expectAt(ids: string[], index: number, entry?: Item): string {
   if (entry && ids[index] === entry.id) return entry.id;
   throw new Error(t("The playlist was changed elsewhere. Look at it again, then repeat this."));
 }
@@ -68,26 +67,6 @@ export function moveEntry(playlist: Item, from: number, to: number): Promise<voi
     const others = ids.filter((_, index) => index !== from);
     return [...others.slice(0, to), expectAt(ids, from, entry), ...others.slice(to)];
   });
-}
-
-/** Removes `entries`, which stand at `indices`. */
-export async function removeEntries(
-  playlist: Item,
-  entries: Item[],
-  indices: number[],
-): Promise<void> {
-  await save(playlist, (ids) => {
-    indices.forEach((index, at) => expectAt(ids, index, entries[at]));
-    const removed = new Set(indices);
-    return ids.filter((_, index) => !removed.has(index));
-  });
-  tellRemoved(playlist.title, () =>
-    save(playlist, (ids) => {
-      const all = [...ids];
-      entries.forEach(({ id }, at) => all.splice(indices[at] ?? all.length, 0, id));
-      return all;
-    }),
-  );
 }
 
 /** The container, if it is a playlist whose entries the person may edit now. */

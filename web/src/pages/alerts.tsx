@@ -2,12 +2,13 @@
 
 import { mdiAlertCircleOutline } from "@mdi/js";
 import { get } from "../requests/client";
-import { homePath } from "../requests/library";
-import type { HomeHealth, Link, Links } from "../api/types";
+import { fetchLinks, mayShare } from "../library/links";
+import type { HomeHealth, Link } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { checkedLinks, doubtsOf } from "../state/preferences";
 import { can, homeId } from "../state/session";
 import { Icon } from "../ui/controls";
+import { lazy } from "../ui/states";
 import { homeWords, t } from "../words/words";
 
 const pageOfCheck: Record<string, string> = {
@@ -15,13 +16,11 @@ const pageOfCheck: Record<string, string> = {
   "backup-disk": "backups",
   folders: "library",
   dlna: "dlna",
-  links: "links",
 };
 
-function awaitsCheck(link: Link): boolean {
-  const hasExpired = Date.parse(link.expiresAt ?? "") < Date.now();
-  return !!link.needsCheck && !hasExpired && !checkedLinks.value.includes(doubtsOf(link));
-}
+const LinkAlert = lazy(async () => (await import("./link_check")).LinkAlert);
+
+const awaitsCheck = (link: Link) => link.needsCheck && !checkedLinks.value.includes(doubtsOf(link));
 
 /** For the start screen. It shows nothing while all is well, or to anybody but an owner. */
 export function HomeAlerts() {
@@ -34,13 +33,10 @@ export function HomeAlerts() {
   const summaries = new Map(
     health.value?.findings.map(({ check, summary }) => [check, homeWords(summary)]),
   );
-  const links = useLoad(
-    async () => (isOwner ? get<Links>(`${homePath(homeId.value)}/links`) : undefined),
-    `${isOwner}`,
-  );
-  if (links.value?.links.some(awaitsCheck)) {
-    summaries.set("links", t("The files behind a link have changed. Check what it may share."));
-  }
+  const home = homeId.value;
+  const links = useLoad(() => fetchLinks(home), `${home} ${mayShare(home)}`, 60_000);
+  // One at a time, because an upgrade may put many links in doubt.
+  const doubted = links.value?.links.find(awaitsCheck);
   const { version } = health.value?.newer ?? {};
   const news =
     summaries.get("replaced") ?? (version && t("Hearth {version} is available.", { version }));
@@ -52,6 +48,7 @@ export function HomeAlerts() {
           {news}
         </a>
       )}
+      {doubted && <LinkAlert key={doubted.id} link={doubted} onChange={links.reload} />}
       {[...summaries].map(([check, summary]) => (
         <div key={check} class="failure" role="alert">
           <Icon path={mdiAlertCircleOutline} />

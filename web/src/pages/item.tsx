@@ -18,6 +18,7 @@ import {
 import { Cover, isShow } from "../items/cover";
 import { Items, type Layout } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
+import { useLinked } from "../library/links";
 import { listOf, useList } from "../library/paged_list";
 import { Stars } from "../items/rating";
 import { playOne, playSlidesIn } from "../player/commands";
@@ -87,6 +88,14 @@ function Artists({ item }: { item: Item }) {
 const viewTitle = ({ title }: Item): string =>
   title === "Rated" ? t("Best rated") : (catalogue?.translate(title) ?? title);
 
+function LinkMark({ item }: { item: Item }) {
+  return useLinked(item.home)?.has(item.id) ? (
+    <p class="about">
+      <a href="#/settings/links">{t("Shared by a link")}</a>
+    </p>
+  ) : null;
+}
+
 interface HeroProps {
   item: Item;
   contents?: Contents;
@@ -120,6 +129,7 @@ function Hero({ item, contents, children }: HeroProps) {
             {release || item.comment}
           </p>
         )}
+        {/^(album|playlist)/.test(collection ?? "") && <LinkMark item={item} />}
         {item.problem && <p class="failure">{homeWords(item.problem)}</p>}
         {(collection === "album" || collection === "artist") && <Stars item={item} />}
       </div>

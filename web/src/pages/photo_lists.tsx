@@ -5,21 +5,26 @@ import type { Item } from "../api/types";
 import { Cover } from "../items/cover";
 import { Items, layouts, Tile, Words } from "../items/items";
 import { PhotoEditor } from "../items/photo_editor";
+import { useLinked } from "../library/links";
 import { sequenceOf, useList, type Sequence } from "../library/paged_list";
 import { useFresh } from "../library/use_fresh";
 import { fetchAll, fetchPhotoAlbums } from "../requests/library";
 import { homeId, hrefOf } from "../state/session";
-import { about } from "../text/format";
+import { about, facts } from "../text/format";
 import { Empty, Loaded } from "../ui/states";
 import { Virtual } from "../ui/virtual";
 import { t } from "../words/words";
 
 function Cards({ items }: { items: Item[] }) {
+  const linked = useLinked(homeId.value);
   const card = (item?: Item) =>
     item && (
       <a class="card" href={hrefOf(item)}>
         <Cover item={item} size={320} />
-        <Words title={item.title} about={about(item)} />
+        <Words
+          title={item.title}
+          about={facts(linked?.has(item.id) && t("Shared by a link"), about(item))}
+        />
       </a>
     );
   return (

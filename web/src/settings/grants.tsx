@@ -2,15 +2,15 @@
 
 import { mdiQrcode } from "@mdi/js";
 import { get, send } from "../requests/client";
-import { ancestorsOf, fetchItem, homePath } from "../requests/library";
+import { homePath } from "../requests/library";
 import type { AppPassword, AppPasswords, Link, Links, Login } from "../api/types";
 import { facts, madeUp, when } from "../text/format";
 import { lanOnlyNote, personNote, reachOf } from "../text/reach";
 import { useLoad } from "../ui/use_load";
 import { lifetimes, LinkDetails } from "../items/dialogs";
 import { tell } from "../state/notices";
-import { checkedLinks, doubtsOf } from "../state/preferences";
-import { can, homeId, hrefOf, isAtLanAddress, signedIn } from "../state/session";
+import { LinkCheck } from "../pages/link_check";
+import { can, homeId, isAtLanAddress, signedIn } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
@@ -41,39 +41,6 @@ const titled = (link: Link): Link => ({
   title: madeUp(link.title, link.title.split(" ")[0]?.toLowerCase()),
 });
 
-async function pathOfFile(id: string): Promise<string> {
-  const file = await fetchItem(homeId.value, id);
-  return [...(await ancestorsOf(file)).map(({ title }) => title), file.fileName].join("/");
-}
-
-/** Shows what is in doubt, and asks whether the link may give all that its item has now. */
-async function mayShareAll({ item, title, withheld = [], withheldCount = 0 }: Link) {
-  const paths = await Promise.all(withheld.map(pathOfFile));
-  const href = hrefOf(await fetchItem(homeId.value, item));
-  return confirm(
-    title,
-    withheldCount
-      ? t("These files only resemble what you shared, so the link leaves them out.")
-      : t(
-          "An earlier version of Hearth may have added files that only resemble what you shared. Look through them, and revoke the link if one is private.",
-        ),
-    t("Share all of it"),
-    <>
-      {paths.map((path) => (
-        <p key={path} class="about" dir="auto">
-          {path}
-        </p>
-      ))}
-      {withheldCount > paths.length && (
-        <p>{t("Files in all: {count}", { count: withheldCount })}</p>
-      )}
-      <p>
-        <a href={href}>{t("See all that it would share")}</a>
-      </p>
-    </>,
-  );
-}
-
 export function LinksPage() {
   const path = `${homePath(homeId.value)}/links`;
   const links = useLoad(() => get<Links>(path));
@@ -83,21 +50,20 @@ export function LinksPage() {
         <LinkDetails link={{ ...link, lanUrl: links.value?.lanUrl }} />
       </Dialog>
     ));
-  const check = async (link: Link) => {
-    if (!(await mayShareAll(link))) {
-      checkedLinks.value = checkedLinks.value.replace(doubtsOf(link), "") + doubtsOf(link);
-      return;
-    }
-    await send("POST", `${path}/${link.id}/confirm`);
-    links.reload();
-  };
+  const check = (link: Link) =>
+    void openDialog((close) => (
+      <Dialog title={link.title}>
+        <LinkCheck link={link} onChange={() => (close(), links.reload())} />
+      </Dialog>
+    ));
   const entry = (link: Link) => (
     <Entry
       key={link.id}
       title={link.title}
       about={facts(
-        link.lost && t("Shows nothing, because its item is gone"),
+        link.lost && !link.withheldCount && t("Shows nothing, because its item is gone"),
         lanOnlyNote(link),
+        link.originals === false && t("Hides where photos were taken"),
         link.expiresAt ? t("Until {time}", { time: when(link.expiresAt) }) : t("Does not expire"),
       )}
     >

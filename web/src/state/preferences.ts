@@ -31,8 +31,8 @@ export const lanAddress = preference("lan-address", "");
 /** The links whose files the owner has looked at here, and chosen to leave as they are. */
 export const checkedLinks = preference("checked-links", "");
 /** What `checkedLinks` holds of a link. It changes when the link withholds other files. */
-export const doubtsOf = ({ id, withheldCount, withheld }: Link): string =>
-  `${[id, withheldCount, withheld].join()};`;
+export const doubtsOf = ({ id, check, withheldCount, withheld }: Link): string =>
+  `${[id, check ?? [withheldCount, withheld]].join()};`;
 export const chosenHome = preference("home", "");
 /** The kind of this browser's last login at the public origin. Signing out clears it. */
 export const lastLogin = preference("last-login", "");

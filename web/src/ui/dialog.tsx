@@ -7,7 +7,7 @@ import { createContext, type ComponentChildren } from "preact";
 import { useContext, useLayoutEffect, useRef } from "preact/hooks";
 import { notice } from "../state/notices";
 import { closeDialogsOnBack, enterDialogs, route } from "../state/router";
-import { Button, Field, Form } from "./controls";
+import { Button } from "./controls";
 import { t } from "../words/words";
 
 interface Layer {
@@ -150,22 +150,6 @@ export async function confirm(
     </Dialog>
   ));
   return isConfirmed;
-}
-
-/** Asks for a name, and stays open until `use` has accepted one. */
-export function askName(
-  title: string,
-  yes: string,
-  name: string,
-  use: (name: string) => Promise<void>,
-) {
-  void openDialog((close) => (
-    <Dialog title={title}>
-      <Form submit={yes} onSubmit={(read) => use(read("name")).then(close)}>
-        <Field label={t("Name")} name="name" defaultValue={name} required maxLength={256} />
-      </Form>
-    </Dialog>
-  ));
 }
 
 export interface Choice {
