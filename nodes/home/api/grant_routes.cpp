@@ -200,6 +200,9 @@ Result<void> read_revocation(const http::Request& request, home::ManageAccess& q
 }
 
 Result<void> read_confirmation(const http::Request& request, home::ManageAccess& question) {
+  if (request.body.find("\"check\"") == std::string::npos) {
+    return {};  // Programs written for 0.6.0 may send any body.
+  }
   const auto body = json_body(request, {{"check"}});
   if (!body || !body.value().contains("check")) {
     return body ? Result<void>() : body.error();

@@ -82,6 +82,13 @@ class ChosenFilesTest(unittest.TestCase):
             self.pc.call("POST", f"links/{link['id']}/confirm", {"check": "all"}, 400)
         self.assert_gives(withheld=[later])
 
+    def test_a_confirmation_without_a_check_may_have_any_body(self):
+        self.share(self.disk.write("Camera", "Scan.jpg"))
+        self.assert_gives(withheld=[later := self.disk.write("Camera", "Scan.jpg")])
+        for link in self.links:
+            self.pc.call("POST", f"links/{link['id']}/confirm", {"reason": "mine"})
+        self.assert_gives(later)
+
     def test_an_export_does_not_give_way_to_its_original(self):
         original = self.disk.write("Camera", "IMG_1.jpeg")
         self.share(export := self.disk.write("Camera", "IMG_1.jpg"))
