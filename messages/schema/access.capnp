@@ -59,14 +59,16 @@ struct LinkReach {
   hasEarlierHeirs @8 :Bool;
   files @9 :List(GivenFile) $Codec.max("home::link_files_max") $Codec.omitEmpty;
   rivals @10 :List(ContentMark) $Codec.max("home::link_files_max") $Codec.omitEmpty;
-  moreFolders @11 :List(Data) $Codec.id("ItemId") $Codec.max("home::link_files_max") $Codec.omitEmpty;
+  moreFolders @11 :List(Data) $Codec.id("ItemId") $Codec.max("home::link_files_max")
+      $Codec.omitEmpty;
 }
 
 struct LinkDoubts {
   withheldCount @0 :UInt32;
   withheld @1 :List(Data) $Codec.id("ItemId") $Codec.max("home::withheld_examples_max");
   isUntraced @2 :Bool;
-  moreWithheld @3 :List(Data) $Codec.id("ItemId") $Codec.max("home::more_withheld_max") $Codec.omitEmpty;
+  moreWithheld @3 :List(Data) $Codec.id("ItemId") $Codec.max("home::more_withheld_max")
+      $Codec.omitEmpty;
   digest @4 :UInt32;
 }
 

@@ -69,11 +69,19 @@ inline const Standings outside_households{Standing::stranger, Standing::super_pe
 inline const Standings in_any_account{Standing::manager, Standing::player, Standing::gateway,
                                       Standing::home, Standing::neighbour};
 
+/// A client's report counts only if it is a known edge: roster_machine_test.cpp.
+[[nodiscard]] inline std::vector<Leave> with_roster(std::vector<Leave> table) {
+  table.push_back({Role::client, "roster", fleet::ReportServer::kind, everybody});
+  table.push_back({Role::super_peer, "roster", fleet::ReportServer::kind, {Standing::super_peer}});
+  table.push_back({Role::directory, "roster", fleet::ReportServer::kind, {Standing::directory}});
+  return table;
+}
+
 /// All that is allowed: what is not here is refused, and changes nothing.
 [[nodiscard]] inline const std::vector<Leave>& allowed() {
   using enum Standing;
   using enum MessageKind;
-  static const std::vector<Leave> table{
+  static const auto table = with_roster({
       // Events of the household's chain, signed by who hands them in.
       {Role::client, "accounts", append_event, {manager}},
       {Role::home, "accounts", append_event, {manager}},
@@ -137,11 +145,7 @@ inline const Standings in_any_account{Standing::manager, Standing::player, Stand
       {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
       {Role::super_peer, "browsers", leave_relay, {super_peer}},
       {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
-      // A client's report counts only if it is a known edge: roster_machine_test.cpp.
-      {Role::client, "roster", fleet::ReportServer::kind, everybody},
-      {Role::super_peer, "roster", fleet::ReportServer::kind, {super_peer}},
-      {Role::directory, "roster", fleet::ReportServer::kind, {directory}},
-  };
+  });
   return table;
 }
 

@@ -105,8 +105,9 @@ bool holds(const std::vector<GivenFile>& rows, const GivenFile& content) {
                                       return GivenFile{each.sound, each.fingerprint, each.item};
                                     }) ||
          (content.sound != 0 &&
-          std::ranges::any_of(std::ranges::equal_range(rows, content.sound, {}, &GivenFile::sound),
-                              is_same_item));
+          std::any_of(std::ranges::lower_bound(rows, content.sound, {}, &GivenFile::sound),
+                      std::ranges::upper_bound(rows, content.sound, {}, &GivenFile::sound),
+                      is_same_item));
 }
 
 void add_rows(const std::vector<GivenFile>& rows, LinkReach& reach) {

@@ -80,7 +80,7 @@ void send_indexes(const CallPtr& call, std::uint64_t since_ms, std::uint64_t sta
       files->add(child_of(call->format(), item));
     }
   };
-  read_list(call, {call->music_folder()}, {Span{}}, add, [=] {
+  read_list(call, {call->music_folder()}, {Span{}}, add, [call, folders, files, digest, since_ms] {
     LetterIndex index(call->format());
     for (const auto& [key, folder] : *folders) {
       index.add(folder.first, folder.second);

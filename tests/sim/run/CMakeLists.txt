@@ -23,4 +23,5 @@ hearth_test(sick_servers
   LINKS hearth::sim_run fmt::fmt
   SHARDS 2 COST 30)
 # The sweep looks behind the layer's border, for the table of faults.
-target_include_directories(sick_servers_tests PRIVATE "${CMAKE_BINARY_DIR}/include_roots/drill_internal")
+target_include_directories(sick_servers_tests PRIVATE
+  "${CMAKE_BINARY_DIR}/include_roots/drill_internal")
