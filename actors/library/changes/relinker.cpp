@@ -222,6 +222,17 @@ void Relinker::release_all(const CatalogueStore& known) {
 bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
   const LibraryView whole(step.catalogue);
   const auto& known = step.tracker.known().store();
+  const auto set_aside = [&](const ItemId& id) {
+    const auto witness = known.find(known.at(known.find(id)).parent);
+    const auto former =
+        set_aside_displaced_album(id, step.index.items(whole), step.tracker.known());
+    for (const auto& [account, follower] : followers_) {
+      // For an account that does not see the former album, the id has always meant another.
+      if (!former.is_zero() && known.is_in(follower.scope, witness)) {
+        relink(account, {.renamed = {{id, former}}}, step);
+      }
+    }
+  };
   while (!unreviewed_.empty() && budget.has_room()) {
     const auto ids = take_last(unreviewed_, ids_at_once);
     auto albums = ids;
@@ -235,17 +246,7 @@ bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
     for (const auto& [account, data] : step.log.accounts()) {
       relink(account, {detached}, step);
     }
-    for (const auto& id : albums) {
-      const auto witness = known.find(known.at(known.find(id)).parent);
-      const auto former =
-          set_aside_displaced_album(id, step.index.items(whole), step.tracker.known());
-      for (const auto& [account, follower] : followers_) {
-        // For an account that does not see the former album, the id has always meant another.
-        if (!former.is_zero() && known.is_in(follower.scope, witness)) {
-          relink(account, {.renamed = {{id, former}}}, step);
-        }
-      }
-    }
+    std::ranges::for_each(albums, set_aside);
   }
   const auto is_followed = [&](const auto& each) { return follow(each.first, step, budget); };
   if (!unreviewed_.empty() || !std::ranges::all_of(followers_, is_followed)) {

@@ -274,12 +274,11 @@ void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
     for (const auto& row : rows_of(store, {arrival.slot}, salt)) {
       arrival.length_ms = row.length_ms;
       for (const auto key : {row.fingerprint, std::uint64_t{row.sound}, row.successor_key}) {
-        if (key != 0) {
-          by_key_.emplace(key, arrival);
-        }
+        by_key_.emplace(key, arrival);
       }
     }
   }
+  by_key_.erase(0);  // It stands for no key.
 }
 
 /// A copy of a file that the home knows, or has known, is not seen for the first time.
@@ -307,20 +306,21 @@ bool Arrivals::is_first_of(std::uint64_t content, const CatalogueStore& store) {
 void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach& reach) {
   index(store, salt);
   std::vector<Slot> admitted;
+  const auto consider = [&](const GivenFile& given, const Arrival& arrival) {
+    const auto found = content_of(store, arrival.slot);
+    // An edit of a file that was not given is still that file.
+    if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
+        have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
+        !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&
+        (found.sound == given.sound || is_first_of(found.sound, store))) {
+      admitted.push_back(arrival.slot);
+    }
+  };
   for (const auto& given : reach.files) {
     const std::uint64_t moved_sound = has_departed(given.fingerprint) ? given.sound : 0;
     for (const auto key : {given.successor_key, moved_sound}) {
       for (auto [at, end] = by_key_.equal_range(key); at != end; ++at) {
-        const auto& arrival = at->second;
-        const auto found = content_of(store, arrival.slot);
-        // An edit of a file that was not given is still that file.
-        if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
-            have_upgrade_lengths(given.length_ms, arrival.length_ms) &&
-            !holds(reach.files, found) && !is_rival(reach, found) &&
-            is_first_of(found.fingerprint, store) &&
-            (found.sound == given.sound || is_first_of(found.sound, store))) {
-          admitted.push_back(arrival.slot);
-        }
+        consider(given, at->second);
       }
     }
   }

@@ -79,6 +79,19 @@ std::string approved_text(const GrantNoun& /*noun*/, const Json& login) {
                      login.contains("user") ? "app-password" : "login", shown_at(login, "id"));
 }
 
+std::string check_advice(const Json& link) {
+  auto text = number_at(link, "withheldCount") == 0
+                  ? std::string("  An earlier release may have added files to it.\n")
+                  : "  " + withheld_text(link) + ".\n";
+  for (const auto& file : list_at(link, "withheld")) {
+    if (file.is_string()) {
+      text += "    hearth library show " + printable(file.get<std::string>()) + '\n';
+    }
+  }
+  return text + "  Check its item, and then revoke it, or share all of that: hearth link confirm " +
+         shown_at(link, "id") + '\n';
+}
+
 std::string list_text(const GrantNoun& noun, const Json& grants) {
   if (grants.empty()) {
     // Only owners have links, while a friend's logins and app passwords are the friend's own.
@@ -92,18 +105,7 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
                           time_at(grant, "expiresAt"), label_of(grant),
                           flag_at(grant, "lost") ? " (shows nothing: its item is gone)" : "",
                           shown_at(grant, "url"));
-      if (flag_at(grant, "needsCheck")) {
-        text += number_at(grant, "withheldCount") == 0
-                    ? "  An earlier release may have added files to it.\n"
-                    : "  " + withheld_text(grant) + ".\n";
-        for (const auto& file : list_at(grant, "withheld")) {
-          text += file.is_string()
-                      ? "    hearth library show " + printable(file.get<std::string>()) + '\n'
-                      : "";
-        }
-        text += "  Check its item, and then revoke it, or share all of that: hearth link confirm " +
-                shown_at(grant, "id") + '\n';
-      }
+      text += flag_at(grant, "needsCheck") ? check_advice(grant) : "";
     } else {
       text += fmt::format("{}  last used {:<20}  {}{}\n", shown_at(grant, "id"),
                           time_at(grant, "lastUsedAt"), label_of(grant),

@@ -171,6 +171,7 @@ class ArchiveResponse final : public StreamConsumer,
 
 }  // namespace
 
+// NOLINTNEXTLINE(readability-function-size): the last two parameters are optional.
 void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
                    http::ExchangePtr exchange, http::Fields fields, bool hides_originals) {
   if (!has_archive(container)) {
