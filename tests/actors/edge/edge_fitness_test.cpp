@@ -246,11 +246,10 @@ TEST_F(ComparedEdges, OneThatIsLateUnderMoreLoadStays) {
 TEST_F(ComparedEdges, TheBestIsNeverOutdone) {
   std::mt19937 random(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp)
   for (int round = 0; round < 50; ++round) {
-    std::vector<Report> reports;
-    for (int each = 0; each < 3; ++each) {
-      reports.push_back({static_cast<Trouble>(1 + random() % 5),
-                         static_cast<std::uint8_t>(random() % 101),
-                         static_cast<std::uint32_t>(random() % 100)});
+    std::vector<Report> reports(3);
+    for (auto& each : reports) {
+      each = {static_cast<Trouble>(1 + random() % 5), static_cast<std::uint8_t>(random() % 101),
+              static_cast<std::uint32_t>(random() % 100)};
     }
     EXPECT_LT(after_reports(12s, reports), 3);
   }

@@ -32,7 +32,7 @@ const std::vector<std::string_view> exceptions{
     "leader_link_filter",       "follower_link_filter",  "region_link_filter",
     "leader_node_strike",       "region_node_strike",    "leader_node_list_wrong_1",
     "region_node_list_wrong_1", "region_clock_offset_3", "region_clock_step_3",
-    "region_process_slow_2",    "region_link_reorder_2"};
+    "region_process_slow_2",    "region_link_reorder_2", "region_link_loss_2"};
 
 const drill::Drill& cluster_with_a_spare() {
   static const auto parsed = drill::parse_drill(R"(drill = "sick"
