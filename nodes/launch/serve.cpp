@@ -1,5 +1,6 @@
 #include "nodes/launch/serve.hpp"
 
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
@@ -203,7 +204,8 @@ std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
       "On every other computer:   hearth gateway --join INVITATION\n";
   text +=
       edge.is_on() ? other_domain_text(folder, edge) + edge_text(edge, public_hosts(folder)) : "";
-  if (folder.root_file({})) {
+  // After a change of the root keys, one of these files holds the removed one.
+  if (folder.root_file({}) && folder.list().serial < seal::first_serial_of(1)) {
     text += fmt::format(
         "\nThe root keys are root-1.key and root-2.key in {}.\nTo take them offline, "
         "move each to a medium of its own, with a copy of cluster.toml.\n"

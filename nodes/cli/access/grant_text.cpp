@@ -101,10 +101,12 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
   std::string text;
   for (const auto& grant : grants) {
     if (grant.contains("url")) {
+      const auto* loss = flag_at(grant, "needsCheck")
+                             ? " (shows nothing: its item is gone, or was overwritten)"
+                             : " (shows nothing: its item is gone)";
       text += fmt::format("{}  expires {:<20}  {}{}\n  {}\n", shown_at(grant, "id"),
                           time_at(grant, "expiresAt"), label_of(grant),
-                          flag_at(grant, "lost") ? " (shows nothing: its item is gone)" : "",
-                          shown_at(grant, "url"));
+                          flag_at(grant, "lost") ? loss : "", shown_at(grant, "url"));
       text += flag_at(grant, "needsCheck") ? check_advice(grant) : "";
     } else {
       text += fmt::format("{}  last used {:<20}  {}{}\n", shown_at(grant, "id"),

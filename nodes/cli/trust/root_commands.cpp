@@ -166,7 +166,8 @@ Result<void> replace_root(const RootFlags& flags) {
   }
   fmt::print(
       "\ndone: the root keys have the fingerprint {}\nnext: {}. Take {} offline, keep the new "
-      "node_list and cluster.toml with each key,\nmake an export, and hand out the new invitation. "
+      "node_list and cluster.toml with each key,\ndestroy the removed key, make an export, and "
+      "hand out the new invitation.\n"
       "`hearth cluster roots` shows who has followed.\n",
       fingerprint_in_force(list.value().bytes, plan.value().cluster),
       flags.lost_keys ? "restart the servers of this folder"
