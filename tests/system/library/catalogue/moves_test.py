@@ -128,20 +128,24 @@ class MovesTest(unittest.TestCase):
         self.assertEqual(self.site.item("Beacon")["artist"], "Ann")
 
     def test_the_saved_index_is_used_after_a_crash_and_rebuilt_after_damage(self):
+        def without_urls(items):  # They change with each full hour.
+            return [{key: value for key, value in item.items() if not key.endswith("Url")}
+                    for item in items]
+
         self.site.stop()
         index = self.site.data / "cache/index"
         saved = index.read_bytes()
         self.site.start().scanned(4)
         self.move("Music", "Records")
         self.rescan()
-        items = self.site.items()
+        items = without_urls(self.site.items())
         self.site.process.kill()
         self.site.process.wait()
-        self.assertEqual(self.site.start().scanned(4).items(), items)
+        self.assertEqual(without_urls(self.site.start().scanned(4).items()), items)
         self.assertEqual(index.read_bytes(), saved)
         self.site.stop()
         index.write_bytes(index.read_bytes().replace(b"Anchor", b"Damage"))
-        self.assertEqual(self.site.start().scanned(4).items(), items)
+        self.assertEqual(without_urls(self.site.start().scanned(4).items()), items)
         self.assertNotIn(b"Damage", index.read_bytes())
 
 
