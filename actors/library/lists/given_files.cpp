@@ -56,6 +56,20 @@ bool is_rival(const LinkReach& reach, const GivenFile& content) {
   });
 }
 
+/// Whether the content of `given` has become another episode, or lies only in other folders now.
+/// Its row may be out of date, because only the files that a link shows are described anew.
+bool has_left_its_key(const GivenFile& given, const CatalogueStore& store, std::uint64_t salt) {
+  std::vector<Slot> copies;
+  for (const auto slot : store.slots()) {
+    if (store.at(slot).fingerprint == given.fingerprint && store.at(slot).is_media()) {
+      copies.push_back(slot);
+    }
+  }
+  const auto rows = rows_of(store, copies, salt);
+  return !rows.empty() &&
+         std::ranges::count(rows, given.successor_key, &GivenFile::successor_key) == 0;
+}
+
 }  // namespace
 
 std::uint32_t item_hash(const ItemId& id) {
@@ -312,7 +326,9 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
     if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
         have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
         !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&
-        (found.sound == given.sound || is_first_of(found.sound, store))) {
+        (found.sound == given.sound || is_first_of(found.sound, store)) &&
+        ((given.sound != 0 && found.sound == given.sound) || given.fingerprint == 0 ||
+         !has_left_its_key(given, store, salt))) {
       admitted.push_back(arrival.slot);
     }
   };

@@ -22,7 +22,9 @@ STEPS = 30
 class LinkModelTest(unittest.TestCase):
     def test_a_guest_gets_what_the_owner_chose_and_nothing_else(self):
         first = int(os.environ.get("HEARTH_SEED", "1"))
-        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", sweep(2, 20)))):
+        drawn = range(first, first + int(os.environ.get("HEARTH_ROUNDS", sweep(2, 20))))
+        has_found_a_leak = [] if "HEARTH_SEED" in os.environ else [2096]
+        for seed in [*drawn, *has_found_a_leak]:
             with self.subTest(seed=seed), tempfile.TemporaryDirectory(prefix="hearth-") as work:
                 self.owner, story = Owner(pathlib.Path(work), seed), []
                 try:
