@@ -1,7 +1,5 @@
 #include "actors/link/authorization.hpp"
 
-#include "messages/fleet/roster_messages.hpp"
-
 #include <algorithm>
 #include <array>
 
@@ -83,9 +81,9 @@ constexpr std::array table{
 
     // A super-peer or edge that joins by token is a client until then. The machine checks it.
     Permission{Role::client, "fleet", MessageKind::change_fleet},
-    Permission{Role::client, "roster", fleet::ReportServer::kind},
-    Permission{Role::super_peer, "roster", fleet::ReportServer::kind},
-    Permission{Role::directory, "roster", fleet::ReportServer::kind},
+    Permission{Role::client, "roster", MessageKind::report_server},
+    Permission{Role::super_peer, "roster", MessageKind::report_server},
+    Permission{Role::directory, "roster", MessageKind::report_server},
 };
 
 }  // namespace

@@ -3,7 +3,6 @@
 #include "actors/link/link_machine.hpp"
 
 #include "messages/envelope/header.hpp"
-#include "messages/fleet/roster_messages.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -31,8 +30,7 @@ LinkMachine::LinkMachine(LinkOptions options)
                    feature_erase | feature_playlists | feature_agreement |
                    (signed_list().empty() ? 0 : feature_node_lists);
   self_.features |= feature_names | feature_wind_down | feature_heirs | feature_troubles |
-                    std::uint64_t{self_.release} << release_shift;
-  self_.features |= feature_roster;
+                    feature_roster | std::uint64_t{self_.release} << release_shift;
   self_.binding = seal::bind_keys(self_.identity, self_.role);
 }
 

@@ -1,7 +1,5 @@
 #include "messages/envelope/message_kind.hpp"
 
-#include "messages/fleet/roster_messages.hpp"
-
 #include <algorithm>
 #include <array>
 
@@ -109,8 +107,8 @@ constexpr std::array names{
     Name{troubles_listed, "troubles_listed"},
     Name{change_fleet, "change_fleet"},
     Name{fleet_changed, "fleet_changed"},
-    Name{fleet::ReportServer::kind, "report_server"},
-    Name{fleet::ServerReported::kind, "server_reported"},
+    Name{MessageKind::report_server, "report_server"},
+    Name{MessageKind::server_reported, "server_reported"},
 };
 
 }  // namespace

@@ -117,6 +117,8 @@ enum class MessageKind : std::uint16_t {
   // fleet
   change_fleet = 600,
   fleet_changed = 601,
+  report_server = 602,
+  server_reported = 603,
 };
 
 /// Stable name of `kind`, empty for a number that is not one of ours.

@@ -12,10 +12,6 @@
 #include <string>
 #include <vector>
 
-namespace hearth::link {
-inline constexpr std::uint64_t feature_roster = 1'073'741'824;  ///< `fleet::ReportServer`.
-}  // namespace hearth::link
-
 namespace hearth::fleet {
 
 inline constexpr std::size_t known_edges_max = 256;
@@ -40,14 +36,14 @@ struct KnownEdges {
 
 /// From any server to the actor "roster" of a directory with `link::feature_roster`.
 struct ReportServer {
-  static constexpr MessageKind kind = MessageKind{602};
+  static constexpr MessageKind kind = MessageKind::report_server;
   std::string disk_problem = {};  ///< For the operator. Empty: none.
   bool has_join_token = false;    ///< Of an edge.
   friend bool operator==(const ReportServer&, const ReportServer&) = default;
 };
 
 struct ServerReported {
-  static constexpr MessageKind kind = MessageKind{603};
+  static constexpr MessageKind kind = MessageKind::server_reported;
   Bytes permit = {};      ///< For an edge, if the operator has signed it a new one here.
   KnownEdges known = {};  ///< For a directory.
   friend bool operator==(const ServerReported&, const ServerReported&) = default;

@@ -5,7 +5,6 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/envelope/message_kind.hpp"
-#include "messages/fleet/roster_messages.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -69,19 +68,15 @@ inline const Standings outside_households{Standing::stranger, Standing::super_pe
 inline const Standings in_any_account{Standing::manager, Standing::player, Standing::gateway,
                                       Standing::home, Standing::neighbour};
 
-/// A client's report counts only if it is a known edge: roster_machine_test.cpp.
-[[nodiscard]] inline std::vector<Leave> with_roster(std::vector<Leave> table) {
-  table.push_back({Role::client, "roster", fleet::ReportServer::kind, everybody});
-  table.push_back({Role::super_peer, "roster", fleet::ReportServer::kind, {Standing::super_peer}});
-  table.push_back({Role::directory, "roster", fleet::ReportServer::kind, {Standing::directory}});
-  return table;
-}
-
 /// All that is allowed: what is not here is refused, and changes nothing.
 [[nodiscard]] inline const std::vector<Leave>& allowed() {
   using enum Standing;
   using enum MessageKind;
-  static const auto table = with_roster({
+  static const std::vector<Leave> table{
+      // A client's report counts only if it is a known edge: roster_machine_test.cpp.
+      {Role::client, "roster", report_server, everybody},
+      {Role::super_peer, "roster", report_server, {super_peer}},
+      {Role::directory, "roster", report_server, {directory}},
       // Events of the household's chain, signed by who hands them in.
       {Role::client, "accounts", append_event, {manager}},
       {Role::home, "accounts", append_event, {manager}},
@@ -145,7 +140,7 @@ inline const Standings in_any_account{Standing::manager, Standing::player, Stand
       {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
       {Role::super_peer, "browsers", leave_relay, {super_peer}},
       {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
-  });
+  };
   return table;
 }
 
@@ -163,7 +158,7 @@ inline const std::vector<MessageKind> never_sent{
     MessageKind::usage_shown, MessageKind::access_shown, MessageKind::home_located,
     MessageKind::edge_described, MessageKind::troubles_listed, MessageKind::fleet_changed,
     MessageKind::avatar_stored, MessageKind::avatar_fetched, MessageKind::object_fetched,
-    MessageKind::suspended_listed, MessageKind::addresses_shown, fleet::ServerReported::kind,
+    MessageKind::suspended_listed, MessageKind::addresses_shown, MessageKind::server_reported,
     // Between groups, within `forwarded`.
     MessageKind::reserve_claim, MessageKind::find_claim, MessageKind::end_claim,
     MessageKind::settle_claim, MessageKind::share_news,
