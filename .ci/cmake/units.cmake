@@ -9,6 +9,7 @@ hearth_unity(storage LAYERS storage input)
 hearth_unity(rocks LAYERS storage_rocks node_storage)
 hearth_unity(machines LAYERS machines edge_machines event_machines fleet_machines visit_policy)
 hearth_unity(shells CAF LAYERS actors)
+hearth_unity(health COLD LAYERS health)
 
 hearth_unity(sandbox LAYERS node_sandbox)
 hearth_unity(support LAYERS node_support)

@@ -106,6 +106,9 @@ void DirectoryMachine::review_service(Instant now, Effects<Command>& effects) {
   if (agreement_.review(edges_.permits(), config_.nodes, now, effects.tells)) {
     wakes_.begin();
   }
+  if (config_.service) {
+    config_.service->show_homes_online(presence_.home_count());
+  }
 }
 
 /// One that cannot be read is not what requests wait for: its group stops the node.

@@ -86,6 +86,7 @@ class DirectoryMachine {
   [[nodiscard]] Effects<Command> step(const External&, Instant) { return {}; }
 
   [[nodiscard]] const PresenceTable& presence() const { return presence_; }
+  [[nodiscard]] const EdgeSessions& edges() const { return edges_.sessions(); }
   /// Who decides for `group`, as far as this directory knows; zero: nobody that it knows of.
   [[nodiscard]] NodeId leader_of(GroupId group) const;
 

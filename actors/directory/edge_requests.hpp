@@ -37,6 +37,7 @@ class EdgeRequests {
     edges_.keep_permitted(nodes, orders);
   }
   [[nodiscard]] std::vector<seal::EdgePermit> permits() const { return edges_.permits(); }
+  [[nodiscard]] const EdgeSessions& sessions() const { return edges_; }
 
  private:
   void note(const edge::CertificateOrder& order, const edge::CertificatePolicy& policy);

@@ -43,6 +43,16 @@ void ServiceView::show(ServiceState state) {
   state_ = std::move(state);
 }
 
+void ServiceView::show_homes_online(std::size_t homes) {
+  const auto held = hold();
+  homes_online_ = homes;
+}
+
+std::size_t ServiceView::homes_online() const {
+  const auto held = hold();
+  return homes_online_;
+}
+
 CompareService ServiceView::own() const {
   const auto held = hold();
   return own_;

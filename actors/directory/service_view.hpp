@@ -43,11 +43,13 @@ class ServiceView {
   void set_own(ServiceSetting ServiceSettings::*which, ServiceSetting setting);
   void set_own_edge(const NodeId& edge);
   void show(ServiceState state);
+  void show_homes_online(std::size_t homes);
 
   /// Its record is empty.
   [[nodiscard]] CompareService own() const;
   [[nodiscard]] ServiceState state() const;
   [[nodiscard]] ServiceRecord record() const;
+  [[nodiscard]] std::size_t homes_online() const;
 
   /// What is agreed, or else this directory's own.
   [[nodiscard]] edge::CertificatePolicy certificates() const;
@@ -60,6 +62,7 @@ class ServiceView {
   Lock lock_;
   CompareService own_;
   ServiceState state_;
+  std::size_t homes_online_ = 0;
 };
 
 }  // namespace hearth::directory

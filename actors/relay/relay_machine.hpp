@@ -77,6 +77,7 @@ class RelayMachine {
   [[nodiscard]] RelayCounts counts() const;
   /// Those that are attached here.
   [[nodiscard]] const std::set<NodeId>& homes() const { return presence_.homes(); }
+  [[nodiscard]] const EdgeSessions& edges() const { return edges_; }
 
  private:
   struct Peer {

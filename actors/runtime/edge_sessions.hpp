@@ -33,6 +33,7 @@ class EdgeSessions {
   [[nodiscard]] bool has(const NodeId& node, std::uint64_t session) const;
   [[nodiscard]] bool empty() const { return edges_.empty(); }
   [[nodiscard]] std::vector<seal::EdgePermit> permits() const;
+  [[nodiscard]] edge::TroublesListed troubles(Instant now) const;
 
  private:
   struct Edge {
@@ -47,8 +48,6 @@ class EdgeSessions {
       return report.trouble != edge::Trouble::untold && now - reported_at <= report_life;
     }
   };
-
-  [[nodiscard]] edge::TroublesListed troubles(Instant now) const;
 
   std::map<NodeId, Edge> edges_;
 };

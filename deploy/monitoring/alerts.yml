@@ -164,7 +164,8 @@ groups:
           runbook: docs/operating/alerts.md#hearthnodelistexpiring
 
       - alert: HearthCheckFailing
-        expr: hearth_health_check_ok{check!~"node_list|quorum|events|export|overload"} == 0
+        expr: |
+          hearth_health_check_ok{check!~"node_list|quorum|events|export|overload|clock|requests"} == 0
         for: 5m
         labels: {severity: warning}
         annotations:

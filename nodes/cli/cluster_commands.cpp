@@ -157,7 +157,7 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto cluster = health_of(surveys.value());
   const auto now = wall_now();
   const auto exported = newest_local_export(client.value());
-  auto warnings = exports::export_warnings(exported, now);
+  auto warnings = health::export_warnings(exported, now);
   if (const auto advice = conntrack_advice()) {
     warnings.push_back(*advice);
   }
@@ -175,8 +175,9 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto known = newest_list_at(client.value().folders().front().string(), "");
   if (known) {
     add_address_problems(known.value().nodes.list, others, warnings);
-    std::ranges::move(doctor::troubled_servers(known.value().nodes.list),
-                      std::back_inserter(others));
+    for (auto& finding : doctor::troubled_servers(known.value().nodes.list)) {
+      others.push_back(std::move(finding.text));
+    }
   }
   const auto folder = client.value().folders().front();
   if (known) {
@@ -188,7 +189,7 @@ Result<ExitCode> check(const ClusterFlags& flags) {
                                      store ? store.value() : "")) {
     others.push_back(*full);
   }
-  if (const auto finding = exports::export_finding(exported, now)) {
+  if (const auto finding = health::export_finding(exported, now)) {
     others.push_back(*finding);
   }
   const auto text = flags.json ? check_json(cluster, others, warnings) + "\n"

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <map>
 #include <utility>
 #include <vector>
@@ -242,31 +241,8 @@ std::string status_json(const ClusterHealth& cluster) {
 std::vector<std::string> findings_of(const ClusterHealth& cluster,
                                      const std::vector<std::string>& others) {
   std::vector<std::string> texts;
-  std::map<std::string, std::vector<std::size_t>> groups_by_text;
-  for (std::size_t number = 0; number < cluster.size(); ++number) {
-    for (const auto& finding : cluster[number].findings) {
-      auto& groups = groups_by_text[finding];
-      if (groups.empty()) {
-        texts.push_back(finding);
-      }
-      groups.push_back(number);
-    }
-  }
-  for (auto& text : texts) {
-    const auto& groups = groups_by_text.at(text);
-    if (groups.size() < cluster.size()) {
-      text = fmt::format("group {}: {}", fmt::join(groups, ", "), text);
-    }
-  }
-  const bool are_members_known = std::all_of(
-      cluster.begin(), cluster.end(), [](const auto& group) { return group.leader != nullptr; });
-  for (const auto& directory : directories_of(cluster)) {
-    if (are_members_known && directory.member_of > 0 && directory.member_of < cluster.size()) {
-      texts.push_back(fmt::format(
-          "directory {} is a member of only {} of {} groups: repeat the command that "
-          "was adding or removing it",
-          replication::label_of(*directory.report), directory.member_of, cluster.size()));
-    }
+  for (auto& finding : health::group_findings(cluster)) {
+    texts.push_back(std::move(finding.text));
   }
   texts.insert(texts.end(), others.begin(), others.end());
   return texts;

@@ -1,15 +1,14 @@
 #pragma once
 // What `hearth cluster` prints.
 
-#include "actors/replication/group_health.hpp"
+#include "actors/health/cluster_findings.hpp"
 
 #include <string>
 #include <vector>
 
 namespace hearth::cli {
 
-/// All groups, from the first on; at least one, and every one of the same directories.
-using ClusterHealth = std::vector<replication::GroupHealth>;
+using health::ClusterHealth;
 
 /// Tables for people, of the directories and of the groups.
 [[nodiscard]] std::string status_table(const ClusterHealth& cluster);

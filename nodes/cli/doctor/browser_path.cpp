@@ -1,6 +1,7 @@
 #include "nodes/cli/doctor/browser_path.hpp"
 
 #include "actors/edge/edge_finder.hpp"
+#include "actors/health/server_checks.hpp"
 #include "messages/edge/tunnel.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/server_entry.hpp"
@@ -8,7 +9,6 @@
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/link/local_subnets.hpp"
 #include "nodes/common/link/socket.hpp"
-#include "nodes/common/process/overload_health.hpp"
 #include "nodes/common/process/short_node.hpp"
 #include "nodes/common/support/network/public_address.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
@@ -224,7 +224,7 @@ std::optional<Verdict> path_to_edges(const seal::NodeList& list) {
     return Verdict{Status::warning,
                    fmt::format("the edge at {} is overloaded, and sends phones away",
                                fmt::join(busy.dead, ", ")),
-                   overload_remedy("edge")};
+                   health::overload_remedy("edge")};
   }
   if (reach.tried > 0 && reach.dead.empty() && port == edge::EdgeService{}.port) {
     const auto more = short_address_remedy(domain, routers);

@@ -1,5 +1,6 @@
 #include "nodes/cli/doctor/machine_steps.hpp"
 
+#include "actors/health/node_list_expiry.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/common/account/own_device.hpp"
@@ -9,7 +10,6 @@
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/sandbox/kernel_check.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
-#include "nodes/common/support/config/node_list_expiry.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 

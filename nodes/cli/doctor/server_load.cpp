@@ -2,16 +2,12 @@
 
 #include "messages/envelope/codec.hpp"
 #include "messages/link/frame.hpp"
-#include "nodes/common/process/overload_health.hpp"
 #include "nodes/common/process/short_node.hpp"
-#include "nodes/common/process/trouble_text.hpp"
 
 #include <condition_variable>
-#include <fmt/format.h>
 #include <map>
 #include <memory>
 #include <mutex>
-#include <set>
 #include <utility>
 #include <variant>
 
@@ -75,43 +71,9 @@ class RollCall {
   std::vector<PeerInfo> asked_;
 };
 
-std::string label_in_list(const NodeId& id, const seal::NodeList& list) {
-  const auto* node = list.find(id);
-  return fmt::format("{} ({:.8})", node == nullptr ? "a former server" : node->region, to_text(id));
-}
-
-std::vector<std::string> problems_told(const std::map<NodeId, Called>& called,
-                                       const seal::NodeList& list) {
-  std::vector<std::string> problems;
-  std::set<NodeId> edges;
-  for (const auto& [id, server] : called) {
-    const auto role = name_of(server.peer.role);
-    const auto who = fmt::format("{} {}", role, label_in_list(id, list));
-    const auto troubles = server.troubles.value_or(edge::TroublesListed{});
-    if ((server.peer.features & link::sign_of_overload) != 0) {
-      problems.push_back(
-          fmt::format("{} is overloaded, and sends callers away: {}", who, overload_remedy(role)));
-    } else if (troubles.is_late) {
-      problems.push_back(
-          who +
-          " answers late, so edges avoid it: look at its network, its disk and its processor");
-    }
-    for (const auto& each : troubles.edges) {
-      if (each.is_lasting && !trouble_text(each.trouble).empty() &&
-          edges.insert(each.edge).second) {
-        problems.push_back(fmt::format("the edge {:.8}, permitted by {}, {}{}", to_text(each.edge),
-                                       label_in_list(each.issuer, list),
-                                       each.is_outdone ? "fails the check of DNS, because it " : "",
-                                       trouble_text(each.trouble)));
-      }
-    }
-  }
-  return problems;
-}
-
 }  // namespace
 
-std::vector<std::string> troubled_servers(const seal::NodeList& list) {
+std::vector<health::Finding> troubled_servers(const seal::NodeList& list) {
   std::mutex mutex;
   std::condition_variable changed;
   std::map<NodeId, Called> called;
@@ -129,7 +91,12 @@ std::vector<std::string> troubled_servers(const seal::NodeList& list) {
     const auto has_told = [](const auto& each) { return each.second.troubles.has_value(); };
     return called.size() >= list.nodes.size() && std::ranges::all_of(called, has_told);
   });
-  return problems_told(called, list);
+  std::map<NodeId, health::ServerTroubles> told;
+  for (const auto& [id, server] : called) {
+    told[id] = {server.peer.role, (server.peer.features & link::sign_of_overload) != 0,
+                server.troubles.value_or(edge::TroublesListed{})};
+  }
+  return health::trouble_findings(told, list);
 }
 
 }  // namespace hearth::cli::doctor

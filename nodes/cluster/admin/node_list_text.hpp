@@ -1,8 +1,8 @@
 #pragma once
 // A node list as people and programs read it.
 
+#include "actors/health/node_list_expiry.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/config/node_list_expiry.hpp"
 
 #include <chrono>
 #include <string>

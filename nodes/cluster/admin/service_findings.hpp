@@ -1,20 +1,14 @@
 #pragma once
 // What `hearth cluster check` says about servers, by the hosts that their operator knows.
 
-#include "actors/directory/service_view.hpp"
+#include "actors/health/service_findings.hpp"
 #include "messages/seal/node_list.hpp"
 
 #include <string>
-#include <vector>
 
 namespace hearth::cli {
 
-struct ServiceFindings {
-  std::vector<std::string> problems;  ///< Each names a server that disagrees, and the remedy.
-  std::vector<std::string> warnings;
-};
-
-[[nodiscard]] ServiceFindings service_findings(const directory::ServiceState& state);
+[[nodiscard]] health::ServiceFindings service_findings(const directory::ServiceState& state);
 
 /// The host of `node`. It has the first port of its server if another server shares the host.
 [[nodiscard]] std::string host_of(const seal::ListedNode& node, const seal::NodeList& list);

@@ -1,5 +1,6 @@
 #include "nodes/cluster/events/event_dump.hpp"
 
+#include "actors/health/server_checks.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/version.hpp"
@@ -60,15 +61,6 @@ TelemetryEvent event_of_log(logs::Level level, std::string_view name,
     }
   }
   return event;
-}
-
-std::string_view store_remedy(ErrorCode error) {
-  switch (error) {
-    case ErrorCode::not_allowed: return "it refuses the credentials: check the key and its rights";
-    case ErrorCode::not_readable: return "it cannot be opened: check `store.location`";
-    case ErrorCode::disk_full: return "it is full: make room, or lower `events.retention`";
-    default: return "it is down or slow: check the store and the network to it";
-  }
 }
 
 }  // namespace
@@ -234,18 +226,7 @@ void EventDump::finish(const Result<void>& outcome) {
 
 HealthChecks EventDump::checks() const {
   const std::lock_guard lock(mutex_);
-  HealthCheck check{"events"};
-  if (status_.last_error != ErrorCode::none) {
-    check.problems.push_back(
-        fmt::format("events wait in the spool, because the store does not take them; {}",
-                    store_remedy(status_.last_error)));
-  }
-  if (status_.is_refusing) {
-    check.problems.emplace_back(
-        "the spool is full, so new events are lost: repair the store, or raise "
-        "`events.spool_size`");
-  }
-  return {check};
+  return {health::events_check(status_)};
 }
 
 void EventDump::publish(Metrics& metrics) const {

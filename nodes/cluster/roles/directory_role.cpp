@@ -15,6 +15,7 @@
 #include "nodes/common/process/log_copy.hpp"
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/process/operator_socket.hpp"
+#include "nodes/common/process/outcome_metrics.hpp"
 #include "nodes/common/process/password_workers.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "storage/rocks_event_log.hpp"
@@ -107,11 +108,13 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
     return listening.error();
   }
   auto& socket = *listening.value();
-  const auto health = std::make_shared<ReplicaHealth>(process.membership().groups, post, emit);
-  process.watch(health);
+  const auto replicas = std::make_shared<ReplicaHealth>(process.membership().groups, post, emit);
+  process.watch(replicas);
   process.watch(std::make_shared<ExportHealth>(process.data()));
-  const auto answer = [&socket, health](const replication::OperatorReply& reply) {
-    reply.id == ReplicaHealth::request_id ? health->take(reply.answer) : socket.answer(reply);
+  process.watch(std::make_shared<TrendHealth<health::HomeTrend>>(
+      [service](auto& trend, Instant now) { trend.look(service->homes_online(), now); }));
+  const auto answer = [&socket, replicas](const replication::OperatorReply& reply) {
+    reply.id == ReplicaHealth::request_id ? replicas->take(reply.answer) : socket.answer(reply);
   };
   auto admission = admission_actors(process, options.admission);
   if (!admission) {

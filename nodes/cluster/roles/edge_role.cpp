@@ -160,8 +160,9 @@ Result<void> run_edge(const EdgeOptions& options, StopSignals& stop) {
   }
   const auto verified = verify(permit.value());
   if (!verified) {
-    return Error{verified.error().code, fmt::format("{}: {}; {}", options.permit.string(),
-                                                    verified.error().detail, permit_remedy)};
+    return Error{verified.error().code,
+                 fmt::format("{}: {}; {}", options.permit.string(), verified.error().detail,
+                             health::permit_remedy)};
   }
   return serve_edge(process, member, options, std::move(permit.value()), verified.value().service);
 }

@@ -23,7 +23,7 @@ void ExportHealth::poll(Instant now) {
 HealthChecks ExportHealth::checks() const {
   const std::lock_guard lock(mutex_);
   HealthCheck check{"export"};
-  if (auto finding = exports::export_finding(last_, wall_now())) {
+  if (auto finding = health::export_finding(last_, wall_now())) {
     check.problems.push_back(std::move(*finding));
   }
   return {check};

@@ -1,6 +1,6 @@
 #include "nodes/cluster/roles/relay_gauges.hpp"
 
-#include "nodes/common/process/outcome_metrics.hpp"
+#include "actors/health/server_checks.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -41,17 +41,13 @@ void RelayGauges::poll(Instant now) {
 }
 
 double RelayGauges::load() const {
-  const auto share = [](auto used, std::uint64_t limit) {
-    return limit == 0 ? 0 : static_cast<double>(used) / static_cast<double>(limit);
-  };
-  return std::max({share(counts_.homes, limits_.homes), share(counts_.streams, limits_.streams),
-                   share(counts_.restless_homes, limits_.restless_homes),
-                   share(bytes_per_second_, bandwidth_)});
+  return std::max(health::relay_load(counts_, limits_),
+                  bandwidth_ == 0 ? 0 : bytes_per_second_ / static_cast<double>(bandwidth_));
 }
 
 HealthChecks RelayGauges::checks() const {
   const std::lock_guard lock(mutex_);
-  return {capacity_check("capacity", load(), "homes, streams or bandwidth")};
+  return health::relay_checks(counts_, load());
 }
 
 void RelayGauges::publish(Metrics& metrics) const {

@@ -1,10 +1,9 @@
 #include "nodes/cluster/roles/replica_health.hpp"
 
-#include "actors/replication/group_health.hpp"
+#include "actors/health/cluster_findings.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
-#include <fmt/format.h>
 #include <utility>
 
 namespace hearth::cli {
@@ -73,13 +72,8 @@ HealthChecks ReplicaHealth::checks() const {
   if (finished_.surveyed == 0) {
     return {};
   }
-  HealthCheck quorum{"quorum", {}, had_quorum_};
-  if (finished_.with_quorum < groups_) {
-    quorum.problems.push_back(
-        fmt::format("{} of {} groups have no quorum, so their accounts cannot change or start to "
-                    "play: start the directories that are down, which `hearth cluster check` names",
-                    groups_ - finished_.with_quorum, groups_));
-  }
+  auto quorum = health::quorum_check(groups_, finished_.with_quorum);
+  quorum.gates_readiness = had_quorum_;
   return {quorum, {"replicas", {finished_.findings.begin(), finished_.findings.end()}}};
 }
 

@@ -1,7 +1,7 @@
 #include "nodes/common/account/questions.hpp"
 
+#include "actors/health/node_list_expiry.hpp"
 #include "nodes/common/process/system_clock.hpp"
-#include "nodes/common/support/config/node_list_expiry.hpp"
 #include "nodes/common/support/program/exit_code.hpp"
 
 #include <fmt/format.h>

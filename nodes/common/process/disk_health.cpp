@@ -1,5 +1,7 @@
 #include "nodes/common/process/disk_health.hpp"
 
+#include "actors/health/server_checks.hpp"
+
 #include <algorithm>
 #include <condition_variable>
 #include <fmt/format.h>
@@ -18,9 +20,7 @@ constexpr Millis disk_look_period{5000};
 std::optional<std::string> shortage_at(const std::filesystem::path& folder) {
   const auto [bytes, inodes] = disk_room_of(folder);
   if (bytes.free < bytes.wanted) {
-    return fmt::format(
-        "the disk of {} is almost full, with {} MiB free: make room, or the server will soon stop",
-        folder.string(), bytes.free >> 20U);
+    return health::full_disk_problem(folder.string(), bytes.free);
   }
   if (inodes.free < inodes.wanted) {
     return fmt::format(

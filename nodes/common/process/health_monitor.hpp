@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/base/health_check.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/monitoring/health_check.hpp"
 #include "nodes/common/support/monitoring/metrics.hpp"
 
 #include <map>

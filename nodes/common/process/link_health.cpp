@@ -1,13 +1,12 @@
 #include "nodes/common/process/link_health.hpp"
 
+#include "actors/health/server_checks.hpp"
 #include "actors/link/link_self.hpp"
 #include "nodes/common/process/outcome_metrics.hpp"
-#include "nodes/common/support/config/node_list_expiry.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <chrono>
-#include <fmt/format.h>
 #include <utility>
 
 namespace hearth::cli {
@@ -28,48 +27,9 @@ std::size_t LinkHealth::connected(Role role) const {
       servers->begin(), servers->end(), [role](const auto& each) { return each.second == role; }));
 }
 
-/// Every super-peer keeps a session with every directory, so a directory sees which are missing.
-HealthCheck LinkHealth::check_super_peers() const {
-  HealthCheck check{"super_peers"};
-  const auto list = list_.load();
-  const auto servers = link_.servers.load();
-  for (const auto& node : list->nodes) {
-    if (node.role == Role::super_peer && !servers->contains(node.id())) {
-      check.problems.push_back(
-          fmt::format("super-peer {} ({:.8}) does not answer: start it, check that it can reach "
-                      "the directories, or remove it from the node list",
-                      node.region, to_text(node.id())));
-    }
-  }
-  if (!check.problems.empty() && connected(Role::super_peer) == 0) {
-    check.problems.emplace_back("no super-peer is connected, so nothing plays until one is back");
-  }
-  return check;
-}
-
-HealthCheck LinkHealth::check_directory() const {
-  HealthCheck check{"directory"};
-  if (connected(Role::directory) == 0 && !link_.needs_no_directory) {
-    check.problems.emplace_back(
-        "no directory is connected, so devices cannot find homes: check the network and that the "
-        "server runs; `hearth doctor` tests each step");
-  }
-  return check;
-}
-
 HealthChecks LinkHealth::checks() const {
-  HealthCheck expiry{"node_list"};
-  // Homes and gateways go by the time of the service, whatever their own clock says.
-  const auto now = clock_.now() - (link::is_listed(role_) ? Millis{0} : clock_.ahead());
-  if (auto warning = expiry_warning(*list_.load(), now)) {
-    expiry.problems.push_back(std::move(*warning));
-  }
-  if (is_struck_) {
-    expiry.problems.emplace_back(
-        "the newest node list omits this node: stop it, or have it admitted again");
-    expiry.gates_readiness = true;
-  }
-  return {expiry, role_ == Role::directory ? check_super_peers() : check_directory()};
+  const auto list = list_.load();
+  return health::link_checks({role_, *list, link_, clock_.now(), clock_.ahead(), is_struck_});
 }
 
 void LinkHealth::publish(Metrics& metrics) const {
@@ -118,8 +78,7 @@ void LinkHealth::poll(Instant /*now*/) {
     return;
   }
   if (is_off) {
-    logs::warning("clock.off", "this machine's clock " + clock_error_text(ahead) +
-                                   " those of the other nodes: set one of them right");
+    logs::warning("clock.off", health::clock_problem(ahead));
   } else {
     logs::info("clock.right", "this machine's clock agrees with those of the other nodes");
   }

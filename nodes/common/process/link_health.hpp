@@ -27,8 +27,6 @@ class LinkHealth final : public HealthSource {
   void poll(Instant now) override;
 
  private:
-  [[nodiscard]] HealthCheck check_super_peers() const;
-  [[nodiscard]] HealthCheck check_directory() const;
   [[nodiscard]] std::size_t connected(Role role) const;
 
   Role role_;

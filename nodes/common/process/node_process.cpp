@@ -380,6 +380,12 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
     watch(std::make_shared<SessionHealth>(state.counters->peers,
                                           state.room.value_or(room_here()).sessions));
   }
+  if (state.role == Role::directory) {
+    watch(std::make_shared<TrendHealth<health::RequestTrend>>(
+        [&link = *state.counters](auto& trend, Instant now) {
+          trend.look(link.served, link.failed, now);
+        }));
+  }
   if (state.is_server()) {
     watch(std::make_shared<ConnectionTracking>(state.room ? state.room->sessions : 0));
     const auto& store = state.options.store;

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/replication/operator_desk.hpp"
+#include "messages/base/health_check.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/common/process/order_desk.hpp"
-#include "nodes/common/support/monitoring/health_check.hpp"
 
 #include <filesystem>
 #include <functional>

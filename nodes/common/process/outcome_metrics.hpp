@@ -1,10 +1,14 @@
 #pragma once
 // The metrics and the check that have the same names in every role.
 
+#include "actors/health/server_checks.hpp"
+#include "actors/health/trends.hpp"
 #include "actors/runtime/durations.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 
-#include <string>
+#include <functional>
+#include <mutex>
+#include <utility>
 
 namespace hearth::cli {
 
@@ -23,21 +27,6 @@ inline void publish_requests(Metrics& metrics, const Durations& served, std::uin
   metrics.set_counter("hearth_request_failures_total", {}, static_cast<double>(failed));
 }
 
-/// From this share of a limit on, a server warns.
-inline constexpr double crowded_share = 0.8;
-
-/// It never gates readiness, because taking the server away would fill the others.
-[[nodiscard]] inline HealthCheck capacity_check(const char* name, double share,
-                                                const std::string& limit) {
-  HealthCheck check{name};
-  if (share >= crowded_share) {
-    check.problems.push_back("this server is near its limit on " + limit +
-                             ", beyond which it turns people away: add another of its role, or "
-                             "give it more memory and descriptors");
-  }
-  return check;
-}
-
 /// SessionHealth is the health check `sessions` of a directory or super-peer.
 class SessionHealth final : public HealthSource {
  public:
@@ -46,7 +35,7 @@ class SessionHealth final : public HealthSource {
       : open_(open), limit_(static_cast<double>(limit)) {}
 
   [[nodiscard]] HealthChecks checks() const override {
-    return {capacity_check("sessions", share(), "sessions")};
+    return {health::capacity_check("sessions", share(), "sessions")};
   }
   void publish(Metrics& metrics) const override {
     publish_gauge(metrics, "hearth_link_load_ratio", "The share in use of the limit on sessions.",
@@ -58,6 +47,28 @@ class SessionHealth final : public HealthSource {
 
   const std::atomic<std::size_t>& open_;
   double limit_;
+};
+
+/// TrendHealth is a health check of trends.hpp. `look` gives the trend its numbers.
+template <class Trend>
+class TrendHealth final : public HealthSource {
+ public:
+  explicit TrendHealth(std::function<void(Trend&, Instant)> look) : look_(std::move(look)) {}
+
+  [[nodiscard]] HealthChecks checks() const override {
+    const std::lock_guard lock(mutex_);
+    return {trend_.check()};
+  }
+  void publish(Metrics& /*metrics*/) const override {}
+  void poll(Instant now) override {
+    const std::lock_guard lock(mutex_);
+    look_(trend_, now);
+  }
+
+ private:
+  std::function<void(Trend&, Instant)> look_;
+  mutable std::mutex mutex_;
+  Trend trend_;
 };
 
 }  // namespace hearth::cli

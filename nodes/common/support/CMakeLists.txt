@@ -2,7 +2,7 @@
 hearth_layer(node_support FOLDER nodes/common/support
   SOURCES
     config/cluster_file.cpp config/config.cpp config/home_choices.cpp config/invitation.cpp
-    config/node_list_expiry.cpp config/node_list_file.cpp config/repeated_flag.cpp
+    config/node_list_file.cpp config/repeated_flag.cpp
     config/toml_file.cpp
     files/data_folder.cpp files/file_watch.cpp files/files.cpp files/output_target.cpp
     files/temporary_folder.cpp files/text_file.cpp files/token_file.cpp
@@ -16,11 +16,11 @@ hearth_layer(node_support FOLDER nodes/common/support
     text/terminal.cpp text/time_text.cpp text/typed_duration.cpp
   HEADERS
     config/cluster_file.hpp config/config.hpp config/home_choices.hpp config/invitation.hpp
-    config/node_list_expiry.hpp config/node_list_file.hpp config/repeated_flag.hpp
+    config/node_list_file.hpp config/repeated_flag.hpp
     config/toml_file.hpp
     files/data_folder.hpp files/file_watch.hpp files/files.hpp files/output_target.hpp
     files/temporary_folder.hpp files/text_file.hpp files/token_file.hpp files/unique_fd.hpp
-    monitoring/health_check.hpp monitoring/journal.hpp monitoring/logging.hpp monitoring/metrics.hpp
+    monitoring/journal.hpp monitoring/logging.hpp monitoring/metrics.hpp
     monitoring/process_metrics.hpp
     network/address.hpp network/order_socket.hpp network/outside_port.hpp network/public_address.hpp
     network/resolver.hpp network/runtime_socket.hpp network/trusted_roots.hpp

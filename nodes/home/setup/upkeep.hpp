@@ -1,7 +1,7 @@
 #pragma once
 
+#include "messages/base/health_check.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
-#include "nodes/common/support/monitoring/health_check.hpp"
 #include "nodes/home/setup/program_watch.hpp"
 
 #include <atomic>

@@ -2,9 +2,9 @@
 // What a process shows of itself on its admin port, which only reads: /healthz, /readyz with the
 // named checks, /metrics. A thread of its own, so that it answers while all else is stuck.
 
+#include "messages/base/health_check.hpp"
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/monitoring/health_check.hpp"
 #include "nodes/common/support/monitoring/metrics.hpp"
 
 #include <filesystem>

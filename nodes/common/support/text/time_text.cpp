@@ -2,18 +2,11 @@
 
 #include <chrono>
 #include <ctime>
-#include <fmt/chrono.h>
 
 namespace hearth {
 
 WallTime wall_now() {
   return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
-
-std::string time_text(WallTime time) {
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
-  return fmt::format("{:%Y-%m-%dT%H:%M:%SZ}",
-                     fmt::gmtime(static_cast<std::time_t>(seconds.count())));
 }
 
 std::optional<WallTime> read_time(const std::string& text) {

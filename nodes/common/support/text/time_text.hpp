@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/base/time_text.hpp"
 #include "messages/base/types.hpp"
 
 #include <optional>
@@ -12,9 +13,6 @@ namespace hearth {
 [[nodiscard]] inline Instant steady_now() {
   return std::chrono::steady_clock::now();
 }
-
-/// "2026-11-28T07:08:57Z", RFC 3339.
-[[nodiscard]] std::string time_text(WallTime time);
 
 /// What `time_text` gives. Nothing: it is written otherwise, or is no time.
 [[nodiscard]] std::optional<WallTime> read_time(const std::string& text);

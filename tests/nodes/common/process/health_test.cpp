@@ -1,9 +1,9 @@
 // What a process reports of its health, and when it logs a change.
 
+#include "actors/health/node_list_expiry.hpp"
 #include "actors/home/reachability.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/common/process/health_monitor.hpp"
-#include "nodes/common/support/config/node_list_expiry.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 #include "tests/support/home_bench.hpp"
 

@@ -1,6 +1,6 @@
-#include "nodes/common/support/config/node_list_expiry.hpp"
+#include "actors/health/node_list_expiry.hpp"
 
-#include "nodes/common/support/text/time_text.hpp"
+#include "messages/base/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

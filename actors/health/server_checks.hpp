@@ -1,0 +1,61 @@
+#pragma once
+// The health checks of docs/operating/metrics.md, as pure functions of what a process knows.
+
+#include "actors/edge/edge_engine_machine.hpp"
+#include "actors/edge/edge_machine.hpp"
+#include "actors/events/spool_machine.hpp"
+#include "actors/link/link_counters.hpp"
+#include "actors/relay/relay_machine.hpp"
+#include "messages/base/health_check.hpp"
+#include "messages/seal/node_list.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace hearth::health {
+
+/// From this share of a limit on, a server warns.
+inline constexpr double crowded_share = 0.8;
+inline constexpr std::string_view permit_remedy =
+    "sign a new one with `hearth cluster edges --keep-edge` or `hearth cluster permit-edge`";
+
+struct LinkFacts {
+  Role role = Role::none;
+  const seal::NodeList& list;
+  const link::LinkCounters& link;
+  WallTime now;
+  Millis clock_ahead{0};
+  bool is_struck = false;
+};
+
+/// Whether the node list lasts, and whether the servers that the role needs are connected.
+[[nodiscard]] HealthChecks link_checks(const LinkFacts& facts);
+[[nodiscard]] std::string clock_problem(Millis ahead);
+
+/// These never gate readiness, because taking the server away would burden the others.
+[[nodiscard]] HealthCheck overload_check(std::string_view role, bool is_overloaded);
+[[nodiscard]] HealthCheck capacity_check(const char* name, double share, std::string_view limit);
+[[nodiscard]] std::string overload_remedy(std::string_view role);
+
+/// The largest share in use of a super-peer's limits on homes and streams.
+[[nodiscard]] double relay_load(const relay::RelayCounts& counts, const relay::RelayLimits& limits);
+[[nodiscard]] HealthChecks relay_checks(const relay::RelayCounts& counts, double load);
+
+struct EdgeFacts {
+  edge::EdgeStatus status = {};
+  double load = 0;           ///< The share in use of the limit on connections.
+  std::uint64_t failed = 0;  ///< Browsers that were refused by the service's fault.
+  Instant overloaded_until = Instant::min();
+
+  void on_refused(edge::Refusal why, Instant now);
+};
+
+[[nodiscard]] HealthChecks edge_checks(const EdgeFacts& facts, Instant now);
+/// A cause and a remedy that continue the name of an edge. Empty if there is nothing to say.
+[[nodiscard]] std::string_view trouble_text(edge::Trouble trouble);
+
+[[nodiscard]] HealthCheck events_check(const events::SpoolStatus& status);
+[[nodiscard]] std::string full_disk_problem(std::string_view folder, std::uint64_t free_bytes);
+
+}  // namespace hearth::health

@@ -1,0 +1,23 @@
+#pragma once
+// Which servers disagree about the service's settings. Pure.
+
+#include "actors/directory/service_view.hpp"
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace hearth::health {
+
+struct ServiceFindings {
+  std::vector<std::string> problems;  ///< Each names a server that disagrees, and the remedy.
+  std::vector<std::string> warnings;
+};
+
+/// Returns what the operator calls a directory's server.
+using ServerNames = std::function<std::string(const NodeId&)>;
+
+[[nodiscard]] ServiceFindings service_findings(const directory::ServiceState& state,
+                                               const ServerNames& server_named);
+
+}  // namespace hearth::health

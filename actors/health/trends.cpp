@@ -1,0 +1,58 @@
+#include "actors/health/trends.hpp"
+
+#include <fmt/format.h>
+
+namespace hearth::health {
+
+void RequestTrend::look(const Durations& served, std::uint64_t failed, Instant now) {
+  constexpr double late_seconds = 1.5;
+  Totals totals{now, failed, failed};
+  for (std::size_t i = 0; i < served.buckets.size(); ++i) {
+    const std::uint64_t count = served.buckets.at(i);
+    totals.all += count;
+    totals.bad += i > 0 && Durations::bounds.at(i - 1) >= late_seconds ? count : 0;
+  }
+  looks_.push_back(totals);
+  while (now - looks_.front().at > window) {
+    looks_.pop_front();
+  }
+}
+
+HealthCheck RequestTrend::check() const {
+  HealthCheck check{"requests"};
+  const auto bad = looks_.empty() ? 0 : looks_.back().bad - looks_.front().bad;
+  if (bad >= bad_least && 20 * bad > looks_.back().all - looks_.front().all) {
+    check.problems.emplace_back(
+        "over 5 % of the users' requests fail here or take over 1.5 s: unless another finding "
+        "names the cause, look at this server's processor and disk, and at its ways to the others");
+  }
+  return check;
+}
+
+bool HomeTrend::has_fallen() const {
+  return !peaks_.empty() && peaks_.front().homes >= peaks_.back().homes + lost_least &&
+         peaks_.front().homes > 2 * peaks_.back().homes;
+}
+
+void HomeTrend::look(std::size_t homes_online, Instant now) {
+  while (!peaks_.empty() && peaks_.back().homes <= homes_online) {
+    peaks_.pop_back();
+  }
+  peaks_.push_back({now, homes_online});
+  while (now - peaks_.front().at > (has_fallen() ? memory : window)) {
+    peaks_.pop_front();
+  }
+}
+
+HealthCheck HomeTrend::check() const {
+  HealthCheck check{"homes"};
+  if (has_fallen()) {
+    check.problems.push_back(fmt::format(
+        "most of the {} homes that were online have gone at once: if the super-peers run, check "
+        "from outside that their public addresses, DNS records and firewalls let households in",
+        peaks_.front().homes));
+  }
+  return check;
+}
+
+}  // namespace hearth::health

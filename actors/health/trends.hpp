@@ -1,0 +1,57 @@
+#pragma once
+// The health checks that judge a change over time. They see what users feel, whatever the cause.
+
+#include "actors/runtime/durations.hpp"
+#include "messages/base/health_check.hpp"
+#include "messages/base/types.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+
+namespace hearth::health {
+
+/// RequestTrend is the check `requests` of a directory or an edge. Call `look` about once a second.
+class RequestTrend {
+ public:
+  static constexpr Millis window{15'000};
+  /// It fails if at least so many requests of the window went badly, and more than one in twenty.
+  static constexpr std::uint64_t bad_least = 5;
+
+  /// Both counts are totals since the process started.
+  void look(const Durations& served, std::uint64_t failed, Instant now);
+  [[nodiscard]] HealthCheck check() const;
+
+ private:
+  struct Totals {
+    Instant at;
+    std::uint64_t all = 0;
+    std::uint64_t bad = 0;
+  };
+  std::deque<Totals> looks_;
+};
+
+/// HomeTrend is the check `homes` of a directory. Servers that reach each other cannot tell in any
+/// other way that households do not reach them. Call `look` about once a second.
+class HomeTrend {
+ public:
+  /// Homes that are switched off for the night do not halve within this time.
+  static constexpr Millis window{60'000};
+  /// After this time, the homes that are left count as the usual number.
+  static constexpr Millis memory{3'600'000};
+  static constexpr std::size_t lost_least = 4;
+
+  void look(std::size_t homes_online, Instant now);
+  [[nodiscard]] HealthCheck check() const;
+
+ private:
+  struct Count {
+    Instant at;
+    std::size_t homes = 0;
+  };
+  [[nodiscard]] bool has_fallen() const;
+
+  std::deque<Count> peaks_;  ///< Of the window, falling. The last is the newest look.
+};
+
+}  // namespace hearth::health
