@@ -2,7 +2,7 @@
 set(runbook "${CMAKE_SOURCE_DIR}/docs/operating/alerts.md")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${runbook}")
 file(READ "${runbook}" runbook_text)
-file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/runbook_text.inc"
+file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/checkout/runbook_text.inc"
   CONTENT "R\"runbook(@runbook_text@)runbook\"" @ONLY)
 
 hearth_layer(health FOLDER actors/health
