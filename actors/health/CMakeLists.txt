@@ -11,4 +11,4 @@ hearth_layer(health FOLDER actors/health
   HEADERS alerts.hpp cluster_findings.hpp export_findings.hpp node_list_expiry.hpp
     server_checks.hpp service_findings.hpp trends.hpp
   PUBLIC hearth::edge_machines hearth::event_machines
-  PRIVATE fmt::fmt)
+  PRIVATE hearth::actors fmt::fmt)
