@@ -47,7 +47,10 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
 }
 
 std::optional<HandshakeQueue::Turn> HandshakeQueue::next(Instant now) {
-  const bool is_free = working_ < limits_->hellos_at_once;
+  // A listener's first page passes a server a dozen times, and each time waits for these hellos.
+  const bool is_long =
+      static_cast<std::int64_t>(working_ + 1) * interval_ > limits_->hello_wait / 2;
+  const bool is_free = working_ < (is_long ? 1 : limits_->hellos_at_once);
   for (auto& line : lines_) {
     if (line.callers.empty()) {
       continue;
