@@ -37,3 +37,16 @@ function(hearth_layer name)
   target_link_libraries(hearth_${name}
     PUBLIC hearth_warnings ${ARG_PUBLIC} PRIVATE ${ARG_PRIVATE})
 endfunction()
+
+# hearth_embed_text(<include> <file of the checkout>...) joins the files into one string literal.
+function(hearth_embed_text include)
+  list(TRANSFORM ARGN PREPEND "${CMAKE_SOURCE_DIR}/")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
+  set(text "")
+  foreach(file IN LISTS ARGN)
+    file(READ "${file}" part)
+    string(APPEND text "${part}")
+  endforeach()
+  file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/checkout/${include}"
+    CONTENT "R\"embedded(@text@)embedded\"" @ONLY)
+endfunction()

@@ -15,6 +15,7 @@ constexpr std::array alert_table{
     Alert{"region", "HearthRegionDown", 30s, "hearth_build_info"},
     Alert{"node_list", "HearthNodeListExpiring", 10min},
     Alert{"disk", any_check, 5min},
+    Alert{"syncs", any_check, 5min},
     Alert{"clock", "HearthClockOff", 5min, "hearth_clock_ahead_seconds"},
     Alert{"service", ""},
     Alert{"up", "HearthServerDown", 2min, "up"},

@@ -2,6 +2,7 @@
 
 #include "actors/health/node_list_expiry.hpp"
 #include "actors/link/link_self.hpp"
+#include "actors/runtime/peer_clocks.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -10,31 +11,30 @@
 namespace hearth::health {
 namespace {
 
-bool has_role(const link::LinkCounters::Servers& servers, Role role) {
+bool has_role(const std::map<NodeId, Role>& servers, Role role) {
   return std::ranges::any_of(servers, [role](const auto& each) { return each.second == role; });
 }
 
 /// Every super-peer keeps a session with every directory, so a directory sees which are missing.
 HealthCheck check_super_peers(const LinkFacts& facts) {
   HealthCheck check{"super_peers"};
-  const auto servers = facts.link.servers.load();
   for (const auto& node : facts.list.nodes) {
-    if (node.role == Role::super_peer && !servers->contains(node.id())) {
+    if (node.role == Role::super_peer && !facts.servers.contains(node.id())) {
       check.problems.push_back(
           fmt::format("super-peer {} ({:.8}) does not answer: start it, check that it can reach "
                       "the directories, or remove it from the node list",
                       node.region, to_text(node.id())));
     }
   }
-  if (!check.problems.empty() && !has_role(*servers, Role::super_peer)) {
+  if (!check.problems.empty() && !has_role(facts.servers, Role::super_peer)) {
     check.problems.emplace_back("no super-peer is connected, so nothing plays until one is back");
   }
   return check;
 }
 
-HealthCheck check_directory(const link::LinkCounters& link) {
+HealthCheck check_directory(const LinkFacts& facts) {
   HealthCheck check{"directory"};
-  if (!has_role(*link.servers.load(), Role::directory) && !link.needs_no_directory) {
+  if (!has_role(facts.servers, Role::directory) && !facts.needs_no_directory) {
     check.problems.emplace_back(
         "no directory is connected, so devices cannot find homes: check the network and that the "
         "server runs; `hearth doctor` tests each step");
@@ -65,8 +65,8 @@ HealthChecks link_checks(const LinkFacts& facts) {
         "the newest node list omits this node: stop it, or have it admitted again");
     expiry.gates_readiness = true;
   }
-  HealthChecks all{expiry, facts.role == Role::directory ? check_super_peers(facts)
-                                                         : check_directory(facts.link)};
+  HealthChecks all{
+      expiry, facts.role == Role::directory ? check_super_peers(facts) : check_directory(facts)};
   if (facts.role == Role::super_peer) {  // A directory's clock is a finding about its groups.
     auto& clock = all.emplace_back(HealthCheck{"clock"});
     if (is_clock_off(facts.clock_ahead)) {
@@ -122,6 +122,11 @@ HealthChecks relay_checks(const relay::RelayCounts& counts, double load) {
     line.problems.emplace_back(
         "clients have found this super-peer slow, so it sends them elsewhere: check its line and "
         "its processor, and drain it until it is mended");
+  }
+  if (counts.hears_late) {
+    line.problems.emplace_back(
+        "this super-peer hears late from every directory: look for delay and packet loss on its "
+        "line, and at its processor, or at the directories if they have findings of their own");
   }
   return {capacity_check("capacity", load, "homes, streams or bandwidth"), line};
 }

@@ -4,12 +4,12 @@
 #include "actors/edge/edge_engine_machine.hpp"
 #include "actors/edge/edge_machine.hpp"
 #include "actors/events/spool_machine.hpp"
-#include "actors/link/link_counters.hpp"
 #include "actors/relay/relay_machine.hpp"
 #include "messages/base/health_check.hpp"
 #include "messages/seal/node_list.hpp"
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -23,10 +23,11 @@ inline constexpr std::string_view permit_remedy =
 struct LinkFacts {
   Role role = Role::none;
   const seal::NodeList& list;
-  const link::LinkCounters& link;
+  const std::map<NodeId, Role>& servers;  ///< Those with which it has a session.
   WallTime now;
   Millis clock_ahead{0};
   bool is_struck = false;
+  bool needs_no_directory = false;
 };
 
 /// Whether the node list lasts, and whether the servers that the role needs are connected.

@@ -4,13 +4,26 @@
 
 namespace hearth::health {
 
-void RequestTrend::look(const Durations& served, std::uint64_t failed, Instant now) {
-  constexpr double late_seconds = 1.5;
+DelayTrend DelayTrend::of_requests() {
+  return DelayTrend(
+      {"requests", 1.5, 5,
+       "over 5 % of the users' requests fail here or take over 1.5 s: unless another finding "
+       "names the cause, look at this server's processor, and at its ways to the others"});
+}
+
+DelayTrend DelayTrend::of_syncs() {
+  return DelayTrend(
+      {"syncs", 0.5, 3,
+       "writes to the log take over 0.5 s, and changes wait for them: look at the disk, and at "
+       "what else uses it"});
+}
+
+void DelayTrend::look(const Durations& served, std::uint64_t failed, Instant now) {
   Totals totals{now, failed, failed};
   for (std::size_t i = 0; i < served.buckets.size(); ++i) {
     const std::uint64_t count = served.buckets.at(i);
     totals.all += count;
-    totals.bad += i > 0 && Durations::bounds.at(i - 1) >= late_seconds ? count : 0;
+    totals.bad += i > 0 && Durations::bounds.at(i - 1) >= rule_.late_seconds ? count : 0;
   }
   looks_.push_back(totals);
   while (now - looks_.front().at > window) {
@@ -18,13 +31,11 @@ void RequestTrend::look(const Durations& served, std::uint64_t failed, Instant n
   }
 }
 
-HealthCheck RequestTrend::check() const {
-  HealthCheck check{"requests"};
+HealthCheck DelayTrend::check() const {
+  HealthCheck check{rule_.check};
   const auto bad = looks_.empty() ? 0 : looks_.back().bad - looks_.front().bad;
-  if (bad >= bad_least && 20 * bad > looks_.back().all - looks_.front().all) {
-    check.problems.emplace_back(
-        "over 5 % of the users' requests fail here or take over 1.5 s: unless another finding "
-        "names the cause, look at this server's processor and disk, and at its ways to the others");
+  if (bad >= rule_.bad_least && 20 * bad > looks_.back().all - looks_.front().all) {
+    check.problems.emplace_back(rule_.problem);
   }
   return check;
 }

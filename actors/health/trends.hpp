@@ -11,12 +11,16 @@
 
 namespace hearth::health {
 
-/// RequestTrend is the check `requests` of a directory or an edge. Call `look` about once a second.
-class RequestTrend {
+/// DelayTrend is a check that fails while more than one piece of work in twenty has failed or was
+/// late. Call `look` about once a second.
+class DelayTrend {
  public:
   static constexpr Millis window{15'000};
-  /// It fails if at least so many requests of the window went badly, and more than one in twenty.
-  static constexpr std::uint64_t bad_least = 5;
+
+  /// The check `requests` of a directory or an edge.
+  [[nodiscard]] static DelayTrend of_requests();
+  /// The check `syncs` of a directory or a super-peer.
+  [[nodiscard]] static DelayTrend of_syncs();
 
   /// Both counts are totals since the process started.
   void look(const Durations& served, std::uint64_t failed, Instant now);
@@ -28,6 +32,15 @@ class RequestTrend {
     std::uint64_t all = 0;
     std::uint64_t bad = 0;
   };
+  struct Rule {
+    const char* check = "";
+    double late_seconds = 0;  ///< One of `Durations::bounds`.
+    std::uint64_t bad_least = 0;
+    const char* problem = "";
+  };
+  explicit DelayTrend(const Rule& rule) : rule_(rule) {}
+
+  Rule rule_;
   std::deque<Totals> looks_;
 };
 

@@ -159,6 +159,7 @@ void RelayMachine::forget_session(const NodeId& node, Instant now, Effects& out)
   const auto& peer = at->second;
   if (peer.info.role == Role::directory) {
     presence_.directory_down(node);
+    line_.lose(node);
   } else if (peer.info.role == Role::client || peer.info.role == Role::home) {
     out.commands.emplace_back(RemoveKey{seal::data_key(peer.info.exported).name});
   }
@@ -225,6 +226,7 @@ RelayCounts RelayMachine::counts() const {
   counts.bills = usage_.open_bills();
   counts.streams_cut = streams_cut_;
   counts.is_ejected = is_ejected_;
+  counts.hears_late = line_.is_poor();
   counts.suspended_accounts = suspended_.accounts();
   return counts;
 }

@@ -8,6 +8,7 @@
 #include "actors/relay/admission.hpp"
 #include "actors/relay/browser_pairs.hpp"
 #include "actors/relay/ejection.hpp"
+#include "actors/relay/line_watch.hpp"
 #include "actors/relay/presence_reporter.hpp"
 #include "actors/relay/relay_ports.hpp"
 #include "actors/relay/suspension_list.hpp"
@@ -117,6 +118,7 @@ class RelayMachine {
   };
   struct PresenceReport {
     NodeId to;
+    Instant since;
   };
   struct BillTold {
     directory::UsageBill bill;
@@ -220,6 +222,7 @@ class RelayMachine {
   PresenceReporter presence_;
   std::uint64_t epoch_ = 0;
   Ejection ejection_;
+  LineWatch line_;
   Instant line_test_due_{};
   bool is_ejected_ = false;  ///< As of the last tick or report.
   bool draining_ = false;

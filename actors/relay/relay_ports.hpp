@@ -67,6 +67,7 @@ struct RelayCounts {
   std::size_t suspended_accounts = 0;
   std::size_t streams_cut = 0;  ///< By the last drain, when its time was over.
   std::map<std::uint64_t, std::size_t> homes_by_release = {};  ///< See `link::release_shift`.
+  bool hears_late = false;                                     ///< See `LineWatch`.
 };
 
 /// Answered with `DrainShown`.

@@ -307,7 +307,7 @@ void RelayMachine::review_names(Effects& out) {
 
 void RelayMachine::report_presence(Instant now, Effects& out) {
   for (const auto& report : presence_.due(epoch_, now)) {
-    ask(PresenceReport{report.to},
+    ask(PresenceReport{report.to, now},
         {.to = report.to,
          .budget = Millis{4000},
          .traffic = link::TrafficClass::bulk,
@@ -320,6 +320,9 @@ void RelayMachine::on(const PresenceReport& report, const Answered& answer, Inst
                       Effects& out) {
   using Answer = PresenceReporter::Answer;
   const auto code = answer.answer ? ErrorCode::none : answer.answer.error().code;
+  if (peers_.contains(report.to)) {
+    line_.observe(report.to, std::chrono::ceil<Millis>(now - report.since));
+  }
   presence_.answered(report.to,
                      code == ErrorCode::none             ? Answer::taken
                      : code == ErrorCode::sequence_moved ? Answer::differs

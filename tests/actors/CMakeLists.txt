@@ -100,6 +100,7 @@ hearth_test(stream_frames
     support/golden_file.cpp
   LINKS hearth::machines)
 
+hearth_test(health SOURCES actors/health/health_test.cpp LINKS hearth::health fmt::fmt)
 hearth_test(root_gossip SOURCES actors/link/root_gossip_test.cpp LINKS hearth::machines)
 
 hearth_test(fair_shares SOURCES actors/relay/fair_shares_test.cpp LINKS hearth::machines)

@@ -112,6 +112,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   process.watch(replicas);
   process.watch(std::make_shared<ExportHealth>(process.data()));
   process.watch(std::make_shared<TrendHealth<health::HomeTrend>>(
+      health::HomeTrend(),
       [service](auto& trend, Instant now) { trend.look(service->homes_online(), now); }));
   const auto answer = [&socket, replicas](const replication::OperatorReply& reply) {
     reply.id == ReplicaHealth::request_id ? replicas->take(reply.answer) : socket.answer(reply);

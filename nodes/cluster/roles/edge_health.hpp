@@ -32,7 +32,7 @@ class EdgeHealth final : public HealthSource {
   const edge::EdgeEngine* engine_ = nullptr;
   mutable std::mutex mutex_;  ///< For the members below.
   health::EdgeFacts facts_;
-  health::RequestTrend requests_;
+  health::DelayTrend requests_ = health::DelayTrend::of_requests();
 };
 
 }  // namespace hearth::cli

@@ -29,7 +29,9 @@ std::size_t LinkHealth::connected(Role role) const {
 
 HealthChecks LinkHealth::checks() const {
   const auto list = list_.load();
-  return health::link_checks({role_, *list, link_, clock_.now(), clock_.ahead(), is_struck_});
+  const auto servers = link_.servers.load();
+  return health::link_checks(
+      {role_, *list, *servers, clock_.now(), clock_.ahead(), is_struck_, link_.needs_no_directory});
 }
 
 void LinkHealth::publish(Metrics& metrics) const {

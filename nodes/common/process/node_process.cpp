@@ -379,12 +379,11 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   if (link::is_listed(state.role)) {
     watch(std::make_shared<SessionHealth>(state.counters->peers,
                                           state.room.value_or(room_here()).sessions));
+    watch(delay_health(health::DelayTrend::of_syncs(), state.door.commits, nullptr));
   }
   if (state.role == Role::directory) {
-    watch(std::make_shared<TrendHealth<health::RequestTrend>>(
-        [&link = *state.counters](auto& trend, Instant now) {
-          trend.look(link.served, link.failed, now);
-        }));
+    const auto& link = *state.counters;
+    watch(delay_health(health::DelayTrend::of_requests(), link.served, &link.failed));
   }
   if (state.is_server()) {
     watch(std::make_shared<ConnectionTracking>(state.room ? state.room->sessions : 0));

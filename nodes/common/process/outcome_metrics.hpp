@@ -53,7 +53,8 @@ class SessionHealth final : public HealthSource {
 template <class Trend>
 class TrendHealth final : public HealthSource {
  public:
-  explicit TrendHealth(std::function<void(Trend&, Instant)> look) : look_(std::move(look)) {}
+  TrendHealth(Trend trend, std::function<void(Trend&, Instant)> look)
+      : look_(std::move(look)), trend_(std::move(trend)) {}
 
   [[nodiscard]] HealthChecks checks() const override {
     const std::lock_guard lock(mutex_);
@@ -70,5 +71,14 @@ class TrendHealth final : public HealthSource {
   mutable std::mutex mutex_;
   Trend trend_;
 };
+
+/// `served` and `failed`, which may be null, outlive the result.
+[[nodiscard]] inline std::shared_ptr<HealthSource> delay_health(
+    health::DelayTrend trend, const Durations& served, const std::atomic<std::uint64_t>* failed) {
+  return std::make_shared<TrendHealth<health::DelayTrend>>(
+      std::move(trend), [&served, failed](auto& delays, Instant now) {
+        delays.look(served, failed == nullptr ? 0 : failed->load(), now);
+      });
+}
 
 }  // namespace hearth::cli

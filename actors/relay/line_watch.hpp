@@ -1,0 +1,41 @@
+#pragma once
+
+#include "actors/runtime/lateness.hpp"
+
+#include <algorithm>
+#include <bitset>
+#include <map>
+
+namespace hearth::relay {
+
+/// LineWatch tells a super-peer that its own line or processor is poor, by the times of its reports
+/// to the directories. Unlike its users, it needs no better super-peer to compare with. Pure.
+class LineWatch {
+ public:
+  static constexpr std::size_t reports_judged = 8;
+  static constexpr std::size_t delays_of_a_fault = 2;
+
+  void observe(const NodeId& directory, Millis took) {
+    auto& [best, delays] = directories_[directory];
+    best = std::min(best, took);
+    delays <<= 1U;
+    delays[0] = took > best + std::max(Lateness::margin, best);
+  }
+  void lose(const NodeId& directory) { directories_.erase(directory); }
+
+  /// Whether every directory answers late again and again.
+  [[nodiscard]] bool is_poor() const {
+    return !directories_.empty() && std::ranges::all_of(directories_, [](const auto& each) {
+      return each.second.delays.count() >= delays_of_a_fault;
+    });
+  }
+
+ private:
+  struct Times {
+    Millis best = Lateness::best_max;
+    std::bitset<reports_judged> delays;
+  };
+  std::map<NodeId, Times> directories_;
+};
+
+}  // namespace hearth::relay
