@@ -92,6 +92,8 @@ export default typescript.config(
       "no-restricted-syntax": ["error", markup],
     },
   },
+  // tsc knows the browser's globals, and checks these scripts by their JSDoc types.
+  { files: ["cluster/*.js"], rules: { "no-undef": "off" } },
   {
     files: ["src/**/*.{ts,tsx}"],
     plugins: { import: imports, hearth: { rules: { texts: textsRule } } },

@@ -73,6 +73,8 @@ def language_of(path: Path) -> str | None:
     """Recognises a language by the suffix, or else by the first line."""
     if path.suffix in LANGUAGES:
         return LANGUAGES[path.suffix]
+    if path.match("web/cluster/*.js"):  # These have their types in JSDoc comments.
+        return "typescript"
     with path.open("rb") as file:
         first_line = file.readline(200)
     if re.match(rb"#!.*\b(ba|da)?sh\b|# shellcheck shell=", first_line):

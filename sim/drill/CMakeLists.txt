@@ -10,16 +10,21 @@ hearth_layer(drill FOLDER sim
     drill/report_json.cpp drill/report_reader.cpp drill/server_load.cpp drill/shrink.cpp
     drill/table_reader.cpp drill/toml_value.cpp drill/words.cpp drill/writer.cpp
     drill/probe_meter.cpp drill/summary.cpp drill/control.cpp drill/warnings.cpp
-    drill/user_waits.cpp
+    drill/user_waits.cpp drill/comparison.cpp drill/fault_words.cpp drill/findings.cpp
+    drill/findings_json.cpp drill/html_findings.cpp drill/measures.cpp drill/story.cpp
+    drill/topology_reader.cpp drill/variation.cpp drill/what_if.cpp
   HEADERS
     drill/atlas.hpp drill/catalogue.hpp drill/distribution.hpp drill/driver.hpp drill/faults.hpp
     drill/nodes.hpp drill/outcome.hpp drill/parser.hpp drill/plan.hpp drill/profile.hpp
     drill/recovery.hpp drill/report.hpp drill/server_load.hpp drill/shrink.hpp drill/words.hpp
     drill/writer.hpp drill/probe_meter.hpp drill/reading.hpp drill/summary.hpp drill/control.hpp
-    drill/warnings.hpp drill/browser_habits.hpp drill/user_waits.hpp
+    drill/warnings.hpp drill/browser_habits.hpp drill/user_waits.hpp drill/comparison.hpp
+    drill/findings.hpp drill/story.hpp drill/variation.hpp drill/what_if.hpp
   INTERNAL
     drill/course.hpp drill/fault_fields.hpp drill/fault_reader.hpp drill/fault_rules.hpp
     drill/html_charts.hpp drill/html_text.hpp drill/json_reader.hpp drill/outcome_json.hpp
-    drill/table_reader.hpp drill/toml_value.hpp
+    drill/table_reader.hpp drill/toml_value.hpp drill/fault_words.hpp drill/findings_json.hpp
+    drill/measures.hpp drill/topology_reader.hpp
   PUBLIC hearth::messages
-  PRIVATE hearth::input fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::health hearth::input fmt::fmt nlohmann_json::nlohmann_json)
+hearth_embed_text(cluster_scripts.inc web/cluster/picture.js web/cluster/slider.js)

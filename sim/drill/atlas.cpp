@@ -49,10 +49,6 @@ std::vector<bool> mask_of(const NodeChoice& choice, const Topology& topology,
   return mask;
 }
 
-bool draws(const NodeChoice& choice) {
-  return choice.count > 0 || choice.percent > 0 || choice.leads;
-}
-
 /// Who can still play while some faults last, at worst.
 class Survey final {
  public:
@@ -246,7 +242,7 @@ std::string stays_damaged(const Topology& topology, const FaultPlan& method, std
     }
     directories += node.role == Role::directory ? 1 : 0;
   }
-  const auto all = topology.regions.size() * topology.directories_per_region;
+  const auto all = topology.servers(Role::directory);
   return 2 * directories < all || directories == 0
              ? std::string{}
              : "only the loss of a minority of the directories is survived (P1)";

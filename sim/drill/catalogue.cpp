@@ -164,6 +164,9 @@ constexpr CatalogueEntry entries[] = {
      beyond},
     {65, "restore-phones",
      "All directories are destroyed while phones play, and are restored from the export.", beyond},
+    {66, "evening-peak",
+     "The largest region dies during its evening peak, and the others must carry its phones.",
+     within},
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include "messages/base/result.hpp"
 #include "sim/drill/plan.hpp"
+#include "sim/drill/variation.hpp"
 
 #include <filesystem>
 #include <span>
@@ -28,7 +29,8 @@ struct CatalogueEntry {
 /// `not_readable`; `value_invalid`, with every problem of the file on a line of
 /// its own.
 [[nodiscard]] Result<Drill> load_drill(const std::string& name_or_file,
-                                       std::span<const std::filesystem::path> folders);
+                                       std::span<const std::filesystem::path> folders,
+                                       const Variation& variation = {});
 
 /// One line of `hearth drill list`.
 struct ListedDrill {

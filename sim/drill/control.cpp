@@ -13,33 +13,12 @@
 namespace hearth::drill {
 namespace {
 
-bool has_household(const NodeChoice& choice, const Topology& topology) {
-  const auto nodes = candidates(choice, topology);
-  return std::any_of(nodes.begin(), nodes.end(),
-                     [](const Node& node) { return !is_server(node.role); });
-}
-
-bool names_household(const NodeChoice& choice, const Topology& topology) {
-  return (choice.role || !choice.names.empty()) && has_household(choice, topology);
-}
-
 bool hits_household(const FaultAction& action, const Topology& topology) {
   if (const auto cut = cut_by(action);
       cut && cut->to.empty() && has_household(cut->from, topology)) {
     return true;  // The households of a region that is cut off from all others reach no majority.
   }
-  return std::visit(
-      [&topology](const auto& fault) {
-        if constexpr (requires { fault.nodes; }) {
-          return names_household(fault.nodes, topology);
-        } else if constexpr (requires { fault.links; }) {
-          return names_household(fault.links.from, topology) ||
-                 names_household(fault.links.to, topology);
-        } else {
-          return false;
-        }
-      },
-      action);
+  return strikes_households(action, topology);
 }
 
 bool held_before(const RunOutcome& outcome, const SteadyState& bound) {

@@ -16,12 +16,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Result<Drill> read_drill(const fs::path& file) {
+Result<Drill> read_drill(const fs::path& file, const Variation& variation = {}) {
   auto text = input::read_text(file, drill_file_bytes_max);
   if (!text) {
     return text.error();
   }
-  auto parsed = parse_drill(text.value(), file.string());
+  auto parsed = parse_drill(text.value(), file.string(), variation);
   if (!parsed.ok()) {
     return Error{ErrorCode::value_invalid, fmt::format("{}", fmt::join(parsed.problems, "\n"))};
   }
@@ -59,18 +59,19 @@ bool is_listed(const std::vector<ListedDrill>& drills, const std::string& name) 
 
 }  // namespace
 
-Result<Drill> load_drill(const std::string& name_or_file, std::span<const fs::path> folders) {
+Result<Drill> load_drill(const std::string& name_or_file, std::span<const fs::path> folders,
+                         const Variation& variation) {
   const bool is_file =
       name_or_file.find('/') != std::string::npos || name_or_file.ends_with(".toml");
   std::error_code error;
   if (is_file) {
     return fs::exists(name_or_file, error)
-               ? read_drill(name_or_file)
+               ? read_drill(name_or_file, variation)
                : Result<Drill>(Error{ErrorCode::not_found, "no such file: " + name_or_file});
   }
   for (const auto& folder : folders) {
     if (const auto file = folder / (name_or_file + ".toml"); fs::exists(file, error)) {
-      return read_drill(file);
+      return read_drill(file, variation);
     }
   }
   return unknown_drill(name_or_file, folders);

@@ -68,6 +68,7 @@ struct Fields {
   void operator()(HealAll&) const {}
   void operator()(RenewNodeList&) const {}
   void operator()(RestoreExport&) const {}
+  void operator()(FailExports&) const {}
   void operator()(RecoverQuorum& f) const { v.node("survivor", f.survivor, Role::directory); }
   void operator()(MistypeDomain& f) const { v.nodes(f.nodes, edges); }
   void operator()(SleepHome& f) const { v.nodes(f.nodes, homes); }
@@ -191,6 +192,10 @@ struct Fields {
   void operator()(ReconnectHerd& f) const {
     v.nodes(f.nodes, with_household);
     v.duration("within", f.within, {0ms, 1h, false});
+  }
+  void operator()(LoadSurge& f) const {
+    v.part("homes", f.homes, homes);
+    v.number("factor", f.factor, {1, 1000, true});
   }
   void operator()(HotItem& f) const {
     v.node("home", f.home, Role::home);

@@ -56,6 +56,16 @@ class FieldReader final : public FieldVisitor {
     part("from", choice.from, {});
     part("to", choice.to, {});
     reader_.flag("one_way", choice.one_way);
+    reader_.flag("backbone", choice.backbone);
+    if (choice.backbone && (draws(choice.from) || draws(choice.to))) {
+      reader_.problem(
+          reader_.place(),
+          "\"backbone\" goes with no \"count\", \"percent\" or \"leads\": name the servers");
+    } else if (choice.backbone && !complained_ &&
+               parts_of(PartitionLinks{choice}, topology_).empty()) {
+      reader_.problem(reader_.place(),
+                      "\"backbone\" needs servers in two regions, and no such link is chosen");
+    }
     if (choice.from.empty() && !choice.to.empty()) {
       reader_.problem(reader_.place(), reader_.name() + " has a \"to\" but no \"from\"");
     }

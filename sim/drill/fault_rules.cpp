@@ -134,10 +134,35 @@ struct Ends {
   }
 };
 
+bool names_household(const NodeChoice& choice, const Topology& topology) {
+  return (choice.role || !choice.names.empty()) && has_household(choice, topology);
+}
+
 }  // namespace
 
 std::string excess_of(const Fault& fault, const Topology& topology) {
   return std::visit(Rules{fault, topology}, fault.action);
+}
+
+bool has_household(const NodeChoice& choice, const Topology& topology) {
+  const auto nodes = candidates(choice, topology);
+  return std::any_of(nodes.begin(), nodes.end(),
+                     [](const Node& node) { return !is_server(node.role); });
+}
+
+bool strikes_households(const FaultAction& action, const Topology& topology) {
+  return std::visit(
+      [&topology](const auto& fault) {
+        if constexpr (requires { fault.nodes; }) {
+          return names_household(fault.nodes, topology);
+        } else if constexpr (requires { fault.links; }) {
+          return names_household(fault.links.from, topology) ||
+                 names_household(fault.links.to, topology);
+        } else {
+          return false;
+        }
+      },
+      action);
 }
 
 std::optional<NodeChoice> taken_by(const FaultAction& action) {
@@ -149,7 +174,9 @@ std::optional<NodeChoice> damaged_by(const FaultAction& action) {
 }
 
 std::optional<LinkChoice> cut_by(const FaultAction& action) {
-  return std::visit(Cuts{}, action);
+  const auto* links = links_of(action);
+  // Playing needs no link between two servers.
+  return links != nullptr && links->backbone ? std::nullopt : std::visit(Cuts{}, action);
 }
 
 bool ends(const FaultAction& remedy, const FaultAction& action) {

@@ -11,6 +11,10 @@ namespace hearth::drill {
 /// Why `fault` exceeds what is promised whatever else happens; empty if it does not.
 [[nodiscard]] std::string excess_of(const Fault& fault, const Topology& topology);
 
+[[nodiscard]] bool has_household(const NodeChoice& choice, const Topology& topology);
+/// Whether it names homes, clients or gateways, by their role or their names.
+[[nodiscard]] bool strikes_households(const FaultAction& action, const Topology& topology);
+
 /// The nodes that do no work while it lasts.
 [[nodiscard]] std::optional<NodeChoice> taken_by(const FaultAction& action);
 

@@ -23,6 +23,7 @@ struct LinkChoice {
   NodeChoice from;
   NodeChoice to;  ///< Empty: everybody who is not in `from`.
   bool one_way = false;
+  bool backbone = false;  ///< Of those, only the links between servers of different regions.
 
   friend bool operator==(const LinkChoice&, const LinkChoice&) = default;
 };
@@ -149,6 +150,12 @@ struct RecoverQuorum {
 struct RestoreExport {
   static constexpr std::string_view name = "cluster.restore";
   friend bool operator==(const RestoreExport&, const RestoreExport&) = default;
+};
+
+/// Every export of the accounts fails, so a restore gets what was exported before.
+struct FailExports {
+  static constexpr std::string_view name = "export.fail";
+  friend bool operator==(const FailExports&, const FailExports&) = default;
 };
 
 /// These edges start again with a mistyped domain, and with the right one when the fault ends.
@@ -388,6 +395,13 @@ struct ReconnectHerd {
   Millis within{0};
   friend bool operator==(const ReconnectHerd&, const ReconnectHerd&) = default;
 };
+/// The households of these homes ask for `factor` times as much.
+struct LoadSurge {
+  static constexpr std::string_view name = "load.surge";
+  NodeChoice homes;
+  double factor = 2;
+  friend bool operator==(const LoadSurge&, const LoadSurge&) = default;
+};
 /// The clients open one album of `home` at once.
 struct HotItem {
   static constexpr std::string_view name = "load.hot_item";
@@ -420,9 +434,16 @@ using FaultAction =
                  OffsetClock, DriftClock, StepClock, LeapInTime,                                  //
                  SleepHome, FailDns, WrongNodeList, RenewNodeList, RecoverQuorum, RestoreExport,  //
                  FailStore, DamageStore, ReconnectHerd, HotItem, PoisonEvent, UpgradeProcess,
-                 FailAuthorities, MistypeDomain, HealAll>;
+                 FailAuthorities, MistypeDomain, FailExports, LoadSurge, HealAll>;
 
 /// "link.partition" and so on: what the file says after `fault =`.
 [[nodiscard]] std::string_view name_of(const FaultAction& action);
+
+/// Null unless `action` is a fault of links.
+[[nodiscard]] const LinkChoice* links_of(const FaultAction& action);
+
+/// `action` itself or, if it strikes the backbone, one fault for the links that leave each server.
+[[nodiscard]] std::vector<FaultAction> parts_of(const FaultAction& action,
+                                                const Topology& topology);
 
 }  // namespace hearth::drill

@@ -23,6 +23,15 @@ namespace hearth::drill {
 /// Faults, phases and recovery of one run.
 [[nodiscard]] std::string timeline(const RunOutcome& run);
 
+/// A link to the runbook of the check's alert, in `findings_part`.
+[[nodiscard]] std::string alert_anchor(std::string_view check);
+
+/// Every finding of `run` with its alert, and the runbooks of these.
+[[nodiscard]] std::string findings_part(const RunOutcome& run);
+
+/// The picture of the worst seed's cluster, with a slider for the time.
+[[nodiscard]] std::string cluster_part(const Report& report);
+
 /// What live runs measured, and which faults have no live form.
 [[nodiscard]] std::string live_part(const Report& report);
 

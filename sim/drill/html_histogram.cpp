@@ -148,13 +148,15 @@ std::string axis(const ObjectiveResult& result, const Range& range) {
 
 std::string histogram(const ObjectiveResult& result) {
   const auto range = range_of(result);
+  const auto& values = result.predicted.values();
+  const auto failed = result.predicted.never() +
+                      static_cast<std::size_t>(std::ranges::count_if(
+                          values, [&result](double value) { return is_over(result, value); }));
   const auto verdict =
-      !result.objective
-          ? std::string(R"(<span class="pill plain">not judged</span>)")
-          : pill(result.failed_runs == 0,
-                 result.failed_runs == 0 ? std::string("held")
-                                         : fmt::format("{} of {} runs fail", result.failed_runs,
-                                                       result.predicted.runs()));
+      !result.objective ? std::string(R"(<span class="pill plain">not judged</span>)")
+                        : pill(failed == 0, failed == 0 ? std::string("held")
+                                                        : fmt::format("{} of {} seeds fail", failed,
+                                                                      result.predicted.runs()));
   return fmt::format(
       R"(<section class="card"><div class="head"><h3>{}</h3>{}</div>
 <div class="plot">{}<svg viewBox="0 0 100 {}" preserveAspectRatio="none" role="img"

@@ -29,6 +29,11 @@ p { margin: 0 0 10px; }
   text-transform: uppercase; }
 .lead { font-size: 18px; max-width: 74ch; }
 .users { font-size: 20px; font-weight: 600; line-height: 1.35; margin: 4px 0 0; }
+.story { margin-top: 20px; } .story p { margin: 8px 0 0; max-width: 96ch; font-size: 17px; }
+.story .finding { font-size: 15px; padding-left: 12px; border-left: 3px solid var(--violet); }
+a { color: var(--blue); } :target { outline: 2px solid var(--blue); }
+.slider { display: flex; gap: 16px; align-items: center; margin-bottom: 14px; }
+.slider input { flex: 1; } .slider output { min-width: 6ch; text-align: right; }
 header { display: grid; grid-template-columns: 1fr auto; gap: 8px 28px; align-items: start; }
 .verdict { text-align: center; padding: 14px 26px; border-radius: 14px; font-size: 26px;
   font-weight: 700; line-height: 1.2; }

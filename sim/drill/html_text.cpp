@@ -14,6 +14,32 @@ std::string escaped(std::string_view text) {
   return out;
 }
 
+std::string prose(std::string_view text) {
+  auto out = escaped(text);
+  for (auto open = out.find('`'); open != std::string::npos; open = out.find('`')) {
+    const auto close = out.find('`', open + 1);
+    if (close == std::string::npos) {
+      break;
+    }
+    out.replace(close, 1, "</code>").replace(open, 1, "<code>");
+  }
+  return out;
+}
+
+std::string page(std::string_view title, const std::string& body) {
+  return fmt::format(
+      R"(<!doctype html>
+<html lang="en"><head><meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy"
+ content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'">
+<title>{}</title><style>{}</style></head><body><main>
+{}
+</main></body></html>
+)",
+      escaped(title), report_style(), body);
+}
+
 std::string shown(ProbeUnit unit, std::optional<double> value, std::string_view nothing) {
   return value ? value_text(unit, *value) : std::string(nothing);
 }

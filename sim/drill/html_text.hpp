@@ -14,6 +14,9 @@ namespace hearth::drill {
 /// For text and for attributes in double quotes. Control characters become spaces.
 [[nodiscard]] std::string escaped(std::string_view text);
 
+/// As `escaped`, and what stands in backticks becomes code.
+[[nodiscard]] std::string prose(std::string_view text);
+
 /// "3.2 s", or what stands for nothing.
 [[nodiscard]] std::string shown(ProbeUnit unit, std::optional<double> value,
                                 std::string_view nothing = "–");
@@ -35,6 +38,9 @@ namespace hearth::drill {
 
 /// A line of times below something that is as long as a run.
 [[nodiscard]] std::string time_axis(Millis length);
+
+/// A whole document. It may load nothing. `body` is HTML.
+[[nodiscard]] std::string page(std::string_view title, const std::string& body);
 
 /// The style sheet.
 [[nodiscard]] std::string_view report_style();

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 
 namespace hearth::drill {
 namespace {
@@ -91,6 +92,32 @@ std::string outage_lanes(const RunOutcome& run, const Track& track) {
   return out;
 }
 
+std::string users_lane(const RunOutcome& run, const Track& track) {
+  std::string bars;
+  for (const auto& period : run.users ? run.users->bad_times : std::vector<Period>{}) {
+    bars += track.bar(period.begin, period.end, "fault",
+                      fmt::format("{} to {}", spoken(period.begin), spoken(period.end)));
+  }
+  return bars.empty() ? bars : lane("<b>users are served badly</b>", bars);
+}
+
+/// A lane for each check that failed. Its alert is a dark mark.
+std::string finding_lanes(const RunOutcome& run, const Track& track) {
+  std::map<std::string, std::string> bars_by_check;
+  for (const auto& finding : run.findings.value_or(std::vector<Finding>{})) {
+    auto& bars = bars_by_check[finding.check];
+    bars.insert(0, track.bar(finding.begin, finding.end, "reroute", finding.line()));
+    if (const auto at = finding.alert_at()) {
+      bars += track.bar(*at, *at, "rto", "the alert fires at " + spoken(*at));
+    }
+  }
+  std::string out;
+  for (const auto& [check, bars] : bars_by_check) {
+    out += lane(fmt::format("finding <b>{}</b><br>{}", escaped(check), alert_anchor(check)), bars);
+  }
+  return out;
+}
+
 std::string recovery_lane(const RunOutcome& run, const Track& track) {
   if (run.faults.empty()) {
     return {};
@@ -109,8 +136,9 @@ std::string timeline(const RunOutcome& run) {
   const Track track{run.simulated};
   return fmt::format(R"(<section class="card">{}{}{}<div class="lane"><div></div>{}</div></section>
 )",
-                     fault_lanes(run, track) + outage_lanes(run, track), phase_lane(run, track),
-                     recovery_lane(run, track), time_axis(run.simulated));
+                     fault_lanes(run, track) + users_lane(run, track) + outage_lanes(run, track),
+                     finding_lanes(run, track) + phase_lane(run, track), recovery_lane(run, track),
+                     time_axis(run.simulated));
 }
 
 }  // namespace hearth::drill

@@ -11,17 +11,32 @@ constexpr std::array<std::string_view, 6> role_names = {"directory", "super-peer
                                                         "client",    "gateway",    "edge"};
 
 void add_service(std::vector<Node>& nodes, Role role, const std::string& region,
-                 std::uint32_t count) {
-  for (std::uint32_t i = 1; i <= count; ++i) {
+                 const Topology& topology) {
+  for (std::uint32_t i = 1; i <= topology.servers_in(region, role); ++i) {
     nodes.push_back({fmt::format("{}/{}/{}", region, name_of(role), i), role, region});
   }
 }
 
-void add_people(std::vector<Node>& nodes, Role role, const Topology& topology,
+std::vector<std::string> turns_of_regions(const Topology& topology) {
+  std::vector<std::string> turns;
+  for (std::uint32_t round = 0;; ++round) {
+    const auto before = turns.size();
+    for (const auto& name : topology.regions) {
+      const auto plan = topology.region.find(name);
+      if (round < (plan == topology.region.end() ? 1 : plan->second.households)) {
+        turns.push_back(name);
+      }
+    }
+    if (turns.size() == before) {
+      return turns;
+    }
+  }
+}
+
+void add_people(std::vector<Node>& nodes, Role role, const std::vector<std::string>& turns,
                 std::uint32_t count) {
   for (std::uint32_t i = 1; i <= count; ++i) {
-    nodes.push_back({fmt::format("{}/{}", name_of(role), i), role,
-                     topology.regions[(i - 1) % topology.regions.size()]});
+    nodes.push_back({fmt::format("{}/{}", name_of(role), i), role, turns[(i - 1) % turns.size()]});
   }
 }
 
@@ -47,19 +62,48 @@ std::optional<Role> role_from(std::string_view name) {
   return static_cast<Role>(found - role_names.begin());
 }
 
+std::uint32_t Topology::servers_in(const std::string& name, Role role) const {
+  if (const auto plan = region.find(name);
+      plan != region.end() && plan->second.servers.contains(role)) {
+    return plan->second.servers.at(role);
+  }
+  if (role == Role::directory) {
+    return directories_per_region;
+  }
+  return role == Role::super_peer ? super_peers_per_region : edges_per_region;
+}
+
+std::uint32_t Topology::servers(Role role) const {
+  std::uint32_t all = 0;
+  for (const auto& name : regions) {
+    all += servers_in(name, role);
+  }
+  return all;
+}
+
+Millis Topology::distance(const std::string& from, const std::string& to) const {
+  for (const auto& [name, plan] : region) {
+    const auto found = plan.distances.find(name == from ? to : from);
+    if ((name == from || name == to) && found != plan.distances.end()) {
+      return found->second;
+    }
+  }
+  return from == to ? Millis{0} : between_regions;
+}
+
 std::vector<Node> nodes_of(const Topology& topology) {
   std::vector<Node> nodes;
   for (const auto& region : topology.regions) {
-    add_service(nodes, Role::directory, region, topology.directories_per_region);
-    add_service(nodes, Role::super_peer, region, topology.super_peers_per_region);
+    add_service(nodes, Role::directory, region, topology);
+    add_service(nodes, Role::super_peer, region, topology);
   }
-  if (!topology.regions.empty()) {
-    add_people(nodes, Role::home, topology, topology.homes);
-    add_people(nodes, Role::client, topology, topology.clients);
-    add_people(nodes, Role::gateway, topology, topology.gateways);
+  if (const auto turns = turns_of_regions(topology); !turns.empty()) {
+    add_people(nodes, Role::home, turns, topology.homes);
+    add_people(nodes, Role::client, turns, topology.clients);
+    add_people(nodes, Role::gateway, turns, topology.gateways);
   }
   for (const auto& region : topology.regions) {
-    add_service(nodes, Role::edge, region, topology.edges_per_region);
+    add_service(nodes, Role::edge, region, topology);
   }
   return nodes;
 }

@@ -3,15 +3,19 @@
 //
 // The service's nodes are named by region, "eu/directory/1" and "eu/super-peer/2"; households and
 // their guests by number, "home/3", "client/12", "gateway/1". These live near a region all the
-// same: number n near the region of index (n - 1) modulo the regions.
+// same: number n near the region of index (n - 1) modulo the regions, or of a longer round in
+// which a region of more weight has more turns.
 
 #include "messages/base/types.hpp"
 
+#include <array>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace hearth::drill {
@@ -39,6 +43,18 @@ enum class Dns : std::uint8_t {
 /// In drill files, in the order of `Dns`.
 inline constexpr std::string_view dns_names[] = {"geographic", "plain"};
 
+inline constexpr std::array<std::pair<Role, std::string_view>, 3> region_server_keys{
+    {{Role::directory, "directories"}, {Role::super_peer, "super_peers"}, {Role::edge, "edges"}}};
+
+/// RegionPlan is how one region differs from the others.
+struct RegionPlan {
+  std::map<Role, std::uint32_t> servers;    ///< In place of the numbers per region.
+  std::uint32_t households = 1;             ///< Its weight in the spread of homes and clients.
+  std::map<std::string, Millis> distances;  ///< One way, to other regions.
+
+  friend bool operator==(const RegionPlan&, const RegionPlan&) = default;
+};
+
 struct Topology {
   std::vector<std::string> regions;  ///< At least one; leaders are rather in the first.
   std::uint32_t directories_per_region = 1;
@@ -49,7 +65,12 @@ struct Topology {
   std::uint32_t rocks_homes = 0;       ///< That many homes run real RocksDB, home/1 first.
   std::uint32_t edges_per_region = 0;  ///< With edges, all homes serve browsers.
   Dns dns = Dns::geographic;
+  std::map<std::string, RegionPlan> region = {};  ///< By name.
 
+  [[nodiscard]] std::uint32_t servers_in(const std::string& name, Role role) const;
+  [[nodiscard]] std::uint32_t servers(Role role) const;
+  /// One way, and 0 within a region.
+  [[nodiscard]] Millis distance(const std::string& from, const std::string& to) const;
   friend bool operator==(const Topology&, const Topology&) = default;
 };
 
@@ -82,6 +103,11 @@ struct NodeChoice {
   [[nodiscard]] bool empty() const { return names.empty() && !role && region.empty(); }
   friend bool operator==(const NodeChoice&, const NodeChoice&) = default;
 };
+
+/// Whether only the run tells which of its candidates it takes.
+[[nodiscard]] inline bool draws(const NodeChoice& choice) {
+  return choice.count > 0 || choice.percent > 0 || choice.leads;
+}
 
 /// A number below `bound`, which is at least 1. The one source of chance in this layer.
 using Chance = std::function<std::uint64_t(std::uint64_t bound)>;

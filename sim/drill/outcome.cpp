@@ -2,6 +2,7 @@
 
 #include "sim/drill/fault_fields.hpp"
 #include "sim/drill/fault_rules.hpp"
+#include "sim/drill/measures.hpp"
 #include "sim/drill/words.hpp"
 #include "sim/drill/writer.hpp"
 
@@ -52,16 +53,11 @@ std::vector<std::string> never_sampled(const Drill& drill, const RunOutcome& out
       missing.push_back(state.probe);
     }
   }
-  const auto& goals = drill.objectives;
-  if (goals.commands_success_ratio && !outcome.commands_success_ratio &&
-      outcome.measures("commands_success_ratio")) {
-    missing.emplace_back("commands_success_ratio");
-  }
-  if (goals.commands_delay && !outcome.commands_delay && outcome.measures("commands_delay")) {
-    missing.emplace_back("commands_delay");
-  }
-  if (goals.longest_wait && !outcome.users) {
-    missing.emplace_back("longest_wait");
+  for (const auto& measure : measures()) {
+    if (measure.must_be_measured && measure.goal(drill.objectives) && !measure.of(outcome) &&
+        outcome.measures(measure.key)) {
+      missing.emplace_back(measure.key);
+    }
   }
   return missing;
 }
@@ -90,26 +86,10 @@ std::vector<Judgement> judgements_of(const Drill& drill, const RunOutcome& run) 
         {"rpo_events", "acknowledged events lost", run.lost_events.size() > *goals.rpo_events});
   }
   all.push_back({"converge_within", "did not converge", !run.waiting_for.empty()});
-  if (goals.longest_wait) {
-    all.push_back({"longest_wait", "a user waited longer than the objective",
-                   run.users && run.users->longest_wait > *goals.longest_wait});
-  }
-  if (goals.presence_staleness) {
-    all.push_back({"presence_staleness", "presence older than its objective",
-                   run.staleness > goals.presence_staleness});
-  }
-  if (goals.sessions_resumed_ratio) {
-    all.push_back({"sessions_resumed_ratio", "fewer sessions resumed than the objective",
-                   run.sessions_resumed_ratio.value_or(1) < *goals.sessions_resumed_ratio});
-  }
-  if (goals.commands_success_ratio) {
-    all.push_back({"commands_success_ratio",
-                   "fewer commands succeeded during the fault than the objective",
-                   run.commands_success_ratio.value_or(1) < *goals.commands_success_ratio});
-  }
-  if (goals.commands_delay) {
-    all.push_back({"commands_delay", "a command was delayed longer than the objective",
-                   run.commands_delay > goals.commands_delay});
+  for (const auto& measure : measures()) {
+    if (measure.goal(goals)) {
+      all.push_back({measure.key, measure.failure, measure.is_missed(goals, run)});
+    }
   }
   return all;
 }
@@ -133,11 +113,14 @@ bool misses_objective(const Drill& drill, const RunOutcome& outcome, std::string
 bool is_at_worst_slow(const Drill& drill, const RunOutcome& outcome) {
   auto patient = drill;
   auto& goals = patient.objectives;
-  for (auto* time :
-       {&goals.rto, &goals.presence_staleness, &goals.commands_delay, &goals.longest_wait}) {
-    *time = *time ? std::optional(Millis::max()) : std::nullopt;
+  goals.rto = goals.rto ? std::optional(Millis::max()) : std::nullopt;
+  for (const auto& measure : measures()) {
+    // A goal of which nothing was measured stays, and so does a fault that was never detected.
+    if (!measure.may_be_excused || measure.of(outcome).value_or(Measure::never) == Measure::never) {
+      continue;
+    }
+    measure.time != nullptr ? (goals.*measure.time).reset() : (goals.*measure.ratio).reset();
   }
-  goals.commands_success_ratio = goals.commands_success_ratio ? std::optional(0.0) : std::nullopt;
   return failures_of(patient, outcome).empty();
 }
 

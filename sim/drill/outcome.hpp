@@ -3,6 +3,7 @@
 // All times count as in the drill: from the moment when the steady state was first reached.
 
 #include "messages/base/result.hpp"
+#include "sim/drill/findings.hpp"
 #include "sim/drill/plan.hpp"
 #include "sim/drill/server_load.hpp"
 #include "sim/drill/user_waits.hpp"
@@ -63,7 +64,8 @@ struct PhaseSpan {
 struct FaultBand {
   std::string label;  ///< `one_line(action)`
   Millis begin{0};
-  std::optional<Millis> end;  ///< Nothing: to the end of the run.
+  std::optional<Millis> end;              ///< Nothing: to the end of the run.
+  std::vector<std::string> victims = {};  ///< Those that a simulated run has drawn.
 };
 
 /// Outage spans all violations of one bound of the steady state after the first fault.
@@ -102,6 +104,12 @@ struct RunOutcome {
   std::optional<Millis> commands_delay;
   /// Commands answered in time while the faults lasted. Nothing: no fault lasted, or none was sent.
   std::optional<double> commands_success_ratio;
+  std::optional<double> edge_success_ratio;  ///< The same of the requests through edges.
+
+  /// In the order of their beginnings. Nothing: a live run, or one of an earlier release.
+  std::optional<std::vector<Finding>> findings;
+  std::optional<Millis> unnoticed;           ///< See `unnoticed_time`.
+  std::vector<ServerSample> server_samples;  ///< In the order of time.
 
   /// Whether it looked at that objective or probe at all.
   [[nodiscard]] bool measures(std::string_view name) const;

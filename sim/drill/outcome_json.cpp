@@ -1,5 +1,7 @@
 #include "sim/drill/outcome_json.hpp"
 
+#include "sim/drill/findings_json.hpp"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -39,8 +41,14 @@ Json json_of(const Violation& violation) {
 }
 
 Json json_of(const FaultBand& band) {
-  return {
-      {"label", band.label}, {"fromMs", band.begin.count()}, {"toMs", drill::json_of(band.end)}};
+  return {{"label", band.label},
+          {"fromMs", band.begin.count()},
+          {"toMs", drill::json_of(band.end)},
+          {"victims", band.victims}};
+}
+
+Json json_of(const Period& period) {
+  return {{"fromMs", period.begin.count()}, {"toMs", period.end.count()}};
 }
 
 Json json_of(const PhaseSpan& span) {
@@ -88,6 +96,9 @@ void read_timeline(JsonReader timeline, RunOutcome& run) {
     entry.read("label", band.label);
     entry.read("fromMs", band.begin);
     entry.read("toMs", band.end);
+    if (entry.find("victims") != nullptr) {
+      entry.read("victims", band.victims);
+    }
     run.faults.push_back(std::move(band));
   });
   timeline.objects("phases", [&run](JsonReader entry) {
@@ -159,7 +170,7 @@ LongestWait read_longest_wait(JsonReader entry) {
   return longest;
 }
 
-/// Older reports lack the member, or its `byKind` and `longest`.
+/// Older reports lack the member, or some of its own.
 void read_users(JsonReader& reader, RunOutcome& run) {
   if (const auto* found = reader.find("users"); found == nullptr || found->is_null()) {
     return;
@@ -178,6 +189,13 @@ void read_users(JsonReader& reader, RunOutcome& run) {
   }
   if (const auto* longest = entry.find("longest"); longest != nullptr && !longest->is_null()) {
     users.longest = read_longest_wait(entry.object("longest"));
+  }
+  if (entry.find("servedBadlyMs") != nullptr) {
+    entry.read("servedBadlyMs", users.served_badly);
+    entry.objects("badTimes", [&users](JsonReader period) {
+      period.read("fromMs", users.bad_times.emplace_back().begin);
+      period.read("toMs", users.bad_times.back().end);
+    });
   }
 }
 
@@ -253,7 +271,9 @@ Json json_of(const std::optional<Users>& users) {
           {"medianWaitMs", json_of(users->median_wait)},
           {"unserved", users->unserved},
           {"byKind", by_kind},
-          {"longest", users->longest ? json_of(*users->longest) : Json(nullptr)}};
+          {"longest", users->longest ? json_of(*users->longest) : Json(nullptr)},
+          {"servedBadlyMs", json_of(users->served_badly)},
+          {"badTimes", json_list_of(users->bad_times)}};
 }
 
 Json json_of(const std::vector<WorkSeries>& work) {
@@ -297,6 +317,9 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["sessionsResumedRatio"] = json_of(run.sessions_resumed_ratio);
   json["commandsDelayMs"] = json_of(run.commands_delay);
   json["commandsSuccessRatio"] = json_of(run.commands_success_ratio);
+  json["edgeSuccessRatio"] = json_of(run.edge_success_ratio);
+  json["findings"] = findings_json(run.findings);
+  json["unnoticedMs"] = json_of(run.unnoticed);
   json["crashed"] = run.crashed ? Json(*run.crashed) : Json(nullptr);
   json["diverged"] = run.diverged ? Json(*run.diverged) : Json(nullptr);
   json["aborted"] = run.aborted ? Json(*run.aborted) : Json(nullptr);
@@ -312,6 +335,7 @@ Json json_of(const RunOutcome& run, Samples samples) {
   if (samples == Samples::with) {
     json["covered"] = run.covered;
     json["work"] = json_of(run.work);
+    json["serverSamples"] = samples_json(run.server_samples);
   }
   json["simulatedMs"] = run.simulated.count();
   return json;
@@ -373,6 +397,10 @@ RunOutcome read_outcome(JsonReader& reader) {
   if (reader.find("commandsSuccessRatio") != nullptr) {
     reader.read("commandsSuccessRatio", run.commands_success_ratio);
   }
+  if (reader.find("unnoticedMs") != nullptr) {
+    reader.read("unnoticedMs", run.unnoticed);
+    reader.read("edgeSuccessRatio", run.edge_success_ratio);
+  }
   reader.read("crashed", run.crashed);
   if (reader.find("diverged") != nullptr) {
     reader.read("diverged", run.diverged);
@@ -388,6 +416,8 @@ RunOutcome read_outcome(JsonReader& reader) {
   reader.read("simulatedMs", run.simulated);
   run.probes = read_probes(reader);
   run.work = read_work(reader);
+  run.findings = read_findings(reader);
+  run.server_samples = read_server_samples(reader);
   read_users(reader, run);
   read_losses(reader, run);
   read_outages(reader, run);

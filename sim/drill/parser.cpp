@@ -3,6 +3,8 @@
 #include "sim/drill/atlas.hpp"
 #include "sim/drill/control.hpp"
 #include "sim/drill/fault_reader.hpp"
+#include "sim/drill/measures.hpp"
+#include "sim/drill/topology_reader.hpp"
 #include "sim/drill/words.hpp"
 #include "sim/drill/writer.hpp"
 
@@ -17,14 +19,6 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Millis day = 24h;
-constexpr std::size_t regions_max = 16;
-
-bool is_name(const std::string& text, std::size_t bytes_max) {
-  return !text.empty() && text.size() <= bytes_max &&
-         std::all_of(text.begin(), text.end(), [](char c) {
-           return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
-         });
-}
 
 /// Says why a control cannot fail by `what`, and what to write.
 std::string why_not_judged(const Drill& drill, const std::string& what) {
@@ -41,11 +35,8 @@ std::string why_not_judged(const Drill& drill, const std::string& what) {
                        is_bounded ? R"(a probe fails by missing "rto", so set that in [objectives])"
                                   : "add a [[steady_state]] for it");
   }
-  for (const std::string_view key : {"rpo_events", "presence_staleness", "sessions_resumed_ratio",
-                                     "commands_success_ratio", "commands_delay", "longest_wait"}) {
-    if (key == what) {
-      return fmt::format(R"(the drill judges no "{}"; set it in [objectives])", what);
-    }
+  if (what == "rpo_events" || std::ranges::count(measures(), what, &Measure::key) > 0) {
+    return fmt::format(R"(the drill judges no "{}"; set it in [objectives])", what);
   }
   return "the drill judges no " + not_one_of(what, possible_failures(drill));
 }
@@ -110,39 +101,6 @@ class Parser final {
     root_.texts("waits_for", drill_.waits_for);
   }
 
-  static void read_topology(TableReader& reader, Topology& topology) {
-    if (reader.texts("regions", topology.regions)) {
-      check_regions(reader, topology.regions);
-    }
-    reader.integer("directories_per_region", topology.directories_per_region, {0, 16});
-    reader.integer("super_peers_per_region", topology.super_peers_per_region, {0, 64});
-    reader.integer("edges_per_region", topology.edges_per_region, {0, 16});
-    reader.integer("gateways", topology.gateways, {0, 100'000});
-    reader.integer("homes", topology.homes, {0, 100'000});
-    reader.integer("clients", topology.clients, {0, 100'000});
-    reader.integer("rocks_homes", topology.rocks_homes, {0, static_cast<double>(topology.homes)});
-    if (std::size_t dns = 0; reader.word("dns", dns, dns_names)) {
-      topology.dns = static_cast<Dns>(dns);
-    }
-  }
-
-  static void check_regions(TableReader& reader, const std::vector<std::string>& regions) {
-    const auto place = reader.find("regions")->value.place;
-    if (regions.empty() || regions.size() > regions_max) {
-      reader.problem(place, fmt::format("\"regions\" must be 1 to {} names", regions_max));
-    }
-    for (auto region = regions.begin(); region != regions.end(); ++region) {
-      // Files from before the role "edge" may call a region so.
-      if (!is_name(*region, 16) || role_from(*region).value_or(Role::edge) != Role::edge) {
-        reader.problem(place, fmt::format("a region is 1 to 16 lower-case letters, digits and "
-                                          "hyphens, and no role: not \"{}\"",
-                                          *region));
-      } else if (std::find(regions.begin(), region, *region) != region) {
-        reader.problem(place, fmt::format("region \"{}\" is there twice", *region));
-      }
-    }
-  }
-
   void read_workload(TableReader& reader) {
     auto& workload = drill_.workload;
     const auto* entry = reader.find("streams");
@@ -167,8 +125,8 @@ class Parser final {
     reader.integer("screens", workload.screens, {0, 100'000});
     reader.number("browsers_per_s", workload.browsers_per_s, {0, 1e6});
     auto& topology = drill_.topology;
-    if (workload.browsers_per_s > 0) {
-      topology.edges_per_region = std::max(topology.edges_per_region, 1U);
+    if (workload.browsers_per_s > 0 && topology.servers(Role::edge) == 0) {
+      topology.edges_per_region = 1;
     }
     if (workload.streams > 0 && (topology.homes == 0 || topology.clients == 0)) {
       reader.problem(entry->place, "streams need a home and a client, and the topology lacks one");
@@ -191,23 +149,21 @@ class Parser final {
 
   void read_objectives(TableReader& reader) {
     auto& objectives = drill_.objectives;
-    for (const auto& [key, goal] : {std::pair{"rto", &objectives.rto},
-                                    {"longest_wait", &objectives.longest_wait},
-                                    {"presence_staleness", &objectives.presence_staleness},
-                                    {"commands_delay", &objectives.commands_delay}}) {
-      if (Millis time{0}; reader.duration(key, time, {1ms, day})) {
-        *goal = time;
-      }
+    if (Millis time{0}; reader.duration("rto", time, {1ms, day})) {
+      objectives.rto = time;
     }
     reader.duration("hold", objectives.hold, {1ms, day});
     if (std::uint64_t lost = 0; reader.integer("rpo_events", lost, {0, 1e15})) {
       objectives.rpo_events = lost;
     }
-    if (double resumed = 0; reader.number("sessions_resumed_ratio", resumed, {0, 1})) {
-      objectives.sessions_resumed_ratio = resumed;
-    }
-    if (double ratio = 0; reader.number("commands_success_ratio", ratio, {0, 1})) {
-      objectives.commands_success_ratio = ratio;
+    for (const auto& measure : measures()) {
+      Millis time{0};
+      double ratio = 0;
+      if (measure.time != nullptr && reader.duration(measure.key, time, {1ms, day})) {
+        objectives.*measure.time = time;
+      } else if (measure.ratio != nullptr && reader.number(measure.key, ratio, {0, 1})) {
+        objectives.*measure.ratio = ratio;
+      }
     }
     reader.integer("percentile", objectives.percentile, {50, 100});
   }
@@ -250,6 +206,7 @@ class Parser final {
     reader.integer("snapshot_after", drill_.sim.snapshot_after, {0, 1e6});
     reader.integer("bills", drill_.sim.bills, {0, 1e6});
     reader.integer("relay_homes", drill_.sim.relay_homes, {0, 1e6});
+    reader.integer("log_room", drill_.sim.log_room, {0, 1e9});
     reader.flag("mishap", drill_.sim.mishap);
     reader.duration("offline_grace", drill_.sim.offline_grace, {1ms, 7 * day});
     reader.integer("quota_bytes", drill_.sim.quota_bytes, {0, 4e9});
@@ -474,13 +431,17 @@ std::vector<std::string> texts_of(std::vector<Problem> problems, const std::stri
 
 }  // namespace
 
-ParsedDrill parse_drill(std::string_view text, const std::string& file) {
+ParsedDrill parse_drill(std::string_view text, const std::string& file,
+                        const Variation& variation) {
   if (text.size() > drill_file_bytes_max) {
     return {{}, {fmt::format("{}:1:1: longer than {} bytes", file, drill_file_bytes_max)}};
   }
-  const auto parsed = parse_toml(text);
+  auto parsed = parse_toml(text);
   if (const auto* problem = std::get_if<Problem>(&parsed)) {
     return {{}, texts_of({*problem}, file)};
+  }
+  if (auto why = vary(std::get<TomlTable>(parsed), variation); !why.empty()) {
+    return {{}, texts_of({{{}, std::move(why)}}, file)};
   }
   Parser parser(std::get<TomlTable>(parsed));
   ParsedDrill result;

@@ -4,6 +4,7 @@
 
 #include "messages/base/result.hpp"
 #include "sim/drill/plan.hpp"
+#include "sim/drill/variation.hpp"
 
 #include <string>
 #include <string_view>
@@ -21,7 +22,8 @@ struct ParsedDrill {
 
 /// `file` is what problems call it. Beside form, this checks sense: targets that the topology has,
 /// faults in the order of time, a drill `within` tolerance that is (see atlas.hpp).
-[[nodiscard]] ParsedDrill parse_drill(std::string_view text, const std::string& file);
+[[nodiscard]] ParsedDrill parse_drill(std::string_view text, const std::string& file,
+                                      const Variation& variation = {});
 
 inline constexpr std::size_t drill_file_bytes_max = std::size_t{1} << 20U;
 

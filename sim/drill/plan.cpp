@@ -12,6 +12,52 @@ std::string_view name_of(const FaultAction& action) {
   return std::visit([](const auto& one) { return one.name; }, action);
 }
 
+const LinkChoice* links_of(const FaultAction& action) {
+  return std::visit(
+      [](const auto& fault) -> const LinkChoice* {
+        if constexpr (requires { fault.links; }) {
+          return &fault.links;
+        }
+        return nullptr;
+      },
+      action);
+}
+
+std::vector<FaultAction> parts_of(const FaultAction& action, const Topology& topology) {
+  const auto* links = links_of(action);
+  if (links == nullptr || !links->backbone) {
+    return {action};
+  }
+  const auto from = candidates(links->from, topology);
+  const auto to = candidates(links->to, topology);
+  const auto is_struck = [&](const Node& one, const Node& other) {
+    return std::ranges::count(from, one) > 0 && std::ranges::count(to, other) > 0;
+  };
+  auto servers = nodes_of(topology);
+  std::erase_if(servers, [](const Node& node) { return !is_server(node.role); });
+  std::vector<FaultAction> parts;
+  for (const auto& one : servers) {
+    LinkChoice part{.from = {}, .to = {}, .one_way = true};
+    part.from.names = {one.name};
+    for (const auto& other : servers) {
+      if (one.region != other.region &&
+          (is_struck(one, other) || (!links->one_way && is_struck(other, one)))) {
+        part.to.names.push_back(other.name);
+      }
+    }
+    const auto with_part = [&part](auto fault) -> FaultAction {
+      if constexpr (requires { fault.links; }) {
+        fault.links = part;
+      }
+      return fault;
+    };
+    if (!part.to.empty()) {
+      parts.push_back(std::visit(with_part, action));
+    }
+  }
+  return parts;
+}
+
 const std::vector<Probe>& probes() {
   static const std::vector<Probe> all = {
       {"browse.success_ratio", ProbeUnit::ratio, "pages of homes that came, of those asked for"},
@@ -89,7 +135,9 @@ bool has_live_form(const FaultAction& action) {
       "region.kill",    "region.restore",  "node.replace",  "disk.wipe",
       "link.partition", "link.latency",    "link.loss",     "link.duplicate",
       "link.reorder",   "link.bandwidth",  "all.heal",      "process.upgrade"};
-  return std::find(std::begin(names), std::end(names), name_of(action)) != std::end(names);
+  const auto* links = links_of(action);
+  return (links == nullptr || !links->backbone) &&
+         std::find(std::begin(names), std::end(names), name_of(action)) != std::end(names);
 }
 
 }  // namespace hearth::drill

@@ -92,6 +92,11 @@ struct Objectives {
   std::optional<double> commands_success_ratio;
   std::optional<Millis> commands_delay;  ///< As `RunOutcome::commands_delay`.
   std::optional<Millis> longest_wait;    ///< Of any user, from the first fault on.
+  std::optional<Millis> served_badly;    ///< As `Users::served_badly`.
+  /// Requests through edges answered in time, from the first fault to the end of the last.
+  std::optional<double> edge_success_ratio;
+  std::optional<Millis> detected_within;  ///< From the first fault to the first finding.
+  std::optional<Millis> unnoticed;        ///< As `RunOutcome::unnoticed`.
   /// The percentage of the seeds that must meet the objectives of time.
   std::uint32_t percentile = 100;
 
@@ -138,6 +143,7 @@ struct SimSettings {
   std::uint32_t snapshot_after = 0;  ///< Records, of super-peers and homes.
   std::uint32_t bills = 0;           ///< That a super-peer keeps for accounts' groups.
   std::uint32_t relay_homes = 0;     ///< That a super-peer takes.
+  std::uint32_t log_room = 0;        ///< Bytes that a super-peer can log on a full disk.
   Millis offline_grace{0};           ///< Of every home.
   std::uint32_t quota_bytes = 0;     ///< Of every account. The operator lifts it after the run.
   std::uint32_t folders = 0;         ///< Of each home's drawn tree. 0: two flat albums.

@@ -118,7 +118,7 @@ void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took)
     }));
   }
   const auto value = took ? as_value(*took) : Observation::failed;
-  if (wait.kind == Kind::command) {
+  if (wait.kind == Kind::command || wait.kind == Kind::edge) {
     durations_[wait.kind].emplace_back(at, value);  // An objective spans all faults, however long.
   } else {
     add(durations_[wait.kind], at, value);

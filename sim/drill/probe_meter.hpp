@@ -18,7 +18,8 @@ namespace hearth::drill {
 
 /// ProbeMeter turns what users experience into the probes, for simulated and live runs alike. Each
 /// `began` is followed by `ended` or `dropped`. It keeps observations for the longest window of the
-/// bounds, for at least a minute, and those of commands for the whole run. It is not thread-safe.
+/// bounds, for at least a minute, and those of commands and edges for the whole run. It is not
+/// thread-safe.
 class ProbeMeter final {
  public:
   /// A longer wait for a page or for bytes is a failure. docs/drills/report.md has all deadlines.

@@ -60,11 +60,15 @@ std::optional<Millis> longest_delay(const Drill& drill, const Sampled& sampled) 
 void watch_commands(const Drill& drill, Millis at,
                     const std::function<Reading(const SteadyState&)>& read, Sampled& sampled) {
   const auto end = faults_end(drill);
-  if (end == first_fault(drill) || drill.workload.commands_per_s == 0) {
+  if (end == first_fault(drill)) {
     sampled.commands_during_faults = Reading{};
   } else if (at >= end) {
+    const auto window = at - first_fault(drill);
     sampled.commands_during_faults =
-        read({"directory.success_ratio", Side::at_least, 0, at - first_fault(drill)});
+        drill.workload.commands_per_s == 0
+            ? Reading{}
+            : read({"directory.success_ratio", Side::at_least, 0, window});
+    sampled.browsers_during_faults = read({"edge.success_ratio", Side::at_least, 0, window}).judged;
   }
 }
 
@@ -110,9 +114,14 @@ void watch_bounds(const Drill& drill, Millis at,
 void judge_recovery(const Drill& drill, Sampled sampled, RunOutcome& outcome) {
   const auto first = first_fault(drill);
   outcome.faults = planned_bands(drill.method);
+  if (outcome.findings) {
+    outcome.unnoticed = unnoticed_time(drill, sampled.users.bad_times, *outcome.findings);
+  }
   if (sampled.users.total > 0) {
+    sampled.users.bad_times = stretches_of(sampled.users.bad_times);
     outcome.users = sampled.users;
   }
+  outcome.edge_success_ratio = sampled.browsers_during_faults;
   outcome.rto = rto_of(drill, sampled);
   outcome.commands_delay = longest_delay(drill, sampled);
   outcome.commands_success_ratio = sampled.commands_during_faults.value_or(Reading{}).judged;

@@ -27,6 +27,7 @@ struct Sampled {
   std::map<std::size_t, Breach> breaches;  ///< By the index of the bound in the steady state.
   /// Set when the faults are over: `directory.success_ratio` over all their time.
   std::optional<Reading> commands_during_faults = {};
+  std::optional<double> browsers_during_faults = {};  ///< The same of `edge.success_ratio`.
   Users users = {};
 };
 
@@ -39,7 +40,7 @@ void watch_bounds(const Drill& drill, Millis at,
                   const std::function<Reading(const SteadyState&)>& read, Sampled& sampled);
 
 /// Fills the users, the RTO, how long commands waited, the probes with their three parts, the
-/// faults as planned and the phases.
+/// faults as planned and the phases, and judges the outcome's findings.
 ///
 /// The steady state is restored at the end of the last breach, however long a window remembers it.
 /// It is never restored if a breach has not recovered, or less than `hold` is left of the run.

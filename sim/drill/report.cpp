@@ -4,6 +4,7 @@
 #include "messages/seal/digest.hpp"
 #include "sim/drill/course.hpp"
 #include "sim/drill/driver.hpp"
+#include "sim/drill/measures.hpp"
 #include "sim/drill/writer.hpp"
 
 #include <algorithm>
@@ -32,12 +33,8 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 14> promises
     {"P14", "An upgrade loses nothing"},
 }};
 
-std::optional<double> number(std::optional<Millis> duration) {
-  return duration ? std::optional(static_cast<double>(duration->count())) : std::nullopt;
-}
-
 std::optional<double> longest_wait_of(const RunOutcome& run) {
-  return run.users ? number(run.users->longest_wait) : std::nullopt;
+  return run.users ? as_number(run.users->longest_wait) : std::nullopt;
 }
 
 template <class Value>
@@ -57,7 +54,7 @@ Distribution measured_only(const std::vector<RunOutcome>& runs, const Value& val
   std::vector<std::optional<double>> values;
   for (const auto& run : runs) {
     if (const auto found = value(run)) {
-      values.push_back(found);
+      values.push_back(*found == Measure::never ? std::nullopt : found);
     }
   }
   return Distribution(values, side);
@@ -104,13 +101,13 @@ std::vector<ObjectiveResult> objectives_of(const ReportInput& input) {
     results.push_back(objective(
         input,
         {"rto", "Recovery time, from injection", ProbeUnit::duration_ms, Side::at_most,
-         number(goals.rto), none, std::nullopt, 0},
-        [](const RunOutcome& run) { return number(run.rto); }, true));
+         as_number(goals.rto), none, std::nullopt, 0},
+        [](const RunOutcome& run) { return as_number(run.rto); }, true));
     results.push_back(objective(
         input,
         {"rto_from_detection", "Recovery time, from detection", ProbeUnit::duration_ms,
          Side::at_most, std::nullopt, none, std::nullopt, 0},
-        [](const RunOutcome& run) { return number(run.rto_from_detection); }, true));
+        [](const RunOutcome& run) { return as_number(run.rto_from_detection); }, true));
   }
   const auto lost =
       goals.rpo_events ? std::optional(static_cast<double>(*goals.rpo_events)) : std::nullopt;
@@ -124,30 +121,17 @@ std::vector<ObjectiveResult> objectives_of(const ReportInput& input) {
                    : std::nullopt;
       },
       false));
-  results.push_back(objective(
-      input,
-      {"presence_staleness", "Oldest presence shown", ProbeUnit::duration_ms, Side::at_most,
-       number(goals.presence_staleness), none, std::nullopt, 0},
-      [](const RunOutcome& run) { return number(run.staleness); }, false));
-  results.push_back(objective(
-      input,
-      {"sessions_resumed_ratio", "Sessions resumed", ProbeUnit::ratio, Side::at_least,
-       goals.sessions_resumed_ratio, none, std::nullopt, 0},
-      [](const RunOutcome& run) { return run.sessions_resumed_ratio; }, false));
-  results.push_back(objective(
-      input,
-      {"commands_delay", "Longest delay of a command", ProbeUnit::duration_ms, Side::at_most,
-       number(goals.commands_delay), none, std::nullopt, 0},
-      [](const RunOutcome& run) { return number(run.commands_delay); }, false));
-  results.push_back(objective(
-      input,
-      {"commands_success_ratio", "Commands in time during faults", ProbeUnit::ratio, Side::at_least,
-       goals.commands_success_ratio, none, std::nullopt, 0},
-      [](const RunOutcome& run) { return run.commands_success_ratio; }, false));
-  results.push_back(objective(input,
-                              {"longest_wait", "Longest wait of a user", ProbeUnit::duration_ms,
-                               Side::at_most, number(goals.longest_wait), none, std::nullopt, 0},
-                              longest_wait_of, false));
+  std::vector<Measure> rows(measures().begin(), measures().end());
+  std::ranges::sort(rows, {}, &Measure::place);
+  for (const auto& measure : rows) {
+    const bool is_time = measure.time != nullptr;
+    results.push_back(objective(
+        input,
+        {std::string(measure.key), std::string(measure.says),
+         is_time ? ProbeUnit::duration_ms : ProbeUnit::ratio,
+         is_time ? Side::at_most : Side::at_least, measure.goal(goals), none, std::nullopt, 0},
+        measure.of, false));
+  }
   std::erase_if(results, [](const ObjectiveResult& result) {
     return result.predicted.runs() == 0 && !result.objective;
   });
@@ -234,8 +218,11 @@ std::size_t worst_of(const ReportInput& input) {
     const auto rto = run.rto.value_or(Millis::max());
     const auto wait = run.users ? run.users->longest_wait : Millis(0);
     const bool is_too_long = wait > input.drill.objectives.longest_wait.value_or(Millis::max());
+    const auto badly = input.drill.objectives.served_badly && run.users
+                           ? run.users->served_badly.value_or(Millis(0))
+                           : Millis(0);
     return std::tuple(run.crashed.has_value(), !run.violations.empty(), failures.size(),
-                      run.lost_events.size(), is_too_long ? wait : Millis(0), rto,
+                      run.lost_events.size(), is_too_long ? wait : Millis(0), badly, rto,
                       longest_wait_of(run));
   };
   std::size_t worst = 0;

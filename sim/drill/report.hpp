@@ -28,8 +28,7 @@ struct ReportInput {
 
 /// One objective against what the runs came to. All values in the unit of `unit`.
 struct ObjectiveResult {
-  /// "rto", "rto_from_detection", "rpo_events", "presence_staleness", "sessions_resumed_ratio",
-  /// "commands_delay", "commands_success_ratio" or "longest_wait".
+  /// "rto", "rto_from_detection", "rpo_events", or the key of a `Measure`.
   std::string name;
   std::string says;
   ProbeUnit unit = ProbeUnit::duration_ms;

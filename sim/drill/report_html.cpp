@@ -1,6 +1,7 @@
 #include "sim/drill/html_charts.hpp"
 #include "sim/drill/html_text.hpp"
 #include "sim/drill/report.hpp"
+#include "sim/drill/story.hpp"
 #include "sim/drill/summary.hpp"
 
 #include <algorithm>
@@ -47,6 +48,20 @@ std::string head(const Report& report) {
 )",
       seeds_text(report), escaped(drill.name), escaped(drill.says), held ? "good" : "bad",
       held ? "Held" : "Failed", tally_text(report));
+}
+
+std::string story_card(const Report& report) {
+  const auto featured = featured_run(report);
+  std::string card =
+      fmt::format(R"(<section class="card story"><div class="eyebrow">What happened in {}</div>)",
+                  featured.name);
+  for (const auto& paragraph : story_of(report.input.drill, *featured.run)) {
+    card += paragraph.starts_with(story_bullet)
+                ? fmt::format(R"(<p class="finding">{}</p>)",
+                              prose(paragraph.substr(story_bullet.size())))
+                : fmt::format("<p>{}</p>", prose(paragraph));
+  }
+  return card + "</section>";
 }
 
 std::string users_cards(const Report& report) {
@@ -351,22 +366,16 @@ std::string coverage(const Report& report) {
 }  // namespace
 
 std::string to_html(const Report& report) {
-  std::string out = fmt::format(
-      R"(<!doctype html>
-<html lang="en"><head><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>{}: {}</title><style>{}</style></head><body><main>
-)",
-      escaped(report.input.drill.name), name_of(report.verdict), report_style());
-  out += head(report) + users_cards(report) + failures(report) + opening_timeline(report);
+  auto out = head(report) + story_card(report) + users_cards(report) + failures(report);
+  out += opening_timeline(report) + findings_part(*featured_run(report).run) + cluster_part(report);
   out += steady_state(report);
   out += objectives(report) + worst_seed(report) + violations(report) + lost_events(report);
   out += peak_load(report) + offered_and_useful_work(report) + promise_table(report);
   out += live_part(report) + coverage(report) + facts(report);
-  return out +
-         "<footer>How to read this page: docs/drills/report.md. The same numbers for programs "
-         "are in report.json beside it.</footer>\n</main></body></html>\n";
+  return page(fmt::format("{}: {}", report.input.drill.name, name_of(report.verdict)),
+              out +
+                  "<footer>How to read this page: docs/drills/report.md. The same numbers for "
+                  "programs are in report.json beside it.</footer>");
 }
 
 }  // namespace hearth::drill

@@ -1,5 +1,7 @@
+#include "sim/drill/findings_json.hpp"
 #include "sim/drill/outcome_json.hpp"
 #include "sim/drill/report.hpp"
+#include "sim/drill/story.hpp"
 #include "sim/drill/summary.hpp"
 #include "sim/drill/writer.hpp"
 
@@ -141,7 +143,8 @@ Json worst_of(const Report& report) {
           {"failures", failures_of(report.input.drill, run)},
           {"replay", replay_command(report.input.source, run.seed)},
           {"probes", json_of(run.probes, Samples::with)},
-          {"work", json_of(run.work)}};
+          {"work", json_of(run.work)},
+          {"serverSamples", samples_json(run.server_samples)}};
 }
 
 Json speed_of(const ReportInput& input) {
@@ -165,6 +168,7 @@ std::string to_json(const Report& report) {
   json["verdict"] = name_of(report.verdict);
   json["format"] = report_format;
   json["users"] = {{"predicted", users_of(input.runs)}, {"measured", users_of(input.live)}};
+  json["story"] = story_of(drill, *featured_run(report).run);
   json["says"] = drill.says;
   json["tolerance"] = drill.tolerance == Tolerance::within ? "within" : "beyond";
   json["build"] = input.build;

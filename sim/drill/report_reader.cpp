@@ -1,3 +1,4 @@
+#include "sim/drill/findings_json.hpp"
 #include "sim/drill/outcome_json.hpp"
 #include "sim/drill/parser.hpp"
 #include "sim/drill/report.hpp"
@@ -89,6 +90,7 @@ void read_samples(JsonReader& root, Report& report) {
   auto worst = root.object("worst");
   report.input.runs[report.worst].probes = read_probes(worst);
   report.input.runs[report.worst].work = read_work(worst);
+  report.input.runs[report.worst].server_samples = read_server_samples(worst);
 }
 
 }  // namespace

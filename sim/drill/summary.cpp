@@ -1,9 +1,11 @@
 #include "sim/drill/summary.hpp"
 
+#include "actors/health/alerts.hpp"
 #include "sim/drill/words.hpp"
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -40,19 +42,6 @@ struct LateRuns {
     return latest == Millis::max() ? "it never recovered" : "it recovered after " + spoken(latest);
   }
 };
-
-/// "a", "a and b", "a, b and c"
-std::string enumerated(const std::vector<std::string>& parts) {
-  return parts.size() == 1
-             ? parts.front()
-             : fmt::format("{} and {}", fmt::join(parts.begin(), parts.end() - 1, ", "),
-                           parts.back());
-}
-
-std::string count_text(const UserCount& count, std::string_view kind) {
-  return fmt::format("{} of {} {}{}", count.affected, count.total, kind,
-                     count.total == 1 ? "" : "s");
-}
 
 std::string users_text(const Users& users) {
   std::vector<std::string> counts;
@@ -114,6 +103,11 @@ std::vector<std::string> users_details(const Users& users, const std::vector<Run
 }
 
 }  // namespace
+
+std::string count_text(const UserCount& count, std::string_view kind) {
+  return fmt::format("{} of {} {}{}", count.affected, count.total, kind,
+                     count.total == 1 ? "" : "s");
+}
 
 const RunOutcome* longest_waiting(const std::vector<RunOutcome>& runs) {
   const auto worst = std::ranges::max_element(runs, {}, [](const RunOutcome& run) {
@@ -223,6 +217,13 @@ std::vector<FailedProbe> failed_probes(const Report& report) {
   return failed;
 }
 
+std::string runbook_link(std::string_view alert) {
+  std::string anchor(alert);
+  std::ranges::transform(anchor, anchor.begin(),
+                         [](unsigned char each) { return static_cast<char>(std::tolower(each)); });
+  return fmt::format("{} (docs/operating/alerts.md#{})", alert, anchor);
+}
+
 std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {
   std::vector<TimelineEvent> events;
   for (const auto& band : run.faults) {
@@ -238,6 +239,14 @@ std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {
                                   outage.end ? "" : " and does not recover")});
     if (outage.end) {
       events.push_back({*outage.end, outage.probe + " recovers"});
+    }
+  }
+  for (const auto& finding : run.findings.value_or(std::vector<Finding>{})) {
+    events.push_back(
+        {finding.begin,
+         fmt::format("finding for {}, {}", spoken(finding.end - finding.begin), finding.line())});
+    if (const auto at = finding.alert_at()) {
+      events.push_back({*at, "alert " + runbook_link(health::alert_of(finding.check).name)});
     }
   }
   if (!run.violations.empty()) {

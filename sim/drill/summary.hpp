@@ -28,6 +28,9 @@ struct MostAffected {
 /// One for each kind of user that the runs had.
 [[nodiscard]] std::vector<MostAffected> most_affected(const std::vector<RunOutcome>& runs);
 
+/// "3 of 30 clients"
+[[nodiscard]] std::string count_text(const UserCount& count, std::string_view kind);
+
 /// UsersLine says how many users one run affected, and how long they waited.
 struct UsersLine {
   std::string run;   ///< "seed 7, the longest wait among 20 runs", or "live run 1"
@@ -65,7 +68,10 @@ struct TimelineEvent {
   std::string text;
 };
 
-/// Faults, outages, the first broken promise and the recovery, in the order of time.
+/// The alert's name, and where the manual has its runbook.
+[[nodiscard]] std::string runbook_link(std::string_view alert);
+
+/// Faults, outages, findings, alerts, the first broken promise and the recovery, in order of time.
 [[nodiscard]] std::vector<TimelineEvent> timeline_events(const RunOutcome& run);
 
 }  // namespace hearth::drill

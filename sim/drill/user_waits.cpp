@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
+#include <iterator>
 #include <vector>
 
 namespace hearth::drill {
@@ -45,6 +46,23 @@ void UserWaits::restart(Instant now) {
   }
 }
 
+void UserWaits::leapt(Millis by) {
+  longest_.since += by;
+  for (const auto& [since, until] : std::exchange(bad_times_, {})) {
+    bad_times_.emplace(since + by, until + by);
+  }
+}
+
+void UserWaits::add_bad_time(Span span) {
+  auto next = bad_times_.upper_bound(span.until);
+  while (next != bad_times_.begin() && std::prev(next)->second >= span.since) {
+    --next;
+    span = {std::min(span.since, next->first), std::max(span.until, next->second)};
+    next = bad_times_.erase(next);
+  }
+  bad_times_.emplace(span.since, span.until);
+}
+
 void UserWaits::waited(const Wait& wait, Span span, Millis deadline) {
   if (span.until < from_) {
     return;
@@ -54,6 +72,9 @@ void UserWaits::waited(const Wait& wait, Span span, Millis deadline) {
   auto& one = users_[wait.client];
   one.longest_wait = std::max(one.longest_wait, took);
   one.is_affected = one.is_affected || took > deadline;
+  if (took > deadline) {
+    add_bad_time({since + std::max(deadline, Millis{0}), span.until});
+  }
   if (took > longest_wait_) {
     longest_wait_ = took;
     longest_ = {wait, since};
@@ -101,6 +122,9 @@ void UserWaits::merge(const UserWaits& other) {
             ours.is_affected || theirs.is_affected, ours.is_unserved || theirs.is_unserved};
   }
   failed_.insert(other.failed_.begin(), other.failed_.end());
+  for (const auto& [since, until] : other.bad_times_) {
+    add_bad_time({since, until});
+  }
   if (other.longest_wait_ > longest_wait_) {
     longest_wait_ = other.longest_wait_;
     longest_ = other.longest_;
@@ -129,6 +153,12 @@ Users UserWaits::sum(Instant now, Instant zero, const NodeNames& names) const {
   if (all.longest_wait > Millis{0}) {
     const auto& [wait, since] = settled.longest_;
     all.longest = longest_wait_of(wait, std::chrono::duration_cast<Millis>(since - zero), names);
+  }
+  auto& badly = all.served_badly.emplace();
+  for (const auto& [since, until] : settled.bad_times_) {
+    all.bad_times.push_back({std::chrono::duration_cast<Millis>(since - zero),
+                             std::chrono::duration_cast<Millis>(until - zero)});
+    badly += all.bad_times.back().length();
   }
   all.total = settled.users_.size();
   all.affected = waits.size();

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace hearth::drill {
 
@@ -47,6 +48,15 @@ struct LongestWait {
   friend bool operator==(const LongestWait&, const LongestWait&) = default;
 };
 
+/// Period is a stretch of the drill's time.
+struct Period {
+  Millis begin{0};
+  Millis end{0};
+
+  [[nodiscard]] Millis length() const { return end - begin; }
+  friend bool operator==(const Period&, const Period&) = default;
+};
+
 /// Users sums up what a run did to its clients, phones and screens, from the first fault on.
 struct Users {
   std::uint64_t affected = 0;  ///< A request failed or passed its deadline, or a player ran short.
@@ -57,6 +67,10 @@ struct Users {
   /// In the order of `user_kinds`. All are 0 in the reports of earlier releases.
   std::array<UserCount, user_kinds.size()> by_kind = {};
   std::optional<LongestWait> longest = {};
+  /// The total time in which anybody waited past a deadline or after a failure, or ran short.
+  /// Nothing in the reports of earlier releases.
+  std::optional<Millis> served_badly = {};
+  std::vector<Period> bad_times = {};  ///< In order. A run's outcome joins those that lie close.
 
   friend bool operator==(const Users&, const Users&) = default;
 };
@@ -85,7 +99,7 @@ class UserWaits final {
   /// Time before `now` does not count towards the waits in progress.
   void restart(Instant now);
   /// The drill's time stood still while the clock leapt by that much.
-  void leapt(Millis by) { longest_.since += by; }
+  void leapt(Millis by);
   /// Counts a user who may never ask for anything.
   void add(std::uint64_t user) { users_.try_emplace(user); }
 
@@ -102,6 +116,10 @@ class UserWaits final {
   void excuse(std::uint64_t user, std::uint64_t home = any_home);
   /// Whether the user waits for that home after a failure.
   [[nodiscard]] bool awaits(std::uint64_t user, std::uint64_t home) const;
+
+  [[nodiscard]] bool do_browsers_wait() const {
+    return failed_.lower_bound({first_screen, 0}) != failed_.end();
+  }
 
   /// Adds what another meter saw of the same users.
   void merge(const UserWaits& other);
@@ -122,9 +140,12 @@ class UserWaits final {
 
   [[nodiscard]] static Request request_of(std::uint64_t user, std::uint64_t home);
 
+  void add_bad_time(Span span);
+
   Instant from_ = Instant::max();
   std::map<std::uint64_t, User> users_;
   std::map<Request, std::map<std::uint64_t, Begun>> failed_;  ///< The waits, by their users.
+  std::map<Instant, Instant> bad_times_;  ///< Their ends by their beginnings. None overlap.
   Begun longest_;
   Millis longest_wait_{0};
 };

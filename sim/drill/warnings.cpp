@@ -26,7 +26,7 @@ std::string_view missing_workload(const Drill& drill, std::string_view probe) {
     return rate > 0 ? "" : "commands_per_s";
   }
   if (probe.starts_with("edge.")) {
-    const bool has_screens = workload.screens > 0 && drill.topology.edges_per_region > 0;
+    const bool has_screens = workload.screens > 0 && drill.topology.servers(Role::edge) > 0;
     return workload.browsers_per_s > 0 || has_screens ? "" : "browsers_per_s";
   }
   const bool needs_pages =
@@ -71,11 +71,15 @@ std::vector<std::string> warnings_of(const Drill& drill) {
     warnings.emplace_back(
         "commands_success_ratio has nothing to measure; add commands_per_s to [workload]");
   }
-  if (drill.topology.dns == Dns::plain && drill.topology.edges_per_region == 0) {
+  if (drill.topology.dns == Dns::plain && drill.topology.servers(Role::edge) == 0) {
     warnings.emplace_back("dns concerns only phones and screens; add browsers_per_s to [workload]");
   }
   if (drill.objectives.longest_wait && drill.workload == Workload{}) {
     warnings.emplace_back("longest_wait has nothing to measure; add browse_per_s to [workload]");
+  }
+  if (drill.objectives.edge_success_ratio && !missing_workload(drill, "edge.").empty()) {
+    warnings.emplace_back(
+        "edge_success_ratio has nothing to measure; add browsers_per_s to [workload]");
   }
   if (auto why = why_rto_is_too_long(drill); !why.empty()) {
     warnings.push_back(std::move(why));

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <cmath>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <utility>
 
 namespace hearth::drill {
@@ -65,6 +66,22 @@ std::string value_text(ProbeUnit unit, double value) {
     case ProbeUnit::count: return fmt::format("{:.4g}", value);
   }
   return {};
+}
+
+std::string enumerated(const std::vector<std::string>& parts) {
+  return parts.size() == 1
+             ? parts.front()
+             : fmt::format("{} and {}", fmt::join(parts.begin(), parts.end() - 1, ", "),
+                           parts.back());
+}
+
+std::string some_of(std::vector<std::string> names) {
+  constexpr std::size_t named_max = 3;
+  if (const auto all = names.size(); all > named_max + 1) {
+    names.resize(named_max);
+    names.push_back(fmt::format("{} more", all - named_max));
+  }
+  return enumerated(names);
 }
 
 std::string broken_text(std::string_view promise) {

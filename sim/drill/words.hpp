@@ -28,6 +28,11 @@ namespace hearth::drill {
 /// A probe's value for people: "99.9 %", "400 ms", "3".
 [[nodiscard]] std::string value_text(ProbeUnit unit, double value);
 
+/// "a", "a and b", "a, b and c". Precondition: there is one.
+[[nodiscard]] std::string enumerated(const std::vector<std::string>& parts);
+/// The same, but a long list ends in "and 9 more".
+[[nodiscard]] std::string some_of(std::vector<std::string> names);
+
 /// Says that a checker has failed: "promise P5 broken", "a process stopped with an error".
 [[nodiscard]] std::string broken_text(std::string_view promise);
 

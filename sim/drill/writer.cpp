@@ -1,6 +1,7 @@
 #include "sim/drill/writer.hpp"
 
 #include "sim/drill/fault_fields.hpp"
+#include "sim/drill/measures.hpp"
 #include "sim/drill/words.hpp"
 
 #include <algorithm>
@@ -96,6 +97,9 @@ class FieldWriter final : public FieldVisitor {
     if (choice.one_way) {
       pairs_.emplace_back("one_way", "true");
     }
+    if (choice.backbone) {
+      pairs_.emplace_back("backbone", "true");
+    }
   }
   void part(std::string_view key, NodeChoice& choice, Roles /*allowed*/) override {
     if (choice != NodeChoice{}) {
@@ -163,6 +167,29 @@ Pairs head_of(const Drill& drill) {
   return pairs;
 }
 
+std::string regions_table(const Topology& topology) {
+  Pairs regions;
+  for (const auto& [name, plan] : topology.region) {
+    Pairs pairs{{"households", std::to_string(plan.households)}};
+    for (const auto& [role, key] : region_server_keys) {
+      if (plan.servers.contains(role)) {
+        pairs.emplace_back(key, std::to_string(plan.servers.at(role)));
+      }
+    }
+    Pairs distances;
+    for (const auto& [other, distance] : plan.distances) {
+      if (std::ranges::count(topology.regions, other) > 0) {
+        distances.emplace_back(other, quote(distance));
+      }
+    }
+    pairs.emplace_back("distance", inline_table(distances));
+    if (std::ranges::count(topology.regions, name) > 0) {  // `shrink` takes regions away.
+      regions.emplace_back(name, inline_table(pairs));
+    }
+  }
+  return inline_table(regions);
+}
+
 Pairs topology_of(const Topology& topology) {
   Pairs pairs = {{"regions", toml_array_of(topology.regions)},
                  {"directories_per_region", std::to_string(topology.directories_per_region)},
@@ -180,6 +207,9 @@ Pairs topology_of(const Topology& topology) {
   pairs.emplace_back("clients", std::to_string(topology.clients));
   if (topology.rocks_homes > 0) {
     pairs.emplace_back("rocks_homes", std::to_string(topology.rocks_homes));
+  }
+  if (!topology.region.empty()) {
+    pairs.emplace_back("region", regions_table(topology));
   }
   return pairs;
 }
@@ -234,25 +264,19 @@ Pairs objectives_of(const Objectives& objectives) {
   if (objectives.rto) {
     pairs.emplace_back("rto", quote(*objectives.rto));
   }
-  if (objectives.longest_wait) {
-    pairs.emplace_back("longest_wait", quote(*objectives.longest_wait));
-  }
+  const auto add = [&](const Measure& measure) {
+    if (const auto goal = measure.goal(objectives)) {
+      pairs.emplace_back(measure.key, measure.time != nullptr
+                                          ? quote(Millis(static_cast<std::int64_t>(*goal)))
+                                          : number_text(*goal));
+    }
+  };
+  add(measures().front());  // A drill's hash depends on this order.
   pairs.emplace_back("hold", quote(objectives.hold));
   if (objectives.rpo_events) {
     pairs.emplace_back("rpo_events", std::to_string(*objectives.rpo_events));
   }
-  if (objectives.presence_staleness) {
-    pairs.emplace_back("presence_staleness", quote(*objectives.presence_staleness));
-  }
-  if (objectives.sessions_resumed_ratio) {
-    pairs.emplace_back("sessions_resumed_ratio", number_text(*objectives.sessions_resumed_ratio));
-  }
-  if (objectives.commands_success_ratio) {
-    pairs.emplace_back("commands_success_ratio", number_text(*objectives.commands_success_ratio));
-  }
-  if (objectives.commands_delay) {
-    pairs.emplace_back("commands_delay", quote(*objectives.commands_delay));
-  }
+  std::ranges::for_each(measures().subspan(1), add);
   if (objectives.percentile != Objectives{}.percentile) {
     pairs.emplace_back("percentile", std::to_string(objectives.percentile));
   }
@@ -296,6 +320,7 @@ Pairs sim_of(const SimSettings& sim) {
                                                           {"snapshot_after", sim.snapshot_after},
                                                           {"bills", sim.bills},
                                                           {"relay_homes", sim.relay_homes},
+                                                          {"log_room", sim.log_room},
                                                           {"quota_bytes", sim.quota_bytes},
                                                           {"folders", sim.folders},
                                                           {"households", sim.households},
@@ -344,7 +369,7 @@ Pairs fault_of(const Fault& fault, bool timed) {
   return pairs;
 }
 
-std::string control_sections(const Control& control, Dns drills_dns) {
+std::string control_sections(const Control& control, const Topology& drills) {
   Pairs head = {{"says", quote(control.says)}, {"fails", quote(control.fails)}};
   if (!control.without.empty()) {
     head.emplace_back("without", toml_array_of(control.without));
@@ -359,8 +384,11 @@ std::string control_sections(const Control& control, Dns drills_dns) {
         pairs.emplace_back(key, "0");
       }
     }
-    if (control.topology->dns == Dns::geographic && drills_dns != Dns::geographic) {
+    if (control.topology->dns == Dns::geographic && drills.dns != Dns::geographic) {
       pairs.emplace_back("dns", quote(dns_names[0]));
+    }
+    if (control.topology->region.empty() && !drills.region.empty()) {
+      pairs.emplace_back("region", "{}");
     }
     out += section("[control.topology]", pairs);
   }
@@ -392,7 +420,7 @@ std::string to_toml(const Drill& drill) {
   out += section("[verify]", verify_of(drill.verify));
   out += section("[sim]", sim_of(drill.sim));
   out += section("[live]", live_of(drill.live));
-  return drill.control ? out + control_sections(*drill.control, drill.topology.dns) : out;
+  return drill.control ? out + control_sections(*drill.control, drill.topology) : out;
 }
 
 std::string one_line(const FaultAction& action) {

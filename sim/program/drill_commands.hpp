@@ -3,9 +3,12 @@
 // stderr. A drill is a name of the list or a file; `profile` a file, or empty for the built-in
 // service times.
 
+#include "sim/drill/variation.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace hearth::sim {
 
@@ -25,6 +28,7 @@ struct SeedRange {
 
 struct RunSettings {
   std::string drill;
+  std::vector<drill::Variation> variations;  ///< Each is played on the same seeds.
   std::string profile;
   SeedRange seeds;
   std::size_t jobs = 2;  ///< Processes at a time.
@@ -48,15 +52,18 @@ struct SwarmSettings {
 
 struct ReplaySettings {
   std::string drill;
+  drill::Variation variation;
   std::string profile;
   bool control = false;
   std::uint64_t seed = 1;
   std::string node;  ///< Whole parts of a node's name, such as "eu", "home", "home/3"; empty: all.
   std::string kind;  ///< Only events whose kind contains this.
+  bool is_short = false;  ///< Only faults, findings, leaders, moves and users' waits.
 };
 
 struct ShrinkSettings {
   std::string drill;
+  drill::Variation variation;
   std::string profile;
   bool control = false;
   std::uint64_t seed = 1;
@@ -69,6 +76,12 @@ struct ReportSettings {
   std::string output;  ///< A folder; empty: that of `file`.
 };
 
+struct CompareSettings {
+  std::string first;  ///< A report.json, or its folder.
+  std::string second;
+  bool json = false;
+};
+
 struct CalibrateSettings {
   std::string output;  ///< Empty: `default_profile_file`.
 };
@@ -79,6 +92,7 @@ struct CalibrateSettings {
 [[nodiscard]] DrillExit replay_drill(const ReplaySettings& settings);
 [[nodiscard]] DrillExit shrink_drill(const ShrinkSettings& settings);
 [[nodiscard]] DrillExit make_page(const ReportSettings& settings);
+[[nodiscard]] DrillExit compare_reports(const CompareSettings& settings);
 [[nodiscard]] DrillExit calibrate(const CalibrateSettings& settings);
 
 }  // namespace hearth::sim

@@ -41,21 +41,29 @@ std::string why_not_runnable(const drill::Drill& drill) {
   return {};
 }
 
-Result<drill::Drill> read_runnable_drill(const std::string& name_or_file) {
+Result<drill::Drill> read_runnable_drill(const std::string& name_or_file,
+                                         const drill::Variation& variation) {
   if (const auto seed = swarm_seed(name_or_file)) {
+    if (!variation.key.empty()) {
+      return Error{ErrorCode::value_invalid,
+                   "a drill of the swarm has no file to vary: `hearth drill shrink -o` writes one"};
+    }
     return draw_swarm(*seed);
   }
-  auto loaded = drill::load_drill(name_or_file, drill_folders());
+  auto loaded = drill::load_drill(name_or_file, drill_folders(), variation);
   if (const auto why = loaded ? why_not_runnable(loaded.value()) : ""; !why.empty()) {
     return Error{ErrorCode::value_invalid, fmt::format("{} {}", name_or_file, why)};
   }
   return loaded;
 }
 
-std::optional<drill::Drill> load_drill(const std::string& name_or_file, bool needs_control) {
-  auto loaded = read_runnable_drill(name_or_file);
+std::optional<drill::Drill> load_drill(const std::string& name_or_file, bool needs_control,
+                                       const drill::Variation& variation) {
+  auto loaded = read_runnable_drill(name_or_file, variation);
   if (!loaded) {
-    say(loaded.error().detail);
+    say(variation.key.empty() ? loaded.error().detail
+                              : fmt::format("with {} = {}: {}", variation.key, variation.value,
+                                            loaded.error().detail));
     return std::nullopt;
   }
   if (needs_control && !loaded.value().control) {

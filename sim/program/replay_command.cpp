@@ -1,10 +1,15 @@
+#include "messages/base/outside_text.hpp"
 #include "sim/drill/outcome.hpp"
+#include "sim/drill/story.hpp"
+#include "sim/drill/summary.hpp"
+#include "sim/drill/words.hpp"
 #include "sim/program/drill_commands.hpp"
 #include "sim/program/inputs.hpp"
 #include "sim/program/places.hpp"
 #include "sim/program/transcript.hpp"
 #include "sim/run/drill_run.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <fmt/format.h>
@@ -22,15 +27,52 @@ bool names(const std::string& part, std::string_view node) {
          fmt::format("/{}/", node).find(fmt::format("/{}/", part)) != std::string::npos;
 }
 
+DrillExit tell_verdict(const drill::Drill& drill, const drill::RunOutcome& run, std::size_t shown) {
+  const auto failures = drill::failures_of(drill, run);
+  say(fmt::format("seed {} {}; {} events shown, trace hash {:016x}", run.seed,
+                  failures.empty() ? "held" : fmt::format("failed: {}", fmt::join(failures, "; ")),
+                  shown, run.trace_hash));
+  return failures.empty() ? DrillExit::held : DrillExit::failed;
+}
+
+/// Its times are those of the drill.
+DrillExit replay_in_short(const drill::Drill& drill, const drill::RunOutcome& run) {
+  auto events = drill::timeline_events(run);
+  for (const auto& reaction : drill::reactions_of(run)) {
+    events.push_back({reaction.at, reaction.text});
+  }
+  const auto users = run.users.value_or(drill::Users{});
+  for (const auto& period : users.bad_times) {
+    events.push_back({period.begin, "users begin to be served badly"});
+    events.push_back({period.end, users.unserved > 0 && period == users.bad_times.back()
+                                      ? "users still wait at the end of the run"
+                                      : "all users are served in time again"});
+  }
+  if (users.longest && users.affected > 0) {
+    events.push_back(
+        {users.longest->since, fmt::format("{} begins the longest wait, of {}", users.longest->user,
+                                           drill::spoken(users.longest_wait))});
+  }
+  std::ranges::stable_sort(events, {}, &drill::TimelineEvent::at);
+  for (const auto& event : events) {
+    fmt::print("{:>12}  {}\n", drill::spoken(event.at), mask_controls(event.text));
+  }
+  std::fflush(stdout);
+  return tell_verdict(drill, run, events.size());
+}
+
 }  // namespace
 
 DrillExit replay_drill(const ReplaySettings& settings) {
-  const auto file = load_drill(settings.drill, settings.control);
+  const auto file = load_drill(settings.drill, settings.control, settings.variation);
   const auto profile = load_profile(settings.profile);
   if (!file || !profile) {
     return DrillExit::usage;
   }
   const auto drill = part_to_play(*file, settings.control);
+  if (settings.is_short) {
+    return replay_in_short(drill, run_drill(drill, settings.seed, *profile).outcome);
+  }
   // A run that aborts takes with it what was not written yet.
   std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
   fmt::print("{}\n", transcript_head());
@@ -66,11 +108,7 @@ DrillExit replay_drill(const ReplaySettings& settings) {
     say(fmt::format("times in the drill and its report count from {:.3f} s of this replay",
                     zero.count()));
   }
-  const auto failures = drill::failures_of(drill, run.outcome);
-  say(fmt::format("seed {} {}; {} events shown, trace hash {:016x}", settings.seed,
-                  failures.empty() ? "held" : fmt::format("failed: {}", fmt::join(failures, "; ")),
-                  shown, run.outcome.trace_hash));
-  return failures.empty() ? DrillExit::held : DrillExit::failed;
+  return tell_verdict(drill, run.outcome, shown);
 }
 
 }  // namespace hearth::sim

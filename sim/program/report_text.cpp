@@ -1,6 +1,7 @@
 #include "sim/program/report_text.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "sim/drill/story.hpp"
 #include "sim/drill/summary.hpp"
 #include "sim/drill/words.hpp"
 
@@ -146,6 +147,11 @@ void tell(const drill::Report& report) {
   const auto& runs = report.input.runs;
   fmt::print("{}: {}{}\n", report.input.drill.name,
              report.verdict == drill::Verdict::held ? "held, " : "", drill::tally_text(report));
+  const auto featured = drill::featured_run(report);
+  fmt::print("  what happened in {}:\n", featured.name);
+  for (const auto& paragraph : drill::story_of(report.input.drill, *featured.run)) {
+    fmt::print("    {}\n", mask_controls(paragraph));
+  }
   for (const auto& line : drill::users_lines(report)) {
     fmt::print("  {}: {}\n", line.run, line.text);
     for (const auto& detail : line.details) {

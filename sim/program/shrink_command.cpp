@@ -58,7 +58,7 @@ std::string file_of(const drill::Shrunk& shrunk, const ShrinkSettings& settings)
 }  // namespace
 
 DrillExit shrink_drill(const ShrinkSettings& settings) {
-  const auto drill = load_drill(settings.drill, settings.control);
+  const auto drill = load_drill(settings.drill, settings.control, settings.variation);
   const auto profile = load_profile(settings.profile);
   // Before hours of runs, not after them.
   if (!drill || !profile || !(settings.output.empty() || can_write(settings.output))) {

@@ -15,6 +15,7 @@ hearth_layer(sim_promises FOLDER sim
     promises/home_doors.cpp promises/list_renewal.cpp promises/offline_grace.cpp
     promises/quotas.cpp promises/shelf.cpp promises/grant_record.cpp
     promises/stored_events.cpp promises/stored_objects.cpp promises/parking.cpp
+    promises/dormancy.cpp
   HEADERS
     promises/account_record.hpp promises/checker.hpp promises/presence_watch.hpp
     promises/scene.hpp

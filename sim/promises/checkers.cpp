@@ -11,7 +11,7 @@ std::vector<std::unique_ptr<Checker>> make_checkers(Scene& scene) {
         stored_object_checker, stored_event_checker,    sharing_checker,       error_line_checker,
         profile_checker,       succession_checker,      standby_checker,       fork_checker,
         ticket_checker,        home_door_checker,       offline_grace_checker, quota_checker,
-        list_renewal_checker,  parking_checker,         overload_checker}) {
+        list_renewal_checker,  parking_checker,         overload_checker,      dormancy_checker}) {
     all.push_back(make(scene));
   }
   return all;

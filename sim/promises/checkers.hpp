@@ -19,6 +19,7 @@ namespace hearth::sim {
 [[nodiscard]] std::unique_ptr<Checker> home_door_checker(Scene& scene);        ///< P3 and P13.
 [[nodiscard]] std::unique_ptr<Checker> parking_checker(Scene& scene);          ///< P3 and P13.
 [[nodiscard]] std::unique_ptr<Checker> offline_grace_checker(Scene& scene);    ///< P3 and P7.
+[[nodiscard]] std::unique_ptr<Checker> dormancy_checker(Scene& scene);         ///< P3.
 [[nodiscard]] std::unique_ptr<Checker> fork_checker(Scene& scene);             ///< P3.
 [[nodiscard]] std::unique_ptr<Checker> blindness_checker(Scene& scene);        ///< P4.
 [[nodiscard]] std::unique_ptr<Checker> content_checker(Scene& scene);          ///< P5.

@@ -20,7 +20,7 @@ constexpr bool is_plain_fault =
     is_one_of<Action, drill::KillProcess, drill::RestartProcess, drill::KillRegion,
               drill::RestoreRegion, drill::DrainRegion, drill::PartitionLinks, drill::TamperSplice,
               drill::HotItem, drill::LeapInTime, drill::UpgradeProcess, drill::FailAuthorities,
-              drill::MistypeDomain, drill::HealAll>;
+              drill::MistypeDomain, drill::FailExports, drill::LoadSurge, drill::HealAll>;
 
 bool is_among(const std::set<std::string>& names, const SimNode& node) {
   return names.empty() || names.contains(node.name());

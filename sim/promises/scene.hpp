@@ -2,6 +2,7 @@
 // What a run has come to, as far as checkers need it: who plays what, what was acknowledged, when
 // the faults were over; and what was found to be wrong.
 
+#include "actors/health/export_findings.hpp"
 #include "sim/drill/outcome.hpp"
 #include "sim/drill/plan.hpp"
 #include "sim/promises/account_record.hpp"
@@ -26,6 +27,12 @@ struct Playback {
   bool began = false;
   std::optional<Instant> broken_since;
   Instant asked_at{};
+};
+
+/// Surge is a `load.surge` that lasts.
+struct Surge {
+  std::vector<const Household*> households;
+  double factor = 1;
 };
 
 /// One thread. Times are the world's; reports count from `zero`.
@@ -71,6 +78,11 @@ class Scene final {
   ShareRecord shares;
   std::map<PlaybackId, Playback> playing;
   std::set<NodeId> homes_with_logins;  ///< Those to which a browser has shown a credential.
+  std::vector<std::shared_ptr<Surge>> surges;
+  std::map<const SimNode*, std::uint64_t> full_disks;  ///< The size in bytes that each has now.
+  std::set<const SimNode*> out_of_dns;
+  std::uint32_t export_outages = 0;
+  std::optional<health::LastExport> last_export;
 
  private:
   World& world_;

@@ -43,7 +43,7 @@ class StoredEvents final : public Checker {
                                           spool.status.boot, number);
         const bool is_due = scene_.now() - at > shipping_time;
         checked += is_due ? 1U : 0U;
-        lost += is_due && !stored.contains(identity) ? 1U : 0U;
+        lost += is_due && !spool.has_lost_its_disk && !stored.contains(identity) ? 1U : 0U;
       }
       if (lost > 0) {
         violate(spool.name, fmt::format("{} accepted events never reached the store", lost));

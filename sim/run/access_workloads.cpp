@@ -35,7 +35,7 @@ AccessWorkloads::AccessWorkloads(Town& town, const drill::Workload& workload, st
     browsers.add_screen();
   }
   const auto& topology = people.world().topology();
-  const auto edges = topology.regions.size() * topology.edges_per_region;
+  const auto edges = topology.servers(drill::Role::edge);
   for (auto i = drill::connected_browsers(workload, topology.dns, edges); i > workload.screens;
        --i) {
     browsers.add_screen();

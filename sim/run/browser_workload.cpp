@@ -184,10 +184,11 @@ class BrowserWorkload::Browser final {
       record.count("browsers served");
     } else {
       record.meter().ended(wait_, now(), std::nullopt);
-      if (scene.healed_at && began > *scene.healed_at + edge_recovers_within &&
-          !has_fault<drill::FailAuthorities>(scene.method)) {
-        scene.violate("P6", home_.name(), "does not serve a browser through the edge");
-      }
+    }
+    if (!is_served && !may_refuse && scene.healed_at &&
+        began > *scene.healed_at + edge_recovers_within &&
+        !has_fault<drill::FailAuthorities>(scene.method)) {
+      scene.violate("P6", home_.name(), "does not serve a browser through the edge");
     }
   }
 
@@ -211,7 +212,7 @@ class BrowserWorkload::Browser final {
 };
 
 BrowserWorkload::BrowserWorkload(People& people) : people_(people) {
-  if (people.world().topology().edges_per_region > 0) {
+  if (people.world().topology().servers(drill::Role::edge) > 0) {
     dns_.emplace(people);
     certificates_.emplace(people);
     keep_retrying();
@@ -225,9 +226,11 @@ void BrowserWorkload::stop() {
   screens_.clear();
 }
 
-BrowserWorkload::Target BrowserWorkload::draw_target(bool is_screen) {
+BrowserWorkload::Target BrowserWorkload::draw_target(bool is_screen, const Household* household) {
   auto& world = people_.world();
-  const auto place = people_.random().below(world.households().size());
+  const auto place = household == nullptr
+                         ? people_.random().below(world.households().size())
+                         : static_cast<std::size_t>(household - world.households().data());
   const auto& home = *people_.pick(world.households()[place].homes);
   const auto [index, is_new] = indexes_.try_emplace(&home, targets_.size());
   if (is_new) {
@@ -243,9 +246,9 @@ BrowserWorkload::Target BrowserWorkload::draw_target(bool is_screen) {
   return target;
 }
 
-void BrowserWorkload::connect() {
+void BrowserWorkload::connect(const Household* household) {
   if (dns_) {
-    add_phone(draw_target(false), UserWaits::first_phone + ++phones_seen_);
+    add_phone(draw_target(false, household), UserWaits::first_phone + ++phones_seen_);
   }
 }
 

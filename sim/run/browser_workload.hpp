@@ -23,8 +23,8 @@ class BrowserWorkload final {
   explicit BrowserWorkload(People& people);
   ~BrowserWorkload();
 
-  /// A phone makes one request on a new connection.
-  void connect();
+  /// A phone makes one request on a new connection. Without `household`, one is drawn.
+  void connect(const Household* household = nullptr);
   /// A screen keeps its connection, and makes a request each second.
   void add_screen();
   /// Closes the connections. Call before the world ends.
@@ -39,7 +39,7 @@ class BrowserWorkload final {
     bool signs_in = false;
   };
 
-  [[nodiscard]] Target draw_target(bool is_screen);
+  [[nodiscard]] Target draw_target(bool is_screen, const Household* household = nullptr);
   void add_phone(const Target& target, std::uint64_t user);
   void keep_retrying();
   void keep_asking(Browser& screen, Millis waited);

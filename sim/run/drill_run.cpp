@@ -1,6 +1,7 @@
 #include "sim/run/drill_run.hpp"
 
 #include "messages/base/probe.hpp"
+#include "sim/drill/browser_habits.hpp"
 #include "sim/drill/control.hpp"
 #include "sim/drill/recovery.hpp"
 #include "sim/run/access_trial.hpp"
@@ -9,9 +10,11 @@
 #include "sim/run/idle_workload.hpp"
 #include "sim/run/load_watch.hpp"
 #include "sim/run/mishaps.hpp"
+#include "sim/run/operator_watch.hpp"
 #include "sim/run/recovery_operator.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
+#include "sim/run/world_options.hpp"
 #include "sim/world/sim_store.hpp"
 
 #include <algorithm>
@@ -26,95 +29,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Millis founding_patience{60'000};
-constexpr int looks_per_sample = 5;      ///< At presence and at the bounds.
-constexpr double seconds_per_file = 40;  ///< That a track lasts at the drill's rate.
-
-/// The others of the link follow its backlog as they do in a deployed node.
-void set_backlog(std::size_t bytes, link::LinkLimits& link) {
-  const link::LinkLimits deployed;
-  const auto scaled = [&](std::size_t limit) {
-    return std::max<std::size_t>(limit * bytes / deployed.backlog_high, 1);
-  };
-  link.backlog_high = bytes;
-  link.backlog_low = scaled(deployed.backlog_low);
-  link.backlog_max = scaled(deployed.backlog_max);
-  link.unsent_max = scaled(deployed.unsent_max);
-  link.tunnel_window = scaled(deployed.tunnel_window);
-}
-
-void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
-  constexpr Millis year = std::chrono::hours(24 * 365);
-  const auto is_without = [&sim](std::string_view mechanism) {
-    return std::count(sim.without.begin(), sim.without.end(), mechanism) > 0;
-  };
-  if (is_without(drill::mechanism::spare_connections)) {
-    limits.link.spare_round_trip = year;
-  }
-  if (is_without(drill::mechanism::link_probes)) {
-    limits.link.probe_period = year;
-    limits.link.client_patience = year;
-    limits.link.directory_patience = year;
-  }
-  if (is_without(drill::mechanism::shedding)) {
-    limits.link.hellos_at_once = limits.link.strangers;
-    limits.link.hello_wait = year;
-    limits.edge_accept_lag = year;
-  }
-  if (sim.link_credit > 0) {
-    limits.link.requests_in_flight = sim.link_credit;
-  }
-  if (sim.link_queue > 0) {
-    limits.link.requests_queued = sim.link_queue;
-  }
-  if (sim.link_backlog > 0) {
-    set_backlog(sim.link_backlog, limits.link);
-  }
-  if (sim.link_strangers > 0) {
-    limits.link.strangers = sim.link_strangers;
-    limits.link.strangers_per_source = std::max(sim.link_strangers / 2, 1U);
-  }
-  if (sim.accounts_held > 0) {
-    limits.directory.accounts_held = sim.accounts_held;
-  }
-  if (sim.snapshot_after > 0) {
-    limits.relay.snapshot_after = sim.snapshot_after;
-    limits.library.snapshot_after = sim.snapshot_after;
-    limits.directory.group.entries_kept = sim.snapshot_after;
-  }
-  if (sim.bills > 0) {
-    limits.relay.bills = sim.bills;
-  }
-  if (sim.relay_homes > 0) {
-    limits.relay.homes = sim.relay_homes;
-  }
-  if (sim.offline_grace.count() > 0) {
-    limits.offline_grace = sim.offline_grace;
-  }
-  limits.quota_bytes = sim.quota_bytes;
-}
-
-WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
-                        const drill::Profile& profile) {
-  WorldOptions options;
-  options.seed = seed;
-  options.profile = profile;
-  options.topology = drill.topology;
-  const auto& off = drill.sim.without;
-  if (std::find(off.begin(), off.end(), drill::mechanism::node_list_renewal) == off.end()) {
-    options.list_lease = drill.sim.node_list_lease;
-  }
-  options.bytes_per_file = static_cast<std::uint64_t>(std::max(drill.workload.rate_mbit, 0.1) *
-                                                      125'000 * seconds_per_file);
-  options.folders = drill.sim.folders;
-  options.households = drill.sim.households;
-  options.dormant_homes = drill.sim.dormant_homes;
-  options.lans = drill.sim.lans;
-  set_limits(drill.sim, options.limits);
-  if (!drill.sim.without.empty()) {
-    options.real_seal = false;  // The checks of libsodium cannot be switched off.
-  }
-  return options;
-}
+constexpr int looks_per_sample = 5;  ///< At presence and at the bounds.
 
 std::vector<std::string> met_since(const std::vector<ProbeCount>& before) {
   std::vector<std::string> met;
@@ -280,6 +195,7 @@ class Run final {
       breach.recovered = true;
     }
     drill::RunOutcome judged;
+    judged.findings = watch_.findings();
     drill::judge_recovery(drill_, std::move(so_far), judged);
     judged.violations = town_.record().violations();
     if (!drill::fails_by(drill_, judged, stop_at_)) {
@@ -309,6 +225,7 @@ class Run final {
       return town_.record().read(bound.probe, bound.window);
     };
     LoadWatch load(town_.record());
+    watch_.look(since_zero());
     while (since_zero() < drill::duration_of(drill_)) {
       for (int look = 0; look < looks_per_sample; ++look) {
         town_.world().run_for(sampled_.every / looks_per_sample);
@@ -317,6 +234,7 @@ class Run final {
       }
       sample();
       load.look();
+      watch_.look(since_zero());
       outcome_.servers = load.peak();
       if (stops_early()) {
         return false;
@@ -324,6 +242,8 @@ class Run final {
     }
     sampled_.users = town_.record().users();
     outcome_.work = load.work();
+    outcome_.findings = watch_.findings();
+    outcome_.server_samples = watch_.samples();
     return !counted_from_;
   }
 
@@ -335,6 +255,10 @@ class Run final {
     }
     if (const auto began = driver_.begin(fault, moment); !began) {
       town_.record().violate("plan", "world", began.error().detail);
+    }
+    victims_.push_back(driver_.take_victims());
+    if (std::holds_alternative<drill::LoadSurge>(fault.action)) {
+      town_.begin_surge(drill_.workload, town_.record().scene().surges.back());
     }
     const bool is_last = moment.fault + 1 == drill_.method.size();
     if (is_last && std::holds_alternative<drill::HealAll>(fault.action)) {
@@ -382,7 +306,16 @@ class Run final {
                             [&] { return std::ranges::none_of(scene.playing, is_in_time); });
   }
 
+  /// A run may end before P6's 30 s are over. Browsers that still wait are followed until then.
+  void await_browsers() {
+    auto& scene = town_.record().scene();
+    const auto end = scene.healed_at.value_or(scene.now()) + 32s + drill::request_patience;
+    town_.world().run_until(end,
+                            [this] { return !town_.record().meter().users().do_browsers_wait(); });
+  }
+
   void finish() {
+    await_browsers();
     town_.stop();
     lift_quotas(town_);
     auto& record = town_.record();
@@ -421,11 +354,16 @@ class Run final {
     }
     sampled_.end = drill::duration_of(drill_);
     drill::judge_recovery(drill_, std::move(sampled_), outcome_);
+    for (std::size_t i = 0; i < victims_.size(); ++i) {
+      outcome_.faults.at(i).victims = std::move(victims_[i]);
+    }
   }
 
   const drill::Drill& drill_;
   Town town_;
   SimDriver driver_;
+  OperatorWatch watch_{town_.record().scene()};
+  std::vector<std::vector<std::string>> victims_;  ///< Of each fault that has begun.
   drill::Sampled sampled_;
   drill::RunOutcome outcome_;
   std::string stop_at_;

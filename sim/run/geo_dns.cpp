@@ -33,7 +33,7 @@ bool GeoDns::is_healthy(SimNode& edge) {
   if (!edge.up() || people_.world().network().routes().way(edge.host(), host_).blocked) {
     return false;
   }
-  return edge.edge()->status.objection(edge.spec().region).empty();
+  return edge.edge()->facts.status.objection(edge.spec().region).empty();
 }
 
 void GeoDns::check() {
@@ -41,6 +41,11 @@ void GeoDns::check() {
     each.contrary_checks = is_healthy(*each.edge) == each.is_up ? 0 : each.contrary_checks + 1;
     if (each.contrary_checks == (each.is_up ? checks_to_drop : checks_to_restore)) {
       each = {each.edge, !each.is_up};
+    }
+    if (each.is_up || people_.world().topology().dns == drill::Dns::plain) {
+      people_.scene().out_of_dns.erase(each.edge);
+    } else {
+      people_.scene().out_of_dns.insert(each.edge);
     }
   }
   people_.later(check_every, [this] { check(); });
@@ -55,12 +60,15 @@ GeoDns::Edges GeoDns::answer(const std::string& region) const {
     }
     return edges;
   }
-  auto regions = people_.world().topology().regions;
+  const auto& topology = people_.world().topology();
+  auto regions = topology.regions;
   ranges::rotate(regions, std::ranges::find(regions, region));
-  regions.push_back(region);
+  std::ranges::stable_sort(regions, {},
+                           [&](const auto& other) { return topology.distance(region, other); });
   for (std::size_t i = 0; edges.empty(); ++i) {
     for (const auto& each : watched_) {
-      if (each.edge->spec().region == regions[i] && (each.is_up || i + 1 == regions.size())) {
+      if (each.edge->spec().region == regions[i % regions.size()] &&
+          (each.is_up || i >= regions.size())) {
         edges.push_back(each.edge);
       }
     }

@@ -33,7 +33,17 @@ Result<replication::GroupRemains> read_remains(const storage::EventLog& log, Gro
 
 void RecoveryOperator::export_every(Millis period) {
   for (const auto& node : world_.nodes()) {
-    if (is_directory_node(node) && node->up() && export_from(*node->log())) {
+    if (!is_directory_node(node) || !node->up()) {
+      continue;
+    }
+    auto& last = record_.scene().last_export;
+    if (record_.scene().export_outages > 0) {
+      last = last.value_or(health::LastExport{node->clock().now()});
+      last->failure = "the store does not take it";
+      break;
+    }
+    if (export_from(*node->log())) {
+      last = {node->clock().now(), true};
       record_.count("exports");
       break;
     }

@@ -12,7 +12,7 @@
 namespace hearth::sim {
 
 /// RecoveryOperator does what `hearth cluster export`, `restore` and `recover` do, with their code
-/// from actors/replication, on simulated disks. The store of exports is memory that no fault hits.
+/// from actors/replication, on simulated disks. The store of exports is memory.
 ///
 /// Call it between two messages only.
 class RecoveryOperator {

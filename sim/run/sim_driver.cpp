@@ -1,5 +1,6 @@
 #include "sim/run/sim_driver.hpp"
 
+#include "actors/replication/group_rows.hpp"
 #include "sim/disk/sim_disk.hpp"
 #include "sim/run/record.hpp"
 #include "sim/run/recovery_operator.hpp"
@@ -58,7 +59,9 @@ Result<void> SimDriver::begin(const drill::Fault& fault, const drill::Moment& mo
                       moment.fault);
   lasts_ = fault.lasts;
   auto& undo = undo_[{moment.fault, moment.round}];
-  std::visit([&](const auto& action) { on(action, undo); }, fault.action);
+  for (const auto& part : drill::parts_of(fault.action, world_.topology())) {
+    std::visit([&](const auto& action) { on(action, undo); }, part);
+  }
   return {};
 }
 
@@ -94,12 +97,16 @@ void SimDriver::heal_all() {
 
 SimDriver::Nodes SimDriver::chosen(const drill::NodeChoice& choice) {
   if (auto* leader = choice.leads ? world_.leader_of(GroupId{*choice.leads}) : nullptr) {
+    victims_.push_back(leader->name());
     return {leader};
   }
   Nodes nodes;
   for (const auto& node : drill::choose(choice, world_.topology(),
                                         [this](std::uint64_t end) { return random_.below(end); })) {
     nodes.push_back(world_.find(node.name));
+    if (draws(choice)) {
+      victims_.push_back(node.name);
+    }
   }
   return nodes;
 }
@@ -118,6 +125,7 @@ SimDriver::Nodes SimDriver::of_region(const std::string& region) {
 
 void SimDriver::wipe(SimNode& node) {
   node.disk().wipe();
+  lose_spools(node);
   if (node.spec().role == drill::Role::directory) {
     wiped_directories_.insert(node.id());
   }
@@ -243,6 +251,7 @@ void SimDriver::on(const drill::ReplaceNode& fault, Undo&) {
       std::erase(nodes, node);
     }
     node->crash();
+    lose_spools(*node);
     world_.replace(*node);
   }
 }
@@ -286,8 +295,14 @@ void SimDriver::on(const drill::RotBits& fault, Undo&) {
 
 void SimDriver::on(const drill::FillDisk& fault, Undo& undo) {
   for (auto* node : chosen(fault.nodes)) {
-    node->disk().set_capacity(node->disk().used_bytes() + fault.free_bytes);
-    undo.push_back([node] { node->disk().set_capacity(SimDisk::unlimited); });
+    const auto size = node->disk().used_bytes() + fault.free_bytes;
+    record_.scene().full_disks[node] = size;
+    node->disk().set_capacity(size +
+                              (node->spec().role == drill::Role::super_peer ? log_room_ : 0));
+    undo.emplace_back([this, node] {
+      record_.scene().full_disks.erase(node);
+      node->disk().set_capacity(SimDisk::unlimited);
+    });
   }
 }
 
@@ -333,9 +348,19 @@ void SimDriver::on(const drill::PoisonEvent& fault, Undo&) {
 /// The node starts when the records are durable.
 void SimDriver::poison(SimNode& node, storage::EventLog& log, std::uint32_t records) {
   storage::Append append;
-  static_cast<void>(log.streams([&append](storage::StreamId stream) { append.stream = stream; }));
+  const Bytes poison(poison_bytes, poison_byte);
+  if (node.spec().role == drill::Role::directory) {
+    // A directory applies the entries of its Raft logs, which are rows.
+    constexpr replication::Index behind_all = replication::Index{1} << 48U;
+    append.stream = replication::log_stream(GroupId{0});
+    for (std::uint32_t i = 0; i < records; ++i) {
+      append.rows.push_back({replication::entry_key(behind_all + i), poison});
+    }
+  } else {
+    static_cast<void>(log.streams([&append](storage::StreamId stream) { append.stream = stream; }));
+    append.records.assign(records, poison);
+  }
   append.expected = log.last_sequence(append.stream).value();
-  append.records.assign(records, Bytes(poison_bytes, poison_byte));
   log.commit({log.last_batch() + 1, {std::move(append)}}, [this, &node](const Result<void>&) {
     world_.engine().befall(0ns, [this, &node] { start_again(node); });
   });
@@ -379,6 +404,20 @@ void SimDriver::on(const drill::ReconnectHerd& fault, Undo&) {
       }
     });
   }
+}
+
+void SimDriver::on(const drill::LoadSurge& fault, Undo& undo) {
+  auto surge = std::make_shared<Surge>(Surge{{}, fault.factor});
+  const auto homes = chosen(fault.homes);
+  const std::set<const SimNode*> struck(homes.begin(), homes.end());
+  for (const auto& household : world_.households()) {
+    if (std::ranges::any_of(household.homes,
+                            [&](const auto* home) { return struck.contains(home); })) {
+      surge->households.push_back(&household);
+    }
+  }
+  record_.scene().surges.push_back(surge);
+  undo.emplace_back([this, surge] { std::erase(record_.scene().surges, surge); });
 }
 
 void SimDriver::on(const drill::HotItem& fault, Undo&) {

@@ -28,9 +28,9 @@ class SimDriver final : public drill::FaultDriver {
   SimDriver(World& world, Record& record, Random random);
   ~SimDriver() override;
 
-  /// Starts what `drill` needs before its faults: the exports that it restores.
+  /// Takes the settings of `drill`, and starts the exports that it needs.
   void prepare(const drill::Drill& drill);
-  /// Null unless the method recovers a majority or restores an export.
+  /// Null unless the method recovers a majority, or is about exports.
   [[nodiscard]] RecoveryOperator* recovery() { return recovery_.get(); }
 
   [[nodiscard]] bool supports(const drill::FaultAction& action) const override;
@@ -42,6 +42,9 @@ class SimDriver final : public drill::FaultDriver {
   [[nodiscard]] std::vector<std::pair<SimNode*, SimNode*>> take_rush() {
     return std::exchange(rush_, {});
   }
+
+  /// The nodes that the last fault has drawn.
+  [[nodiscard]] std::vector<std::string> take_victims() { return std::exchange(victims_, {}); }
 
  private:
   using Nodes = std::vector<SimNode*>;
@@ -56,6 +59,7 @@ class SimDriver final : public drill::FaultDriver {
   [[nodiscard]] std::pair<Hosts, Hosts> ends_of(const drill::LinkChoice& choice);
   void kill(SimNode& node, Undo& undo);
   void wipe(SimNode& node);
+  void lose_spools(const SimNode& node);
   void start_again(SimNode& node);
   void drain(SimNode& node, bool draining);
   /// Of the fault that is being injected.
@@ -94,6 +98,8 @@ class SimDriver final : public drill::FaultDriver {
   void on(const drill::StepClock& fault, Undo& undo);
   void on(const drill::LeapInTime& fault, Undo& undo);
   void on(const drill::ReconnectHerd& fault, Undo& undo);
+  void on(const drill::LoadSurge& fault, Undo& undo);
+  void on(const drill::FailExports& fault, Undo& undo);
   void on(const drill::HotItem& fault, Undo& undo);
   void on(const drill::PoisonEvent& fault, Undo& undo);
   void poison(SimNode& node, storage::EventLog& log, std::uint32_t records);
@@ -121,6 +127,9 @@ class SimDriver final : public drill::FaultDriver {
   std::set<NodeId> wiped_directories_;  ///< By the keys that they had then.
   Nodes to_undrain_;                    ///< Super-peers that were down then.
   std::vector<std::pair<SimNode*, SimNode*>> rush_;
+  /// RocksDB allocates a log file in advance, so a super-peer goes on when its disk is full.
+  std::uint64_t log_room_ = std::uint64_t{2} << 20U;
+  std::vector<std::string> victims_;
   std::unique_ptr<RecoveryOperator> recovery_;
 };
 

@@ -45,10 +45,13 @@ seal::NodeList with_wrong_entries(seal::NodeList list, const std::vector<SimNode
 }  // namespace
 
 void SimDriver::prepare(const drill::Drill& drill) {
-  if (occurs_in<drill::RecoverQuorum>(drill) || occurs_in<drill::RestoreExport>(drill)) {
+  log_room_ = drill.sim.log_room > 0 ? drill.sim.log_room : log_room_;
+  const bool exports =
+      occurs_in<drill::RestoreExport>(drill) || occurs_in<drill::FailExports>(drill);
+  if (exports || occurs_in<drill::RecoverQuorum>(drill)) {
     recovery_ = std::make_unique<RecoveryOperator>(world_, record_);
   }
-  if (occurs_in<drill::RestoreExport>(drill)) {
+  if (exports) {
     recovery_->export_every(drill.sim.export_every);
   }
 }

@@ -13,6 +13,19 @@ void SimDriver::on(const drill::FailStore& fault, Undo& undo) {
   }
 }
 
+void SimDriver::lose_spools(const SimNode& node) {
+  if (const auto store = world_.store()) {
+    for (auto& spool : store->spools()) {
+      spool.has_lost_its_disk = spool.has_lost_its_disk || spool.name == node.name();
+    }
+  }
+}
+
+void SimDriver::on(const drill::FailExports& /*fault*/, Undo& undo) {
+  ++record_.scene().export_outages;
+  undo.emplace_back([this] { --record_.scene().export_outages; });
+}
+
 void SimDriver::on(const drill::DamageStore& fault, Undo& /*undo*/) {
   if (!world_.store() || !world_.store()->damage(fault)) {
     record_.violate("plan", "world", "the store has too few objects to damage so many");

@@ -260,6 +260,22 @@ void Town::begin(const drill::Workload& workload) {
   }
 }
 
+double Town::share_of(const Crowd& crowd) {
+  return static_cast<double>(crowd.size()) / static_cast<double>(world_.households().size());
+}
+
+void Town::begin_surge(const drill::Workload& workload, const std::shared_ptr<Surge>& surge) {
+  const auto& among = surge->households;
+  const auto more = share_of(among) * (surge->factor - 1);
+  every(
+      more * workload.browse_per_s, [this, &among] { browse(among); }, surge);
+  every(
+      more * workload.commands_per_s, [this, &among] { manage(among); }, surge);
+  every(
+      more * workload.browsers_per_s,
+      [this, &among] { access_->browsers.connect(&drawn_household(among)); }, surge);
+}
+
 void Town::stop() {
   going_.reset();
   if (access_) {
@@ -271,31 +287,40 @@ People& Town::people() {
   return access_->people;
 }
 
-/// Poisson: people do not take turns.
 void Town::every(double per_second, const std::function<void()>& act) {
+  every(per_second, act, going_);
+}
+
+/// Poisson: people do not take turns.
+void Town::every(double per_second, const std::function<void()>& act,
+                 const std::weak_ptr<void>& alive) {
   if (per_second <= 0) {
     return;
   }
   const double uniform = (static_cast<double>(random_.below(1'000'000)) + 1) / 1'000'001;
   const auto wait =
       std::chrono::nanoseconds(static_cast<std::int64_t>(-std::log(uniform) * 1e9 / per_second));
-  world_.engine().befall(wait, [this, weak = std::weak_ptr(going_), per_second, act] {
-    if (!weak.expired()) {
+  world_.engine().befall(wait, [this, alive, per_second, act] {
+    if (going_ && !alive.expired()) {
       act();
-      every(per_second, act);
+      every(per_second, act, alive);
     }
   });
 }
 
-SimNode* Town::drawn_client() {
-  const auto& households = world_.households();
-  const auto& household = households[random_.below(households.size())];
+const Household& Town::drawn_household(const Crowd& among) {
+  const auto& all = world_.households();
+  return among.empty() ? all[random_.below(all.size())] : *among[random_.below(among.size())];
+}
+
+SimNode* Town::drawn_client(const Crowd& among) {
+  const auto& household = drawn_household(among);
   auto* client = household.clients[random_.below(household.clients.size())];
   return client->client() == nullptr ? nullptr : client;
 }
 
-void Town::browse() {
-  auto* client = drawn_client();
+void Town::browse(const Crowd& among) {
+  auto* client = drawn_client(among);
   if (client == nullptr) {
     return;
   }
@@ -309,9 +334,8 @@ void Town::browse() {
 }
 
 /// Mostly new devices, sometimes another name or a revocation, sometimes a look.
-void Town::manage() {
-  const auto& households = world_.households();
-  const auto& household = households[random_.below(households.size())];
+void Town::manage(const Crowd& among) {
+  const auto& household = drawn_household(among);
   auto& manager = manager_of(household);
   const auto what = random_.below(4);
   if (what == 0) {
@@ -391,19 +415,30 @@ void Town::rescan() {
 }
 
 void Town::top_up_streams(const drill::Workload& workload) {
+  double streams = workload.streams;
+  for (const auto& surge : record_.scene().surges) {
+    const auto usual = workload.streams * share_of(surge->households);
+    top_up(usual * surge->factor, workload.rate_mbit, surge->households);
+    streams += usual * (surge->factor - 1);
+  }
+  top_up(streams, workload.rate_mbit, {});
+}
+
+void Town::top_up(double streams, double rate_mbit, const Crowd& among) {
   std::size_t playing = 0;
-  for (const auto& household : world_.households()) {
-    for (auto* client : household.clients) {
+  const auto& all = world_.households();
+  for (std::size_t i = 0; i < (among.empty() ? all.size() : among.size()); ++i) {
+    for (auto* client : (among.empty() ? all[i] : *among[i]).clients) {
       playing += client->client() == nullptr ? 0 : client->client()->playing();
     }
   }
-  for (; playing < workload.streams; ++playing) {
-    auto* client = drawn_client();
+  for (; std::cmp_less(playing, std::llround(streams)); ++playing) {
+    auto* client = drawn_client(among);
     if (client == nullptr) {
       return;
     }
     const auto& homes = world_.household_of(*client).homes;
-    play(*client, *homes[random_.below(homes.size())], workload.rate_mbit);
+    play(*client, *homes[random_.below(homes.size())], rate_mbit);
   }
 }
 

@@ -48,6 +48,8 @@ class Town final {
 
   /// From now on; called once.
   void begin(const drill::Workload& workload);
+  /// Adds its share of `workload`, for as long as the scene has `surge`.
+  void begin_surge(const drill::Workload& workload, const std::shared_ptr<Surge>& surge);
   void stop();
   /// Precondition: `begin` was called.
   [[nodiscard]] People& people();
@@ -83,14 +85,17 @@ class Town final {
   void approve_offers();
   void try_used_codes();
   void covet_neighbours_devices();
+  /// Some of the households. Empty: all.
+  using Crowd = std::vector<const Household*>;
   void every(double per_second, const std::function<void()>& act);
-  void browse();
+  void every(double per_second, const std::function<void()>& act, const std::weak_ptr<void>& alive);
+  void browse(const Crowd& among = {});
   void count_users(const drill::Drill& drill);
   void retry_failed_pages();
   void probe_pages(std::size_t turn);
   void probe_opening(const drill::Drill& drill);
   void replace_failed_streams(const drill::Drill& drill, std::uint64_t failed_before);
-  void manage();
+  void manage(const Crowd& among = {});
   void rescan();
   void revoke();
   void leave();
@@ -102,7 +107,10 @@ class Town final {
   void change_profile();
   void rename_account(const Household& household, SimNode& manager, std::size_t at_once);
   void top_up_streams(const drill::Workload& workload);
-  [[nodiscard]] SimNode* drawn_client();
+  void top_up(double streams, double rate_mbit, const Crowd& among);
+  [[nodiscard]] double share_of(const Crowd& crowd);
+  [[nodiscard]] const Household& drawn_household(const Crowd& among);
+  [[nodiscard]] SimNode* drawn_client(const Crowd& among = {});
 
   std::shared_ptr<AccessWorkloads> access_;  // The world answers them until it ends.
   Record record_;                            // outlives the world, which tells it

@@ -1,6 +1,7 @@
 #include "sim/swarm/swarm.hpp"
 
 #include "sim/drill/atlas.hpp"
+#include "sim/drill/findings.hpp"
 #include "sim/random.hpp"
 
 #include <algorithm>
@@ -294,9 +295,11 @@ drill::Drill draw_swarm(std::uint64_t seed) {
   draw_overload(all.fork("swarm overload"), options.horizon, drill);
   draw_grey_failure(all.fork("swarm grey failure"), options.horizon, drill);
   drill.objectives.rpo_events = 0;
+  drill.objectives.unnoticed = drill::unnoticed_max;
   drill.objectives.hold = 1s;
   drill.verify.converge_within = 5s;
   drill.sim.seeds = 1;
+  drill.sim.log_room = 1;
   drill.sim.mishap = true;
   draw_ending(all.fork("swarm ending"), theme, options.horizon, drill);
   return drill;

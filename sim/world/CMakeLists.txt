@@ -23,7 +23,7 @@ hearth_layer(sim_world FOLDER sim
     world/alarm.hpp world/sim_door.hpp world/sim_paths.hpp world/sim_pool.hpp
   INTERNAL world/sim_passwords.hpp world/paced_clock.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill
-    hearth::event_machines
+    hearth::event_machines hearth::health
   PRIVATE fmt::fmt PkgConfig::SODIUM ${CMAKE_DL_LIBS})
 # Every byte of every stream passes loops in these files that only -O3 unrolls.
 set_source_files_properties(light_arithmetic.cpp media.cpp PROPERTIES

@@ -2,6 +2,7 @@
 
 #include "actors/link/link_messages.hpp"
 #include "actors/replication/group_rows.hpp"
+#include "actors/replication/replica_report.hpp"
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/placement.hpp"
@@ -97,6 +98,30 @@ SimSite* SimNode::site() {
 const std::vector<caf::actor>& SimNode::running() const {
   static const std::vector<caf::actor> none;
   return life_ ? life_->actors : none;
+}
+
+const Durations* SimNode::commits() const {
+  return life_ ? &life_->door.commits : nullptr;
+}
+
+const directory::ServiceView* SimNode::service() const {
+  return life_ ? life_->service.get() : nullptr;
+}
+
+std::optional<replication::ReplicaDescribed> SimNode::describe(GroupId group) const {
+  for (const auto& actor : running()) {
+    const auto* shell = dynamic_cast<const caf::stateful_actor<replication::ReplicasState>*>(
+        caf::actor_cast<caf::abstract_actor*>(actor));
+    if (shell != nullptr && !shell->getf(caf::abstract_actor::is_terminated_flag) &&
+        shell->state.groups.contains(group)) {
+      const auto& replica = *shell->state.groups.at(group).replica;
+      auto described = replication::describe(group, replica, world_.engine->now());
+      described.clock_ahead = compared_.ahead();
+      described.is_late = shell->state.health.is_found_late();
+      return described;
+    }
+  }
+  return std::nullopt;
 }
 
 std::uint64_t SimNode::durable_events() const {

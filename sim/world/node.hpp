@@ -133,6 +133,13 @@ class SimNode final {
   /// when it dies.
   bool order(const replication::OperatorOrder& order,
              std::function<void(const replication::OperatorAnswer&)> answered);
+  /// How a directory's replica of `group` is. Nothing: it is down, or has none.
+  [[nodiscard]] std::optional<replication::ReplicaDescribed> describe(GroupId group) const;
+  /// Null unless it runs as a directory.
+  [[nodiscard]] const directory::ServiceView* service() const;
+  /// Of its log. Null while it is down.
+  [[nodiscard]] const Durations* commits() const;
+  [[nodiscard]] const ComparedClock& compared_clock() const { return compared_; }
   /// What the machine of that type knows, between two messages. Null: none runs here now.
   template <class M>
   [[nodiscard]] const M* machine() const;

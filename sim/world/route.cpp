@@ -1,7 +1,5 @@
 #include "sim/world/route.hpp"
 
-#include "sim/drill/nodes.hpp"
-
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -79,9 +77,9 @@ Way Routes::way(HostId from, HostId to) const {
   Way way;
   const bool is_local = here.lan != 0 && here.lan == there.lan;
   way.blocked = here.lan != 0 && there.lan != 0 && !is_local;
-  way.latency = drill::between_regions;
-  if (is_local || here.region == there.region) {
-    way.latency = within_region;
+  way.latency = within_region;
+  if (!is_local && here.region != there.region) {
+    way.latency = topology_.distance(here.region, there.region);
   }
   for (const auto& end : {here, there}) {
     if (end.behind_nat && !is_local) {

@@ -2,6 +2,7 @@
 // What the way from one machine to another is like now: its nature, and the faults that lie on it.
 
 #include "messages/base/types.hpp"
+#include "sim/drill/nodes.hpp"
 #include "sim/random.hpp"
 
 #include <chrono>
@@ -45,6 +46,7 @@ using WayFaultId = std::uint64_t;
 /// One thread.
 class Routes final {
  public:
+  void set_distances(drill::Topology topology) { topology_ = std::move(topology); }
   void add_host(HostId host, const std::string& region, bool behind_nat);
   [[nodiscard]] const std::string& region_of(HostId host) const;
 
@@ -69,6 +71,7 @@ class Routes final {
     return places_[static_cast<std::size_t>(host)];
   }
 
+  drill::Topology topology_;
   std::vector<Place> places_;
   std::map<WayFaultId, WayFault> faults_;
   WayFaultId fault_last_ = 0;

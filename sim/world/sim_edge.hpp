@@ -2,6 +2,7 @@
 
 #include "actors/edge/edge_engine_machine.hpp"
 #include "actors/edge/edge_machine.hpp"
+#include "actors/health/server_checks.hpp"
 #include "sim/world/post.hpp"
 #include "sim/world/sim_pool.hpp"
 #include "sim/world/sim_splicer.hpp"
@@ -22,6 +23,7 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
  public:
   SimEdge(Network& network, Timers& timers, HostId host, edge::EdgeEngineMachine engine)
       : MachineRules(std::move(engine)),
+        timers_(timers),
         splicer_(network, timers, host, edge_port, *this),
         pool_(network, timers, host, Role::client) {}
 
@@ -30,10 +32,11 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
     if (const auto* wanted = std::get_if<edge::EdgeCommand>(&command)) {
       splicer_.post([this, copy = *wanted](Instant now) { return order(copy, now); });
     } else if (const auto* shown = std::get_if<edge::EdgeStatus>(&command)) {
-      status = *shown;
+      facts.status = *shown;
     }
   }
-  edge::EdgeStatus status;
+  [[nodiscard]] const Durations& routed() { return machine().routed(); }
+  health::EdgeFacts facts;
   Post<edge::EdgeMachine> actor;
 
   SpliceEffects accepted(relay::ConnectionId id, const std::string& source, Instant now) override {
@@ -55,7 +58,7 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   void carry_out(const edge::Abandon& order) { attempts_.erase(order.attempt); }
   /// A simulated edge has no web site to connect to.
   static void carry_out(const edge::Connect& /*order*/) {}
-  static void carry_out(edge::Refusal /*why*/) {}
+  void carry_out(edge::Refusal why) { facts.on_refused(why, timers_.now()); }
 
  private:
   void opened(std::uint64_t attempt, Result<OpenedData> result) {
@@ -71,6 +74,7 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
     }
   }
 
+  Timers& timers_;
   SimSplicer splicer_;
   std::map<std::uint64_t, DataLease> attempts_;
   SimPool pool_;  // Ends first, so that the end of an attempt dials nothing.

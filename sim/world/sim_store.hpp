@@ -25,6 +25,7 @@ struct SpoolHistory {
   events::Source source;
   const WallClock* clock = nullptr;
   bool is_running = true;
+  bool has_lost_its_disk = false;
   std::uint64_t emitted = 0;
   events::SpoolStatus status = {};
   std::map<std::uint64_t, Instant> accepted_at = {};  ///< By the event's number.

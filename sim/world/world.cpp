@@ -118,6 +118,7 @@ World::World(const WorldOptions& options, Observer& observer)
   node_world_.download = [this](HostId from, const seal::NodeList& known) {
     return download_list(from, known);
   };
+  network_.routes().set_distances(options_.topology);
   add_nodes();
   found_households();
 }
@@ -183,7 +184,7 @@ void World::add_nodes() {
     parts.disk->faults().set(disk_times());
     parts.manages = spec.role == Place::client;
     parts.only_manages = spec.name.starts_with(owner_prefix);
-    parts.serves_browsers = options_.topology.edges_per_region > 0 && spec.role == Place::home;
+    parts.serves_browsers = spec.role == Place::home && options_.topology.servers(Place::edge) > 0;
     nodes_.push_back(std::make_unique<SimNode>(node_world_, std::move(parts)));
     if (spec.role == Place::edge) {
       nodes_.back()->permit_edge(edge_domain, identities.front());

@@ -94,6 +94,27 @@ void add_seeds(CLI::App* command, const std::shared_ptr<Settings>& settings, con
       });
 }
 
+/// `take` gets at most `most` values.
+CLI::Option* add_vary(CLI::App* command, std::size_t most, const char* says,
+                      const std::function<void(std::vector<drill::Variation>)>& take) {
+  const auto read = [take](const std::string& text) { take(drill::variations_from(text).value()); };
+  return command->add_option_function<std::string>("--vary", read, says)
+      ->type_name("KEY=VALUES")
+      ->excludes("--control")
+      ->check([most](const std::string& text) {
+        const auto all = drill::variations_from(text);
+        if (!all) {
+          return all.error().detail;
+        }
+        return all.value().size() > most ? std::string("this command takes one value") : "";
+      });
+}
+
+void add_variation(CLI::App* command, drill::Variation& variation) {
+  add_vary(command, 1, "Give one key of the drill another value, as `run --vary` did",
+           [&variation](const auto& all) { variation = all.front(); });
+}
+
 template <class Settings>
 void add_jobs(CLI::App* command, Settings& settings) {
   command->add_option("--jobs", settings.jobs, "Runs at a time, each in a process (default: 2)")
@@ -143,6 +164,11 @@ void add_run(CLI::App& app, Chosen& chosen) {
       "Then play it on a running cluster, and measure: an inventory file, or the data folder of "
       "`hearth up --drills` (seeds to predict from: at most 10 by default)");
   live->excludes("--control");
+  add_vary(run, SIZE_MAX,
+           "Play the same seeds (default: 5) with each value of a key, such as "
+           "topology.super_peers_per_region=1..4 or method.1.for=10s,30s",
+           [settings](auto all) { settings->variations = std::move(all); })
+      ->excludes(live);
   run->add_flag("--yes", settings->yes, "Break the cluster of `hearth up` without being asked");
   run->add_option("--confirm", settings->confirm,
                   "The name of the inventory's cluster, instead of typing it")
@@ -169,9 +195,15 @@ void add_replay(CLI::App& app, Chosen& chosen) {
   auto settings = std::make_shared<ReplaySettings>();
   add_inputs(replay, *settings);
   add_seed(replay, *settings);
+  add_variation(replay, settings->variation);
   replay->add_option("--node", settings->node,
                      "Only of these nodes: \"home/3\", \"home\", \"eu\", \"world\" (faults)");
   replay->add_option("--kind", settings->kind, "Only events whose kind contains this");
+  replay
+      ->add_flag("--short", settings->is_short,
+                 "Only faults, findings, leaders, moves and users' waits")
+      ->excludes("--node")
+      ->excludes("--kind");
   on(replay, chosen, settings, replay_drill);
 }
 
@@ -180,6 +212,7 @@ void add_shrink(CLI::App& app, Chosen& chosen) {
   auto settings = std::make_shared<ShrinkSettings>();
   add_inputs(shrink, *settings);
   add_seed(shrink, *settings);
+  add_variation(shrink, settings->variation);
   shrink->add_option("--trials", settings->trials, "Runs at most (default: 200)")
       ->check(CLI::Range(1, 1'000'000));
   shrink->add_option("-o,--output", settings->output, "Write the drill to this file");
@@ -193,6 +226,17 @@ void add_report(CLI::App& app, Chosen& chosen) {
       ->required();
   report->add_option("-o,--output", settings->output, "A folder (default: that of the file)");
   on(report, chosen, settings, make_page);
+}
+
+void add_compare(CLI::App& app, Chosen& chosen) {
+  auto* compare =
+      app.add_subcommand("compare", "Say whether two reports differ by more than their seeds do");
+  auto settings = std::make_shared<CompareSettings>();
+  compare->add_option("first", settings->first, "A report.json, or its folder")->required();
+  compare->add_option("second", settings->second, "Another; exit code 1 if it is worse")
+      ->required();
+  compare->add_flag("--json", settings->json, "The result as JSON");
+  on(compare, chosen, settings, compare_reports);
 }
 
 void add_calibrate(CLI::App& app, Chosen& chosen) {
@@ -225,7 +269,7 @@ int run(int argc, char** argv) {
       "option, 3 a control failed for the wrong reason, 130 interrupted.");
   Chosen chosen;
   for (const auto add : {add_list, add_check, add_run, add_replay, add_shrink, add_report,
-                         add_calibrate, add_swarm, add_work}) {
+                         add_compare, add_calibrate, add_swarm, add_work}) {
     add(app, chosen);
   }
   try {

@@ -4,6 +4,7 @@
 #include "sim/drill/control.hpp"
 #include "sim/drill/report.hpp"
 #include "sim/drill/warnings.hpp"
+#include "sim/drill/what_if.hpp"
 #include "sim/program/divergence.hpp"
 #include "sim/program/drill_commands.hpp"
 #include "sim/program/inputs.hpp"
@@ -95,6 +96,9 @@ class Rehearsal final {
     if (!settings_.profile.empty()) {
       input.source += " --profile " + drill::quoted(settings_.profile);
     }
+    for (const auto& [key, value] : settings_.variations) {
+      input.source += " --vary " + drill::quoted(fmt::format("{}={}", key, value));
+    }
     input.source += settings_.control ? " --control" : "";
     input.build = cli::build_name;
     input.profile = profile_.name;
@@ -176,10 +180,65 @@ bool write_report(const drill::Report& report, const std::filesystem::path& fold
          write_file(folder / "report.html", drill::to_html(report));
 }
 
+/// `drills` are in the order of the variations. Errors: as of `sim::play`.
+Result<drill::WhatIf> play_variations(RunSettings settings, const std::vector<drill::Drill>& drills,
+                                      const drill::Profile& profile) {
+  constexpr std::uint64_t usual_seeds = 5;
+  settings.seeds.last = settings.seeds.last == 0 ? usual_seeds : settings.seeds.last;
+  drill::WhatIf what_if;
+  for (const auto& variation : std::exchange(settings.variations, {})) {
+    settings.variations = {variation};
+    Rehearsal rehearsal(settings, drills.at(what_if.size()), profile);
+    if (const auto played = rehearsal.play(); !played) {
+      return played.error();
+    }
+    rehearsal.check_determinism();
+    if (auto report = rehearsal.report({})) {
+      what_if.push_back({variation, std::move(*report)});
+    }
+  }
+  return what_if;
+}
+
+/// It succeeds if the drill holds with any of the values.
+DrillExit run_what_if(const RunSettings& settings) {
+  std::vector<drill::Drill> drills;
+  for (const auto& variation : settings.variations) {
+    auto file = load_drill(settings.drill, false, variation);
+    if (!file) {
+      return DrillExit::usage;
+    }
+    drills.push_back(part_to_play(std::move(*file), false));
+  }
+  const auto profile = load_profile(settings.profile);
+  const std::filesystem::path folder = settings.report;
+  if (!profile || !(folder.empty() || can_write(folder / "what-if.html"))) {
+    return DrillExit::usage;
+  }
+  const auto played = play_variations(settings, drills, *profile);
+  if (!played) {
+    say(played.error().detail);
+    return played.error().code == ErrorCode::stopping ? DrillExit::interrupted : DrillExit::failed;
+  }
+  const auto& what_if = played.value();
+  fmt::print("{}", settings.json ? drill::to_json(what_if) + "\n" : drill::to_text(what_if));
+  bool written = folder.empty() || write_file(folder / "what-if.html", drill::to_html(what_if));
+  bool holds = false;
+  for (std::size_t i = 0; i < what_if.size(); ++i) {
+    const auto& report = what_if[i].report;
+    written = written && (folder.empty() || write_report(report, folder / std::to_string(i + 1)));
+    holds = holds || report.verdict == drill::Verdict::held;
+  }
+  return holds && written ? DrillExit::held : DrillExit::failed;
+}
+
 }  // namespace
 
 DrillExit run_drills(const RunSettings& settings) {
-  const auto file = load_drill(settings.drill, settings.control);
+  if (!settings.variations.empty()) {
+    return run_what_if(settings);
+  }
+  const auto file = load_drill(settings.drill, settings.control, {});
   auto profile = load_profile(settings.profile);
   // Before hours of runs, not after them.
   if (!file || !profile || !(settings.report.empty() || can_write_report(settings.report))) {

@@ -33,13 +33,15 @@ Result<Topology> standing(const Topology& wanted, const ClusterStatus& cluster) 
   stands.homes = count_of(cluster, Role::home);
   stands.gateways = count_of(cluster, Role::gateway);
   stands.rocks_homes = 0;
+  stands.region.clear();
   stands.directories_per_region = std::numeric_limits<std::uint32_t>::max();
   stands.super_peers_per_region = stands.directories_per_region;
   stands.edges_per_region = stands.directories_per_region;
   for (const auto& region : wanted.regions) {
     const auto directories = count_of(cluster, Role::directory, region);
     const auto super_peers = count_of(cluster, Role::super_peer, region);
-    if (directories < wanted.directories_per_region || directories == 0 || super_peers == 0) {
+    if (directories < wanted.servers_in(region, Role::directory) || directories == 0 ||
+        super_peers == 0) {
       return refused(fmt::format(
           "the drill wants directories and super-peers in {}: {} and {} are there, {}", region,
           directories, super_peers,
@@ -207,18 +209,6 @@ bool is_measured_live(std::string_view probe, const Workload& workload) {
       "session.connected_ratio", "stream.open_p99", "stream.gap_p95",       "error.lines"};
   return std::find(names.begin(), names.end(), probe) != names.end() ||
          (probe.starts_with("directory.") && workload.commands_per_s > 0);
-}
-
-const LinkChoice* links_of(const FaultAction& action) {
-  return std::visit(
-      [](const auto& fault) -> const LinkChoice* {
-        if constexpr (requires { fault.links; }) {
-          return &fault.links;
-        } else {
-          return nullptr;
-        }
-      },
-      action);
 }
 
 std::vector<Node> struck_by(const FaultAction& action, const Topology& topology) {

@@ -31,9 +31,6 @@ struct LivePlan {
 /// For a run that only measures, so that every fault stays. Errors: as `plan_live`, of probes.
 [[nodiscard]] Result<LivePlan> plan_observed(const Drill& drill, const ClusterStatus& cluster);
 
-/// Null: the fault is not about links.
-[[nodiscard]] const LinkChoice* links_of(const FaultAction& action);
-
 /// The nodes whose processes the fault may strike. None: it is about links, or all.
 [[nodiscard]] std::vector<Node> struck_by(const FaultAction& action, const Topology& topology);
 

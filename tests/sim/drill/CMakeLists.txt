@@ -8,7 +8,7 @@ hearth_test(drill
     sim/drill/json_shape.cpp sim/drill/made_up_runs.cpp sim/drill/parser_test.cpp
     sim/drill/profile_test.cpp sim/drill/recovery_test.cpp sim/drill/report_test.cpp
     sim/drill/shrink_test.cpp sim/drill/probe_meter_test.cpp sim/drill/summary_test.cpp
-    sim/drill/user_waits_test.cpp
+    sim/drill/user_waits_test.cpp sim/drill/findings_test.cpp sim/drill/what_if_test.cpp
   LINKS hearth::drill fmt::fmt nlohmann_json::nlohmann_json)
 # docs_test looks behind the layer's border, to list what there is.
 target_include_directories(drill_tests PRIVATE "${CMAKE_BINARY_DIR}/include_roots/drill_internal")

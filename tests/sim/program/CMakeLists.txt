@@ -6,6 +6,7 @@ hearth_test(sim_program
   SOURCES
     sim/program/docs_test.cpp sim/program/program_test.cpp sim/program/shell.cpp
     sim/program/sync_times_test.cpp sim/program/wrong_files_test.cpp
+    sim/program/what_if_test.cpp
     sim/program/check_test.cpp
   LINKS hearth::sim_program fmt::fmt nlohmann_json::nlohmann_json
   COST 50)

@@ -47,11 +47,12 @@ TEST(HearthDrill, ReturnsOneWhereADrillFailedAndSaysHowToLook) {
   shell.write("no.toml", impossible_drill());
   const auto ran = shell.run("hearth drill run no.toml --seeds 3..3");
   EXPECT_EQ(ran.exit_code, 1) << ran.err;
-  EXPECT_THAT(ran.out, AllOf(StartsWith("impossible: 1 of 1 seeds failed\n  seed 3: "),
-                             HasSubstr("affected, and "), HasSubstr("\n  browse.p99 (at most 1 ms"),
-                             HasSubstr("timeline of seed 3:"), HasSubstr("objectives over seed 3:"),
-                             HasSubstr("seed 3: steady state never restored"),
-                             HasSubstr("hearth drill replay no.toml --seed 3")));
+  EXPECT_THAT(ran.out,
+              AllOf(StartsWith("impossible: 1 of 1 seeds failed\n  what happened in seed 3:\n"),
+                    HasSubstr("affected, and "), HasSubstr("\n  browse.p99 (at most 1 ms"),
+                    HasSubstr("timeline of seed 3:"), HasSubstr("objectives over seed 3:"),
+                    HasSubstr("seed 3: steady state never restored"),
+                    HasSubstr("hearth drill replay no.toml --seed 3")));
 }
 
 TEST(HearthDrill, GivesTheSameRunsInAnyOrderOfProcesses) {
@@ -211,7 +212,7 @@ TEST(HearthDrill, ListsDrillsForPeopleAndPrograms) {
   const auto people = shell.run("hearth drill list");
   EXPECT_THAT(people.out, HasSubstr("region-loss-hard"));
   const auto programs = json::parse(shell.run("hearth drill list --json").out);
-  EXPECT_EQ(programs.at("drills").size(), 65U);
+  EXPECT_EQ(programs.at("drills").size(), 66U);
   const auto& first = programs.at("drills").at(0);
   for (const auto* key : {"name", "says", "tolerance", "runnable", "waitsFor"}) {
     EXPECT_TRUE(first.contains(key)) << key;

@@ -2,7 +2,7 @@ hearth_test(sim_run
   SOURCES sim/run/checkers_test.cpp sim/run/determinism_test.cpp sim/run/drills_test.cpp
     sim/run/feud_test.cpp sim/run/fork_test.cpp sim/run/presence_test.cpp
     sim/run/swarm_test.cpp sim/run/outage_test.cpp sim/run/calibration_test.cpp
-    sim/run/users_test.cpp
+    sim/run/users_test.cpp sim/run/operator_test.cpp
     sim/run/server_load_test.cpp
   LINKS hearth::sim_run hearth::sim_swarm fmt::fmt
   SHARDS 4 COST 40)
@@ -19,7 +19,7 @@ hearth_test(sim_disasters
 set_property(TEST sim_disasters_tests APPEND PROPERTY LABELS smoke)
 
 hearth_test(sick_servers
-  SOURCES sim/run/sick_servers_test.cpp
+  SOURCES sim/run/sick_servers_test.cpp sim/run/unnoticed_test.cpp
   LINKS hearth::sim_run fmt::fmt
   SHARDS 2 COST 30)
 # The sweep looks behind the layer's border, for the table of faults.

@@ -38,7 +38,8 @@ TEST(ShippedDrills, HaveAnRtoThatTheEndOfAMaskedFaultCannotMeet) {
   for (const auto& name : shipped_names()) {
     const auto loaded = drill::load_drill(name, shipped_folders());
     ASSERT_TRUE(loaded) << loaded.error().detail;
-    EXPECT_TRUE(loaded.value().objectives.rto) << name;
+    const auto& goals = loaded.value().objectives;
+    EXPECT_TRUE(goals.rto || goals.served_badly || goals.edge_success_ratio) << name;
     EXPECT_EQ(drill::why_rto_is_too_long(loaded.value()), "") << name;
   }
 }

@@ -1,0 +1,15 @@
+#pragma once
+// The members of a run's JSON that findings.hpp defines. Reports of earlier releases lack them all.
+
+#include "sim/drill/findings.hpp"
+#include "sim/drill/json_reader.hpp"
+
+namespace hearth::drill {
+
+[[nodiscard]] Json findings_json(const std::optional<std::vector<Finding>>& findings);
+[[nodiscard]] Json samples_json(const std::vector<ServerSample>& samples);
+
+[[nodiscard]] std::optional<std::vector<Finding>> read_findings(JsonReader& run);
+[[nodiscard]] std::vector<ServerSample> read_server_samples(JsonReader& run);
+
+}  // namespace hearth::drill

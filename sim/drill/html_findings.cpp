@@ -1,0 +1,81 @@
+// The parts of a report that show what the operator would have seen.
+
+#include "actors/health/alerts.hpp"
+#include "sim/drill/findings_json.hpp"
+#include "sim/drill/html_charts.hpp"
+#include "sim/drill/html_text.hpp"
+#include "sim/drill/summary.hpp"
+
+#include <fmt/format.h>
+#include <set>
+
+namespace hearth::drill {
+namespace {
+
+constexpr std::size_t finding_rows_max = 100;
+
+constexpr std::string_view cluster_scripts =
+#include "cluster_scripts.inc"
+    ;
+
+}  // namespace
+
+std::string alert_anchor(std::string_view check) {
+  const auto alert = health::alert_of(check).name;
+  return alert.empty() ? R"(<span class="soft">no alert</span>)"
+                       : fmt::format(R"(<a href="#{0}">{0}</a>)", alert);
+}
+
+std::string findings_part(const RunOutcome& run) {
+  const auto findings = run.findings.value_or(std::vector<Finding>{});
+  std::vector<std::vector<std::string>> rows;
+  std::set<std::string_view> alerts;
+  for (const auto& finding : findings) {
+    const auto& alert = health::alert_of(finding.check);
+    const auto at = finding.alert_at();
+    const auto when = at ? "fires at " + spoken(*at) : "would fire after " + spoken(alert.after);
+    alerts.insert(alert.name);
+    rows.push_back({spoken(finding.begin), spoken(finding.end),
+                    "<span>" + prose(finding.line()) + "</span>",
+                    fmt::format("<span>{}<small>{}</small></span>", alert_anchor(finding.check),
+                                alert.name.empty() ? "" : when)});
+  }
+  if (rows.empty()) {
+    return {};
+  }
+  rows.resize(std::min(rows.size(), finding_rows_max));
+  std::string runbooks;
+  alerts.erase("");
+  for (const auto alert : alerts) {
+    runbooks += fmt::format(R"(<p id="{}"><b>{}</b><br>{}</p>)", alert, runbook_link(alert),
+                            prose(health::runbook_of(alert)));
+  }
+  return section(
+      "What the operator would have seen",
+      rows.size() < findings.size() ? "These are the first findings. All are in the JSON." : "",
+      fmt::format(
+          R"(<div class="stack">{}<section class="card"><h3>Runbooks</h3>{}</section></div>)",
+          table({"from", "until", "finding", "alert"}, rows), runbooks));
+}
+
+std::string cluster_part(const Report& report) {
+  const auto& run = report.worst_run();
+  if (run.server_samples.empty()) {
+    return {};
+  }
+  const Json data{{"regions", report.input.drill.topology.regions},
+                  {"samples", samples_json(run.server_samples)}};
+  const auto seconds = [](Millis time) { return (time.count() + 999) / 1000; };
+  const auto first = run.faults.empty() ? Millis{0} : run.faults.front().begin;
+  return section(
+      fmt::format("The cluster in seed {}", run.seed), "Move the slider through the drill's time.",
+      fmt::format(
+          R"(<section class="card"><label class="slider">Time <input id="time" type="range" min="0")"
+          R"( max="{}" value="{}"><output></output></label><div id="cluster" data-run="{}"></div>)"
+          R"(</section><script>{}</script>)",
+          seconds(duration_of(report.input.drill)),
+          seconds(first + detection_time(run).value_or(Millis{0})),
+          escaped(data.dump(-1, ' ', false, Json::error_handler_t::replace)), cluster_scripts));
+}
+
+}  // namespace hearth::drill

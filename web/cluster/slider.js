@@ -1,0 +1,22 @@
+// The slider of a drill's report. It follows picture.js in one script element.
+
+(() => {
+  const picture = /** @type {HTMLElement} */ (document.getElementById("cluster"));
+  const slider = /** @type {HTMLInputElement} */ (document.getElementById("time"));
+  const label = /** @type {Element} */ (slider.nextElementSibling);
+  const { regions, samples } = JSON.parse(picture.dataset.run ?? "");
+
+  function show() {
+    const servers = new Map();
+    for (const sample of samples) {
+      if (sample.atMs <= 1000 * slider.valueAsNumber || !servers.has(sample.name)) {
+        const [region, role] = sample.name.split("/");
+        servers.set(sample.name, { ...sample, region, role });
+      }
+    }
+    label.textContent = `${slider.value} s`;
+    drawCluster(picture, { regions, servers: [...servers.values()] });
+  }
+  slider.addEventListener("input", show);
+  show();
+})();
