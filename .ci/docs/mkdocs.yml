@@ -67,6 +67,7 @@ nav:
   - Drills:
       - docs/drills/first_drill.md
       - docs/drills/README.md
+      - docs/drills/what_if.md
       - docs/drills/live.md
       - docs/drills/deployed.md
       - docs/drills/report.md
