@@ -76,12 +76,18 @@ void RosterMachine::note_edges() {
   while (edges.size() > known_edges_max) {
     edges.erase(std::ranges::min_element(edges, {}, worth));
   }
+  std::erase_if(state_.loads, [this](const auto& each) {
+    return !state_.edges.contains(each.first) && nodes_.find(each.first) == nullptr;
+  });
 }
 
 RosterMachine::Effects RosterMachine::report(Instant now) {
   Effects out;
   for (auto& [id, directory] : directories_) {
-    if (now >= directory.report_at) {
+    const bool has_news = directory.told != facts_.own.load && now >= directory.news_at;
+    if (has_news || now >= directory.report_at) {
+      directory.told = facts_.own.load;
+      directory.news_at = has_news ? now + news_period : directory.news_at;
       directory.report_at = now + (is_edge() ? edge_period : server_period);
       Header header;
       header.from = {self_, name};
@@ -116,6 +122,7 @@ RosterMachine::Effects RosterMachine::step(const Delivered& request, Instant /*n
   if (is_known_edge && told.value().has_join_token) {
     known->second.renews_itself = true;
   }
+  state_.loads.insert_or_assign(request.from, told.value().load);
   state_.disk_problems.erase(request.from);
   if (!told.value().disk_problem.empty()) {
     state_.disk_problems.emplace(request.from, told.value().disk_problem);
@@ -145,18 +152,23 @@ RosterMachine::Effects RosterMachine::step(const Answered& answer, Instant /*now
 }
 
 RosterMachine::Effects RosterMachine::step(const PeerUp& up, Instant now) {
-  if (up.peer.role != Role::directory || (up.peer.features & link::feature_roster) == 0) {
+  if (up.peer.role != Role::directory && up.peer.role != Role::super_peer) {
     return {};
   }
-  directories_.insert_or_assign(up.peer.node, Directory{up.peer.session, now});
-  return report(now);
+  state_.loads.try_emplace(up.peer.node);  // A server of an earlier release never reports.
+  if (up.peer.role == Role::directory && (up.peer.features & link::feature_roster) != 0) {
+    directories_.insert_or_assign(up.peer.node, Directory{up.peer.session, now});
+  }
+  return shown(report(now));
 }
 
 RosterMachine::Effects RosterMachine::step(const PeerDown& down, Instant /*now*/) {
   std::erase_if(directories_, [&down](const auto& each) {
     return each.first == down.node && each.second.session == down.session;
   });
-  return state_.disk_problems.erase(down.node) == 0 ? Effects{} : shown({});
+  // An edge keeps its load, which alone says in which region it is missing.
+  const auto loads_ended = state_.edges.contains(down.node) ? 0 : state_.loads.erase(down.node);
+  return loads_ended + state_.disk_problems.erase(down.node) == 0 ? Effects{} : shown({});
 }
 
 RosterMachine::Effects RosterMachine::step(const NodesListed& listed, Instant /*now*/) {

@@ -25,6 +25,8 @@ struct RosterFacts {
 struct RosterState {
   std::map<NodeId, KnownEdge> edges = {};
   std::map<NodeId, std::string> disk_problems = {};  ///< Of the servers that are connected.
+  /// Of the listed servers that are connected, and the last one of each known edge.
+  std::map<NodeId, ServerLoad> loads = {};
   Bytes permit = {};               ///< The last valid one that a directory has handed to this edge.
   edge::EdgeService service = {};  ///< Of that permit.
   friend bool operator==(const RosterState&, const RosterState&) = default;
@@ -45,6 +47,8 @@ class RosterMachine {
   /// An edge reports more often, because the operator waits until it has fetched its permit.
   static constexpr Millis edge_period{900};
   static constexpr Millis server_period{5000};
+  /// A changed load is reported this often at most, because a busy server's changes all the time.
+  static constexpr Millis news_period{900};
   /// A connected edge is noted anew this seldom, so that the file is seldom written.
   static constexpr std::chrono::seconds note_period = std::chrono::hours(1);
   /// Long enough for an edge that is switched off for a month.
@@ -66,6 +70,8 @@ class RosterMachine {
   struct Directory {
     std::uint64_t session = 0;
     Instant report_at{};
+    ServerLoad told = {};
+    Instant news_at{};  ///< From then on, another load is reported at once.
   };
 
   [[nodiscard]] bool is_edge() const { return nodes_.find(self_) == nullptr; }

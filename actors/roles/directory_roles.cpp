@@ -63,6 +63,11 @@ NodeActor replicas_actor(const Membership& member, OperatorDoor door,
             auto borrowed = std::make_shared<replication::ReplicasPorts>();
             borrowed->self = member.self.id;
             open_groups(member, *ports.log, *shared, *borrowed);
+            for (const auto& [group, view] : shared->views) {
+              if (door.watch_leader) {
+                door.watch_leader([view = view] { return view->leader(); });
+              }
+            }
             borrowed->listed = replication::listed_directories(member.nodes);
             borrowed->options = options;
             borrowed->log = ports.log;

@@ -61,6 +61,8 @@ struct OperatorDoor {
   std::function<Millis()> clock_ahead;                     ///< See `PeerClocks::ahead`.
   /// Takes the telemetry of what this directory has committed as a leader. Must not block.
   std::function<void(TelemetryEvent)> emit = {};
+  /// Is handed, for each group, a function that names its leader or zero, on any thread.
+  std::function<void(std::function<NodeId()>)> watch_leader = {};
 };
 
 /// Works on passwords outside of the actors. Must not block; calls back from any thread, or not at

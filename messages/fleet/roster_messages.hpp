@@ -34,11 +34,20 @@ struct KnownEdges {
   friend bool operator==(const KnownEdges&, const KnownEdges&) = default;
 };
 
+/// What a super-peer or edge carries, for the cluster's page.
+struct ServerLoad {
+  std::string region = {};  ///< Of an edge, which no node list has.
+  std::uint32_t homes = 0;
+  std::uint32_t streams = 0;
+  friend bool operator==(const ServerLoad&, const ServerLoad&) = default;
+};
+
 /// From any server to the actor "roster" of a directory with `link::feature_roster`.
 struct ReportServer {
   static constexpr MessageKind kind = MessageKind::report_server;
   std::string disk_problem = {};  ///< For the operator. Empty: none.
   bool has_join_token = false;    ///< Of an edge.
+  ServerLoad load = {};
   friend bool operator==(const ReportServer&, const ReportServer&) = default;
 };
 

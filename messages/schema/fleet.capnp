@@ -55,6 +55,9 @@ struct KnownEdges $Codec.record {
 struct ReportServer $Codec.message {
   diskProblem @0 :Text $Codec.max("fleet::disk_problem_bytes_max");
   hasJoinToken @1 :Bool;
+  region @2 :Text $Codec.max("limits::region_bytes_max") $Codec.member("load.region");
+  homes @3 :UInt32 $Codec.member("load.homes");
+  streams @4 :UInt32 $Codec.member("load.streams");
 }
 
 struct ServerReported $Codec.message {

@@ -41,6 +41,9 @@ inline void fill(Filler& f, fleet::KnownEdges& to) {
 inline void fill(Filler& f, fleet::ReportServer& to) {
   f.text(to.disk_problem, fleet::disk_problem_bytes_max);
   to.has_join_token = true;
+  f.text(to.load.region, limits::region_bytes_max);
+  f.number(to.load.homes);
+  f.number(to.load.streams);
 }
 
 inline void fill(Filler& f, fleet::ServerReported& to) {

@@ -158,6 +158,36 @@ TEST_F(Roster, ShowsAFullDiskUntilItHasRoomOrItsServerLeaves) {
   EXPECT_TRUE(one.state.disk_problems.empty());
 }
 
+TEST_F(Roster, ShowsTheLoadOfASuperPeerUntilItLeaves) {
+  Server super_peer(relay, Role::super_peer);
+  super_peer.facts.own.load = {.homes = 7, .streams = 2};
+  super_peer.report_to(one);
+  EXPECT_EQ(one.state.loads.at(relay.id), super_peer.facts.own.load);
+  one.take(one.machine.step(PeerDown{relay.id, 0}, Instant{}));
+  EXPECT_FALSE(one.state.loads.contains(relay.id));
+}
+
+TEST_F(Roster, RemembersTheRegionOfAnEdgeThatHasLeft) {
+  edge.facts.own.load.region = "ap";
+  edge.report_to(one);
+  one.take(one.machine.step(PeerDown{an_edge.id, 0}, Instant{}));
+  one.look();
+  EXPECT_EQ(one.state.loads.at(an_edge.id).region, "ap");
+}
+
+TEST_F(Roster, ReportsAChangedLoadAtOnceButNotAllTheTime) {
+  Server super_peer(relay, Role::super_peer);
+  super_peer.report_to(one);
+  const auto reports = [&super_peer](std::uint32_t streams, Millis at) {
+    super_peer.facts.own.load.streams = streams;
+    return super_peer.machine.step(super_peer.facts, Instant{} + at).asks.size();
+  };
+  EXPECT_EQ(reports(1, 500ms), 1U);
+  EXPECT_EQ(reports(2, 1000ms), 0U);
+  EXPECT_EQ(reports(2, 1500ms), 1U);
+  EXPECT_EQ(reports(2, 3000ms), 0U);
+}
+
 TEST_F(Roster, SaysNothingToADirectoryOfAnEarlierRelease) {
   EXPECT_TRUE(edge.connect(one, link::feature_troubles).asks.empty());
 }
