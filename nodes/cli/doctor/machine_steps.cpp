@@ -50,9 +50,9 @@ std::vector<NodeProblem> problems_of_server(const LocalNode& node, const NodeSta
   }
   const auto client = ClusterClient::find(node.data);
   const auto lines = client ? client.value().problems() : client.error();
-  for (const auto& line : lines ? lines.value() : std::vector<std::string>()) {
-    if (!line.starts_with(OperatorSocket::warning_prefix)) {
-      return {{"service", line}};
+  for (const auto& line : lines ? lines.value() : std::vector<health::Finding>()) {
+    if (!line.text.starts_with(OperatorSocket::warning_prefix)) {
+      return {{"service", line.text}};
     }
   }
   return {};

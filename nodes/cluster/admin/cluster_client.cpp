@@ -82,16 +82,21 @@ Result<OperatorAnswer> ClusterClient::ask(const replication::OperatorOrder& orde
   return decode<OperatorAnswer>({reinterpret_cast<const std::uint8_t*>(said.data()), said.size()});
 }
 
-Result<std::vector<std::string>> ClusterClient::problems() const {
-  const auto answer = send(OperatorSocket::problems_order);
-  if (!answer) {
-    return answer.error();
-  }
-  std::vector<std::string> found;
-  if (answer.value().starts_with(OperatorSocket::problems_order)) {
-    std::istringstream lines(answer.value().substr(OperatorSocket::problems_order.size()));
-    for (std::string line; std::getline(lines, line);) {
-      found.push_back(line);
+Result<std::vector<health::Finding>> ClusterClient::problems() const {
+  std::vector<health::Finding> found;
+  for (const auto order : {OperatorSocket::checks_order, OperatorSocket::problems_order}) {
+    const auto answer = send(order);
+    if (!answer) {
+      return answer.error();
+    }
+    if (answer.value().starts_with(order)) {
+      std::istringstream lines(answer.value().substr(order.size()));
+      for (health::Finding each;
+           (order != OperatorSocket::checks_order || std::getline(lines, each.check, '\t')) &&
+           std::getline(lines, each.text);) {
+        found.push_back(each);
+      }
+      break;
     }
   }
   return found;

@@ -1,6 +1,7 @@
 #pragma once
 // The way from `hearth cluster` to a directory of the same user, and what it is asked.
 
+#include "actors/health/cluster_findings.hpp"
 #include "messages/base/result.hpp"
 #include "messages/replication/operator_messages.hpp"
 
@@ -23,8 +24,8 @@ class ClusterClient {
   /// Likewise, of every group, from the first on.
   [[nodiscard]] Result<std::vector<replication::ClusterSurvey>> survey_all() const;
   /// What a directory finds wrong with the super-peers and the node list. One of an older release
-  /// finds nothing. Errors: `unreachable`, `timed_out`.
-  [[nodiscard]] Result<std::vector<std::string>> problems() const;
+  /// names no checks, or finds nothing. Errors: `unreachable`, `timed_out`.
+  [[nodiscard]] Result<std::vector<health::Finding>> problems() const;
 
   /// The data folders of the directories that it asks.
   [[nodiscard]] std::vector<std::filesystem::path> folders() const;

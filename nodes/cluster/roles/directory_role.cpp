@@ -10,6 +10,7 @@
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/cluster/roles/roles.hpp"
 #include "nodes/cluster/roles/roster.hpp"
+#include "nodes/cluster/roles/server_overview.hpp"
 #include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/common/process/avatar_workers.hpp"
 #include "nodes/common/process/log_copy.hpp"
@@ -69,6 +70,10 @@ HealthChecks operators_checks(const NodeProcess& process, const CertificateFile&
   return all;
 }
 
+std::function<Result<void>()> log_copier(const NodeProcess& process) {
+  return [&process] { return process.log().copy_to(LogCopy::path_in(process.data()).string()); };
+}
+
 }  // namespace
 
 Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
@@ -95,15 +100,13 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   const auto certificates = std::make_shared<CertificateFile>(options.node.cluster, service);
   process.watch(certificates);
   Roster roster(process, service, {});
+  ServerOverview overview(process, *service, roster);
   const auto checks = [&process, certificates, service, orders, &roster] {
     return operators_checks(process, *certificates, *service, *orders, roster);
   };
   ActorInput<replication::OperatorInput> input;
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
-  const auto copy_log = [&process] {
-    return process.log().copy_to(LogCopy::path_in(process.data()).string());
-  };
-  auto listening = OperatorSocket::serve(process.data(), {post, copy_log, checks});
+  auto listening = OperatorSocket::serve(process.data(), {post, log_copier(process), checks});
   if (!listening) {
     return listening.error();
   }
@@ -125,7 +128,8 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   AvatarWorkers avatars(options.node.store);
   auto actors = directory_actors(
       process.membership(), process.clock(),
-      {answer, input.spawned(), [&process] { return process.clock_ahead(); }, emit},
+      {answer, input.spawned(), [&process] { return process.clock_ahead(); }, emit,
+       [&overview](auto leader) { overview.watch_leader(std::move(leader)); }},
       [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
         passwords.work(std::move(wanted), std::move(done));
       },

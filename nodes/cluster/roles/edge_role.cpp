@@ -47,6 +47,14 @@ Result<Listeners> listen_as_edge(const EdgeOptions& options) {
   return listen_on_all(endpoints);
 }
 
+std::function<fleet::ServerLoad()> load_of_edge(const NodeProcess& process,
+                                                const edge::EdgeEngine& engine) {
+  return [region = process.membership().region, &pairs = engine.counters().pairs] {
+    return fleet::ServerLoad{.region = seal::is_region(region) ? region : "",
+                             .streams = static_cast<std::uint32_t>(pairs.load())};
+  };
+}
+
 Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOptions& options,
                         Bytes permit, const edge::EdgeService& service) {
   auto listeners = listen_as_edge(options);
@@ -100,7 +108,8 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   const auto begin_drain = [&input] { input.post(edge::EdgeLeaving{}); };
   const auto renew = [&input](Bytes renewed) { input.post(edge::NewPermit{std::move(renewed)}); };
   member.attach(process, {begin_drain, is_idle, renew});
-  Roster roster(process, {}, {options.permit, service, options.member.tokens.is_set(), renew});
+  Roster roster(process, {}, {options.permit, service, options.member.tokens.is_set(), renew},
+                load_of_edge(process, engine));
   auto outcome =
       process.start({node_actor<edge::EdgeMachine>(std::move(machine), command, input.spawned()),
                      events.actor(), roster.actor()});

@@ -28,11 +28,16 @@ void RelayGauges::take(const relay::RelayCounts& counts) {
   }
 }
 
+std::size_t RelayGauges::homes() const {
+  const std::lock_guard lock(mutex_);
+  return counts_.homes;
+}
+
 void RelayGauges::poll(Instant now) {
+  ports_.ask({request_id, std::nullopt});
   if (now - polled_at_ < period) {
     return;
   }
-  ports_.ask({request_id, std::nullopt});
   const auto sent = ports_.bytes_sent();
   const std::chrono::duration<double> elapsed = now - std::exchange(polled_at_, now);
   const std::lock_guard lock(mutex_);

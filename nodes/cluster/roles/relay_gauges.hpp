@@ -14,7 +14,7 @@ class RelayGauges final : public HealthSource {
  public:
   /// The id of its questions to the relay machine.
   static constexpr std::uint64_t request_id = ~std::uint64_t{0};
-  static constexpr Millis period{5000};
+  static constexpr Millis period{5000};  ///< Over which the bandwidth is measured.
 
   struct Ports {
     std::function<void(relay::DrainAsked)> ask;  ///< The answer goes to `take`.
@@ -26,6 +26,8 @@ class RelayGauges final : public HealthSource {
 
   /// Any thread.
   void take(const relay::RelayCounts& counts);
+  /// As counted about a second ago. Any thread.
+  [[nodiscard]] std::size_t homes() const;
 
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& metrics) const override;

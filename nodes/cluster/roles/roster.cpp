@@ -18,10 +18,12 @@
 
 namespace hearth::cli {
 
-Roster::Roster(NodeProcess& process, std::shared_ptr<directory::ServiceView> view, Edge edge)
+Roster::Roster(NodeProcess& process, std::shared_ptr<directory::ServiceView> view, Edge edge,
+               std::function<fleet::ServerLoad()> load)
     : process_(process),
       view_(std::move(view)),
       edge_(std::move(edge)),
+      load_(std::move(load)),
       is_of_server_(exports::server_above(process.data()).has_value()),
       saved_(known_edges(process.data())) {
   if (!is_of_server_) {
@@ -54,6 +56,9 @@ fleet::RosterState Roster::state() const {
 void Roster::look() {
   const auto shown = state();
   fleet::RosterFacts facts{process_.clock().now(), {{}, edge_.has_join_token}};
+  if (load_) {
+    facts.own.load = load_();
+  }
   // The processes of a `hearth serve` share a disk, so its directory speaks for all.
   if (const auto problem = disk_problem(process_.data()); problem && (view_ || !is_of_server_)) {
     const bool fits = problem->size() <= fleet::disk_problem_bytes_max && is_utf8(*problem);

@@ -26,15 +26,17 @@ class Roster {
     std::function<void(Bytes)> take_permit = {};  ///< Called once the file has it.
   };
 
-  /// A directory gives its `view`, an edge its `edge`, and a super-peer neither.
-  Roster(NodeProcess& process, std::shared_ptr<directory::ServiceView> view, Edge edge);
+  /// A directory gives its `view`, and an edge its `edge`. Super-peers and edges give their `load`,
+  /// which is called on the roster's thread.
+  Roster(NodeProcess& process, std::shared_ptr<directory::ServiceView> view, Edge edge,
+         std::function<fleet::ServerLoad()> load = {});
 
   [[nodiscard]] NodeActor actor();
   /// Of a directory: a cause and a remedy for each refused edge and each full disk. Any thread.
   [[nodiscard]] std::vector<std::string> findings() const;
+  [[nodiscard]] fleet::RosterState state() const;  ///< Any thread.
 
  private:
-  [[nodiscard]] fleet::RosterState state() const;
   void look();
   void keep_edges(const fleet::RosterState& shown, fleet::RosterFacts& facts);
   void keep_permit(const fleet::RosterState& shown);
@@ -42,6 +44,7 @@ class Roster {
   NodeProcess& process_;
   std::shared_ptr<directory::ServiceView> view_;
   Edge edge_;
+  std::function<fleet::ServerLoad()> load_;
   bool is_of_server_;        ///< The process belongs to a `hearth serve`.
   fleet::KnownEdges saved_;  ///< What the file has.
   Bytes last_permit_;

@@ -159,7 +159,10 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
       splice.order(std::move(order));
     }
   };
-  Roster roster(process, {}, {});
+  Roster roster(process, {}, {}, [gauges, &pairs = engine.value()->counters().pairs] {
+    return fleet::ServerLoad{.homes = static_cast<std::uint32_t>(gauges->homes()),
+                             .streams = static_cast<std::uint32_t>(pairs.load())};
+  });
   auto started =
       process.start({super_peer_actor(process.membership(), process.clock(),
                                       {command, input.spawned()}, fitting_limits(room.value())),

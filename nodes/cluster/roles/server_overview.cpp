@@ -1,0 +1,98 @@
+#include "nodes/cluster/roles/server_overview.hpp"
+
+#include "nodes/cluster/admin/service_findings.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+constexpr const char* overview_folder = "overview";
+/// A directory answers from memory, so one that takes longer hangs, and the page asks another.
+constexpr Millis overview_patience{1000};
+
+/// A region that `hearth serve` made up tells the operator nothing, so its host stands in for it.
+std::string region_shown(const std::string& region, const seal::NodeList& list) {
+  const auto first = std::ranges::find(list.nodes, region, &seal::ListedNode::region);
+  return region.starts_with("site-") && first != list.nodes.end() ? host_of(*first, list) : region;
+}
+
+std::string overview_refusal(const Error& why) {
+  return json_object({{"error", json_text(why.detail)}});
+}
+
+}  // namespace
+
+ServerOverview::ServerOverview(const NodeProcess& process, const directory::ServiceView& view,
+                               const Roster& roster)
+    : process_(process), view_(view), roster_(roster) {
+  const auto answer = [this](std::uint64_t /*id*/,
+                             std::string_view /*order*/) -> Result<std::optional<std::string>> {
+    auto json = servers_json();
+    if (json.size() > order_bytes_max) {
+      return Error{ErrorCode::limit_reached, "the page shows about 700 servers: use Grafana"};
+    }
+    return std::optional(std::move(json));
+  };
+  const auto folder = process.data() / overview_folder;
+  const auto made = make_folder(folder);
+  if (auto desk = made ? OrderDesk::serve(folder, {answer, overview_refusal}) : made.error()) {
+    desk_ = std::move(desk.value());
+  } else {
+    logs::warning("overview.off", desk.error().detail + ": the cluster's page cannot ask here");
+  }
+}
+
+void ServerOverview::watch_leader(std::function<NodeId()> leader) {
+  const std::lock_guard lock(mutex_);
+  leaders_.push_back(std::move(leader));
+}
+
+std::string ServerOverview::servers_json() const {
+  auto known = roster_.state();
+  const auto service = view_.state();
+  std::map<NodeId, std::size_t> leads;
+  const std::lock_guard lock(mutex_);
+  for (const auto& leader : leaders_) {
+    ++leads[leader()];
+  }
+  std::vector<std::string> servers;
+  const auto add = [&](const NodeId& id, std::string_view role, const std::string& region,
+                       bool is_up) {
+    const auto load = is_up ? known.loads[id] : fleet::ServerLoad{};
+    servers.push_back(json_object({{"id", json_text(to_text(id).substr(0, 8))},
+                                   {"role", json_text(role)},
+                                   {"region", json_text(region_shown(region, service.nodes))},
+                                   {"up", json_bool(is_up)},
+                                   {"leads", std::to_string(is_up ? leads[id] : 0)},
+                                   {"homes", std::to_string(load.homes)},
+                                   {"streams", std::to_string(load.streams)}}));
+  };
+  for (const auto& node : service.nodes.nodes) {
+    add(node.id(), node.role == Role::directory ? "directory" : "super-peer", node.region,
+        node.id() == process_.identity().id || known.loads.contains(node.id()));
+  }
+  // The roster remembers an edge for weeks, but an autoscaler's edges come and go all day.
+  const auto oldest =
+      fleet::seconds_since_1970(process_.clock().now() - 2 * fleet::RosterMachine::note_period);
+  for (const auto& [id, each] : known.edges) {
+    const auto* issuer = service.nodes.find(each.issuer);
+    const auto& told = known.loads[id].region;
+    if (!each.is_forgotten && each.noted_at >= oldest) {
+      add(id, "edge", told.empty() && issuer != nullptr ? issuer->region : told,
+          std::ranges::count(service.edges, id, &seal::EdgePermit::edge) > 0);
+    }
+  }
+  return json_object({{"servers", json_array(servers)}});
+}
+
+Result<std::string> ask_server_overview(const std::filesystem::path& data) {
+  return give_order(data / overview_folder / OrderDesk::socket_name, "servers", overview_patience);
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "nodes/cluster/roles/roster.hpp"
+#include "nodes/common/process/order_desk.hpp"
+
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <vector>
+
+namespace hearth::cli {
+
+/// ServerOverview tells the cluster's page how a directory sees all servers. It has a socket of its
+/// own, because a survey occupies the operator's for 2 s just when a directory has died.
+class ServerOverview {
+ public:
+  /// A directory also runs if the socket cannot be made, as on a full disk.
+  ServerOverview(const NodeProcess& process, const directory::ServiceView& view,
+                 const Roster& roster);
+
+  /// For `OperatorDoor::watch_leader`. Any thread.
+  void watch_leader(std::function<NodeId()> leader);
+
+ private:
+  [[nodiscard]] std::string servers_json() const;
+
+  const NodeProcess& process_;
+  const directory::ServiceView& view_;
+  const Roster& roster_;
+  mutable std::mutex mutex_;
+  std::vector<std::function<NodeId()>> leaders_;
+  std::unique_ptr<OrderDesk> desk_;  ///< Last, because its thread uses the others.
+};
+
+/// The answer of the running directory in `data`: the JSON of docs/dev/formats/roster.md.
+/// Errors: those of `give_order`.
+[[nodiscard]] Result<std::string> ask_server_overview(const std::filesystem::path& data);
+
+}  // namespace hearth::cli
