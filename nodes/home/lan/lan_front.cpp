@@ -151,8 +151,10 @@ void LanFront::follow_interfaces() {
     dropped_.clear();
     follow_interfaces();
   });
-  // Jellyfin binds the port once and without sharing it, so it must be free whenever that starts.
-  if (!choice_.is_on() || !sandbox::find_program("jellyfin").empty()) {
+  if (choice_.interface == "127.0.0.1") {
+    discovery_.reset();  // Its port would be open to every network, and no TV is on the loopback.
+  } else if (!choice_.is_on() || !sandbox::find_program("jellyfin").empty()) {
+    // Jellyfin binds the port once and without sharing it, so it must be free whenever that starts.
     yields_discovery_ = choice_.is_on();
     discovery_.reset();
   } else if (!discovery_) {
