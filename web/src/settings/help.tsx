@@ -54,13 +54,14 @@ const answers: [title: string, text: string, page: string, link: string][] = [
   ],
 ];
 
-export function HelpPage() {
+/** `offers` says whether this login may open a page of the settings. */
+export function HelpPage({ offers }: { offers: (page: string) => boolean }) {
   return (
     <>
       {answers.map(([title, text, page, link]) => (
         <Panel key={page} title={title}>
           <p>{text}</p>
-          <a href={`#/settings/${page}`}>{link}</a>
+          {offers(page) && <a href={`#/settings/${page}`}>{link}</a>}
         </Panel>
       ))}
       <p class="about">

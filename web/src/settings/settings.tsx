@@ -119,7 +119,7 @@ const groups: Record<string, SettingsPage[]> = {
       title: t("Help"),
       about: t("Short answers to common questions"),
       icon: mdiHelpCircleOutline,
-      Page: HelpPage,
+      Page: () => <HelpPage offers={offersPage} />,
     },
   ],
   [t("Family")]: [
@@ -233,6 +233,12 @@ const groups: Record<string, SettingsPage[]> = {
 /** An embedded home asks no outside service, neither for scrobbling nor for posters. */
 const isOffered = ({ name, needs }: SettingsPage) =>
   (needs?.some(can) ?? true) && (name !== "posters" || can("scrobbling"));
+
+function offersPage(name: string): boolean {
+  return Object.values(groups).some((pages) =>
+    pages.some((page) => page.name === name && isOffered(page)),
+  );
+}
 
 /** The reload drops whatever the page still holds of the library. */
 async function askToSignOut(): Promise<void> {
