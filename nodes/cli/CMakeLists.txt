@@ -18,7 +18,9 @@ hearth_layer(cli FOLDER nodes/cli
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
-    start_commands.cpp trust/root_commands.cpp export/exported_lists.cpp
+    start_commands.cpp trust/root_commands.cpp export/exported_lists.cpp cluster_check.cpp
+    help_examples.cpp page/cluster_watch.cpp page/demo_routes.cpp page/page_commands.cpp
+    up/sample_library.cpp up/summary.cpp
   HEADERS access/commands.hpp access/grant_requests.hpp access/grant_text.hpp account/commands.hpp
     account/joining.hpp account/page_text.hpp account/recovery_key_io.hpp
     account/secret_input.hpp api_command.hpp cluster_text.hpp command.hpp doctor/doctor_command.hpp
@@ -29,12 +31,26 @@ hearth_layer(cli FOLDER nodes/cli
     service/commands.hpp store_lookup.hpp backup/commands.hpp doctor/data_steps.hpp
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
     doctor/browser_path.hpp doctor/server_load.hpp outside_commands.hpp trust/root_commands.hpp
-    export/exported_lists.hpp
+    export/exported_lists.hpp cluster_check.hpp embedded_files.hpp page/cluster_watch.hpp
+    page/demo_routes.hpp up/sample_library.hpp up/summary.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::node_publish hearth::node_query hearth::node_stress fmt::fmt
     nlohmann_json::nlohmann_json hearth::node_store hearth::node_http hearth::edge_machines
-    PkgConfig::TOMLPLUSPLUS)
+    hearth::node_sandbox PkgConfig::TOMLPLUSPLUS)
+
+set(embedded nodes/cli/examples.txt deploy/sample_library.sh web/public/icon.svg
+  web/cluster/index.html web/cluster/page.css web/cluster/page.js web/cluster/picture.js
+  web/cluster/demo.js)
+list(TRANSFORM embedded PREPEND "${CMAKE_SOURCE_DIR}/")
+set(embed_script "${CMAKE_SOURCE_DIR}/nodes/home/api/embed_files.cmake")
+set(embedded_source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
+add_custom_command(OUTPUT "${embedded_source}"
+  COMMAND "${CMAKE_COMMAND}" "-DOUT=${embedded_source}" "-DFILES=${embedded}" -DFOLDER=cli
+    -DNAMESPACE=cli -P "${embed_script}"
+  DEPENDS ${embedded} "${embed_script}" VERBATIM)
+target_sources(hearth_cli PRIVATE "${embedded_source}")
+hearth_alone("${embedded_source}")
 
 add_executable(hearth main.cpp)
 target_link_libraries(hearth PRIVATE hearth::cli)

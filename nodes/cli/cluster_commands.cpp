@@ -1,24 +1,14 @@
+#include "nodes/cli/cluster_check.hpp"
 #include "nodes/cli/cluster_text.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/doctor/browser_path.hpp"
-#include "nodes/cli/doctor/network_steps.hpp"
-#include "nodes/cli/doctor/server_load.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/trust/root_commands.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
-#include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
-#include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
-#include "nodes/cluster/events/event_dump.hpp"
-#include "nodes/common/process/connection_tracking.hpp"
-#include "nodes/common/process/disk_health.hpp"
-#include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
-#include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/json_text.hpp"
-#include "nodes/common/support/text/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -82,119 +72,35 @@ Result<ExitCode> status(const ClusterFlags& flags) {
   return ExitCode::ok;
 }
 
-/// What the directory finds, and whether the edge of its server runs.
-Result<std::vector<std::string>> server_problems(const ClusterClient& client) {
-  auto problems = client.problems();
-  for (const auto& folder : client.folders()) {
-    const auto server = exports::server_above(folder);
-    if (problems && server && is_there(*server / exports::saved_edge) &&
-        !is_in_use(*server / "edge")) {
-      problems.value().emplace_back(
-          "this server has a domain, but its edge does not run, so phones cannot connect through "
-          "it: read the log of `hearth serve`, and restart it");
-    }
-  }
-  return problems;
-}
-
-std::optional<exports::LastExport> newest_local_export(const ClusterClient& client) {
-  std::optional<exports::LastExport> newest;
-  for (const auto& folder : client.folders()) {
-    const auto last = exports::read_last_export(folder);
-    newest = last && (!newest || last->time > newest->time) ? last : newest;
-  }
-  return newest;
-}
-
-bool is_warning_line(const std::string& line) {
-  return line.starts_with(OperatorSocket::warning_prefix);
-}
-
 /// Super-peers that were started together with the directory get a moment to connect to it.
-Result<std::vector<std::string>> lasting_problems(const ClusterClient& client) {
+Result<ClusterCheck> lasting_check(const ClusterClient& client) {
   constexpr int looks_max = 10;
   constexpr int look_pause_ms = 200;
-  auto problems = server_problems(client);
-  for (int look = 0;
-       look < looks_max && problems && !std::ranges::all_of(problems.value(), is_warning_line);
-       ++look) {
+  auto found = ClusterCheck::ask_directory(client);
+  for (int look = 0; look < looks_max && found && !found.value().problems.empty(); ++look) {
     ::poll(nullptr, 0, look_pause_ms);
-    problems = server_problems(client);
+    found = ClusterCheck::ask_directory(client);
   }
-  return problems;
-}
-
-/// A super-peer dials the directories, so they do not notice that its own address leads nowhere.
-/// Its ports are tried only if nothing else is wrong, because a stopped one is already named.
-void add_address_problems(const seal::NodeList& list, std::vector<std::string>& problems,
-                          std::vector<std::string>& warnings) {
-  if (problems.empty()) {
-    doctor::NetworkSteps network;
-    for (const auto& port : network.closed_super_peer_ports(list)) {
-      problems.push_back(fmt::format(
-          "the public address {} accepts no connection from this machine: check the firewall, the "
-          "DNS record and the super-peer's --public",
-          port));
-    }
-    if (const auto note = network.router_note(); note && problems.empty()) {
-      warnings.push_back(note->detail + ": " + note->remedy);
-    }
-  }
-  const auto path = doctor::path_to_edges(list);
-  if (path && !path->remedy.empty()) {
-    (path->status == doctor::Status::warning ? problems : warnings)
-        .push_back(path->detail + ": " + path->remedy);
-  }
+  return found;
 }
 
 Result<ExitCode> check(const ClusterFlags& flags) {
   const auto client = ClusterClient::find(flags.data);
-  const auto problems = client ? lasting_problems(client.value()) : client.error();
-  const auto surveys = problems ? client.value().survey_all() : problems.error();
+  const auto asked = client ? lasting_check(client.value()) : client.error();
+  const auto surveys = asked ? client.value().survey_all() : asked.error();
   if (!surveys) {
     return surveys.error();
   }
   const auto cluster = health_of(surveys.value());
-  const auto now = wall_now();
-  const auto exported = newest_local_export(client.value());
-  auto warnings = health::export_warnings(exported, now);
-  if (const auto advice = conntrack_advice()) {
-    warnings.push_back(*advice);
-  }
+  auto found = asked.value();
+  found.add(ClusterCheck::probe(client.value(), found.problems.empty()));
   std::vector<std::string> others;
-  for (const auto& line : problems.value()) {
-    if (is_warning_line(line)) {
-      warnings.push_back(line.substr(OperatorSocket::warning_prefix.size()));
-    } else {
-      others.push_back(line);
-    }
+  for (const auto& problem : found.problems) {
+    others.push_back(problem.text);
   }
-  for (const auto& tracking : ConnectionTracking(0).checks()) {
-    others.insert(others.end(), tracking.problems.begin(), tracking.problems.end());
-  }
-  const auto known = newest_list_at(client.value().folders().front().string(), "");
-  if (known) {
-    add_address_problems(known.value().nodes.list, others, warnings);
-    for (auto& finding : doctor::troubled_servers(known.value().nodes.list)) {
-      others.push_back(std::move(finding.text));
-    }
-  }
-  const auto folder = client.value().folders().front();
-  if (known) {
-    std::ranges::move(root_change_findings(known.value().nodes.bytes, folder),
-                      std::back_inserter(others));
-  }
-  const auto store = ask_event_store(folder);
-  if (const auto full = disk_problem(exports::server_above(folder).value_or(folder),
-                                     store ? store.value() : "")) {
-    others.push_back(*full);
-  }
-  if (const auto finding = health::export_finding(exported, now)) {
-    others.push_back(*finding);
-  }
-  const auto text = flags.json ? check_json(cluster, others, warnings) + "\n"
-                               : check_text(cluster, others, warnings);
-  fmt::print("{}", known ? with_hosts(text, known.value().nodes.list) : text);
+  const auto text = flags.json ? check_json(cluster, others, found.warnings) + "\n"
+                               : check_text(cluster, others, found.warnings);
+  fmt::print("{}", with_hosts(text, found.nodes));
   return findings_of(cluster, others).empty() ? ExitCode::ok : ExitCode::degraded;
 }
 
@@ -407,6 +313,7 @@ void add_cluster_commands(CLI::App& app, Invocation& invocation) {
       ->callback([flags, finish] { finish(status(*flags)); });
   add_command(*group, "check", "Say what is wrong: exit code 7 if anything is", *flags)
       ->callback([flags, finish] { finish(check(*flags)); });
+  add_page_command(*group, invocation);
   add_member_commands(*group, flags, finish);
   add_server_change_commands(*group, invocation);
   add_edge_commands(*group, invocation);

@@ -42,10 +42,16 @@ void add_account_commands(CLI::App& app, Invocation& invocation);
 void add_page_option(CLI::App& command, std::string& page);
 /// node init|show|status, and the others of that group.
 void add_node_commands(CLI::App& app, Invocation& invocation);
+/// status. In node_commands.cpp.
+void add_status_command(CLI::App& app, Invocation& invocation);
 /// drain|undrain of the group `node`. In drain_commands.cpp.
 void add_drain_commands(CLI::App& group, Invocation& invocation);
 /// cluster status|check, member add|remove|replace, and the others of that group.
 void add_cluster_commands(CLI::App& app, Invocation& invocation);
+/// page of the group `cluster`. In page/page_commands.cpp.
+void add_page_command(CLI::App& cluster, Invocation& invocation);
+/// The hidden command that serves the page of `hearth up`. In page/page_commands.cpp.
+void add_demo_page_task(CLI::App& app, Invocation& invocation);
 /// recover of the group `cluster`. In recovery/recover_command.cpp.
 void add_recover_command(CLI::App& cluster, Invocation& invocation);
 /// export|export-key of the group `cluster`. In export/export_command.cpp.
@@ -73,6 +79,8 @@ void add_keep_edge_option(CLI::App& command, std::vector<std::string>& kept);
 void add_config_commands(CLI::App& app, Invocation& invocation);
 /// drill: becomes hearth-drill.
 void add_drill_command(CLI::App& app, Invocation& invocation);
+/// Ends the help of every command with its lines of examples.txt. Call it last.
+void add_examples(CLI::App& app);
 /// version.
 void add_version_command(CLI::App& app, Invocation& invocation);
 

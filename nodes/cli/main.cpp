@@ -20,6 +20,7 @@
 #include <string>
 #include <sys/prctl.h>
 #include <utility>
+#include <vector>
 
 // jemalloc reads this before `main` (jemalloc(3), TUNING). By default it has four arenas for each
 // core, and one of them cannot use what another has freed: that costs a large home a tenth more.
@@ -68,9 +69,13 @@ void add_commands(CLI::App& app, cli::Invocation& invocation) {
   cli::add_access_commands(app, invocation);
   cli::add_account_commands(app, invocation);
   cli::add_backup_commands(app, invocation);
+  cli::add_status_command(app, invocation);
   cli::add_doctor_command(app, invocation);
   cli::add_config_commands(app, invocation);
   cli::add_version_command(app, invocation);
+  // `words_of` turns it into --help, so it is only listed.
+  app.add_subcommand("help", "Explain a command, with examples")
+      ->add_option("command", "Its words");
   end_group("Home commands");
   cli::add_serve_commands(app, invocation);
   cli::add_up_commands(app, invocation);
@@ -85,10 +90,23 @@ void add_commands(CLI::App& app, cli::Invocation& invocation) {
   cli::add_drill_command(app, invocation);
   cli::add_stress_command(app, invocation);
   end_group("Drill commands");
+  cli::add_examples(app);
+}
+
+/// The arguments, last first as CLI11 takes them, with `help COMMAND` as `COMMAND --help`.
+std::vector<std::string> words_of(int argc, char** argv) {
+  std::vector<std::string> words(argv + 1, argv + argc);
+  const bool is_own_help = words.size() > 1 && words[1].starts_with('-');
+  if (words.front() == "help" && !is_own_help) {
+    words.erase(words.begin());
+    words.emplace_back("--help");
+  }
+  std::ranges::reverse(words);
+  return words;
 }
 
 int run(int argc, char** argv) {
-  if (argc == 1) {
+  if (argc <= 1) {
     return report_failure({ErrorCode::value_invalid,
                            "no command was given: to begin, run `hearth start` or choose Hearth in "
                            "the menu of your desktop; `hearth --help` lists all commands"});
@@ -99,9 +117,15 @@ int run(int argc, char** argv) {
   app.set_version_flag("--version", "hearth " + std::string(cli::build_name));
   add_commands(app, invocation);
   try {
-    app.parse(argc, argv);
+    app.parse(words_of(argc, argv));
   } catch (const CLI::ParseError& error) {
     if (error.get_exit_code() == static_cast<int>(CLI::ExitCodes::Success)) {
+      // Help for a command that does not exist would be that of its parent.
+      const auto rest = app.remaining(true);
+      if (argv[1] == std::string_view("help") && !rest.empty()) {
+        return report_failure(
+            {ErrorCode::value_invalid, "no such command: " + rest.front() + "; see --help"});
+      }
       return app.exit(error);  // --help and --version
     }
     return report_failure({ErrorCode::value_invalid, problem_of(app, error) + "; see --help"});

@@ -115,7 +115,42 @@ Result<void> status(const NodeFlags& flags) {
   return {};
 }
 
+Result<void> machine_status(const NodeFlags& flags) {
+  const auto nodes = find_local_nodes(flags.data);
+  if (!nodes) {
+    return nodes.error();
+  }
+  std::vector<std::string> shown;
+  for (const auto& node : nodes.value()) {
+    if (node.role == "client") {
+      continue;  // The keys of commands, which never run.
+    }
+    const auto found = node_status(node.data);
+    if (!found) {
+      return found.error();
+    }
+    shown.push_back(flags.json ? to_json(found.value()) : to_line(found.value()));
+  }
+  if (flags.json) {
+    fmt::print("{}\n", json_object({{"nodes", json_array(shown)}}));
+  } else if (shown.empty()) {
+    fmt::print(
+        "Nothing of yours runs here. `hearth start` starts a home, and `hearth up` a demo.\n");
+  } else {
+    fmt::print("{}", fmt::join(shown, ""));
+  }
+  return {};
+}
+
 }  // namespace
+
+void add_status_command(CLI::App& app, Invocation& invocation) {
+  const auto flags = std::make_shared<NodeFlags>();
+  auto* command = app.add_subcommand("status", "Say what runs on this machine, and how it is");
+  command->add_option("--data", flags->data, "Only the nodes in this data folder");
+  command->add_flag("--json", flags->json, "Print JSON");
+  command->callback([flags, &invocation] { report(invocation, machine_status(*flags)); });
+}
 
 void add_node_commands(CLI::App& app, Invocation& invocation) {
   auto* group = app.add_subcommand("node", "Make and look at the data folder of a node");

@@ -161,6 +161,15 @@ std::string to_json(const NodeStatus& status) {
                       {"nodes", json_array(nodes)}});
 }
 
+std::string to_line(const NodeStatus& status) {
+  auto text =
+      fmt::format("{:<11} {:<16} {}\n", status.role, state_word(status), printable(status.data));
+  for (const auto& problem : status.problems) {
+    text += "  - " + problem.message + "\n";
+  }
+  return text;
+}
+
 std::string to_table(const NodeStatus& status) {
   if (!status.nodes.empty()) {
     std::string tables;

@@ -38,6 +38,8 @@ struct NodeStatus {
 [[nodiscard]] std::string to_json(const relay::DrainShown& shown);
 
 [[nodiscard]] std::string to_json(const NodeStatus& status);
+/// Its role, state and folder, and below that its problems.
+[[nodiscard]] std::string to_line(const NodeStatus& status);
 [[nodiscard]] std::string to_table(const NodeStatus& status);
 
 }  // namespace hearth::cli

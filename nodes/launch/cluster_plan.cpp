@@ -41,6 +41,7 @@ class Planner {
   Result<void> add_super_peer(const std::string& region, std::uint32_t number = 1);
   Result<void> add_home();
   Result<void> add_gateway();
+  Result<void> add_page();
   /// Call it before `add_home`, which then adds the CA and turns HTTPS on.
   Result<void> add_edge();
 
@@ -53,6 +54,8 @@ class Planner {
     seal::Identity identity;
     std::string address;
   };
+  /// In an emulated network, the home's loopback is not the visitor's.
+  [[nodiscard]] bool has_sample_home() const { return options_.has_samples && !options_.subnet; }
   [[nodiscard]] std::string next_address();
   Result<Started> begin(const std::string& role, const std::string& region,
                         std::uint32_t number = 1);
@@ -176,6 +179,9 @@ Result<void> Planner::add_home() {
   arguments.insert(arguments.end(), {"--name", std::string(home_name), "--manager",
                                      (folder_.path() / "owner").string()});
   arguments.insert(arguments.end(), {"--direct", options_.direct});
+  if (has_sample_home()) {  // Windows of this machine stand in for a phone and a TV.
+    arguments.insert(arguments.end(), {"--lan", std::string(loopback)});
+  }
   if (options_.follow_symlinks) {
     arguments.emplace_back("--follow-symlinks");
   }
@@ -211,6 +217,9 @@ Result<void> Planner::add_gateway() {
   auto& arguments = started.value().plan.arguments;
   arguments.insert(arguments.end(), {"--http", to_text(plan_.http), "--token-file",
                                      (folder_.path() / "token").string()});
+  if (options_.has_samples && options_.direct == "off") {  // It would listen for homes in the LAN.
+    arguments.insert(arguments.end(), {"--direct", "off"});
+  }
   if (!options_.lan.dlna.empty()) {
     arguments.insert(arguments.end(), {"--dlna", options_.lan.dlna});
   }
@@ -222,6 +231,22 @@ Result<void> Planner::add_gateway() {
     arguments.insert(arguments.end(), {"--manager", (folder_.path() / "owner").string()});
   }
   plan_.household.push_back(std::move(started.value().plan));
+  return {};
+}
+
+Result<void> Planner::add_page() {
+  const std::string name(page_role);
+  const auto port = book_.choose(name, "http");
+  if (!port) {
+    return port.error();
+  }
+  plan_.page = fmt::format("http://{}:{}", loopback, port.value());
+  std::vector<std::string> arguments{"demo-page", "--data", folder_.path().string(), "--port",
+                                     std::to_string(port.value())};
+  if (has_sample_home()) {
+    arguments.emplace_back("--sample-home");
+  }
+  plan_.household.push_back({name, name, "", "", std::move(arguments)});
   return {};
 }
 
@@ -398,6 +423,9 @@ Result<ClusterPlan> prepare_cluster(const Options& options, const DataFolder& fo
   Planner planner(options, folder, book.value());
   if (auto added = add_processes(planner, regions.value(), directories.value(), options.has_edge);
       !added) {
+    return added.error();
+  }
+  if (auto added = options.drills ? planner.add_page() : Result<void>(); !added) {
     return added.error();
   }
   if (auto saved = sign_and_save(folder, std::move(planner.nodes()), book.value(), now); !saved) {

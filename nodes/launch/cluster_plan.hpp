@@ -30,6 +30,12 @@ struct ProcessPlan {
 
 /// The role of the throw-away CA's process, which is not a node.
 inline constexpr std::string_view test_ca_role = "ca";
+/// Likewise, of the process that serves the cluster's page.
+inline constexpr std::string_view page_role = "page";
+
+[[nodiscard]] inline bool is_node(const ProcessPlan& process) {
+  return process.role != test_ca_role && process.role != page_role;
+}
 
 /// How browsers reach the home.
 struct EdgePlan {
@@ -41,11 +47,12 @@ struct EdgePlan {
 
 struct ClusterPlan {
   std::vector<ProcessPlan> service;    ///< Directories, super-peers, edge, CA: these first.
-  std::vector<ProcessPlan> household;  ///< Home and gateway, once the household is enrolled.
+  std::vector<ProcessPlan> household;  ///< Home, gateway and page, once the household is enrolled.
   seal::Endpoint
       http;  ///< Of the gateway: as in the options, but that port 0 became one of the book.
   std::string token;  ///< Opens the gateway.
   std::optional<EdgePlan> edge = {};
+  std::string page = {};  ///< The URL of the cluster's page, if it serves one. `token` opens it.
 };
 
 /// Makes what is missing in `folder` and keeps what is there. `now` dates the node list.

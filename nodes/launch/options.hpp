@@ -22,7 +22,8 @@ struct Options {
   std::string log_level = "info";
   bool is_quiet = false;  ///< Prints a summary in place of the logs.
   bool json = false;
-  bool drills = false;  ///< Takes orders that break it.
+  bool drills = false;       ///< Takes orders that break it, also from a page that it serves.
+  bool has_samples = false;  ///< `media` is the sample library.
   /// Of the emulated network between its processes. Nothing: they use the loopback interface.
   std::optional<std::uint8_t> subnet;
   bool follow_symlinks = false;

@@ -263,7 +263,7 @@ void Supervisor::announce() {
   announced_ = true;
   std::vector<Running> running;
   for (const auto& slot : slots_) {
-    if (slot.plan.role != test_ca_role) {
+    if (is_node(slot.plan)) {
       running.push_back({&slot.plan, slot.child->pid(), *slot.ready});
     }
   }

@@ -168,7 +168,7 @@ void Supervisor::go_on_due(Instant now) {
 std::string Supervisor::status() const {
   std::vector<ProcessStatus> processes;
   for (const auto& slot : slots_) {
-    if (slot.kind == Kind::service || slot.kind == Kind::succeed) {
+    if ((slot.kind == Kind::service || slot.kind == Kind::succeed) && slot.plan.role != page_role) {
       const auto state = slot.down_until     ? ProcessState::down
                          : slot.paused_until ? ProcessState::paused
                          : slot.ready        ? ProcessState::serving

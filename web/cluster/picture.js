@@ -44,21 +44,22 @@
   border-left: 4px solid var(--hcp-up); }
 .hcp-label { font-weight: 600; }
 .hcp-facts { color: var(--hcp-muted); }
-.hcp-carries { background: var(--hcp-flow-fill); }
-.hcp-carries .hcp-facts { color: var(--hcp-flow); }
+.hcp:not(.hcp-dense) .hcp-carries { background: var(--hcp-flow-fill); }
+.hcp:not(.hcp-dense) .hcp-carries .hcp-facts { color: var(--hcp-flow); }
 .hcp-troubled { background: var(--hcp-warn-fill); border-color: var(--hcp-warn); }
 .hcp-troubled .hcp-facts { color: var(--hcp-warn); }
 .hcp-down { background: var(--hcp-down-fill); border-color: var(--hcp-down); }
 .hcp-down .hcp-facts { color: var(--hcp-down); }
 .hcp-leads { display: flex; flex-wrap: wrap; gap: 2px; min-height: 7px; margin-top: .25rem; }
 .hcp-lead { width: 7px; height: 7px; border-radius: 50%; background: var(--hcp-lead); }
-.hcp-dense { grid-template-columns: repeat(auto-fit, minmax(min(15rem, 100%), 1fr)); }
-.hcp-dense .hcp-tiles { grid-template-columns: repeat(auto-fill, minmax(6.6rem, 1fr)); }
-.hcp-dense .hcp-tile { padding: .2rem .4rem; font-size: .75rem; }
+.hcp-dense { grid-template-columns: repeat(auto-fit, minmax(min(14.5rem, 100%), 1fr)); }
+.hcp-dense .hcp-tiles { grid-template-columns: repeat(auto-fill, minmax(6.4rem, 1fr)); }
+.hcp-dense .hcp-region { padding: .5rem; }
+.hcp-dense .hcp-tile { padding: .2rem .3rem; font-size: .75rem; }
 .hcp-dense .hcp-fact { display: block; }
 .hcp:not(.hcp-dense) .hcp-fact + .hcp-fact::before { content: " · "; }`;
 
-  /** With more servers than this in one region, tiles are small and stand side by side. */
+  /** With more servers than this in one region, tiles are small, and only trouble has a colour. */
   const roomyMax = 6;
 
   /** @type {[ServerRole, string][]} From the phones down to the homes, as a stream passes them. */

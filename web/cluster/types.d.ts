@@ -30,3 +30,33 @@ interface Window {
   /** Replaces the content of `element`. picture.js defines it. */
   drawCluster(element: Element, snapshot: ClusterSnapshot, buttonFor?: ButtonFor): void;
 }
+
+/** The answer to GET /api/cluster. */
+interface ClusterAnswer {
+  error?: string;
+  servers?: (Omit<DrawnServer, "name" | "state"> & { id: string; up: boolean })[];
+  findings?: { text: string; alert: string; runbook: string }[];
+  warnings?: string[];
+  demo?: { hasSampleHome: boolean };
+}
+
+/** One of GET /api/demo/servers, as the supervisor of `hearth up` sees it. */
+interface DemoServer {
+  name: string;
+  id: string;
+  state: "starting" | "serving" | "paused" | "down";
+}
+
+/** What page.js lends to demo.js. */
+interface PageTools {
+  ask: <Answer>(path: string, method?: string) => Promise<Answer>;
+  part: (id: string) => HTMLElement;
+  /** Sets an element's text, in which backticks mark code. */
+  write: (element: HTMLElement, text: string) => HTMLElement;
+}
+
+interface Demo {
+  buttonFor: ButtonFor;
+  /** Call it with each new snapshot, before that is drawn. */
+  follow: (servers: DrawnServer[]) => Promise<void>;
+}

@@ -2,6 +2,8 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
+#include "nodes/cli/up/sample_library.hpp"
+#include "nodes/cli/up/summary.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
 #include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -87,6 +89,22 @@ Result<void> check_ready_file(const fs::path& path) {
   return {};
 }
 
+/// The folders of --media, or else the sample library in `options.data`.
+Result<void> choose_media(const UpFlags& flags, up::Options& options) {
+  for (const auto& folder : flags.media) {
+    auto absolute = checked_media_folder(folder, options.data / "home");
+    if (!absolute) {
+      return refused(absolute.error().detail);
+    }
+    options.media.push_back(std::move(absolute.value()));
+  }
+  options.has_samples = flags.media.empty();
+  if (options.has_samples) {
+    options.media = {options.data / up::samples_folder};
+  }
+  return {};
+}
+
 Result<up::Options> checked(const UpFlags& flags) {
   up::Options options;
   auto data = absolute_path(flags.data ? fs::path(*flags.data) : default_data());
@@ -97,12 +115,8 @@ Result<up::Options> checked(const UpFlags& flags) {
   if (!is_utf8(options.data.string())) {
     return refused("--data is not UTF-8: the ready file, which is JSON, could not name it");
   }
-  for (const auto& folder : flags.media) {
-    auto absolute = checked_media_folder(folder, options.data / "home");
-    if (!absolute) {
-      return refused(absolute.error().detail);
-    }
-    options.media.push_back(std::move(absolute.value()));
+  if (auto chosen = choose_media(flags, options); !chosen) {
+    return chosen.error();
   }
   for (const auto& region : flags.regions) {
     if (!seal::is_region(region)) {
@@ -136,7 +150,7 @@ Result<up::Options> checked(const UpFlags& flags) {
   options.is_quiet = !flags.log_level && (flags.quiet || ::isatty(STDERR_FILENO) != 0);
   options.log_level = flags.log_level.value_or(options.is_quiet ? "error" : "info");
   options.json = flags.json;
-  options.drills = flags.drills;
+  options.drills = flags.drills || options.has_samples;
   options.has_edge = flags.edge;
   options.lan = {flags.dlna == "off" ? "" : flags.dlna, flags.dlna_profiles};
   options.follow_symlinks = flags.follow_symlinks;
@@ -158,36 +172,6 @@ Result<up::Options> checked(const UpFlags& flags) {
   return options;
 }
 
-/// The login link and, where no log tells it, what runs and what to do next.
-std::string up_summary(const up::Options& options, const up::ClusterPlan& plan,
-                       const std::vector<up::Running>& running) {
-  auto text =
-      fmt::format("\nHearth is up. Open {}/login?token={}\n", up::gateway_url(running), plan.token);
-  if (plan.edge) {
-    text += fmt::format(
-        "\nThrough the edge, the home is at {}\nLet the browser trust the throw-away CA in {}\n"
-        "and open the sign-in link that `hearth login invite` prints.\n"
-        "The service's own site is http://{}/\n",
-        plan.edge->url, plan.edge->ca.string(), to_text(plan.edge->address));
-  }
-  if (!options.is_quiet) {
-    return text;
-  }
-  text +=
-      fmt::format("\n  running  a home, a gateway and {} server processes\n", running.size() - 2);
-  for (const auto& folder : options.media) {
-    text += fmt::format("  media    {}\n", folder.string());
-  }
-  if (!options.lan.dlna.empty()) {
-    text += fmt::format("  DLNA     every device on the interface {} sees the media\n",
-                        options.lan.dlna);
-  }
-  return text +
-         fmt::format(
-             "  data     {}\n\nCtrl-C stops it. To see the logs, start it with --log-level info.\n",
-             options.data.string());
-}
-
 /// Tells people and programs that everything serves.
 Result<void> announce(const up::Options& options, const up::ClusterPlan& plan, bool& is_first,
                       const std::vector<up::Running>& running) {
@@ -200,7 +184,7 @@ Result<void> announce(const up::Options& options, const up::ClusterPlan& plan, b
     }
   }
   if (std::exchange(is_first, false)) {
-    const auto told = options.json ? text : up_summary(options, plan, running);
+    const auto told = options.json ? text : up::summary(options, plan, running);
     std::fputs(told.c_str(), stdout);  // The cluster runs on where nobody can read it.
     std::fflush(stdout);
   }
@@ -216,7 +200,7 @@ Result<std::unique_ptr<network::EmulatedNetwork>> lay_network(const up::Options&
   std::vector<std::string> names;
   for (const auto* processes : {&plan.service, &plan.household}) {
     for (const auto& process : *processes) {
-      if (process.role != up::test_ca_role) {
+      if (up::is_node(process)) {
         names.push_back(process.name);
       }
     }
@@ -225,9 +209,9 @@ Result<std::unique_ptr<network::EmulatedNetwork>> lay_network(const up::Options&
   if (network) {
     for (auto* processes : {&plan.service, &plan.household}) {
       for (auto& process : *processes) {
-        // The CA listens on the home's loopback interface.
-        process.netns =
-            network.value()->netns_of(process.role == up::test_ca_role ? "home" : process.name);
+        // The CA listens on the home's loopback interface, and the page on this machine's.
+        const auto host = process.role == up::test_ca_role ? "home" : process.name;
+        process.netns = process.role == up::page_role ? -1 : network.value()->netns_of(host);
       }
     }
   }
@@ -251,6 +235,10 @@ Result<up::SupervisorOptions> supervise(const up::Options& options, const up::Cl
   supervised.enrol = {"enrol", "--data", options.data.string()};
   supervised.settle = {"settle", "--http", to_text(plan.http), "--token-file",
                        (options.data / "token").string()};
+  if (options.has_samples) {
+    supervised.settle.insert(supervised.settle.end(),
+                             {"--samples", options.media.front().string()});
+  }
   if (plan.edge) {
     supervised.settle.insert(supervised.settle.end(), {"--data", options.data.string(), "--edge",
                                                        to_text(plan.edge->address), "--home",
@@ -271,7 +259,6 @@ Result<int> run_up(const UpFlags& flags) {
     return store.error();
   }
   options.value().store = store.value();
-  up::Supervisor::block_signals();
   auto folder = DataFolder::open(options.value().data, "up");
   if (!folder) {
     return folder.error();
@@ -280,8 +267,12 @@ Result<int> run_up(const UpFlags& flags) {
   if (auto free = up::check_free(options.value().http); !free && !options.value().subnet) {
     return free.error();
   }
+  const auto made = options.value().has_samples
+                        ? up::make_sample_library(options.value().media.front())
+                        : Result<void>();
+  up::Supervisor::block_signals();  // Until now, Ctrl-C ends the making of the library.
   const auto remembered =
-      flags.store.empty() ? Result<void>() : remember_store(options.value().data, store.value());
+      !made || flags.store.empty() ? made : remember_store(options.value().data, store.value());
   auto plan = remembered ? up::prepare_cluster(options.value(), *folder.value(), wall_now())
                          : remembered.error();
   if (!plan) {
@@ -335,7 +326,8 @@ Result<void> run_enrolment(const fs::path& data) {
 }
 
 /// Waits until the gateway sees a home online, which is when bytes can flow.
-Result<void> run_settling(const std::string& http, const fs::path& token_file) {
+Result<void> run_settling(const std::string& http, const fs::path& token_file,
+                          const fs::path& samples) {
   auto gateway = parse_endpoint(http);
   auto token = read_trimmed_file(token_file, token_bytes_max);
   if (!gateway || !token) {
@@ -348,7 +340,8 @@ Result<void> run_settling(const std::string& http, const fs::path& token_file) {
   for (auto left = settling_budget; left > Millis(0); left -= settling_pause) {
     const auto answer = transfer_whole(request, homes_bytes_max);
     if (answer && answer.value().body.find("\"online\":true") != std::string::npos) {
-      return {};
+      const ApiClient api({"http://" + to_text(gateway.value()), token.value()});
+      return samples.empty() ? Result<void>() : up::import_sample_history(api, samples);
     }
     ::poll(nullptr, 0, static_cast<int>(settling_pause.count()));
   }
@@ -358,8 +351,9 @@ Result<void> run_settling(const std::string& http, const fs::path& token_file) {
 void add_up_command(CLI::App& app, Invocation& invocation) {
   auto* command = app.add_subcommand("up", "Run a whole cluster on this machine, to try it");
   auto flags = std::make_shared<UpFlags>();
-  command->add_option("--media", flags->media, "Folder of media files; may be given again")
-      ->required()
+  command
+      ->add_option("--media", flags->media,
+                   "Folder of media files; may be given again [a sample library]")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   command->add_option("--data", flags->data, "Folder of its data [$XDG_DATA_HOME/hearth/up]");
@@ -397,9 +391,11 @@ void add_up_command(CLI::App& app, Invocation& invocation) {
   command->add_flag("--quiet", flags->quiet,
                     "Print only a summary and errors. This is the default on a terminal");
   command->add_flag("--json", flags->json, "Print the ready file instead of the link");
-  command->add_flag("--drills", flags->drills,
-                    "Let `hearth drill run --on` kill, pause and replace its processes. Only where "
-                    "this is given: a rehearsal must never meet a cluster that somebody relies on");
+  command->add_flag(
+      "--drills", flags->drills,
+      "Let its page and `hearth drill run --on` kill, pause and replace its processes. "
+      "With --media, only where this is given: a rehearsal must never meet a cluster that somebody "
+      "relies on");
   command->add_flag("--netns", flags->netns,
                     "With --drills: a network namespace for each process, and between them a "
                     "network that drills can cut and slow down. Needs root; the host of --http "
@@ -416,6 +412,7 @@ void add_tasks(CLI::App& app, Invocation& invocation) {
     std::string data;
     std::string http;
     std::string token_file;
+    std::string samples;
     up::HttpsCheck https;
   };
   auto flags = std::make_shared<TaskFlags>();
@@ -428,11 +425,12 @@ void add_tasks(CLI::App& app, Invocation& invocation) {
   settle->add_option("--http", flags->http)->required();
   settle->add_option("--token-file", flags->token_file)->required();
   settle->add_option("--ready-fd");
+  settle->add_option("--samples", flags->samples);
   settle->add_option("--data", flags->data);
   settle->add_option("--edge", flags->https.edge);
   settle->add_option("--home", flags->https.home);
   settle->callback([flags, &invocation] {
-    const auto online = run_settling(flags->http, flags->token_file);
+    const auto online = run_settling(flags->http, flags->token_file, flags->samples);
     const bool has_edge = !flags->https.edge.empty();
     report(invocation, online && has_edge ? up::wait_for_https(flags->data, flags->https) : online);
   });
@@ -445,6 +443,7 @@ void add_up_commands(CLI::App& app, Invocation& invocation) {
   add_up_command(app, invocation);
   add_tasks(app, invocation);
   add_drill_tasks(app, invocation);
+  add_demo_page_task(app, invocation);
 }
 
 }  // namespace hearth::cli

@@ -1,0 +1,129 @@
+#include "nodes/cli/cluster_check.hpp"
+
+#include "nodes/cli/doctor/browser_path.hpp"
+#include "nodes/cli/doctor/network_steps.hpp"
+#include "nodes/cli/doctor/server_load.hpp"
+#include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/trust/root_commands.hpp"
+#include "nodes/cluster/admin/last_export.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
+#include "nodes/cluster/events/event_dump.hpp"
+#include "nodes/common/process/connection_tracking.hpp"
+#include "nodes/common/process/disk_health.hpp"
+#include "nodes/common/process/operator_socket.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <iterator>
+#include <optional>
+
+namespace hearth::cli {
+namespace {
+
+std::optional<exports::LastExport> newest_local_export(const ClusterClient& client) {
+  std::optional<exports::LastExport> newest;
+  for (const auto& folder : client.folders()) {
+    const auto last = exports::read_last_export(folder);
+    newest = last && (!newest || last->time > newest->time) ? last : newest;
+  }
+  return newest;
+}
+
+/// A super-peer dials the directories, so they do not notice that its own address leads nowhere.
+void add_port_problems(ClusterCheck& found) {
+  doctor::NetworkSteps network;
+  for (const auto& port : network.closed_super_peer_ports(found.nodes)) {
+    found.problems.push_back(
+        {"service",
+         fmt::format("the public address {} accepts no connection from this machine: check the "
+                     "firewall, the DNS record and the super-peer's --public",
+                     port)});
+  }
+  if (const auto note = network.router_note(); note && found.problems.empty()) {
+    found.warnings.push_back(note->detail + ": " + note->remedy);
+  }
+}
+
+void add_path_problem(ClusterCheck& found) {
+  const auto path = doctor::path_to_edges(found.nodes);
+  if (!path || path->remedy.empty()) {
+    return;
+  }
+  if (path->status == doctor::Status::warning) {
+    found.problems.push_back({"service", path->detail + ": " + path->remedy});
+  } else {
+    found.warnings.push_back(path->detail + ": " + path->remedy);
+  }
+}
+
+}  // namespace
+
+Result<ClusterCheck> ClusterCheck::ask_directory(const ClusterClient& client) {
+  const auto told = client.problems();
+  if (!told) {
+    return told.error();
+  }
+  ClusterCheck found;
+  found.warnings = health::export_warnings(newest_local_export(client), wall_now());
+  if (const auto advice = conntrack_advice()) {
+    found.warnings.push_back(*advice);
+  }
+  for (const auto& each : told.value()) {
+    if (each.text.starts_with(OperatorSocket::warning_prefix)) {
+      found.warnings.push_back(each.text.substr(OperatorSocket::warning_prefix.size()));
+    } else {
+      found.problems.push_back(each);
+    }
+  }
+  for (const auto& folder : client.folders()) {
+    const auto server = exports::server_above(folder);
+    if (server && is_there(*server / exports::saved_edge) && !is_in_use(*server / "edge")) {
+      found.problems.push_back(
+          {"up",
+           "this server has a domain, but its edge does not run, so phones cannot connect through "
+           "it: read the log of `hearth serve`, and restart it"});
+    }
+  }
+  return found;
+}
+
+ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
+  ClusterCheck found;
+  for (const auto& tracking : ConnectionTracking(0).checks()) {
+    for (const auto& problem : tracking.problems) {
+      found.problems.push_back({tracking.name, problem});
+    }
+  }
+  const auto folder = client.folders().front();
+  if (const auto known = newest_list_at(folder.string(), "")) {
+    found.nodes = known.value().nodes.list;
+    if (is_content && found.problems.empty()) {
+      add_port_problems(found);
+    }
+    add_path_problem(found);
+    std::ranges::move(doctor::troubled_servers(found.nodes), std::back_inserter(found.problems));
+    for (const auto& text : root_change_findings(known.value().nodes.bytes, folder)) {
+      found.problems.push_back({"service", text});
+    }
+  }
+  const auto store = ask_event_store(folder);
+  if (const auto full = disk_problem(exports::server_above(folder).value_or(folder),
+                                     store ? store.value() : "")) {
+    found.problems.push_back({"disk", *full});
+  }
+  if (const auto finding = health::export_finding(newest_local_export(client), wall_now())) {
+    found.problems.push_back({"export", *finding});
+  }
+  return found;
+}
+
+void ClusterCheck::add(const ClusterCheck& probed) {
+  std::ranges::copy(probed.problems, std::back_inserter(problems));
+  std::ranges::copy(probed.warnings, std::back_inserter(warnings));
+  nodes = probed.nodes;
+}
+
+}  // namespace hearth::cli

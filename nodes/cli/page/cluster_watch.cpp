@@ -1,0 +1,93 @@
+#include "nodes/cli/page/cluster_watch.hpp"
+
+#include "actors/health/alerts.hpp"
+#include "nodes/cluster/admin/service_findings.hpp"
+#include "nodes/cluster/roles/server_overview.hpp"
+#include "nodes/common/support/text/time_text.hpp"
+#include "storage/input/bounded_json.hpp"
+
+#include <poll.h>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+/// Each check asks every directory about every group.
+constexpr int check_pause_ms = 700;
+/// A probe dials every server, so it is repeated sooner only if the directory's findings change.
+constexpr Millis cluster_probe_period{30'000};
+/// Longer than the slowest check takes. Older findings are those of a page that was closed.
+constexpr Millis findings_life{30'000};
+
+Json finding_json(const health::Finding& finding, const seal::NodeList& nodes) {
+  const auto alert = health::alert_of(finding.check).name;
+  return {{"text", with_hosts(finding.text, nodes)},
+          {"alert", alert},
+          {"runbook", health::runbook_of(alert)}};
+}
+
+}  // namespace
+
+Json ClusterWatch::look() {
+  auto answer = ask_server_overview(directories_[asked_]);
+  for (std::size_t tried = 1; !answer && tried < directories_.size(); ++tried) {
+    asked_ = (asked_ + 1) % directories_.size();
+    answer = ask_server_overview(directories_[asked_]);
+  }
+  if (!answer) {
+    return {{"error", "No directory on this machine answers. Start one, or upgrade it to 0.7 (" +
+                          answer.error().detail + ")."}};
+  }
+  auto shown = input::json_or_null<Json>(answer.value());
+  const std::lock_guard lock(mutex_);
+  is_wanted_ = true;
+  if (shown.is_object() && steady_now() < checked_at_ + findings_life) {
+    shown.update(checked_);
+  }
+  return shown;
+}
+
+void ClusterWatch::run() {
+  while (true) {
+    ::poll(nullptr, 0, check_pause_ms);
+    std::unique_lock lock(mutex_);
+    if (std::exchange(is_wanted_, false)) {
+      lock.unlock();
+      auto checked = check();
+      lock.lock();
+      checked_ = std::move(checked);
+      checked_at_ = steady_now();
+    }
+  }
+}
+
+Json ClusterWatch::check() {
+  const auto client = ClusterClient::find(directories_[asked_]);
+  const auto surveys = client ? client.value().survey_all() : client.error();
+  auto found = surveys ? ClusterCheck::ask_directory(client.value()) : surveys.error();
+  if (!found) {
+    return Json::object();  // The next `look` turns to another directory, or says why it cannot.
+  }
+  health::ClusterHealth groups;
+  for (const auto& survey : surveys.value()) {
+    groups.push_back(replication::health_of(survey));
+  }
+  // A probe waits 4 s for a server that is down, so the news of that is published first.
+  const auto problems = found.value().problems.size();
+  if (std::exchange(problems_at_probe_, problems) != problems) {
+    probe_due_ = {};
+  } else if (steady_now() >= probe_due_) {
+    probed_ = ClusterCheck::probe(client.value(), problems == 0);
+    probe_due_ = steady_now() + cluster_probe_period;
+  }
+  found.value().add(probed_);
+  auto findings = Json::array();
+  for (const auto& part : {health::group_findings(groups), found.value().problems}) {
+    for (const auto& finding : part) {
+      findings.push_back(finding_json(finding, probed_.nodes));
+    }
+  }
+  return {{"findings", std::move(findings)}, {"warnings", found.value().warnings}};
+}
+
+}  // namespace hearth::cli

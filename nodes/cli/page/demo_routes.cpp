@@ -1,0 +1,163 @@
+#include "nodes/cli/page/demo_routes.hpp"
+
+#include "messages/base/text.hpp"
+#include "messages/base/user_folders.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
+#include "nodes/launch/order.hpp"
+#include "storage/input/bounded_json.hpp"
+
+#include <algorithm>
+#include <memory>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Millis supervisor_patience{5000};
+
+Result<Json> ask_supervisor(const fs::path& data, const Json& order) {
+  const auto text = give_order(data / up::order_socket_name, order.dump(), supervisor_patience);
+  if (!text) {
+    return text.error();
+  }
+  auto answer = input::json_or_null<Json>(text.value());
+  const auto refusal = text_at(answer, "error");
+  return refusal.empty() ? Result<Json>(std::move(answer)) : Error{ErrorCode::not_found, refusal};
+}
+
+/// The directories, super-peers and edges, as the supervisor lists them.
+Result<Json> demo_servers(const fs::path& data) {
+  const auto status = ask_supervisor(data, {{"order", "status"}});
+  if (!status) {
+    return status.error();
+  }
+  auto servers = Json::array();
+  for (const auto& process : list_at(status.value(), "processes")) {
+    const auto role = text_at(process, "role");
+    if (role == "directory" || role == "super-peer" || role == "edge") {
+      servers.push_back(process);
+    }
+  }
+  return servers;
+}
+
+Result<Json> order_server(const fs::path& data, const std::string& name, Json order) {
+  const auto servers = demo_servers(data);
+  if (!servers) {
+    return servers.error();
+  }
+  const auto is_named = [&name](const Json& each) { return text_at(each, "name") == name; };
+  if (std::none_of(servers.value().begin(), servers.value().end(), is_named)) {
+    return Error{ErrorCode::not_found, "the demo has no such server: reload the page"};
+  }
+  order["process"] = name;
+  return ask_supervisor(data, order);
+}
+
+/// The largest film, as the gateway serves it. Its stream therefore passes a super-peer.
+Result<Json> largest_film(const fs::path& data) {
+  const auto status = ask_supervisor(data, {{"order", "status"}});
+  if (!status) {
+    return status.error();
+  }
+  const ApiClient gateway({text_at(status.value(), "gateway"), text_at(status.value(), "token")});
+  const auto home = choose_home(gateway, "");
+  const auto page = home ? gateway.get("/homes/" + home.value() + "/views/films") : home.error();
+  if (!page) {
+    return page.error();
+  }
+  const auto films = list_at(page.value(), "items");
+  const auto film = std::max_element(films.begin(), films.end(), [](const auto& a, const auto& b) {
+    return number_at(a, "size") < number_at(b, "size");
+  });
+  if (film == films.end()) {
+    return Error{ErrorCode::not_found, "the library has no film: add one, and reload the page"};
+  }
+  return Json{{"title", text_at(*film, "title")}, {"url", text_at(*film, "mediaUrl")}};
+}
+
+Result<Connection> demo_home(const fs::path& data) {
+  ConnectionOptions options;
+  options.data = (data / "home").string();
+  return find_connection(options, process_variable);
+}
+
+/// The `url` at which a new window is the home's "player", a "phone" or a "tv".
+Result<Json> window_link(const Connection& home, const std::string& kind) {
+  const ApiClient api(home);
+  if (kind == "player") {
+    return Json{{"url", home.gateway + "/login?token=" + percent_encoded(home.token)}};
+  }
+  if (kind == "phone") {
+    const auto id = choose_home(api, "");
+    return id ? api.send("POST", "/homes/" + id.value() + "/logins/invitations", {{"lan", true}})
+              : id.error();
+  }
+  if (kind != "tv") {
+    return Error{ErrorCode::not_found, "a window is a player, a phone or a tv"};
+  }
+  const auto lan = api.get("/lan");
+  if (lan && text_at(lan.value(), "url").empty()) {
+    return Error{ErrorCode::not_found,
+                 "the home serves no TVs now: turn phones on in the player's settings"};
+  }
+  return lan ? Result<Json>(Json{{"url", text_at(lan.value(), "url") + "/tv"}}) : lan;
+}
+
+Result<Json> approve_tv(const Connection& home, const std::string& code) {
+  if (!is_utf8(code)) {
+    return Error{ErrorCode::value_invalid, "type the letters and digits that the TV shows"};
+  }
+  return ApiClient(home).send(
+      "POST", "/screens",
+      {{"code", code}, {"name", "Demo TV"}, {"household", true}, {"folders", Json::array()}});
+}
+
+}  // namespace
+
+void respond_with(const http::ExchangePtr& exchange, const Result<Json>& json) {
+  auto response = json ? http::Response{} : http::problem_of(json.error());
+  if (json) {
+    response.fields.add("content-type", "application/json");
+    response.body = json.value().dump(-1, ' ', false, Json::error_handler_t::replace);
+  }
+  response.fields.set("cache-control", "no-store");
+  exchange->respond(std::move(response));
+}
+
+void add_demo_routes(http::Router& router, const fs::path& data, bool has_sample_home) {
+  using Values = http::PathValues;
+  const auto add = [&router](http::Route route, std::function<Result<Json>(const Values&)> answer) {
+    router.add(std::move(route), [answer](const http::ExchangePtr& exchange, const Values& values) {
+      respond_with(exchange, answer(values));
+    });
+  };
+  add({"GET", "/api/demo/servers"}, [data](const Values&) { return demo_servers(data); });
+  add({"POST", "/api/demo/servers/{name}/kill"}, [data](const Values& values) {
+    return order_server(data, values.at("name"),
+                        {{"order", "kill"}, {"for_ms", up::order_lasts_max.count()}});
+  });
+  add({"POST", "/api/demo/servers/{name}/start"}, [data](const Values& values) {
+    return order_server(data, values.at("name"), {{"order", "end"}});
+  });
+  // It is remembered, so that a page that is reloaded amid a disaster does not wait for the
+  // gateway.
+  const auto film = std::make_shared<Result<Json>>(Error{ErrorCode::not_found, ""});
+  add({"GET", "/api/demo/film"},
+      [data, film](const Values&) { return film->ok() ? *film : (*film = largest_film(data)); });
+  if (!has_sample_home) {
+    return;
+  }
+  add({"POST", "/api/demo/windows/{kind}"}, [data](const Values& values) {
+    const auto home = demo_home(data);
+    return home ? window_link(home.value(), values.at("kind")) : home.error();
+  });
+  add({"POST", "/api/demo/tvs/{code}"}, [data](const Values& values) {
+    const auto home = demo_home(data);
+    return home ? approve_tv(home.value(), values.at("code")) : home.error();
+  });
+}
+
+}  // namespace hearth::cli

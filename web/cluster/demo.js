@@ -1,0 +1,200 @@
+// @ts-check
+// What only the page of `hearth up` has: windows on its home, a film, and buttons that kill servers.
+
+/** The drill that rehearses the loss of each. */
+const drills = {
+  region: "region-loss-hard",
+  regions: "two-region-loss",
+  directory: "directory-leader-crash",
+  "super-peer": "superpeer-crash-midstream",
+  edge: "edge-crash",
+};
+
+/**
+ * Says what a loss has caused. Once that `isOver`, later changes are no longer its effects.
+ * @typedef {(servers: DrawnServer[], isOver: boolean) => string[]} Measurement
+ */
+
+/** @type {(ms: number) => string} */
+const seconds = (ms) => `${(ms / 1000).toFixed(1)} s`;
+/** @type {(servers: DrawnServer[], what: "leads" | "streams") => number} */
+const total = (servers, what) => servers.reduce((sum, server) => sum + server[what], 0);
+
+/** @type {(tools: PageTools, id: string, work: Promise<unknown>) => void} */
+function reportTo({ part, write }, id, work) {
+  write(part(id), "");
+  work.catch((/** @type {Error} */ error) => write(part(id), error.message));
+}
+
+/** @type {(tools: PageTools) => void} */
+function offerWindows(tools) {
+  const { ask, part, write } = tools;
+  const sizes = { player: "", phone: "width=390,height=800", tv: "width=960,height=540" };
+  for (const [kind, size] of Object.entries(sizes)) {
+    const show = async () => {
+      /** @type {{ url: string }} */
+      const { url } = await ask(`demo/windows/${kind}`, "POST");
+      open(url, "_blank", `noopener,${size}`);
+      if (kind === "tv") part("tv-form").hidden = false;
+    };
+    part(kind).onclick = () => reportTo(tools, "home-error", show());
+  }
+  const form = /** @type {HTMLFormElement} */ (part("tv-form"));
+  const approve = async () => {
+    const code = /** @type {string} */ (new FormData(form).get("code"));
+    await ask(`demo/tvs/${encodeURIComponent(code)}`, "POST");
+    form.reset();
+    form.hidden = true;
+    write(part("tv-about"), "The TV is approved. Use the arrow keys and Enter there.");
+  };
+  form.onsubmit = (event) => {
+    event.preventDefault();
+    reportTo(tools, "home-error", approve());
+  };
+  part("home").hidden = false;
+}
+
+/**
+ * Plays the film, and returns a function that says for how many milliseconds it has stood still.
+ * @type {(tools: PageTools) => () => number}
+ */
+function playFilm(tools) {
+  const video = /** @type {HTMLVideoElement} */ (tools.part("film"));
+  let pausedMs = 0;
+  let since = 0;
+  const stall = () => (since ||= performance.now());
+  const stalledMs = () => pausedMs + (since && performance.now() - since);
+  video.onwaiting = () => video.seeking || stall();
+  video.onplaying = () => ([pausedMs, since] = [stalledMs(), 0]);
+  const load = async () => {
+    /** @type {{ title: string, url: string }} */
+    const { title, url } = await tools.ask("demo/film");
+    let place = 0;
+    // Each query makes another URL, which the browser cannot play from its cache without a stream.
+    const start = () => (video.src = `${url}?start=${Date.now()}#t=${place}`);
+    video.ariaLabel = title;
+    video.onended = () => {
+      place = 0;
+      start();
+    };
+    // The gateway gives up when no super-peer is left, so the film is loaded again at its place.
+    video.onerror = () => {
+      place = video.currentTime || place;
+      if (place === 0) {
+        const text = `${title} does not play. It needs a super-peer, and a format of this browser.`;
+        return tools.write(tools.part("order-error"), text);
+      }
+      stall();
+      setTimeout(start, 1000);
+    };
+    start();
+  };
+  reportTo(tools, "order-error", load());
+  return stalledMs;
+}
+
+/**
+ * Begins to measure the loss of `lost`, by the snapshots that follow.
+ * @param {DrawnServer[]} lost
+ * @param {DrawnServer[]} before
+ * @param {() => number} stalledMs
+ * @returns {Measurement}
+ */
+function measure(lost, before, stalledMs) {
+  const [began, stalledBefore] = [performance.now(), stalledMs()];
+  const ids = new Set(lost.map(({ id }) => id));
+  const led = total(lost, "leads");
+  const carriers = lost.filter(({ role, streams }) => role === "super-peer" && streams > 0);
+  let moved = "";
+  let elected = "";
+  return (servers, isOver) => {
+    const paused = `The film has paused for ${seconds(stalledMs() - stalledBefore)}.`;
+    if (isOver) return [led > 0 ? elected : "", carriers.length > 0 ? moved : "", paused];
+    const after = seconds(performance.now() - began);
+    const others = servers.filter(({ id }) => !ids.has(id));
+    const heir = others.find(
+      ({ id, streams }) => streams > (before.find((each) => each.id === id)?.streams ?? 0),
+    );
+    if (heir) moved ||= `The stream moved to the region ${heir.region} within ${after}.`;
+    if (total(others, "leads") >= total(before, "leads")) {
+      elected ||= `${led} groups had new leaders within ${after}.`;
+    }
+    return [
+      led > 0 ? elected || `${led} groups have lost their leader …` : "",
+      carriers.length > 0 ? moved || "The film has lost its stream …" : "",
+      paused,
+    ];
+  };
+}
+
+/** @type {(tools: PageTools, drill: keyof drills) => void} */
+function nameDrill({ part, write }, drill) {
+  write(part("drill"), `hearth drill run ${drills[drill]} --seeds 5 --report out`);
+}
+
+/** @type {(tools: PageTools, processes: DemoServer[], verb: "kill" | "start") => void} */
+function order(tools, processes, verb) {
+  const orders = processes.map(({ name }) => tools.ask(`demo/servers/${name}/${verb}`, "POST"));
+  reportTo(tools, "order-error", Promise.all(orders));
+}
+
+/** @type {(tools: PageTools, hasSampleHome: boolean) => Demo} */
+export function startDemo(tools, hasSampleHome) {
+  const { ask, part, write } = tools;
+  if (hasSampleHome) offerWindows(tools);
+  const stalledMs = playFilm(tools);
+  /** @type {DemoServer[]} */
+  let processes = [];
+  /** @type {DrawnServer[]} */
+  let all = [];
+  /** @type {Measurement} */
+  let measured = () => [];
+  let isOver = false;
+  /** @type {(servers: DrawnServer[]) => DemoServer[]} */
+  const processesOf = (servers) =>
+    processes.filter((each) => servers.some(({ id }) => each.id.slice(0, 8) === id));
+  /** @type {(process: DemoServer) => boolean} */
+  const isKilled = ({ state }) => state === "down";
+
+  /** @type {(servers: DrawnServer[], region?: string) => void} */
+  const kill = (servers, region) => {
+    const lost = all.filter(({ id }) => servers.some((server) => server.id === id));
+    [measured, isOver] = [measure(lost, all, stalledMs), false];
+    const isSecond = processesOf(all.filter((each) => each.region !== region)).some(isKilled);
+    nameDrill(tools, region ? (isSecond ? "regions" : "region") : (lost[0]?.role ?? "region"));
+    order(tools, processesOf(lost), "kill");
+  };
+  /** @type {(killed: DemoServer[]) => void} */
+  const start = (killed) => {
+    isOver = true;
+    order(tools, killed, "start");
+  };
+
+  nameDrill(tools, "region");
+  part("disaster").hidden = part("drills").hidden = false;
+  return {
+    buttonFor(servers, region) {
+      const own = processesOf(servers);
+      const isDown = own.every(isKilled);
+      const button = document.createElement("button");
+      const [toKill, toStart] = region ? ["Lose", "Bring back"] : ["Kill", "Start"];
+      button.textContent = isDown ? toStart : toKill;
+      button.ariaLabel = `${button.textContent} ${region ?? servers[0]?.name}`;
+      button.onclick = () => (isDown ? start(own) : kill(servers, region));
+      return own.length > 0 ? button : undefined;
+    },
+    async follow(servers) {
+      [all, processes] = [servers, await ask("demo/servers")];
+      const carrier = all.find(({ role, streams }) => role === "super-peer" && streams > 0)?.region;
+      const where = carrier && `The film streams through the region ${carrier}.`;
+      write(part("film-about"), where ?? "The picture shows no stream now.");
+      const killed = processes.filter(isKilled);
+      const carrying = all.filter(({ region }) => region === carrier);
+      const lose = carrier ? `Lose the region ${carrier}` : "";
+      write(part("lose"), killed.length > 0 ? "Bring everything back" : lose);
+      part("lose").onclick = () => (killed.length > 0 ? start(killed) : kill(carrying, carrier));
+      const lines = measured(all, isOver).map((line) => write(document.createElement("p"), line));
+      part("measured").replaceChildren(...lines);
+    },
+  };
+}
