@@ -259,6 +259,23 @@ export async function screenshot(page: Page, name: string): Promise<void> {
   if (screenshots) await page.screenshot({ path: join(screenshots, file) });
 }
 
+/** Saves one of the manual's pictures in the folder that HEARTH_PICTURES names, if it names one. */
+export async function picture(
+  name: string,
+  page: Page,
+  part: Page | Locator = page,
+): Promise<void> {
+  const pictures = process.env.HEARTH_PICTURES;
+  if (!pictures) return;
+  await page.mouse.move(0, 0);
+  await page.waitForFunction(() => [...document.images].every((image) => image.complete));
+  const input = await part.screenshot({ animations: "disabled" });
+  // With a palette, a picture takes a third of the room in the repository.
+  const palette = "split[a][b];[a]palettegen[colours];[b][colours]paletteuse=dither=none";
+  const file = join(pictures, `${name}.png`);
+  execFileSync("ffmpeg", ["-v", "error", "-y", "-i", "-", "-vf", palette, file], { input });
+}
+
 const scrollsSideways = (page: Page) =>
   page.evaluate(async () => {
     await new Promise((settle) => requestAnimationFrame(() => requestAnimationFrame(settle)));

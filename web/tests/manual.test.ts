@@ -2,27 +2,13 @@
 // folder, the manual's pictures are saved there.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { join } from "node:path";
 import { test } from "node:test";
-import type { Locator, Page } from "playwright-core";
-import { button, confirm, heading, open, phone, plays, says, site } from "./browser";
+import type { Page } from "playwright-core";
+import { button, confirm, heading, open, phone, picture, plays, says, site } from "./browser";
 
-const pictures = process.env.HEARTH_PICTURES;
 const pc = await open(site.login, { width: 1040, height: 1200 });
 const own = await open("about:blank", phone);
 const dialog = pc.getByRole("dialog").last();
-
-async function picture(name: string, page: Page, part: Page | Locator = page): Promise<void> {
-  if (!pictures) return;
-  await page.mouse.move(0, 0);
-  await page.waitForFunction(() => [...document.images].every((image) => image.complete));
-  const input = await part.screenshot({ animations: "disabled" });
-  // With a palette, a picture takes a third of the room in the repository.
-  const palette = "split[a][b];[a]palettegen[colours];[b][colours]paletteuse=dither=none";
-  const file = join(pictures, `${name}.png`);
-  execFileSync("ffmpeg", ["-v", "error", "-y", "-i", "-", "-vf", palette, file], { input });
-}
 
 async function follow(page: Page, ...links: string[]): Promise<void> {
   for (const name of links) await page.getByRole("link", { name }).first().click();
@@ -51,8 +37,6 @@ test("getting started ends with sound on a phone", async () => {
   await button(own.getByRole("main"), "Play").click();
   await plays(own, 2);
   await button(own, /^Open the player/).click();
-  await own.emulateMedia({ colorScheme: "dark" });
-  await picture("phone", own);
 });
 
 test("the phone plays on a borrowed TV", async () => {
@@ -64,20 +48,14 @@ test("the phone plays on a borrowed TV", async () => {
   await own.getByLabel("Code").fill(await tv.innerText("#code"));
   await button(own, "Add the screen").click();
   await plays(tv, 3, "#media");
-  await picture("tv", tv);
 });
 
 test("a smart playlist has the songs that were played", async () => {
-  await pc.setViewportSize({ width: 1040, height: 800 });
   await follow(pc, "Albums", "Tides");
   await button(pc.getByRole("main"), "Play").click();
   await plays(pc);
   await pc.getByRole("slider", { name: "Position" }).fill("100");
   await plays(pc, 101);
-  await follow(pc, "Albums");
-  await says(pc, "Signal");
-  await picture("desktop", pc);
-  await pc.setViewportSize({ width: 1040, height: 1200 });
   await follow(pc, "Playlists");
   await button(pc, "New playlist").click();
   await dialog.getByLabel("Name", { exact: true }).fill("Top 50");
@@ -91,7 +69,7 @@ test("a smart playlist has the songs that were played", async () => {
   await confirm(pc, "Create");
   await follow(pc, "Top 50");
   await heading(pc, "Top 50");
-  await pc.getByRole("main").getByText("Dawn").first().waitFor();
+  await pc.getByRole("main").getByText("Slack Water").first().waitFor();
 });
 
 test("a friend plays a link without an account", async () => {
@@ -125,10 +103,3 @@ test("a lost phone is signed out", async () => {
   await confirm(pc, "Revoke");
   await says(own, "This browser is no longer signed in");
 });
-
-if (pictures)
-  test("a drill's report opens", async () => {
-    const report = await open(site.url, { width: 1000, height: 820 });
-    await says(report, "region-loss-hard");
-    await picture("report", report);
-  });

@@ -14,7 +14,7 @@ from suite import sweep
 
 # These run a process, act for an account with a device's keys, or need nothing that runs.
 NOT_FOR_A_HOME = {"home", "gateway", "autostart", "account", "device", "share", "pair", "config",
-                  "version", "start", "stop"}
+                  "version", "start", "stop", "status", "help"}
 WORK_WHILE_STOPPED = {"backup", "doctor"}
 
 

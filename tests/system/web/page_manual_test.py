@@ -4,11 +4,11 @@ import json
 import os
 import pathlib
 import re
+import subprocess
 import tempfile
 import unittest
 
 from cluster import wait_for
-from ffmpeg_tools import output_of
 from outputs.friends_lan import LanTest
 from servers.serve_test import Machine
 from suite import long_only
@@ -16,27 +16,7 @@ from web.page_music_library import song
 from web.page_test import run_steps
 
 DOCS = pathlib.Path(__file__).parents[3] / "docs"
-# A cover has two colours, and a formula that says which one a point of its 600 by 600 gets.
-COVERS = {
-    "Blue Hour": ("12305c", "e6efdf", "lt(hypot(X-300,Y-290),150)*gt(hypot(X-380,Y-240),130)"),
-    "Embers": ("8c1c1a", "f7b035", "lt(abs(X-300)+abs(Y-300),200)"),
-    "Field Notes": ("f0dfb2", "66733c", "lt(hypot(mod(X,120)-60,mod(Y,120)-60),30)"),
-    "First Light": ("4a245e", "f6c466", "lt(hypot(X-300,Y-320),190)*(lt(Y,350)+lt(mod(Y,40),18))"),
-    "Northern Line": ("8fb6c4", "1e2a44", "gt(Y,230+abs(mod(X,300)-150))"),
-    "Rings": ("34494e", "eb8456", "lt(mod(hypot(X-210,Y-370),70),40)"),
-    "Signal": ("2b0f5e", "4db5e6", "lt(abs(mod(X,60)-30),16)*lt(abs(Y-300),230*sin(X*PI/600))"),
-    "Tides": ("1b6b77", "d0eedc", "lt(mod(Y+40+20*sin(X/48),70),12)"),
-}
-
-
-def make_album(folder, back, front, formula):
-    for number, title in enumerate(("Dawn", "Noon", "Dusk"), 1):
-        song(folder / f"{number}.flac", "sine=r=8000:d=180", title=title, track=number,
-             album=folder.name, artist="The Test Tones", date=2021)
-    planes = ":".join(f"{plane}='if({formula},{one},{other})'" for plane, one, other
-                      in zip("rgb", bytes.fromhex(front), bytes.fromhex(back), strict=True))
-    output_of(["ffmpeg", "-v", "error", "-f", "lavfi", "-i",
-               f"color=s=600x600:r=1:d=1,format=gbrp,geq={planes}", folder / "cover.png"])
+SAMPLES = DOCS.with_name("deploy") / "sample_library.sh"
 
 
 class ManualTest(LanTest):
@@ -67,13 +47,14 @@ class ManualTest(LanTest):
 
     @long_only  # Other tests check each of these screens.
     def test_the_steps_of_the_guides(self):
-        for number, (album, cover) in enumerate(COVERS.items()):
-            make_album(self.music / ("Children", "Classical", "Jazz")[number % 3] / album, *cover)
-        if os.environ.get("HEARTH_PICTURES"):
-            self.pc.run("drill", "run", "region-loss-hard", "--seeds", "5", "--report", ".")
+        samples = self.pc.folder / ".samples"
+        subprocess.run([SAMPLES, samples, "music"], check=True)
+        for number, album in enumerate(sorted(samples.glob("Music/*/*"), key=lambda at: at.name)):
+            shelf = ("Children", "Classical", "Jazz")[number % 3]
+            os.renames(album, self.music / shelf / album.name)
         started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
                                 until=r"Open (http://\S+)\n")
-        run_steps("manual", login=started[1], url=(self.pc.folder / "report.html").as_uri())
+        run_steps("manual", login=started[1])
 
 
 if __name__ == "__main__":

@@ -1,0 +1,163 @@
+"""What the cluster's page shows and who may use it. web/tests/demo.test.ts has its screens."""
+
+import http.client
+import json
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+import urllib.parse
+
+from cluster import FILMS, PROGRAM, Cluster, EdgeCluster, padded_film, timed, wait_for
+from suite import PATIENCE
+
+KILL = "/api/demo/servers/super-peer-us/kill"
+
+
+class Page:
+    def __init__(self, printed):
+        link = re.search(r"The cluster's page is at (\S+)", printed)[1]
+        self.url = urllib.parse.urlsplit(link)
+        self.bearer = {"Authorization": f"Bearer {self.url.fragment}"}
+
+    def request(self, path, method="GET", headers=None):
+        connection = http.client.HTTPConnection(self.url.netloc, timeout=PATIENCE)
+        connection.request(method, path, headers=self.bearer if headers is None else headers)
+        answer = connection.getresponse()
+        status, body = answer.status, answer.read()
+        connection.close()
+        return status, body
+
+    def shown(self):
+        return json.loads(self.request("/api/cluster")[1])
+
+    def total(self, what, role):
+        return sum(each[what] for each in self.shown()["servers"] if each["role"] == role)
+
+    def down(self):
+        return [(each["role"], each["region"]) for each in self.shown()["servers"]
+                if not each["up"]]
+
+
+class OperatorsPageTest(unittest.TestCase):
+    """`hearth cluster page`, on a cluster that takes no drills."""
+
+    @classmethod
+    def setUpClass(cls):
+        media = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        padded_film(media / "Long.mp4", 64)
+        cls.cluster = EdgeCluster([media])
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start().scanned(1)
+        cls.command = cls.enterClassContext(subprocess.Popen(
+            [PROGRAM, "cluster", "page", "--no-browser"], env=cls.cluster.environment,
+            stdout=subprocess.PIPE, text=True))
+        cls.addClassCleanup(cls.command.terminate)
+        cls.page = Page(cls.command.stdout.readline())
+
+    def test_it_counts_leaders_homes_and_streams(self):
+        wait_for("all leaders", lambda: self.page.total("leads", "directory") == 16)
+        wait_for("the home", lambda: self.page.total("homes", "super-peer") >= 1)
+        wait_for("no stream", lambda: self.page.total("streams", "super-peer") == 0)
+        player = self.cluster.connection()
+        self.addCleanup(player.close)
+        player.request("GET", urllib.parse.urlsplit(self.cluster.media_items()[0]["mediaUrl"]).path)
+        self.assertEqual(player.getresponse().status, 200)
+        with timed("page.stream_s", 2):
+            wait_for("the stream", lambda: self.page.total("streams", "super-peer") == 1)
+
+    def test_it_shows_the_edge_in_a_region(self):
+        edges = wait_for("the edge", lambda: [each for each in self.page.shown()["servers"]
+                                              if each["role"] == "edge" and each["up"]])
+        self.assertEqual(len(edges), 1)
+        self.assertIn(edges[0]["region"], ("eu", "us", "ap"))
+
+    def test_it_shows_only_servers_and_their_counts(self):
+        for server in self.page.shown()["servers"]:
+            self.assertEqual(sorted(server),
+                             ["homes", "id", "leads", "region", "role", "streams", "up"])
+
+    def test_it_needs_its_own_token(self):
+        for headers in {}, {"Authorization": f"Bearer {self.cluster.token}"}:
+            self.assertEqual(self.page.request("/api/cluster", headers=headers)[0], 401)
+
+    def test_it_listens_only_on_the_loopback(self):
+        listening = subprocess.check_output(["ss", "-Hltn", f"sport = :{self.page.url.port}"])
+        self.assertEqual([line.split()[3] for line in listening.decode().splitlines()],
+                         [f"127.0.0.1:{self.page.url.port}"])
+
+    def test_it_has_no_buttons(self):
+        self.assertNotIn("demo", self.page.shown())
+        self.assertEqual(self.page.request(KILL, "POST")[0], 404)
+        self.assertEqual(self.page.request("/demo.js")[0], 404)
+
+    def test_the_cluster_itself_serves_no_page_and_takes_no_orders(self):
+        self.assertNotIn("page is at", self.cluster.log())
+        self.assertFalse((self.cluster.data / "drills.sock").exists())
+        self.assertEqual(self.cluster.run("demo-page", "--data", self.cluster.data).returncode, 3)
+
+    def test_a_folder_without_a_directory_is_refused(self):
+        done = self.cluster.run("cluster", "page", "--data", self.cluster.data / "home")
+        self.assertEqual(done.returncode, 3)
+        self.assertIn(b"has no directory: name the folder", done.stderr)
+
+
+class ButtonsTest(unittest.TestCase):
+    """The page of `hearth up --drills`."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = Cluster([FILMS], options=["--drills"])
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start()
+        cls.page = Page(wait_for("the link", lambda: re.search(
+            r".*page is at.*\n", cls.cluster.log()))[0])
+
+    def killed(self):
+        processes = self.cluster.order({"order": "status"})["processes"]
+        return [each["name"] for each in processes if each["state"] == "down"]
+
+    def test_no_other_site_can_press_them(self):
+        for status, headers in (
+                (401, {}), (401, {"Authorization": "Bearer wrong"}),
+                (403, {**self.page.bearer, "Origin": "http://other.test"}),
+                (403, {**self.page.bearer, "Origin": self.cluster.ready["gateway"]}),
+                (421, {**self.page.bearer, "Host": f"other.test:{self.page.url.port}"})):
+            self.assertEqual(self.page.request(KILL, "POST", headers)[0], status, headers)
+        self.assertEqual(self.page.request(KILL)[0], 405)
+        self.assertEqual(self.killed(), [])
+
+    def test_they_kill_only_servers(self):
+        for name in "home", "page", "nobody", "%ff":
+            status, _ = self.page.request(f"/api/demo/servers/{name}/kill", "POST")
+            self.assertIn(status, (400, 404), name)
+        self.assertEqual(self.killed(), [])
+
+    def test_a_home_with_the_owners_media_is_not_opened(self):
+        self.assertEqual(self.page.request("/api/demo/windows/player", "POST")[0], 404)
+
+    def test_a_lost_region_has_the_findings_of_the_command_until_it_is_back(self):
+        def press(button):
+            for role in "directory", "super-peer":
+                path = f"/api/demo/servers/{role}-ap/{button}"
+                self.assertEqual(self.page.request(path, "POST")[0], 200)
+
+        def findings():
+            return [each["text"] for each in self.page.shown().get("findings", [{"text": ""}])]
+
+        wait_for("health", lambda: findings() == [] and self.page.down() == [])
+        press("kill")  # The page asks the directory of ap first.
+        with timed("page.loss_s", 2):
+            wait_for("the loss", lambda: self.page.down() == [("directory", "ap"),
+                                                              ("super-peer", "ap")])
+            wait_for("new leaders", lambda: self.page.total("leads", "directory") == 16)
+        wait_for("the same findings", lambda: findings() == json.loads(
+            self.cluster.run("cluster", "check", "--json").stdout)["findings"] != [])
+        self.assertTrue(all(each["runbook"] for each in self.page.shown()["findings"]))
+        press("start")
+        wait_for("health", lambda: findings() == [] and self.page.down() == [])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

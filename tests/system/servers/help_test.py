@@ -1,0 +1,55 @@
+"""`hearth help`, the examples in every help, and `hearth status`."""
+
+import json
+import pathlib
+import shlex
+import sys
+import tempfile
+import unittest
+
+from cluster import PROGRAM
+from servers.serve_test import Machine
+
+sys.path.append(str(pathlib.Path(__file__).parents[3] / "deploy/manual"))
+from command_tree import output_of, read_commands
+
+
+class HelpTest(unittest.TestCase):
+    def setUp(self):
+        self.pc = Machine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "pc")
+        self.addCleanup(self.pc.stop)
+
+    def test_every_command_has_an_example_with_its_own_flags(self):
+        commands = [command for command in read_commands(PROGRAM)
+                    if not command.path.startswith("hearth drill")]  # That is another program.
+        self.assertGreater(len(commands), 150)
+        for command in commands:
+            text = output_of(PROGRAM, *command.path.split()[1:], "--help")
+            examples = text.partition("Examples:\n")[2].partition("\n\n")[0].splitlines()
+            self.assertTrue(examples, command.path)
+            for example in [] if command.subcommands else examples:
+                flags = {word for word in shlex.split(example) if word.startswith("-")}
+                known = {name for option in command.options for name in option.names}
+                self.assertLessEqual(flags, known, example)
+
+    def test_help_is_the_same_as_the_flag(self):
+        for words in [], ["up"], ["library", "search"]:
+            self.assertEqual(self.pc.run("help", *words), self.pc.run(*words, "--help"))
+
+    def test_help_refuses_a_command_that_does_not_exist(self):
+        self.assertEqual(self.pc.run("help", "library", "dance", code=2),
+                         "hearth: no such command: dance; see --help")
+
+    def test_status_lists_a_home_that_runs(self):
+        self.pc.start("home", "--standalone", "--lan", "off", "--admin", "127.0.0.1:0",
+                      until="node.ready")
+        self.assertRegex(self.pc.run("status"), rf"(?m)^home +ready.* {self.pc.data}$")
+
+    def test_status_says_that_a_home_has_stopped(self):
+        self.pc.operate("node", "init", "home")
+        nodes = json.loads(self.pc.operate("status", "--json"))["nodes"]
+        self.assertEqual([(node["role"], node["running"]) for node in nodes], [("home", False)])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

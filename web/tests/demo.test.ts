@@ -1,0 +1,158 @@
+// The tour of the demo, from the link that plain `hearth up` prints. If HEARTH_PICTURES names a
+// folder, the README's pictures are saved there.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Page } from "playwright-core";
+import { places } from "../src/pages/places";
+import { ask, button, go, inspect, open, phone, picture, playback, plays } from "./browser";
+import { says, screenshot, site } from "./browser";
+
+const page = await open(site.login, { width: 1280, height: 900 });
+const region = (name: string) => page.getByRole("group", { name: `Region ${name}` });
+
+async function windowOf(label: string, size: { width: number; height: number }): Promise<Page> {
+  const [opened] = await Promise.all([
+    page.context().waitForEvent("page"),
+    button(page, label).click(),
+  ]);
+  await opened.setViewportSize(size);
+  return opened;
+}
+
+async function playAlbum(player: Page, title: string): Promise<void> {
+  await go(player, "#/albums");
+  await player.getByRole("link", { name: title }).first().click();
+  await button(player.getByRole("main"), "Play").click();
+  await plays(player, 1);
+}
+
+test("the player plays a song, has no empty section, and refuses no link of its help", async () => {
+  const player = await windowOf("Open the player", { width: 1040, height: 800 });
+  await player.getByRole("navigation", { name: "Main" }).waitFor();
+  const { homes } = await ask<{ homes: { id: string }[] }>(player, "homes");
+  for (const { name } of places.filter(({ name }) => name !== "folders")) {
+    const view = await ask<{ items: unknown[] }>(player, `homes/${homes[0]?.id}/views/${name}`);
+    assert.ok(view.items.length > 0, `${name} is empty`);
+  }
+  await says(player, "Night Train");
+  await screenshot(player, "player");
+  await go(player, "#/settings/help");
+  const links = player.getByRole("main").locator('a[href^="#/settings/"]');
+  await links.nth(5).waitFor();
+  for (const hash of await links.evaluateAll((all) => all.map((a) => a.getAttribute("href")))) {
+    await go(player, hash ?? "");
+    await player.getByRole("heading", { level: 1, name: /^(?!Help)/ }).waitFor();
+    assert.equal(await player.getByText("This login cannot do that").count(), 0, `${hash}`);
+    await go(player, "#/settings/help");
+    await links.first().waitFor();
+  }
+  await playAlbum(player, "Tides");
+  await go(player, "#/albums");
+  await says(player, "Signal");
+  await picture("desktop", player);
+  await player.close();
+});
+
+test("a phone signs in, and plays on the TV", async () => {
+  const tv = await windowOf("Open a TV", { width: 960, height: 540 });
+  await tv.locator("#code", { hasText: /\w/ }).waitFor();
+  await tv.keyboard.press("Enter");
+  await page.getByLabel("The TV's code").fill("wrong");
+  await button(page, "Approve").click();
+  await page.locator("#home-error", { hasText: /code/ }).waitFor();
+  await page.getByLabel("The TV's code").fill(await tv.innerText("#code"));
+  await button(page, "Approve").click();
+  await says(tv, "A Day in the Hills");
+  await screenshot(tv, "tv library");
+
+  const own = await windowOf("Open a phone", phone);
+  await button(own, "Sign in").click();
+  await own.getByRole("navigation", { name: "Main" }).waitFor();
+  await playAlbum(own, "First Light");
+  await button(own, /^Open the player/).click();
+  await own.emulateMedia({ colorScheme: "dark" });
+  await picture("phone", own);
+  await button(own, "Play on …").last().click();
+  await button(own, /Demo TV/).click();
+  await plays(tv, 3, "#media");
+  await picture("tv", tv);
+  await Promise.all([own.close(), tv.close()]);
+});
+
+test("the film plays on when its region is lost, and the findings clear afterwards", async (t) => {
+  await plays(page, 1, "#film");
+  await says(page, "finds nothing wrong");
+  await inspect(page, "demo");
+  const lose = button(page, /^Lose the region/);
+  const lost = (await lose.innerText()).split(" ").at(-1) ?? "";
+  await region(lost).getByText("1 stream to players").waitFor();
+  const began = Date.now();
+  await lose.click();
+  await region(lost).getByText(`${lost} is down`).waitFor();
+  t.diagnostic(`the picture followed after ${Date.now() - began} ms`);
+  await says(page, /\d+ groups had new leaders within/);
+  await says(page, new RegExp(`The stream moved to the region (?!${lost})`));
+  await says(page, new RegExp(`directory ${lost} .* does not answer`));
+  await page.getByText("Runbook").first().click();
+  await says(page, "hearth node status");
+  await says(page, "hearth drill run region-loss-hard");
+  await page.getByText("Runbook").first().click();
+  await picture("cluster", page, page.locator(".stage"));
+  await inspect(page, "demo with a lost region");
+
+  // What the browser had read ahead proves nothing, so the film has to play beyond that.
+  const beyond = await page.locator("#film").evaluate((film: HTMLVideoElement) => {
+    const { buffered, duration } = film;
+    const end = buffered.end(buffered.length - 1);
+    film.playbackRate = 4;
+    return { end, duration };
+  });
+  assert.ok(beyond.end < beyond.duration - 10, "the film was read ahead whole");
+  t.diagnostic((await page.innerText("#measured")).replace(/\s+/g, " "));
+  await plays(page, beyond.end + 1, "#film");
+  assert.ok((await playback(page, "#film")).time > beyond.end);
+
+  await button(page, "Bring everything back").click();
+  await says(page, "finds nothing wrong");
+  assert.equal(await page.innerText("#verdict"), "Healthy");
+});
+
+test("one server is killed and started", async () => {
+  await button(page, "Kill ap/super-peer/1").click();
+  await region("ap").getByText("down", { exact: true }).waitFor();
+  await says(page, "hearth drill run superpeer-crash-midstream");
+  await button(page, "Start ap/super-peer/1").click();
+  await region("ap").getByText("down", { exact: true }).waitFor({ state: "hidden" });
+});
+
+test("without its token, the page says what to open", async () => {
+  const stranger = await open(new URL("/", site.login).href);
+  await says(stranger, "This page is locked");
+  assert.equal(await stranger.getByRole("button").count(), 0);
+});
+
+test("75 servers stay readable, and names stay text", async () => {
+  const large = await open(new URL("/", site.login).href);
+  const regions = ["eu", "us", "ap", "sa", "<img src=x onerror=alert(1)>"];
+  const servers = Array.from({ length: 75 }, (_, at) => {
+    const role = ["directory", "edge", "super-peer", "super-peer", "super-peer"][(at % 15) % 5];
+    const counts = { leads: at % 3, homes: 41_000 + 137 * at, streams: 900 + 11 * at };
+    const id = (0x1a2b3c4d + at * 0x1f3a7b1).toString(16);
+    return { id, role, region: regions[Math.floor(at / 15)], up: at !== 17, ...counts };
+  });
+  const findings = [{ text: `${servers[33]?.id} is <b>late</b>`, alert: "", runbook: "" }];
+  await large.route("**/api/cluster", (route) => route.fulfill({ json: { servers, findings } }));
+  await says(large, "is <b>late</b>");
+  await says(large, "<img src=x");
+  assert.equal(await large.locator(".hcp-tile").count(), 75);
+  assert.equal(await large.locator(".hcp-troubled").count(), 1);
+  await inspect(large, "75 servers");
+});
+
+if (process.env.HEARTH_PICTURES)
+  test("a drill's report opens", async () => {
+    const report = await open(site.url, { width: 1000, height: 820 });
+    await says(report, "region-loss-hard");
+    await picture("report", report);
+  });
