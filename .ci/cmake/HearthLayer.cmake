@@ -38,15 +38,17 @@ function(hearth_layer name)
     PUBLIC hearth_warnings ${ARG_PUBLIC} PRIVATE ${ARG_PRIVATE})
 endfunction()
 
-# hearth_embed_text(<include> <file of the checkout>...) joins the files into one string literal.
-function(hearth_embed_text include)
-  list(TRANSFORM ARGN PREPEND "${CMAKE_SOURCE_DIR}/")
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
-  set(text "")
-  foreach(file IN LISTS ARGN)
-    file(READ "${file}" part)
-    string(APPEND text "${part}")
-  endforeach()
-  file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/checkout/${include}"
-    CONTENT "R\"embedded(@text@)embedded\"" @ONLY)
+# hearth_embed(<layer> <namespace> <file>...) defines the `embedded_file` that embedded_files.hpp
+# declares in the calling folder. A relative path begins at the checkout's root.
+function(hearth_embed layer namespace)
+  list(TRANSFORM ARGN PREPEND "${CMAKE_SOURCE_DIR}/" REGEX "^[^/]")
+  file(RELATIVE_PATH folder "${CMAKE_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
+  set(script "${CMAKE_SOURCE_DIR}/.ci/cmake/embed_files.cmake")
+  set(source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
+  add_custom_command(OUTPUT "${source}"
+    COMMAND "${CMAKE_COMMAND}" "-DOUT=${source}" "-DFILES=${ARGN}" "-DFOLDER=${folder}"
+      "-DNAMESPACE=${namespace}" -P "${script}"
+    DEPENDS ${ARGN} "${script}" VERBATIM)
+  target_sources(hearth_${layer} PRIVATE "${source}")
+  hearth_alone("${source}")
 endfunction()

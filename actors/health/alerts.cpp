@@ -1,5 +1,7 @@
 #include "actors/health/alerts.hpp"
 
+#include "actors/health/embedded_files.hpp"
+
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -36,10 +38,6 @@ constexpr std::array alert_table{
     Alert{"requests", "HearthPeopleNotServed", 2min, "hearth_requests_in_time"},
     Alert{"", any_check, 5min}};
 
-constexpr std::string_view runbook_page =
-#include "runbook_text.inc"
-    ;
-
 }  // namespace
 
 std::span<const Alert> alerts() {
@@ -53,6 +51,7 @@ const Alert& alert_of(std::string_view check) {
 
 std::string runbook_of(std::string_view alert) {
   const auto heading = fmt::format("\n## {}\n\n", alert);
+  const auto runbook_page = embedded_file("alerts.md");
   const auto begin = runbook_page.find(heading);
   if (begin == std::string_view::npos) {
     return {};

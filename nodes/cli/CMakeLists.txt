@@ -42,15 +42,7 @@ hearth_layer(cli FOLDER nodes/cli
 set(embedded nodes/cli/examples.txt deploy/sample_library.sh web/public/icon.svg
   web/cluster/index.html web/cluster/page.css web/cluster/page.js web/cluster/picture.js
   web/cluster/demo.js)
-list(TRANSFORM embedded PREPEND "${CMAKE_SOURCE_DIR}/")
-set(embed_script "${CMAKE_SOURCE_DIR}/nodes/home/api/embed_files.cmake")
-set(embedded_source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
-add_custom_command(OUTPUT "${embedded_source}"
-  COMMAND "${CMAKE_COMMAND}" "-DOUT=${embedded_source}" "-DFILES=${embedded}" -DFOLDER=cli
-    -DNAMESPACE=cli -P "${embed_script}"
-  DEPENDS ${embedded} "${embed_script}" VERBATIM)
-target_sources(hearth_cli PRIVATE "${embedded_source}")
-hearth_alone("${embedded_source}")
+hearth_embed(cli cli ${embedded})
 
 add_executable(hearth main.cpp)
 target_link_libraries(hearth PRIVATE hearth::cli)

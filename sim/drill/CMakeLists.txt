@@ -24,7 +24,7 @@ hearth_layer(drill FOLDER sim
     drill/course.hpp drill/fault_fields.hpp drill/fault_reader.hpp drill/fault_rules.hpp
     drill/html_charts.hpp drill/html_text.hpp drill/json_reader.hpp drill/outcome_json.hpp
     drill/table_reader.hpp drill/toml_value.hpp drill/fault_words.hpp drill/findings_json.hpp
-    drill/measures.hpp drill/topology_reader.hpp
+    drill/measures.hpp drill/topology_reader.hpp drill/embedded_files.hpp
   PUBLIC hearth::messages
   PRIVATE hearth::health hearth::input fmt::fmt nlohmann_json::nlohmann_json)
-hearth_embed_text(cluster_scripts.inc web/cluster/picture.js web/cluster/slider.js)
+hearth_embed(drill drill web/cluster/picture.js web/cluster/slider.js)

@@ -1,6 +1,7 @@
 // The parts of a report that show what the operator would have seen.
 
 #include "actors/health/alerts.hpp"
+#include "sim/drill/embedded_files.hpp"
 #include "sim/drill/findings_json.hpp"
 #include "sim/drill/html_charts.hpp"
 #include "sim/drill/html_text.hpp"
@@ -13,10 +14,6 @@ namespace hearth::drill {
 namespace {
 
 constexpr std::size_t finding_rows_max = 100;
-
-constexpr std::string_view cluster_scripts =
-#include "cluster_scripts.inc"
-    ;
 
 }  // namespace
 
@@ -72,10 +69,11 @@ std::string cluster_part(const Report& report) {
       fmt::format(
           R"(<section class="card"><label class="slider">Time <input id="time" type="range" min="0")"
           R"( max="{}" value="{}"><output></output></label><div id="cluster" data-run="{}"></div>)"
-          R"(</section><script>{}</script>)",
+          R"(</section><script>{}{}</script>)",
           seconds(duration_of(report.input.drill)),
           seconds(first + detection_time(run).value_or(Millis{0})),
-          escaped(data.dump(-1, ' ', false, Json::error_handler_t::replace)), cluster_scripts));
+          escaped(data.dump(-1, ' ', false, Json::error_handler_t::replace)),
+          embedded_file("picture.js"), embedded_file("slider.js")));
 }
 
 }  // namespace hearth::drill

@@ -12,10 +12,10 @@ hearth_layer(node_sandbox FOLDER nodes/common/sandbox
 # The program carries this library, because LD_PRELOAD cannot name a path that has a space.
 add_library(inherited_input MODULE inherited_input.c)
 target_compile_options(inherited_input PRIVATE -U_FORTIFY_SOURCE)
-set(embed_script "${CMAKE_SOURCE_DIR}/nodes/home/api/embed_files.cmake")
+set(embed_script "${CMAKE_SOURCE_DIR}/.ci/cmake/embed_files.cmake")
 add_custom_command(OUTPUT embedded_files.cpp
   COMMAND "${CMAKE_COMMAND}" -DOUT=embedded_files.cpp "-DFILES=$<TARGET_FILE:inherited_input>"
-    -DFOLDER=common/sandbox -DNAMESPACE=sandbox -P "${embed_script}"
+    -DFOLDER=nodes/common/sandbox -DNAMESPACE=sandbox -P "${embed_script}"
   DEPENDS inherited_input "${embed_script}" VERBATIM)
 
 add_executable(hearth-sandbox sandbox_main.cpp "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")

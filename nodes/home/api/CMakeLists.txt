@@ -3,11 +3,6 @@ add_subdirectory(page)
 
 set(embedded openapi.json)
 list(TRANSFORM embedded PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
-set(embedded_source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
-add_custom_command(OUTPUT "${embedded_source}"
-  COMMAND "${CMAKE_COMMAND}" "-DOUT=${embedded_source}" "-DFILES=${embedded}"
-    -P "${CMAKE_CURRENT_SOURCE_DIR}/embed_files.cmake"
-  DEPENDS ${embedded} embed_files.cmake VERBATIM)
 
 hearth_layer(node_api FOLDER nodes/home/api
   SOURCES
@@ -39,5 +34,4 @@ hearth_layer(node_api FOLDER nodes/home/api
   PUBLIC hearth::node_http hearth::node_media hearth::node_support
   PRIVATE hearth::account_text hearth::node_page hearth::node_scan hearth::node_subsonic
     fmt::fmt nlohmann_json::nlohmann_json)
-target_sources(hearth_node_api PRIVATE "${embedded_source}")
-hearth_alone("${embedded_source}")
+hearth_embed(node_api gateway ${embedded})

@@ -5,12 +5,6 @@ hearth_find_modules(DLNA_LIBRARIES
 set(embedded ConnectionManager.xml ContentDirectory.xml MediaReceiverRegistrar.xml
   icon-48.jpg icon-48.png icon-120.jpg icon-120.png profiles.toml)
 list(TRANSFORM embedded PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/data/")
-set(embedded_source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
-set(embed_script "${CMAKE_SOURCE_DIR}/nodes/home/api/embed_files.cmake")
-add_custom_command(OUTPUT "${embedded_source}"
-  COMMAND "${CMAKE_COMMAND}" "-DOUT=${embedded_source}" "-DFILES=${embedded}"
-    -DFOLDER=home/dlna -DNAMESPACE=dlna -P "${embed_script}"
-  DEPENDS ${embedded} "${embed_script}" VERBATIM)
 
 hearth_layer(node_dlna FOLDER nodes/home/dlna
   SOURCES
@@ -34,5 +28,4 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     tag_update.hpp wire_text.hpp
   PUBLIC hearth::node_http hearth::node_media
   PRIVATE hearth::input hearth::node_support fmt::fmt PkgConfig::DLNA_LIBRARIES)
-target_sources(hearth_node_dlna PRIVATE "${embedded_source}")
-hearth_alone("${embedded_source}")
+hearth_embed(node_dlna dlna ${embedded})

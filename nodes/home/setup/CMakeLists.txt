@@ -1,12 +1,6 @@
 # setup: the first run in a browser, and looking after the home there later.
 set(embedded common.conf hearth-home.service.in)
 list(TRANSFORM embedded PREPEND "${CMAKE_SOURCE_DIR}/deploy/systemd/")
-set(embedded_source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
-set(embed_script "${CMAKE_SOURCE_DIR}/nodes/home/api/embed_files.cmake")
-add_custom_command(OUTPUT "${embedded_source}"
-  COMMAND "${CMAKE_COMMAND}" "-DOUT=${embedded_source}" "-DFILES=${embedded}"
-    -DFOLDER=home/setup -DNAMESPACE=setup -P "${embed_script}"
-  DEPENDS ${embedded} "${embed_script}" VERBATIM)
 
 hearth_layer(node_setup FOLDER nodes/home/setup
   SOURCES autostart.cpp disk_reader.cpp folder_picker.cpp home_setup.cpp setup_routes.cpp
@@ -19,5 +13,4 @@ hearth_layer(node_setup FOLDER nodes/home/setup
   PUBLIC hearth::node_http hearth::node_process hearth::node_sandbox hearth::node_support
   PRIVATE hearth::node_api hearth::node_backup hearth::node_dlna fmt::fmt
     hearth::node_import nlohmann_json::nlohmann_json)
-target_sources(hearth_node_setup PRIVATE "${embedded_source}")
-hearth_alone("${embedded_source}")
+hearth_embed(node_setup setup ${embedded})

@@ -1,9 +1,5 @@
 # cmake -DOUT=<file.cpp> -DFILES=<a;b;...> -P embed_files.cmake: C++ that holds the files' bytes.
-# -DFOLDER=<below nodes> -DNAMESPACE=<below hearth> say where embedded_files.hpp declares them.
-if(NOT DEFINED FOLDER)
-  set(FOLDER home/api)
-  set(NAMESPACE gateway)
-endif()
+# -DFOLDER=<of the checkout> -DNAMESPACE=<below hearth> say where embedded_files.hpp declares them.
 set(arrays "")
 set(cases "")
 set(number 0)
@@ -19,7 +15,7 @@ foreach(file IN LISTS FILES)
 endforeach()
 file(WRITE "${OUT}" "// Written by embed_files.cmake.
 #include \"messages/base/check.hpp\"
-#include \"nodes/${FOLDER}/embedded_files.hpp\"
+#include \"${FOLDER}/embedded_files.hpp\"
 
 namespace hearth::${NAMESPACE} {
 
