@@ -1,5 +1,5 @@
 // @ts-check
-// What only the page of `hearth up` has: windows on its home, a film, and buttons that kill servers.
+// What only the page of `hearth up` has: windows on its home, a film, and buttons to kill servers.
 
 /** The drill that rehearses the loss of each. */
 const drills = {

@@ -81,6 +81,7 @@ test("a phone signs in, and plays on the TV", async () => {
 });
 
 test("the film plays on when its region is lost, and the findings clear afterwards", async (t) => {
+  await page.reload(); // The film begins again, however long the steps above took.
   await plays(page, 1, "#film");
   await says(page, "finds nothing wrong");
   await inspect(page, "demo");
