@@ -65,7 +65,9 @@ TEST_F(ClusterPlanTest, PutsTheHouseholdOfADrillIntoTheFirstRegion) {
   const auto plan = prepare();
   ASSERT_TRUE(plan) << plan.error().detail;
   for (const auto& process : plan.value().household) {
-    EXPECT_EQ(value_of(process, "--region"), plan.value().service.front().region);
+    if (is_node(process)) {
+      EXPECT_EQ(value_of(process, "--region"), plan.value().service.front().region);
+    }
   }
 }
 

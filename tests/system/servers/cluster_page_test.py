@@ -10,6 +10,7 @@ import unittest
 import urllib.parse
 
 from cluster import FILMS, PROGRAM, Cluster, EdgeCluster, padded_film, timed, wait_for
+from servers.serve_test import Machine
 from suite import PATIENCE
 
 KILL = "/api/demo/servers/super-peer-us/kill"
@@ -101,6 +102,22 @@ class OperatorsPageTest(unittest.TestCase):
         done = self.cluster.run("cluster", "page", "--data", self.cluster.data / "home")
         self.assertEqual(done.returncode, 3)
         self.assertIn(b"has no directory: name the folder", done.stderr)
+
+
+class ServersPageTest(unittest.TestCase):
+    def test_a_server_is_named_by_its_host_and_missed_when_it_stops(self):
+        server = Machine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "server")
+        self.addCleanup(server.stop)
+        server.start("serve", "--public", "localhost:21000", until="hearth://")
+        command = self.enterContext(subprocess.Popen(
+            [PROGRAM, "cluster", "page", "--no-browser", "--data", server.data],
+            env=server.environment, stdout=subprocess.PIPE, text=True))
+        self.addCleanup(command.terminate)
+        page = Page(command.stdout.readline())
+        wait_for("the super-peer", lambda: page.shown()["servers"] and page.down() == [])
+        self.assertEqual([each["region"] for each in page.shown()["servers"]], ["localhost"] * 2)
+        server.stop()
+        self.assertIn("No directory on this machine answers", page.shown()["error"])
 
 
 class ButtonsTest(unittest.TestCase):

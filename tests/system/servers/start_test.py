@@ -128,10 +128,24 @@ class RefusalTest(unittest.TestCase):
     def test_no_such_media(self):
         missing = self.work / "missing"
         self.expect(up("--media", missing, "--data", self.work / "data"), 2, missing)
-        self.expect(up("--data", self.work / "data"), 2, "--media")
         self.expect(up("--media", FILMS, "--regions", "EU"), 2, "EU")
         self.expect(up("--media", FILMS, "--wrong"), 2, "--wrong", "--help")
         self.assertEqual(up("--wrong").stderr.count("\n"), 1)
+
+    def demo_with_programs(self, **targets):
+        for name, target in targets.items():
+            (self.work / name).symlink_to(shutil.which(target))
+        command = [PROGRAM, "up", "--data", self.work / "data", "--http", "127.0.0.1:0"]
+        return subprocess.run(command, env={"PATH": str(self.work)}, capture_output=True,
+                              timeout=PATIENCE, check=False, text=True)
+
+    def test_the_demo_needs_ffmpeg(self):
+        self.expect(self.demo_with_programs(bash="bash"), 3, "ffmpeg, which is missing", "--media")
+
+    def test_a_sample_library_that_fails_is_not_kept(self):
+        done = self.demo_with_programs(bash="bash", mkdir="mkdir", ffmpeg="false")
+        self.expect(done, 1, "could not be made", "--media")
+        self.assertEqual(list((self.work / "data").glob("samples*")), [])
 
     def test_a_port_in_use(self):
         with socket.create_server(("127.0.0.1", 0)) as taken:
