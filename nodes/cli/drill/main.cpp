@@ -7,6 +7,7 @@
 #include "sim/program/worker.hpp"
 
 #include <CLI/CLI.hpp>
+#include <array>
 #include <charconv>
 #include <csignal>
 #include <fmt/format.h>
@@ -260,6 +261,29 @@ void add_work(CLI::App& app, Chosen& chosen) {
   });
 }
 
+/// Each begins with its command, whose help it ends.
+constexpr std::array<std::string_view, 10> examples{
+    "list",
+    "check my-drill.toml",
+    "run region-loss-hard --seeds 5 --report out",
+    "run evening-peak --vary topology.super_peers_per_region=3..6",
+    "replay region-loss-hard --seed 1 --short",
+    "shrink my-drill.toml --seed 7 --output smallest.toml",
+    "report out/report.json",
+    "compare before/report.json after/report.json",
+    "calibrate",
+    "swarm --seconds 60"};
+
+void add_examples(CLI::App& command) {
+  auto text = command.get_footer() + "\n\nExamples:";
+  for (const auto example : examples) {
+    if (command.get_parent() == nullptr || example.starts_with(command.get_name())) {
+      text += fmt::format("\n  hearth drill {}", example);
+    }
+  }
+  command.footer(text);
+}
+
 int run(int argc, char** argv) {
   CLI::App app{"Rehearse disasters, on virtual time or on a running cluster", "hearth drill"};
   app.require_subcommand(1);
@@ -272,6 +296,10 @@ int run(int argc, char** argv) {
                          add_compare, add_calibrate, add_swarm, add_work}) {
     add(app, chosen);
   }
+  for (auto* command : app.get_subcommands([](const CLI::App*) { return true; })) {
+    add_examples(*command);
+  }
+  add_examples(app);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {

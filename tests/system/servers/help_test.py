@@ -20,8 +20,7 @@ class HelpTest(unittest.TestCase):
         self.addCleanup(self.pc.stop)
 
     def test_every_command_has_an_example_with_its_own_flags(self):
-        commands = [command for command in read_commands(PROGRAM)
-                    if not command.path.startswith("hearth drill")]  # That is another program.
+        commands = list(read_commands(PROGRAM))
         self.assertGreater(len(commands), 150)
         for command in commands:
             text = output_of(PROGRAM, *command.path.split()[1:], "--help")
