@@ -220,13 +220,13 @@ std::vector<Reaction> reactions_of(const RunOutcome& run) {
     const auto before = std::exchange(last.try_emplace(now.server, now).first->second, now);
     if (now.leads > before.leads) {
       reactions.push_back({Kind::leader, now.at,
-                           fmt::format("{} leads {} groups, {} more", now.server, now.leads,
-                                       now.leads - before.leads)});
+                           fmt::format("{} leads {} group{}, {} more", now.server, now.leads,
+                                       now.leads == 1 ? "" : "s", now.leads - before.leads)});
     }
     if (now.homes > before.homes) {
       reactions.push_back({Kind::move, now.at,
-                           fmt::format("{} has {} homes, {} more", now.server, now.homes,
-                                       now.homes - before.homes)});
+                           fmt::format("{} has {} home{}, {} more", now.server, now.homes,
+                                       now.homes == 1 ? "" : "s", now.homes - before.homes)});
     }
     if (now.is_out_of_dns != before.is_out_of_dns) {
       reactions.push_back({Kind::dns, now.at,
