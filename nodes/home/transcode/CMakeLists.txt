@@ -8,7 +8,7 @@ hearth_layer(node_transcode FOLDER nodes/home/transcode
   HEADERS ffmpeg_command.hpp transcoder.hpp music_command.hpp music_layout.hpp
     turns.hpp segment_cutter.hpp segment_format.hpp open_gop.hpp pause_filler.hpp silent_frame.hpp
   INTERNAL picture_filters.hpp ffmpeg_input.hpp segment_order.hpp
-    ffmpeg_messages.hpp job.hpp job_table.hpp music_tags.hpp
+    ffmpeg_messages.hpp job.hpp job_table.hpp music_tags.hpp nal_editor.hpp
   PUBLIC hearth::node_media hearth::node_support
   PRIVATE hearth::node_http hearth::node_sandbox hearth::node_scan fmt::fmt)
 add_dependencies(hearth_node_transcode hearth-sandbox)

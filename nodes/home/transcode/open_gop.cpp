@@ -3,6 +3,7 @@
 #include "nodes/home/transcode/open_gop.hpp"
 
 #include "nodes/home/media/byte_writer.hpp"
+#include "nodes/home/transcode/nal_editor.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -12,92 +13,15 @@ namespace hearth::transcode {
 
 namespace {
 
-enum NalType : unsigned { nal_slice = 1, nal_idr_slice = 5, nal_sequence = 7, nal_picture = 8 };
+enum NalType : unsigned { nal_slice = 1, nal_idr = 5, nal_sei, nal_sequence, nal_picture };
 enum SliceType : unsigned { p_slice = 0, b_slice = 1, i_slice = 2 };
 constexpr unsigned nal_type_mask = 0x1F;
 constexpr unsigned nal_reference_mask = 0x60;
-constexpr std::uint32_t forget_short_term = 1;
-/// No frame is kept for longer than so many others.
-constexpr std::uint32_t references_max = 32;
+constexpr std::uint32_t list_entries_max = 32;
 
-/// The bits of a NAL unit, without the bytes that prevent start codes. Zeros follow its end.
-class NalBits {
- public:
-  explicit NalBits(BytesView unit) {
-    int zeros = 0;
-    for (const auto byte : unit) {
-      if (zeros < 2 || byte != 3) {
-        bytes_.push_back(byte);
-      }
-      zeros = byte == 0 ? zeros + 1 : 0;
-    }
-  }
-
-  [[nodiscard]] bool bit_at(std::size_t at) const {
-    return at / 8 < bytes_.size() && (bytes_[at / 8] >> (7 - at % 8) & 1) != 0;
-  }
-  bool flag() { return bit_at(at_++); }
-  std::uint32_t bits(unsigned count) {
-    std::uint32_t value = 0;
-    while (count-- > 0) {
-      value = value << 1U | (flag() ? 1U : 0U);
-    }
-    return value;
-  }
-  /// An Exp-Golomb code. A signed one has the same length.
-  std::uint32_t code() {
-    unsigned zeros = 0;
-    while (!flag() && zeros < 31) {
-      ++zeros;
-    }
-    return (1U << zeros) - 1 + bits(zeros);
-  }
-  void skip_codes(unsigned count) {
-    while (count-- > 0) {
-      code();
-    }
-  }
-  [[nodiscard]] std::size_t position() const { return at_; }
-  [[nodiscard]] std::size_t size() const { return 8 * bytes_.size(); }
-  [[nodiscard]] bool has_more() const { return at_ < size(); }
-
- private:
-  Bytes bytes_;
-  std::size_t at_ = 8;  ///< After the unit's header.
-};
-
-class NalWriter {
- public:
-  void bit(bool value) {
-    byte_ = byte_ << 1U | (value ? 1U : 0U);
-    if (++count_ % 8 == 0) {
-      const auto byte = static_cast<std::uint8_t>(byte_);
-      if (zeros_ == 2 && byte <= 3) {
-        unit_.push_back(3);
-        zeros_ = 0;
-      }
-      unit_.push_back(byte);
-      zeros_ = byte == 0 ? zeros_ + 1 : 0;
-    }
-  }
-  void copy(const NalBits& from, std::size_t first, std::size_t end) {
-    for (auto at = first; at < end; ++at) {
-      bit(from.bit_at(at));
-    }
-  }
-  void align(bool value) {
-    while (count_ % 8 != 0) {
-      bit(value);
-    }
-  }
-  [[nodiscard]] const Bytes& unit() const { return unit_; }
-
- private:
-  Bytes unit_;
-  unsigned byte_ = 0;
-  std::size_t count_ = 0;
-  int zeros_ = 0;
-};
+unsigned nal_type_of(BytesView unit) {
+  return unit.front() & nal_type_mask;
+}
 
 /// Where `marker` first occurs, or else the size of `bytes`.
 std::size_t offset_of(BytesView bytes, std::string_view marker) {
@@ -134,16 +58,58 @@ std::vector<BytesView> nal_units_of(BytesView sample, bool is_annex_b) {
   return units;
 }
 
-void skip_scaling_list(NalBits& in, int size) {
-  for (std::uint32_t scale = 8; size-- > 0 && scale != 0;) {
-    const auto delta = in.code();
-    scale = (delta % 2 == 1 ? scale + (delta + 1) / 2 : scale - delta / 2) % 256;
+/// Replaces each NAL unit for which `edit` returns another.
+template <class Edit>
+void edit_units(Sample& picture, bool is_annex_b, Edit edit) {
+  Bytes data;
+  data.reserve(picture.data.size() + 32);
+  bool is_changed = false;
+  for (const auto unit : nal_units_of(picture.data, is_annex_b)) {
+    const std::optional<Bytes> edited = edit(unit);
+    const auto kept = edited ? BytesView(*edited) : unit;
+    media::ByteWriter(data).big(is_annex_b ? 1 : kept.size(), 4).bytes(kept);
+    is_changed = is_changed || edited;
+  }
+  if (is_changed) {
+    picture.data = std::move(data);
   }
 }
 
-std::optional<OpenGopEntry::Sequence> read_sequence(NalBits in) {
+/// If the unit promises exact pictures from this one on, returns it with that message under a
+/// reserved type, which decoders ignore.
+std::optional<Bytes> without_recovery_point(BytesView unit) {
+  constexpr std::uint32_t recovery_point = 6;
+  constexpr std::uint32_t reserved_type = 250;
+  constexpr std::uint32_t goes_on = 255;
+  NalEditor sei(unit);
+  while (nal_type_of(unit) == nal_sei && sei.has_more()) {
+    auto type = sei.take(8);
+    if (type == recovery_point) {
+      sei.put(reserved_type, 8);
+      sei.bits(8);  // The size.
+      return sei.code() == 0 && sei.flag() ? std::optional(sei.finish()) : std::nullopt;
+    }
+    for (sei.put(type, 8); type == goes_on;) {
+      type = sei.bits(8);
+    }
+    std::size_t size = 0;
+    for (auto part = goes_on; part == goes_on; size += part) {
+      part = sei.bits(8);
+    }
+    while (size-- > 0 && sei.has_more()) {
+      sei.bits(8);
+    }
+  }
+  return std::nullopt;
+}
+
+std::int64_t signed_code(std::int64_t code) {
+  return code % 2 == 1 ? (code + 1) / 2 : -code / 2;
+}
+
+std::optional<GopCloser::Sequence> read_sequence(NalEditor in) {
   constexpr std::uint32_t high_profile = 100;
-  OpenGopEntry::Sequence sequence;
+  GopCloser::Sequence sequence;
   const auto profile = in.bits(8);
   in.bits(16);  // The constraints and the level.
   in.code();    // The id.
@@ -153,25 +119,28 @@ std::optional<OpenGopEntry::Sequence> read_sequence(NalBits in) {
       return std::nullopt;
     }
     sequence.has_chroma = chroma_format != 0;
-    in.skip_codes(2);  // The bit depths.
-    in.flag();         // The transform bypass.
+    in.codes(2);  // The bit depths.
+    in.flag();    // The transform bypass.
     for (int list = in.flag() ? 0 : 8; list < 8; ++list) {
-      skip_scaling_list(in, !in.flag() ? 0 : (list < 6 ? 16 : 64));
+      std::int64_t scale = 8;
+      for (int left = !in.flag() ? 0 : (list < 6 ? 16 : 64); left > 0 && scale != 0; --left) {
+        scale = (scale + signed_code(in.code())) % 256;
+      }
     }
   }
   sequence.frame_num_bits = std::min(in.code(), 12U) + 4;
   const auto order_type = in.code();
   sequence.order_bits = order_type == 0 ? std::min(in.code(), 12U) + 4 : 0;
-  in.code();         // The number of reference frames.
-  in.flag();         // Gaps in frame_num.
-  in.skip_codes(2);  // The size.
+  in.code();    // The number of reference frames.
+  in.flag();    // Gaps in frame_num.
+  in.codes(2);  // The size.
   sequence.may_have_fields = !in.flag();
   return order_type == 1 ? std::nullopt : std::optional(sequence);
 }
 
 /// It follows the id.
-std::optional<OpenGopEntry::Picture> read_picture(NalBits& in) {
-  OpenGopEntry::Picture picture;
+std::optional<GopCloser::Picture> read_picture(NalEditor& in) {
+  GopCloser::Picture picture;
   in.code();  // The sequence's id.
   picture.is_cabac = in.flag();
   picture.has_bottom_order = in.flag();
@@ -180,93 +149,109 @@ std::optional<OpenGopEntry::Picture> read_picture(NalBits& in) {
   picture.references[1] = in.code() + 1;
   picture.has_weights[p_slice] = in.flag();
   picture.has_weights[b_slice] = in.bits(2) == 1;
-  in.skip_codes(3);  // The quantisers.
+  in.codes(3);  // The quantisers.
   picture.has_deblocking = in.flag();
   in.flag();  // Constrained intra prediction.
   const bool has_redundant_slices = in.flag();
   return has_slice_groups || has_redundant_slices ? std::nullopt : std::optional(picture);
 }
 
-/// Passes over what a P or B slice says of its reference lists.
-void skip_reference_lists(NalBits& in, unsigned type, OpenGopEntry::Picture picture,
-                          bool has_chroma) {
-  constexpr std::uint32_t end_of_modifications = 3;
+/// A slice names another picture by how far back it is, in frames or in fields.
+struct Distances {
+  GopCloser::Origin& origin;
+  unsigned frame_num_bits;
+  std::uint32_t per_frame;
+
+  [[nodiscard]] std::uint32_t wrapped(std::uint32_t back) const {
+    return back % (per_frame << frame_num_bits);
+  }
+  [[nodiscard]] std::uint32_t to_key_frame() const {
+    return (origin.steps - origin.leading) * per_frame;
+  }
+  /// The distance without the leading pictures. Unset for those, and for all before the key frame.
+  [[nodiscard]] std::optional<std::uint32_t> shortened(std::uint32_t back) const {
+    if (back / per_frame == origin.steps) {
+      return to_key_frame() + back % per_frame;
+    }
+    return back < to_key_frame() ? std::optional(back) : std::nullopt;
+  }
+};
+
+/// Each entry is stated relative to the one before. A list may name a picture that is gone, but by
+/// the recovery point's promise no block uses it, so the key frame can stand in.
+void renumber_list(NalEditor& slice, const Distances& distances) {
+  enum Command : std::uint32_t { further_back, nearer, long_term, end };
+  std::uint32_t old_back = 0;
+  std::uint32_t new_back = 0;
+  for (auto command = slice.code(); command < end && slice.has_more(); command = slice.code()) {
+    if (command == long_term) {
+      slice.code();
+      continue;
+    }
+    const auto step = slice.take_code() + 1;
+    old_back = distances.wrapped(command == further_back ? old_back + step : old_back - step);
+    const auto back = distances.shortened(old_back).value_or(distances.to_key_frame());
+    const auto new_step = command == further_back ? back - new_back : new_back - back;
+    slice.put_code(distances.wrapped(new_step - 1));
+    new_back = back;
+  }
+}
+
+/// All that a P or B slice says of its reference lists.
+void renumber_lists(NalEditor& slice, unsigned type, GopCloser::Picture picture, bool has_chroma,
+                    const Distances& distances) {
   const auto lists = std::span(picture.references).first(type == b_slice ? 2 : 1);
-  in.bits(type == b_slice ? 1 : 0);  // Spatial direct prediction.
-  if (in.flag()) {
-    std::ranges::generate(lists, [&in] { return in.code() + 1; });
+  slice.bits(type == b_slice ? 1 : 0);  // Spatial direct prediction.
+  if (slice.flag()) {
+    std::ranges::generate(lists, [&slice] { return slice.code() + 1; });
   }
   for (std::size_t list = 0; list < lists.size(); ++list) {
-    for (const bool is_modified = in.flag();
-         is_modified && in.has_more() && in.code() != end_of_modifications;) {
-      in.code();
+    if (slice.flag()) {
+      renumber_list(slice, distances);
     }
   }
   if (!picture.has_weights[type]) {
     return;
   }
-  in.skip_codes(has_chroma ? 2 : 1);  // The denominators.
+  slice.codes(has_chroma ? 2 : 1);  // The denominators.
   for (const auto length : lists) {
-    for (std::uint32_t entry = 0; entry < std::min(length, references_max); ++entry) {
-      in.skip_codes(in.flag() ? 2 : 0);
-      in.skip_codes(has_chroma && in.flag() ? 4 : 0);
+    for (std::uint32_t entry = 0; entry < std::min(length, list_entries_max); ++entry) {
+      slice.codes(slice.flag() ? 2 : 0);
+      slice.codes(has_chroma && slice.flag() ? 4 : 0);
     }
   }
 }
 
-/// Reads the marking commands, and writes those whose frame is among the last `known` ones.
-/// Returns whether it has left any out.
-bool copy_known_markings(NalBits& in, std::uint32_t known, NalWriter& out) {
-  std::vector<std::pair<std::size_t, std::size_t>> kept;
-  bool has_unknown = false;
-  for (const bool is_adaptive = in.flag(); is_adaptive && in.has_more();) {
-    const auto first = in.position();
-    const auto command = in.code();
-    if (command == 0) {
-      break;
+/// Leaves out the commands for pictures that are gone.
+void renumber_markings(NalEditor& slice, const Distances& distances, bool becomes_idr) {
+  enum Command : std::uint32_t { end = 0, forget = 1, make_long_term = 3, reset = 5 };
+  std::vector<std::uint32_t> kept;
+  for (auto command = slice.take(1) == 0 ? end : slice.take_code();
+       command != end && slice.has_more(); command = slice.take_code()) {
+    const auto size = kept.size();
+    kept.push_back(command);
+    std::optional<std::uint32_t> back = 0;
+    if (command == forget || command == make_long_term) {
+      back = distances.shortened(slice.take_code() + 1);
+      kept.push_back(back.value_or(1) - 1);
     }
-    if (command != forget_short_term) {
-      return false;
+    if (command != forget && command != reset) {
+      kept.push_back(slice.take_code());  // A number among the long-term pictures.
     }
-    if (in.code() < known) {
-      kept.emplace_back(first, in.position());
-    } else {
-      has_unknown = true;
-    }
+    kept.resize(back ? kept.size() : size);
+    distances.origin.is_reset |= command == reset;
   }
-  out.bit(!kept.empty());
-  for (const auto& [first, end] : kept) {
-    out.copy(in, first, end);
+  if (becomes_idr) {
+    slice.put(0, 2);  // Earlier pictures are still shown, and this is no long-term one.
+  } else if (slice.put(kept.empty() ? 0 : 1, 1) != 0) {
+    kept.push_back(end);
+    std::ranges::for_each(kept, [&slice](std::uint32_t code) { slice.put_code(code); });
   }
-  if (!kept.empty()) {
-    out.bit(true);  // The code of zero, which ends the commands.
-  }
-  return has_unknown;
-}
-
-/// Copies the rest of the header, and the slice's data.
-void copy_slice_rest(NalBits& in, unsigned type, const OpenGopEntry::Picture& picture,
-                     NalWriter& out) {
-  const auto first = in.position();
-  if (!picture.is_cabac) {
-    auto end = in.size();
-    while (end > first && !in.bit_at(end - 1)) {
-      --end;
-    }
-    out.copy(in, first, end);
-    out.align(false);
-    return;
-  }
-  in.skip_codes(type == i_slice ? 1 : 2);  // CABAC's table, and the quantiser.
-  in.skip_codes(picture.has_deblocking && in.code() != 1 ? 2 : 0);
-  out.copy(in, first, in.position());
-  out.align(true);
-  out.copy(in, (in.position() + 7) / 8 * 8, in.size());
 }
 
 }  // namespace
 
-OpenGopEntry::OpenGopEntry(BytesView mp4_header) : is_annex_b_(mp4_header.empty()) {
+GopCloser::GopCloser(BytesView mp4_header) : is_annex_b_(mp4_header.empty()) {
   // After five bytes, the decoder record has a list of sequence and one of picture parameter sets.
   const auto record = bytes_after(mp4_header, "avcC");
   std::size_t at = 5;
@@ -281,12 +266,12 @@ OpenGopEntry::OpenGopEntry(BytesView mp4_header) : is_annex_b_(mp4_header.empty(
   }
 }
 
-void OpenGopEntry::note_parameters(BytesView unit) {
+void GopCloser::note_parameters(BytesView unit) {
   constexpr std::uint32_t picture_ids = 256;
-  if (const auto type = unit.front() & nal_type_mask; type == nal_sequence) {
-    sequence_ = read_sequence(NalBits(unit));
-  } else if (type == nal_picture) {
-    NalBits in(unit);
+  if (nal_type_of(unit) == nal_sequence) {
+    sequence_ = read_sequence(NalEditor(unit));
+  } else if (nal_type_of(unit) == nal_picture) {
+    NalEditor in(unit);
     const auto id = in.code() % picture_ids;
     pictures_.erase(id);
     if (const auto picture = read_picture(in)) {
@@ -295,60 +280,133 @@ void OpenGopEntry::note_parameters(BytesView unit) {
   }
 }
 
-void OpenGopEntry::mend(Sample& picture) {
-  references_ = picture.is_key ? 0 : references_;
-  if (!references_ || *references_ > references_max) {
+bool GopCloser::opens_gop(const Sample& picture) const {
+  auto trial = *this;  // The picture's parameter sets do not hold for those that wait before it.
+  bool is_exact = false;
+  bool has_slices = false;
+  for (const auto unit : nal_units_of(picture.data, is_annex_b_)) {
+    trial.note_parameters(unit);
+    is_exact = is_exact || without_recovery_point(unit);
+    if (nal_type_of(unit) == nal_slice) {
+      if (!is_exact || !trial.renumbered(unit, true)) {
+        return false;
+      }
+      has_slices = true;
+    }
+  }
+  return has_slices;
+}
+
+void GopCloser::hide_key_frame(Sample& picture) const {
+  picture.is_key = false;
+  edit_units(picture, is_annex_b_, without_recovery_point);
+}
+
+std::optional<std::size_t> GopCloser::split(std::deque<Sample>& pictures, std::size_t key,
+                                            bool has_ended) const {
+  auto end = key + 1;
+  while (end < pictures.size() && pictures[end].pts < pictures[key].pts) {
+    ++end;
+  }
+  const bool is_known = end < pictures.size() || has_ended;
+  if ((is_known && end == key + 1) || !opens_gop(pictures[key])) {
+    return key;
+  }
+  if (!is_known) {
+    return std::nullopt;
+  }
+  // The key frame takes the last picture's turn to be decoded, and the others move together.
+  auto entry = pictures[key];
+  entry.dts = pictures[end - 1].dts;
+  entry.duration = pictures[end - 1].duration;
+  const auto first_dts = pictures[key].dts;
+  const auto step = (entry.dts - first_dts) / static_cast<std::int64_t>(end - key);
+  auto next_dts = entry.dts;
+  for (auto index = end; index-- > key;) {
+    auto& moved = pictures[index];
+    moved.dts = std::min(moved.dts, first_dts + step * static_cast<std::int64_t>(index - key));
+    moved.duration = static_cast<std::uint32_t>(std::exchange(next_dts, moved.dts) - moved.dts);
+  }
+  // H.264 cannot hide a picture. The copy is shown for 0.5 ms, which no screen notices.
+  pictures[key].pts -= entry.ticks_per_second / 2000;
+  hide_key_frame(pictures[key]);
+  pictures.insert(pictures.begin() + static_cast<std::ptrdiff_t>(end), std::move(entry));
+  return end;
+}
+
+void GopCloser::rewrite(Sample& picture, bool begins_segment) {
+  if (!picture.is_key && !origin_) {
     return;
   }
-  const auto units = nal_units_of(picture.data, is_annex_b_);
-  Bytes data;
-  bool is_reference = false;
-  bool is_changed = false;
-  for (const auto unit : units) {
-    note_parameters(unit);
-    const auto type = unit.front() & nal_type_mask;
-    if (type == nal_idr_slice) {
-      references_.reset();
-      return;
-    }
-    const bool is_reference_slice = type == nal_slice && (unit.front() & nal_reference_mask) != 0;
-    const auto mended = is_reference_slice ? mended_slice(unit) : std::nullopt;
-    const auto kept = mended ? BytesView(*mended) : unit;
-    media::ByteWriter(data).big(is_annex_b_ ? 1 : kept.size(), 4).bytes(kept);
-    is_reference = is_reference || is_reference_slice;
-    is_changed = is_changed || mended;
+  const bool is_open = picture.is_key && opens_gop(picture);
+  if (is_open && !begins_segment) {
+    hide_key_frame(picture);
   }
-  *references_ += is_reference ? 1 : 0;
-  if (is_changed) {
-    picture.data = std::move(data);
+  edit_units(picture, is_annex_b_, [&, becomes_idr = is_open && begins_segment](BytesView unit) {
+    note_parameters(unit);
+    origin_ = nal_type_of(unit) == nal_idr ? std::nullopt : origin_;
+    return nal_type_of(unit) == nal_slice && (origin_ || becomes_idr)
+               ? renumbered(unit, becomes_idr)
+               : std::nullopt;
+  });
+  if (origin_ && origin_->is_reset) {
+    origin_.reset();
   }
 }
 
-std::optional<Bytes> OpenGopEntry::mended_slice(BytesView unit) const {
-  NalBits in(unit);
-  in.code();  // The first macroblock.
-  const auto type = in.code() % 5;
-  const auto found = pictures_.find(in.code());
+std::optional<Bytes> GopCloser::renumbered(BytesView unit, bool becomes_idr) {
+  NalEditor slice(unit);
+  slice.code();  // The first macroblock.
+  const auto type = slice.code() % 5;
+  const auto found = pictures_.find(slice.code());
+  const bool is_reference = (unit.front() & nal_reference_mask) != 0;
   if (!sequence_ || found == pictures_.end() || type > i_slice) {
     return std::nullopt;
   }
+  const auto& [frame_num_bits, order_bits, may_have_fields, has_chroma] = *sequence_;
   const auto& picture = found->second;
-  in.bits(sequence_->frame_num_bits);
-  if (sequence_->may_have_fields && in.flag()) {
+  const auto frame_num = slice.take(frame_num_bits);
+  origin_ = becomes_idr ? Origin{.frame_num = frame_num} : origin_;
+  auto& origin = origin_.value();
+  const auto step =
+      (frame_num - std::exchange(origin.frame_num, frame_num)) % (1U << frame_num_bits);
+  origin.leading = origin.steps == 0 && step != 0 ? step - 1 : origin.leading;
+  origin.steps += step;
+  slice.put(origin.steps - origin.leading, frame_num_bits);
+  const bool is_field = may_have_fields && slice.flag();
+  if (becomes_idr && (type != i_slice || !is_reference || is_field)) {
     return std::nullopt;
   }
-  in.bits(sequence_->order_bits);
-  in.skip_codes(sequence_->order_bits != 0 && picture.has_bottom_order ? 1 : 0);
+  slice.bits(is_field ? 1 : 0);  // Which field.
+  if (becomes_idr) {
+    slice.put_code(0);  // Its id.
+  }
+  const bool has_bottom = order_bits != 0 && picture.has_bottom_order && !is_field;
+  const auto order = slice.take(order_bits);
+  const auto bottom = has_bottom ? slice.take_code() : 0;
+  if (becomes_idr) {  // Its earlier field must count as zero.
+    origin.order =
+        static_cast<std::uint32_t>(order + std::min<std::int64_t>(signed_code(bottom), 0));
+  }
+  slice.put(order - origin.order, order_bits);
+  if (has_bottom) {
+    slice.put_code(bottom);
+  }
+  const Distances distances{origin, frame_num_bits, is_field ? 2U : 1U};
   if (type != i_slice) {
-    skip_reference_lists(in, type, picture, sequence_->has_chroma);
+    renumber_lists(slice, type, picture, has_chroma, distances);
   }
-  NalWriter out;
-  out.copy(in, 0, in.position());
-  if (!copy_known_markings(in, references_.value_or(0), out) || !in.has_more()) {
-    return std::nullopt;
+  if (is_reference) {
+    renumber_markings(slice, distances, becomes_idr);
   }
-  copy_slice_rest(in, type, picture, out);
-  return out.unit();
+  if (picture.is_cabac) {
+    slice.codes(type == i_slice ? 1 : 2);  // CABAC's table, and the quantiser.
+    slice.codes(picture.has_deblocking && slice.code() != 1 ? 2 : 0);
+    slice.align();
+  }
+  auto edited = slice.finish();
+  edited.front() |= becomes_idr ? nal_idr : nal_slice;
+  return edited;
 }
 
 }  // namespace hearth::transcode

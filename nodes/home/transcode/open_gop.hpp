@@ -4,16 +4,20 @@
 #include "nodes/home/transcode/segment_format.hpp"
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 
 namespace hearth::transcode {
 
-/// OpenGopEntry lets a strict H.264 decoder, such as Chromium's, begin at a key frame that is no
-/// IDR frame. The frames after it tell the decoder to forget frames from before it, and a decoder
-/// that never had those fails. So these commands are taken out of the slice headers. The sliding
-/// window then removes the old frames instead. What it does not understand, it leaves unchanged.
-class OpenGopEntry {
+/// GopCloser makes each segment of a copied H.264 picture begin with an IDR frame.
+///
+/// The key frame of an open GOP is followed by leading pictures, which are shown before it and need
+/// both it and the GOP before. A strict decoder, such as Chromium's, fails if it begins there. So
+/// `split` puts them into the earlier segment, behind a copy of the key frame, and `rewrite` turns
+/// the key frame into an IDR frame and numbers the later pictures from it. No pixel changes.
+/// A key frame is left alone unless a recovery point promises exact pictures from it on.
+class GopCloser {
  public:
   struct Sequence {
     unsigned frame_num_bits = 0;
@@ -28,23 +32,37 @@ class OpenGopEntry {
     bool has_weights[2] = {};          ///< In P slices and in B slices.
     bool has_deblocking = false;
   };
+  /// The key frame that has become an IDR frame, and how far the pictures have got from it.
+  struct Origin {
+    std::uint32_t order = 0;      ///< Its picture order count in the film.
+    std::uint32_t frame_num = 0;  ///< Of the latest picture, in the film.
+    std::uint32_t steps = 0;      ///< By which `frame_num` has risen.
+    std::uint32_t leading = 0;    ///< So many of the steps were leading pictures.
+    bool is_reset = false;        ///< The latest picture makes the film itself count anew.
+  };
 
   /// `mp4_header` is the initialization section. Without one, samples are in Annex B format.
-  explicit OpenGopEntry(BytesView mp4_header);
+  explicit GopCloser(BytesView mp4_header);
 
-  /// Takes consecutive pictures in decoding order.
-  void mend(Sample& picture);
+  /// Prepares a cut before the key frame at index `key`, and returns that frame's new index.
+  /// Unset: its leading pictures may not all have come yet.
+  [[nodiscard]] std::optional<std::size_t> split(std::deque<Sample>& pictures, std::size_t key,
+                                                 bool has_ended) const;
+  /// Takes the segments' pictures in decoding order. An open GOP inside a segment loses the marks
+  /// of a key frame, so that no player begins there.
+  void rewrite(Sample& picture, bool begins_segment);
 
  private:
   void note_parameters(BytesView unit);
-  /// Unset if the slice stays as it is.
-  [[nodiscard]] std::optional<Bytes> mended_slice(BytesView unit) const;
+  [[nodiscard]] bool opens_gop(const Sample& picture) const;
+  void hide_key_frame(Sample& picture) const;
+  /// Unset if the slice is not understood.
+  [[nodiscard]] std::optional<Bytes> renumbered(BytesView unit, bool becomes_idr);
 
   bool is_annex_b_;
   std::optional<Sequence> sequence_;
   std::map<std::uint32_t, Picture> pictures_;  ///< By their id.
-  /// The reference frames since the key frame, itself included. Unset after an IDR frame.
-  std::optional<std::uint32_t> references_;
+  std::optional<Origin> origin_;               ///< Unset while the film's own numbers hold.
 };
 
 }  // namespace hearth::transcode

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <tuple>
 
 namespace hearth::transcode {
 
@@ -48,7 +49,7 @@ SegmentCutter::SegmentCutter(const home::Item& item, const home::Rendition& firs
       format_(first.format == home::RenditionFormat::hls_segment
                   ? make_ts_format(has_picture_, static_cast<std::int64_t>(first.start_ms) * 90)
                   : make_mp4_format(has_picture_)),
-      may_enter_open_gop_(key_slack_ms_ != 0 && item.details.video_codec == "h264"),
+      copies_h264_(key_slack_ms_ != 0 && item.details.video_codec == "h264"),
       filler_(PauseFiller::make(item, first)),
       segments_{{first}} {}
 
@@ -60,6 +61,9 @@ Result<void> SegmentCutter::feed(BytesView output) {
     return Error{ErrorCode::not_convertible,
                  "FFmpeg's output cannot be cut into segments: use the original"};
   }
+  if (copies_h264_ && !closer_ && !samples_.pictures.empty()) {
+    closer_.emplace(format_->header());
+  }
   unused_bytes_ += filler_ ? filler_->fill(samples_, known_sounds) : 0;
   return {};
 }
@@ -69,6 +73,7 @@ Bytes SegmentCutter::take() {
   for (; current_ < segments_.size() && cut(segments_[current_].rendition, bytes); ++current_) {
     segments_[current_].end_byte = taken_bytes_ + bytes.size();
     batches_ = 0;
+    has_written_picture_ = false;
   }
   taken_bytes_ += bytes.size();
   return bytes;
@@ -88,13 +93,12 @@ bool SegmentCutter::cut(const home::Rendition& segment, Bytes& to) {
   const auto stated_end_ms = segment.start_ms + segment.length_ms;
   const auto end_ms = static_cast<std::int64_t>(stated_end_ms) +
                       (duration_ms_ != 0 && stated_end_ms >= duration_ms_ ? overrun_ms : 0);
-  // A key frame decides for the frames that follow it, whose own times may be earlier.
-  const auto pictures = count_before(samples_.pictures, [&](const Sample& picture) {
-    return picture.is_key && is_shown_from(picture, end_ms - key_slack_ms_);
-  });
+  if (!has_key_frame_ && !samples_.pictures.empty()) {
+    return false;  // It is not yet known which pictures lead up to the first key frame.
+  }
+  const auto [pictures, has_all_pictures] = pictures_before(end_ms);
   const auto sounds = count_before(
       samples_.sounds, [end_ms](const Sample& sound) { return is_shown_from(sound, end_ms); });
-  const bool has_all_pictures = pictures < samples_.pictures.size();
   const bool has_all_sounds = !has_sound_ || sounds < samples_.sounds.size() ||
                               (has_all_pictures && !filler_ &&
                                is_shown_from(samples_.pictures.back(), end_ms + sound_wait_ms));
@@ -109,18 +113,31 @@ bool SegmentCutter::cut(const home::Rendition& segment, Bytes& to) {
   return false;
 }
 
+/// A key frame decides for the frames that follow it, whose own times may be earlier. Without a
+/// time, the cut is at the first key frame.
+std::pair<std::size_t, bool> SegmentCutter::pictures_before(std::optional<std::int64_t> time_ms) {
+  const auto key = count_before(samples_.pictures, [&](const Sample& picture) {
+    return picture.is_key && (!time_ms || is_shown_from(picture, *time_ms - key_slack_ms_));
+  });
+  if (key == samples_.pictures.size()) {
+    return {key, false};
+  }
+  const auto moved = closer_ ? closer_->split(samples_.pictures, key, has_ended_) : key;
+  return {moved.value_or(key), moved.has_value()};
+}
+
 /// FFmpeg starts a little early, so that its decoders and encoders have settled by the start.
 void SegmentCutter::drop_before(std::int64_t start_ms) {
-  const auto early_pictures = count_before(samples_.pictures, [&](const Sample& picture) {
-    return has_key_frame_ ||
-           (picture.is_key && (start_ms == 0 || is_shown_from(picture, start_ms - key_slack_ms_)));
-  });
+  std::size_t early_pictures = 0;
+  if (!has_key_frame_) {
+    std::tie(early_pictures, has_key_frame_) =
+        pictures_before(start_ms == 0 ? std::nullopt : std::optional(start_ms));
+  }
   const auto early_sounds = count_before(samples_.sounds, [start_ms](const Sample& sound) {
     return is_shown_from(sound, start_ms == 0 ? -first_sound_lead_ms : start_ms);
   });
   take_first(samples_.pictures, early_pictures);
   take_first(samples_.sounds, early_sounds);
-  has_key_frame_ = has_key_frame_ || !samples_.pictures.empty();
   if (early_pictures + early_sounds != 0) {
     unused_bytes_ = 0;
   }
@@ -132,11 +149,10 @@ void SegmentCutter::write(std::size_t pictures, std::size_t sounds, bool is_last
   }
   const auto start_ms = segments_[current_].rendition.start_ms;
   auto taken = take_first(samples_.pictures, pictures);
-  if (may_enter_open_gop_ && (current_ == 0 || start_ms == 0)) {
-    if (!entry_) {
-      entry_.emplace(format_->header());
+  for (auto& picture : taken) {
+    if (closer_) {
+      closer_->rewrite(picture, !std::exchange(has_written_picture_, true));
     }
-    std::ranges::for_each(taken, [this](Sample& picture) { entry_->mend(picture); });
   }
   format_->write({.pictures = taken,
                   .sounds = take_first(samples_.sounds, sounds),

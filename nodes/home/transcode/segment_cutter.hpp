@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace hearth::transcode {
@@ -42,6 +43,8 @@ class SegmentCutter {
  private:
   /// Returns whether the segment is complete.
   [[nodiscard]] bool cut(const home::Rendition& segment, Bytes& to);
+  /// The number of waiting pictures before the cut at `time_ms`, and whether no more can come.
+  [[nodiscard]] std::pair<std::size_t, bool> pictures_before(std::optional<std::int64_t> time_ms);
   void drop_before(std::int64_t start_ms);
   void write(std::size_t pictures, std::size_t sounds, bool is_last, Bytes& to);
 
@@ -50,8 +53,8 @@ class SegmentCutter {
   bool has_sound_;
   std::int64_t key_slack_ms_;  ///< How long before a segment's start its key frame may be.
   std::unique_ptr<SegmentFormat> format_;
-  bool may_enter_open_gop_;  ///< A player may begin to decode anywhere in the first segment.
-  std::optional<OpenGopEntry> entry_;
+  bool copies_h264_;
+  std::optional<GopCloser> closer_;  ///< From the first picture of such a copy on.
   std::optional<PauseFiller> filler_;
   SampleQueues samples_;
   std::vector<Segment> segments_;
@@ -60,6 +63,7 @@ class SegmentCutter {
   std::uint64_t taken_bytes_ = 0;
   std::uint64_t unused_bytes_ = 0;  ///< Fed since a sample was last written or dropped.
   bool has_key_frame_ = false;
+  bool has_written_picture_ = false;  ///< Of the current segment.
   bool has_ended_ = false;
 };
 

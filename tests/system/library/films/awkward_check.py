@@ -109,6 +109,12 @@ def decode_all(film, streams, keeps_timestamps=True):
     return found
 
 
+def without_copied_keys(frames):
+    """A segment that ends in an open GOP shows the next key frame 0.5 ms before its time."""
+    return [frame for frame, after in itertools.zip_longest(frames, frames[1:])
+            if not (after and after[1] == frame[1] and 0.0004 < after[0] - frame[0] < 0.0006)]
+
+
 def spans(times):
     return f"{len(times)} from {min(times):.2f} s to {max(times):.2f} s"
 
@@ -125,7 +131,7 @@ class Viewing:
         self.is_woven = bool(film.fields) and decoded.is_copy
         # A conversion may show black while the film has no picture yet.
         self.frames = [(time, number - number % 2 if self.is_woven else number)
-                       for time, number in decoded.frames
+                       for time, number in without_copied_keys(decoded.frames)
                        if number >= FIRST_NUMBER or decoded.is_copy]
         # A frame that stays is first shown at its own time, unless it was there from the start.
         shown = {}

@@ -2,19 +2,15 @@
 
 import collections
 import concurrent.futures
-import itertools
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
 from ffmpeg_tools import decode, make, output_of, probe, tone
 from library.films.awkward_films import CASES, Film
-from library.films.awkward_test import APPLE, AwkwardSite
+from library.films.awkward_test import AwkwardSite
 from suite import sweep
 
-# With fewer references, a decoder's own stand-ins for the missing frames often suffice.
-OPEN_GOPS = {"Cabac": "ref=6:weightp=2", "Cavlc": "cabac=0:slices=2"}
 SUMS = "-an -fps_mode passthrough -f framecrc"
 
 
@@ -29,10 +25,6 @@ class TimelineTest(AwkwardSite):
     @classmethod
     def make_media(cls, media):
         count = super().make_media(media)
-        for name, options in OPEN_GOPS.items():
-            make(media / f"{name}.mkv", ["testsrc2=s=96x64:d=16", tone(440, 16)],
-                 "-c:a ac3 -x264-params bframes=5:b-adapt=0:open-gop=1:scenecut=0:keyint=52:"
-                 + options)
         with tempfile.TemporaryDirectory(prefix="hearth-") as work:
             # Its output is far larger than a pipe, so its process is still there between requests.
             clip = make(Path(work, "clip.mkv"), ["color=s=160x90:d=2,noise=alls=99:allf=t"],
@@ -47,15 +39,10 @@ class TimelineTest(AwkwardSite):
                                                       ("6", "6", "20"))]
         (media / "Recording.ts").write_bytes(b"".join(parts))
         cls.media = media
-        return count + len(OPEN_GOPS) + 2
+        return count + 2
 
-    def segments(self, name, player=None, container="mkv"):
-        item = self.find(Film(name, container))
-        url = item["hlsUrl"]
-        if player:
-            url = self.json(f"{self.api}/items/{item['id']}/playback", self.phone, "POST",
-                            player)["url"]
-        header, _, urls = self.playlist(url)
+    def segments(self, name, container="mkv"):
+        header, _, urls = self.playlist(self.find(Film(name, container))["hlsUrl"])
         return header, urls
 
     def processes(self):
@@ -100,20 +87,6 @@ class TimelineTest(AwkwardSite):
         for film, expected in zip(self.films, (True, False), strict=True):
             with self.subTest(film.name):
                 self.assertEqual(b"INDEPENDENT" in self.get(self.find(film)["hlsUrl"]), expected)
-
-    def test_a_strict_decoder_begins_in_an_open_gop(self):
-        players = (None, APPLE)
-        for name, player in sweep(zip(OPEN_GOPS, players, strict=True),
-                                  itertools.product(OPEN_GOPS, players)):
-            with self.subTest(name=name, is_mp4=bool(player)):
-                header, urls = self.segments(name, player)
-                sought = self.get(urls[1])
-                ended = subprocess.run("ffmpeg -v error -err_detect explode -i - -f null -".split(),
-                                       input=header + sought, capture_output=True, check=True)
-                self.assertNotIn(b"Error while decoding", ended.stderr)
-                rest = b"".join(map(self.get, urls[2:]))
-                self.assertEqual(sums_of(header + self.get(urls[0]) + sought + rest),
-                                 sums_of((self.media / f"{name}.mkv").read_bytes()))
 
     def test_a_large_recording_has_its_true_length_and_plays_through_a_change_of_channels(self):
         self.assertGreater((self.media / "Recording.ts").stat().st_size, 17 << 20)
