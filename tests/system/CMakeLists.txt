@@ -34,7 +34,7 @@ foreach(stem IN ITEMS drill drill_directories drill_inventory drill_network dril
 endforeach()
 # These keep FFmpeg busy, which yields to other work. One runs at a time, beside tests that wait.
 set_tests_properties(system_awkward_test system_awkward_cases_test system_film_cards_test
-  system_film_files_test system_film_playback_test
+  system_film_files_test system_film_playback_test system_seek_test
   PROPERTIES RESOURCE_LOCK ffmpeg COST 95)
 foreach(stem IN ITEMS accounts start hostile library membership quorum_loss shares founding crash
     export compat serve dormancy access content dlna fair_shares parking screen site stress
@@ -53,7 +53,8 @@ add_test(NAME system_jellyfin_npm COMMAND npm ci --ignore-scripts --no-audit --n
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/tv_apps")
 set_tests_properties(system_jellyfin_npm PROPERTIES LABELS system FIXTURES_SETUP jellyfin_npm)
 set_property(TEST system_jellyfin_test system_jellyfin_access_test system_jellyfin_apps_test
-  system_slow_conversion_test APPEND PROPERTY FIXTURES_REQUIRED jellyfin_npm)
+  system_slow_conversion_test system_impatient_player_test
+  APPEND PROPERTY FIXTURES_REQUIRED jellyfin_npm)
 # The tools of the browser tests, likewise installed by a fixture.
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)

@@ -15,23 +15,12 @@ namespace hearth::home {
 
 namespace {
 
-constexpr std::size_t first_output_bytes = 4096;
-
 class TranscodeContent final : public StreamContent {
  public:
-  /// `first` was already read from `output`.
-  TranscodeContent(std::shared_ptr<transcode::Output> output, std::shared_ptr<FileContent> input,
-                   Bytes first)
-      : output_(std::move(output)), input_(std::move(input)), first_(std::move(first)) {}
+  TranscodeContent(std::shared_ptr<transcode::Output> output, std::shared_ptr<FileContent> input)
+      : output_(std::move(output)), input_(std::move(input)) {}
 
   void read(std::uint64_t /*offset*/, std::size_t bytes, OnRead done) override {
-    if (!first_.empty()) {
-      const auto end = first_.begin() + static_cast<std::ptrdiff_t>(std::min(bytes, first_.size()));
-      Bytes part(first_.begin(), end);
-      first_.erase(first_.begin(), end);
-      done(std::move(part));
-      return;
-    }
     output_->read(bytes, [input = input_, reply = std::move(done)](Result<Bytes> output) {
       if (output && output.value().empty()) {
         // FFmpeg ends without an error on an input that was truncated. An empty read checks that.
@@ -45,7 +34,6 @@ class TranscodeContent final : public StreamContent {
  private:
   std::shared_ptr<transcode::Output> output_;
   std::shared_ptr<FileContent> input_;
-  Bytes first_;
 };
 
 StreamHeader transcode_header(const ContentOrder& order) {
@@ -84,16 +72,16 @@ void start_transcode(transcode::Transcoder& transcoder,
     request.value().cuts_ms = media::hls_cuts_from(item, rendition, key_frames_ms);
   }
   const std::shared_ptr<transcode::Output> output = transcoder.open(std::move(request.value()));
-  if (!order->client.is_zero()) {
-    output->keep_for_resume();  // A relay that dies looks the same as a listener who leaves.
+  // A relay that dies looks the same as a listener who leaves, and so does an impatient player.
+  if (!order->client.is_zero() || media::is_hls(order->request.rendition.format)) {
+    output->keep_for_resume();
   }
   order->job = output;
-  output->read(first_output_bytes, [pending = PendingOrder(order), file](Result<Bytes> first) {
+  output->read(0, [pending = PendingOrder(order), file](const Result<Bytes>& first) {
     if (const auto wanted = pending.lock(); wanted && first) {
       auto job = std::static_pointer_cast<transcode::Output>(wanted->job);
-      wanted->done(OpenedContent{
-          transcode_header(*wanted),
-          std::make_shared<TranscodeContent>(std::move(job), file, std::move(first.value()))});
+      wanted->done(OpenedContent{transcode_header(*wanted),
+                                 std::make_shared<TranscodeContent>(std::move(job), file)});
     } else if (wanted) {
       wanted->done(first.error());
     }

@@ -4,6 +4,7 @@
 #include "nodes/common/http/conditions.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/media/encoding.hpp"
+#include "nodes/home/media/film_encoding.hpp"
 
 #include <algorithm>
 #include <array>
@@ -306,6 +307,9 @@ void MediaResponse::on_header(const home::StreamHeader& header) {
     }
   }
   tell_head();
+  if (bytes_follow_ && is_hls(name_.rendition.format)) {
+    on_media({});  // HTTP/1 sends a head with the first chunk, and a player may not wait for that.
+  }
 }
 
 void MediaResponse::on_media(Bytes bytes) {

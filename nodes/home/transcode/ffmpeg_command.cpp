@@ -36,6 +36,8 @@ constexpr std::uint64_t subtitle_lead_ms = 10'000;
 constexpr std::uint64_t seek_bias_ms = 135;
 /// Joined MP4 files begin with the lead-in of their sound, which makes every frame a little later.
 constexpr std::uint64_t joined_seek_bias_ms = 65;
+/// In MP4, FFmpeg seeks where it is told to, and a listed time is rounded.
+constexpr std::uint64_t mp4_seek_bias_ms = 5;
 
 std::uint64_t minus_or_zero(std::uint64_t value, std::uint64_t less) {
   return value - std::min(value, less);
@@ -222,12 +224,18 @@ InputStarts input_starts(const home::Item& item, const Rendition& rendition,
   if (rendition.burnt_subtitle) {
     return {early_ms, minus_or_zero(early_ms, subtitle_lead_ms)};
   }
-  // Only Matroska's index holds the exact times of key frames. Seeking straight to one saves
-  // decoding all frames since the one before.
+  // Seeking straight to a key frame saves decoding all frames since the one before. Matroska's
+  // index holds its exact time, and MP4's does if no frame lasts much longer than the others.
   const auto& container = item.details.container;
-  if (rendition.starts_at_key_frame && start_ms != 0 && !encoding.copies_video &&
-      (container == "matroska" || container == "webm")) {
-    return {key_frame_ms, early_ms};
+  const auto& picture = item.details.picture;
+  if (rendition.starts_at_key_frame && start_ms != 0 && !encoding.copies_video) {
+    if (container == "matroska" || container == "webm") {
+      return {key_frame_ms, early_ms};
+    }
+    if ((container == "mp4" || container == "mov") && item.parts.empty() &&
+        std::uint64_t{picture.key_frame_search_ms} * picture.frame_rate_mhz < 1'250'000) {
+      return {start_ms + mp4_seek_bias_ms, early_ms};
+    }
   }
   // A copied stream starts at a key frame, and the sound has to start with it.
   const bool is_copied_stream = encoding.copies_video && !media::is_hls(rendition.format);

@@ -105,12 +105,14 @@ bool Job::can_resume(const Request& other) const {
     return false;
   }
   const auto segment = segment_of(other.rendition);
-  if (!segment || (cutter_ && other.offset == 0)) {
-    return false;
-  }
-  const auto position = position_of({*segment, other.offset});
-  return position >= tail_start_ &&
+  const auto position = position_of({segment.value_or(0), other.offset});
+  return segment && position >= tail_start_ &&
          (position <= produced_ || is_reproducible(other.item, other.rendition));
+}
+
+bool Job::has_failed_at(const Request& segment) const {
+  const auto at = cutter_ && (failure_ || status_) ? segment_of(segment.rendition) : std::nullopt;
+  return at && is_same_playing(request_, segment) && !end_of({*at});
 }
 
 bool Job::is_followed_by(const Request& next) const {
@@ -300,6 +302,12 @@ void Job::read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done) {
   serve(reader);
 }
 
+void Job::release_header(std::uint64_t id) {
+  if (auto& reader = readers_.at(id); reader.pending && reader.wanted_bytes == 0) {
+    std::exchange(reader.pending, nullptr)(Bytes());
+  }
+}
+
 void Job::remove_reader(std::uint64_t id) {
   if (const auto reader = readers_.extract(id); reader && reader.mapped().pending) {
     reader.mapped().pending(Error{ErrorCode::stopping, "the listener left"});
@@ -446,7 +454,7 @@ void Job::measure_speed(Instant waiting_since) {
 }
 
 void Job::trim_tail() {
-  const bool may_resume = request_.listener != NodeId{} || !claim_.is_film;
+  const bool may_resume = request_.listener != NodeId{} || !claim_.is_film || cutter_;
   const auto furthest = furthest_position();
   auto kept = may_resume && !request_.span.is_counted ? tail_bytes_max : 0;
   for (const auto& [id, reader] : readers_) {

@@ -37,6 +37,8 @@ class Job : public std::enable_shared_from_this<Job> {
   [[nodiscard]] bool is_running() const { return child_ && !status_ && !failure_; }
   /// Whether this job can give `other` its bytes from `other.offset` on.
   [[nodiscard]] bool can_resume(const Request& other) const;
+  /// Whether this job was asked for that HLS segment, and could not complete it.
+  [[nodiscard]] bool has_failed_at(const Request& segment) const;
   /// Whether `next` is the HLS segment after this job's last one, even if the job has failed.
   [[nodiscard]] bool is_followed_by(const Request& next) const;
   /// Whether this job can go on to make that segment.
@@ -60,6 +62,8 @@ class Job : public std::enable_shared_from_this<Job> {
   /// `asked` is this job's own request, or one that it can resume or continue.
   void add_reader(std::uint64_t id, const Request& asked);
   void read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done);
+  /// Answers the reader's pending read of no bytes, if there is one.
+  void release_header(std::uint64_t id);
   /// Fails the reader's pending read, if there is one, but lets FFmpeg live.
   void remove_reader(std::uint64_t id);
   /// Kills FFmpeg. This and every later read gets the first error.

@@ -75,7 +75,11 @@ std::uint64_t JobTable::open(Request request) {
 
 void JobTable::read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done) {
   boost::asio::post(io_, [this, id, bytes_max, reply = std::move(done)]() mutable {
-    entries_.at(id).job->read(id, bytes_max, std::move(reply));
+    const auto entry = entries_.find(id);
+    entry->second.job->read(id, bytes_max, std::move(reply));
+    if (bytes_max == 0 && entry->second.has_early_header) {
+      release_header_later(entry);
+    }
   });
 }
 
@@ -98,12 +102,20 @@ void JobTable::close(std::uint64_t id, bool lingers) {
 }
 
 void JobTable::add(std::uint64_t id, Request request) {
+  using Timer = boost::asio::steady_timer;
+  const bool is_segment = media::is_hls(request.rendition.format);
+  // After an early header, a failure is only a broken connection. The next try learns the cause.
+  const bool is_retry = std::ranges::any_of(
+      entries_, [&request](const auto& each) { return each.second.job->has_failed_at(request); });
   auto resumed = find_resumable(request);
-  if (!resumed && media::is_hls(request.rendition.format) && check(request)) {
+  const bool has_early_header =
+      is_segment && !request.rendition.is_background && (resumed || !is_retry);
+  if (!resumed && is_segment && check(request)) {
     resumed = continue_or_replace(request);
   }
-  auto& entry =
-      entries_.emplace(id, Entry{std::move(resumed), boost::asio::steady_timer(io_)}).first->second;
+  const auto added = entries_.emplace(id, Entry{std::move(resumed), Timer(io_), Timer(io_)}).first;
+  auto& entry = added->second;
+  entry.has_early_header = has_early_header;
   if (entry.job) {
     entry.job->add_reader(id, request);
     return;
@@ -114,7 +126,7 @@ void JobTable::add(std::uint64_t id, Request request) {
     entry.job->fail(checked.error());
     return;
   }
-  wait(entries_.find(id), replacing_after, &JobTable::replace_or_wait);
+  wait(added, replacing_after, &JobTable::replace_or_wait);
   start_waiting_jobs();
 }
 
@@ -131,7 +143,8 @@ Result<void> JobTable::check(const Request& request) const {
 /// A listener may notice a broken connection first, so the job need not be lingering yet. Its
 /// reader stays, because it may as well be another device behind the same gateway.
 std::shared_ptr<Job> JobTable::find_resumable(const Request& request) {
-  const bool resumes = request.offset != 0 && request.listener != NodeId{};
+  const bool repeats_segment = request.offset == 0 && media::is_hls(request.rendition.format);
+  const bool resumes = repeats_segment || (request.offset != 0 && request.listener != NodeId{});
   const auto rank = [&request](const Entry& entry) {
     return std::pair(entry.job->has_reached(request.offset), entry.is_lingering);
   };
@@ -146,8 +159,8 @@ std::shared_ptr<Job> JobTable::find_resumable(const Request& request) {
     }
   }
   // Of two jobs whose bytes differ, it is unknown which one the listener was reading.
-  if (candidates.empty() ||
-      (candidates.size() > 1 && !is_reproducible(request.item, request.rendition))) {
+  if (candidates.empty() || (candidates.size() > 1 && !repeats_segment &&
+                             !is_reproducible(request.item, request.rendition))) {
     return nullptr;
   }
   auto job = found->second.job;
@@ -293,6 +306,22 @@ void JobTable::replace_or_wait(Entries::iterator entry) {
     }
   }
   wait(entry, is_film(job) ? options_.film_wait_max : music_wait_max, &JobTable::refuse);
+}
+
+/// A job that waits for a place may still be refused, so its header waits too.
+void JobTable::release_header_later(Entries::iterator entry) {
+  entry->second.header_due.expires_after(options_.header_wait_max);
+  entry->second.header_due.async_wait([this, id = entry->first](const boost::system::error_code&) {
+    const auto found = entries_.find(id);
+    if (found == entries_.end() || found->second.is_lingering) {
+      return;
+    }
+    if (found->second.job->is_waiting()) {
+      release_header_later(found);
+    } else {
+      found->second.job->release_header(id);
+    }
+  });
 }
 
 void JobTable::refuse(Entries::iterator entry) {

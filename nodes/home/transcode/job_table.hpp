@@ -33,7 +33,9 @@ class JobTable {
   struct Entry {
     std::shared_ptr<Job> job;
     boost::asio::steady_timer deadline;  ///< It ends the job's waiting or lingering.
-    bool is_lingering = false;           ///< The job has no reader, but one may come.
+    boost::asio::steady_timer header_due;
+    bool has_early_header = false;
+    bool is_lingering = false;  ///< The job has no reader, but one may come.
   };
   using Entries = std::map<std::uint64_t, Entry>;
 
@@ -46,6 +48,7 @@ class JobTable {
   void start(Job& job);
   void wait(Entries::iterator entry, Millis time, void (JobTable::*then)(Entries::iterator));
   void replace_or_wait(Entries::iterator entry);
+  void release_header_later(Entries::iterator entry);
   void refuse(Entries::iterator entry);
   void give_turns();
   void linger(Entries::iterator entry, Millis time);

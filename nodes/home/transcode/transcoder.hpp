@@ -24,6 +24,8 @@ struct Options {
   std::size_t jobs_max = 4;        ///< Jobs that work at once. Zero turns transcoding off.
   Millis film_wait_max{10'000};    ///< For a place. The film that holds one may last for hours.
   Millis silent_work_max{60'000};  ///< CPU time in which FFmpeg must produce something.
+  /// Apple's player hangs up after 3.5 s without a header. Until then, a failure has a status.
+  Millis header_wait_max{1500};
   std::shared_ptr<media::SlowFilms> slow_films = std::make_shared<media::SlowFilms>();
 };
 
@@ -56,8 +58,10 @@ class Output {
   Output& operator=(const Output&) = delete;
   ~Output();
 
-  /// Delivers the next 1 to `bytes_max` bytes. One read at a time. `done` may still be called just
-  /// after this handle is dropped, but never after the transcoder's destructor has returned.
+  /// Delivers the next 1 to `bytes_max` bytes. A read of none returns when the header may be sent:
+  /// once there are bytes, or a segment has been worked on for `Options::header_wait_max`.
+  /// One read at a time. `done` may still be called just after this handle is dropped, but never
+  /// after the transcoder's destructor has returned.
   /// Errors: those of `media::check_transcode`, `overloaded` (it waited for a place in vain),
   /// `converter_missing`, `not_convertible`, `range_invalid` (the offset cannot be resumed),
   /// `in_use` (a seek of the listener replaced this request), `not_readable` (the disk failed),

@@ -28,10 +28,10 @@ namespace {
 
 using home::RenditionFormat;
 
-Result<Bytes> read_once(Output& output) {
+Result<Bytes> read_once(Output& output, std::size_t bytes_max = 5000) {
   const auto answer = std::make_shared<std::promise<Result<Bytes>>>();
   auto future = answer->get_future();
-  output.read(5000, [answer](Result<Bytes> bytes) { answer->set_value(std::move(bytes)); });
+  output.read(bytes_max, [answer](Result<Bytes> bytes) { answer->set_value(std::move(bytes)); });
   return future.get();
 }
 
@@ -199,6 +199,26 @@ TEST_F(Transcoding, OnlyWorkUsesUpTheTimeForTheFirstBytes) {
   };
   EXPECT_EQ(failure_with("waits", "/bin/sleep 0.6; echo sound"), ErrorCode::none);
   EXPECT_EQ(failure_with("loops", "while :; do :; done"), ErrorCode::timed_out);
+}
+
+TEST_F(Transcoding, AfterAFailureBehindItsHeaderTheNextTryOfASegmentLearnsTheCause) {
+  const auto launcher = folder_ + "/fails-late";
+  std::ofstream(launcher) << "#!/bin/sh\nuntil /bin/sleep 0.05; [ -e " << folder_
+                          << "/fail ]; do :; done\nexit 1\n";
+  std::filesystem::permissions(launcher, std::filesystem::perms::owner_all);
+  Transcoder failing({.launcher = launcher, .header_wait_max = Millis{20}});
+  const auto open_segment = [&] {
+    auto segment = request({.format = RenditionFormat::hls_segment, .length_ms = 3000});
+    segment.item.duration_ms = 3000;
+    return failing.open(std::move(segment));
+  };
+  const auto first = open_segment();
+  ASSERT_TRUE(read_once(*first, 0));
+  std::ofstream(folder_ + "/fail").close();
+  EXPECT_EQ(failure_of(*first), ErrorCode::not_convertible);
+  const auto header = read_once(*open_segment(), 0);
+  ASSERT_FALSE(header);
+  EXPECT_EQ(header.error().code, ErrorCode::not_convertible);
 }
 
 TEST_F(Transcoding, AMissingProgramIsReported) {
