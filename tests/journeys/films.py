@@ -11,8 +11,9 @@ from pathlib import Path
 
 import films_awkward
 import films_kodi
+import films_skips
 import network
-from browsers import chromium
+from browsers import chromium, firefox
 from films_app import STRICT_TAPS, VIDEO, App, has_colour
 from films_library import (BLUE, DISC_FILM, EPISODE_S, EPISODES, FILM, FORCED_LINE, HDR_FILM,
                            HEAVY_FILM, PHOTOS, PLOT, RED, SERIES, TONES_HZ, colour_at, line_at,
@@ -24,7 +25,7 @@ from two_lans import on_host
 from webkit import webkit
 
 STEPS = Path(__file__).with_name("films_steps.mjs")
-PARTS = ("chromium", "webkit", "awkward")
+PARTS = ("chromium", "webkit", "awkward", "skips")
 LEFT_AT_S = 250
 TITLES = "main .card .title"
 TO_CONTINUE = "main//section[.//h2='Continue playing']"
@@ -285,17 +286,36 @@ def play_awkward_films(work):
         films_awkward.play_all(api, browser, films)
 
 
+def skip_in_open_gops(work):
+    for film in films_skips.FILMS:
+        film.write(work / "Gops")
+    with new_home(work / "home-skips", work / "Gops", films_skips.FILMS[-1].name) as (_, api):
+        print("Open GOPs in Chromium:")
+        with (sound_card(work / "skips") as card,
+              in_chromium("home", work / "skips", card.server) as browser):
+            films_skips.in_app(api, browser)
+            films_skips.on_tv(api, browser)
+        print("Open GOPs in Firefox:")
+        (work / "firefox").mkdir()
+        with firefox("home", work / "firefox", None) as browser:
+            films_skips.in_app(api, types.SimpleNamespace(
+                open=browser.open, evaluate=lambda script: browser.evaluate(f"return {script}"),
+                click=lambda xpath: browser.call("ElementClick", id=browser.find(xpath))))
+
+
 def main(work):
     began, parts = time.monotonic(), sys.argv[3:] or PARTS
     if not set(parts) <= set(PARTS):
         sys.exit(f"usage: films.py [{' | '.join(PARTS)}]")
     network.create()
-    if browsers := [name for name in parts if name != "awkward"]:
+    if browsers := [name for name in parts if name in ("chromium", "webkit")]:
         media = make_library(work)
         for name in browsers:
             travel(work, media, name)
     if "awkward" in parts:
         play_awkward_films(work)
+    if "skips" in parts:
+        skip_in_open_gops(work)
     print(f"The journey took {time.monotonic() - began:.0f} s.")
 
 

@@ -18,6 +18,7 @@ import {
 import { zoomed } from "../src/items/zoom";
 import { untouchedEpisodesMax } from "../src/play_rules/evening";
 import { nextPlace, previousPlace } from "../src/play_rules/steps";
+import { noFailures, recovery, type Cause } from "../src/play_rules/recovery";
 import { loudnessFactor } from "../src/play_rules/loudness";
 import {
   following,
@@ -283,3 +284,40 @@ test("Previous, Next and the number of untouched episodes are those of the home'
   }
   assert.equal(untouchedEpisodesMax, rules.untouchedEpisodesMax);
 });
+
+const recoveries: [name: string, failures: [Cause, number][], hasFallback: boolean, string][] = [
+  ["a format is tried twice before its fallback", repeated("format", 2), true, "0 fallback"],
+  ["a format without a fallback ends", repeated("format", 3), false, "0 500 end"],
+  [
+    "a connection that keeps breaking backs off, converts nothing and ends",
+    repeated("connection", 7),
+    true,
+    "0 500 1000 2000 4000 4000 end",
+  ],
+  ["good play forgets failures", repeated("connection", 8, 900), true, "0 0 0 0 0 0 0 0"],
+  ["so does a seek back", repeated("format", 3, -10), true, "0 0 0"],
+  ["a few seconds of play do not", repeated("format", 3, 4), false, "0 500 end"],
+  [
+    "a broken connection is not held against the format",
+    [...repeated("connection", 2), ...repeated("format", 2)],
+    true,
+    "0 500 0 fallback",
+  ],
+  ["a fallback begins without failures", repeated("format", 3), true, "0 fallback 0"],
+];
+
+function repeated(cause: Cause, count: number, secondsBetween = 0): [Cause, number][] {
+  return Array.from({ length: count }, (_, index) => [cause, 100 + index * secondsBetween]);
+}
+
+for (const [name, failures, hasFallback, expected] of recoveries) {
+  test(`recovery: ${name}`, () => {
+    let past = noFailures;
+    const steps = failures.map(([cause, seconds]) => {
+      const next = recovery(past, { cause, seconds, hasFallback });
+      past = next.failures;
+      return next.step === "reload" ? next.delayMs : next.step;
+    });
+    assert.equal(steps.join(" "), expected);
+  });
+}

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { find, logIn } from "./browser";
+import type { Route } from "playwright-core";
+import { find, logIn, says } from "./browser";
 
 const page = await logIn();
 const requests: string[] = [];
@@ -45,8 +46,7 @@ test("a seek in an open GOP neither fails nor converts the picture", async () =>
   );
 });
 
-test("seeks within what is loaded keep the copy too", async () => {
-  // Chromium's decoder fails at some of them, and the film is loaded anew.
+test("seeks within what is loaded do not fail either", async () => {
   const places = await page.locator("video").evaluateHandle((video: HTMLVideoElement) => {
     const all: number[] = [];
     video.addEventListener("seeking", () => all.push(Math.round(video.currentTime)));
@@ -58,7 +58,7 @@ test("seeks within what is loaded keep the copy too", async () => {
   }
   assert.deepEqual([...new Set(await places.jsonValue())], [111, 125, 107]);
   assert.deepEqual(
-    requests.filter((request) => /copy=(none|sound)/.test(request)),
+    requests.filter((request) => /\/playback |copy=(none|sound)/.test(request)),
     [],
   );
 });
@@ -85,17 +85,21 @@ test("a film plays on after hls.js has reset the element", async () => {
 test("one failure that is reported twice does not convert the picture", async () => {
   await play("ShortPicture");
   const report = () => page.locator("video").dispatchEvent("error", { bubbles: false });
-  const asked = () => page.waitForRequest("**/playback");
   // The failed stream stays in the element until the new plan has come.
-  await page.route("**/playback", () => {}, { times: 1 });
-  await Promise.all([asked(), report()]);
+  const held = new Promise<Route>((hold) => void page.route("**/playback", hold, { times: 1 }));
   const source = await page
     .locator("video")
     .evaluate((video: HTMLVideoElement) => video.currentSrc);
-  const [second] = await Promise.all([asked(), report()]);
-  assert.doesNotMatch(second.postData() ?? "", /atLeast/);
+  await report();
+  const route = await held;
+  await report();
+  await route.continue();
   await page.waitForFunction((old) => document.querySelector("video")?.currentSrc !== old, source);
   await passes(0.1);
+  assert.deepEqual(
+    requests.filter((request) => request.includes("atLeast")),
+    [],
+  );
 });
 
 test("a film plays on after its picture has ended", async () => {
@@ -106,4 +110,17 @@ test("a film plays on after its picture has ended", async () => {
 test("a clip of one segment ends", async () => {
   await play("Brief");
   await page.waitForFunction(() => document.querySelector("video")?.ended);
+});
+
+test("a film whose segments all break ends with the reason", async () => {
+  await page.route("**/segment.*", (route) =>
+    route.request().headers().range === "bytes=0-0" ? route.continue() : route.abort(),
+  );
+  await find(page, "OpenGop");
+  await page
+    .getByRole("main")
+    .getByRole("link", { name: /^(Play|Continue|Resume)/ })
+    .first()
+    .click();
+  await says(page, "The connection to the home keeps breaking.");
 });

@@ -20,6 +20,9 @@ export function classicScript(entry: string, define?: Record<string, string>): s
     entryPoints: [entry],
     define,
     target: `chrome${oldestChromium}`,
+    // These save a kilobyte. Chromium has had untagged templates since version 41.
+    supported: { "template-literal": true },
+    tsconfigRaw: { compilerOptions: { strict: true, useDefineForClassFields: false } },
     charset: "utf8",
     bundle: true,
     minify: true,

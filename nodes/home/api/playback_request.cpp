@@ -71,7 +71,8 @@ Result<media::DeviceAbilities> device_in(const nlohmann::json& body) {
   media::DeviceAbilities device{.film_target = home::RenditionFormat::hls_segment,
                                 .shows_hdr = body.value("hdr", false),
                                 .deinterlaces = false,
-                                .chooses_tracks = false};
+                                .chooses_tracks = false,
+                                .needs_closed_gops = body.value("needsClosedGops", false)};
   const auto codecs = body.value("codecs", nlohmann::json::array());
   if (codecs.size() > codec_abilities_max) {
     return Error{ErrorCode::value_invalid, "\"codecs\" may have at most 64 entries"};
@@ -128,6 +129,7 @@ Result<PlaybackRequest> playback_request(const http::Request& request) {
                                         {"codecs", MemberType::objects},
                                         {"hlsCodecs", MemberType::texts},
                                         {"hdr", MemberType::flag},
+                                        {"needsClosedGops", MemberType::flag},
                                         {"hlsSubtitles", MemberType::flag},
                                         {"forReceiver", MemberType::flag},
                                         {"version", MemberType::text},

@@ -32,7 +32,14 @@ class FilmPlanner {
 
   [[nodiscard]] PlaybackPlan plan() const {
     auto original = plan_original();
-    return original ? std::move(*original) : plan_stream();
+    const bool fails_at_seeks = device_.needs_closed_gops && details_.video_codec == "h264" &&
+                                !details_.picture.has_closed_gops;
+    if (original && !fails_at_seeks) {
+      return std::move(*original);
+    }
+    // A failed seek is no reason to convert the whole picture.
+    auto stream = plan_stream();
+    return original && !stream.rendition.copies_video ? std::move(*original) : std::move(stream);
   }
 
  private:

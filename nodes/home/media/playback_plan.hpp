@@ -63,6 +63,8 @@ struct DeviceAbilities {
   /// True for a TV, which has menus for a file's sound and subtitles. A browser plays the first
   /// sound track, and shows no picture subtitles.
   bool chooses_tracks = true;
+  /// It fails when it seeks in an open GOP of H.264, so it gets such a picture copied into HLS.
+  bool needs_closed_gops = false;
 };
 
 /// What happens to one stream, from the least work to the most.

@@ -3,6 +3,7 @@
 
 import { urlOf } from "../requests/client";
 import type { Item } from "../api/types";
+import { messageOf, noFailures, recovery, type Cause } from "../play_rules/recovery";
 import { limitedKbps } from "../state/preferences";
 import { diagnose, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
@@ -10,7 +11,6 @@ import { addressOf, copyOf, openCopy, openedUrl, restOf, startOfRest } from "../
 import { reconnections, type Copy } from "../store/database";
 import { sourceOf } from "../gapless/source";
 import { GaplessStream, type StreamEvents } from "../gapless/stream";
-import { t } from "../words/words";
 
 export type DeckState = "paused" | "loading" | "playing" | "reconnecting";
 
@@ -28,7 +28,6 @@ export interface DeckEvents {
 
 /** A connection that has given nothing for this long is taken for dead. */
 const silenceMs = 10_000;
-const strikesMax = 3;
 
 export class Deck {
   readonly audio = document.body.appendChild(document.createElement("audio"));
@@ -54,7 +53,7 @@ export class Deck {
   /** A converted stream cannot seek. It is asked for from here on, and counts from zero. */
   private streamStart = 0;
   private loadedAt = 0;
-  private strikes = 0;
+  private failures = noFailures;
   private tries = 0;
   /** Rises with every load, so that the diagnosis of an earlier one is dropped. */
   private round = 0;
@@ -219,7 +218,8 @@ export class Deck {
     this.follower = undefined;
     this.needsUrl = this.skipsCopy = false;
     this.convertsUrl = !!item && limitedKbps(item) !== undefined;
-    this.strikes = this.tries = 0;
+    this.failures = noFailures;
+    this.tries = 0;
   }
 
   private readonly streamEvents: StreamEvents = {
@@ -311,7 +311,6 @@ export class Deck {
     if (begun) this.take(begun, 0);
     this.position = this.stream?.position ?? this.streamStart + this.audio.currentTime;
     if (begun) this.events.advanced(this);
-    if (this.position > this.loadedAt + 5) this.strikes = 0;
     this.events.changed(this);
   }
 
@@ -347,23 +346,29 @@ export class Deck {
     if (found.verdict === "renewed") this.needsUrl = false;
     this.item = found.item;
     this.tries = 0;
-    const blamesFile = found.verdict === "served" && (error ?? this.stream) && !wasWaiting;
-    if (blamesFile && !this.strike(found.item)) {
-      this.enter("paused");
-      return this.events.failed(this, new Error(t("This browser cannot play the file.")));
-    }
+    if (found.verdict === "renewed" || wasWaiting) return this.reload();
+    if (!this.stream)
+      return this.retry(
+        found.item,
+        error && error.code !== error.MEDIA_ERR_NETWORK ? "format" : "connection",
+      );
+    this.needsUrl = true;
     this.reload();
   }
 
-  /** Notes that a file that is served did not play. Returns whether there is more to try. */
-  private strike(item: Item): boolean {
-    if (this.stream) return (this.needsUrl = true);
-    this.strikes += 1;
-    const isUnplayable = this.strikes > 1 || !this.audio.canPlayType(item.mime ?? "");
-    if (isUnplayable && !this.convertsUrl && urlOf(item, "transcode")) {
-      this.convertsUrl = this.skipsCopy = true;
-      this.strikes = 0;
+  /** The home serves the file, and yet it did not play. */
+  private retry(item: Item, cause: Cause): void {
+    const hasFallback = !this.convertsUrl && !!urlOf(item, "transcode");
+    const isUnknown = cause === "format" && hasFallback && !this.audio.canPlayType(item.mime ?? "");
+    const next = recovery(this.failures, { cause, seconds: this.position, hasFallback });
+    this.failures = next.failures;
+    if (next.step === "end") {
+      this.enter("paused");
+      return this.events.failed(this, new Error(messageOf(cause)));
     }
-    return this.strikes < strikesMax;
+    if (next.step === "fallback" || isUnknown) this.convertsUrl = this.skipsCopy = true;
+    if (next.delayMs === 0) return this.reload();
+    this.enter("reconnecting");
+    this.timer = window.setTimeout(() => this.reload(), next.delayMs);
   }
 }

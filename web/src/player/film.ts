@@ -6,6 +6,7 @@ import { ApiError, filmUrl, subtitlesUrl, urlOf } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, rereadWhenSaved, savePosition } from "../library/changes";
+import { messageOf, noFailures, recovery, type Cause } from "../play_rules/recovery";
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
 import { copyOf, isLocked } from "../store/copies";
@@ -20,7 +21,10 @@ import { measureLine } from "./slow_line";
 import { t } from "../words/words";
 
 /** `quality` is "auto" or one of `qualityNames`. The person's languages decide what is unset. */
-export type Choices = Pick<PlaybackRequest, "version" | "sound" | "subtitle" | "forcedOnly"> & {
+export type Choices = Pick<
+  PlaybackRequest,
+  "version" | "sound" | "subtitle" | "forcedOnly" | "needsClosedGops"
+> & {
   quality: string;
 };
 
@@ -54,6 +58,7 @@ export function planQuestion(
     ...(isCast && receiverAbilities),
     // AirPlay can also be started from outside the page.
     forReceiver: isCast || isSafari() || undefined,
+    needsClosedGops: isChromium,
     ...tracks,
     maxBitrateKbps: limit?.videoKbps,
     maxHeight: limit?.height,
@@ -92,9 +97,8 @@ export class Film {
   private hasPlace: boolean;
   private isCounted: boolean;
   private loadedAt = 0;
-  private strikes = 0;
-  /** The loaded stream has had its strike or a far seek, so further failures do not count. */
-  private isExcused = false;
+  private failures = noFailures;
+  /** How often the home has been asked in vain. */
   private tries = 0;
   private starvedSeconds = 0;
   /** Rises with every load, so that whatever waits for an earlier one is dropped. */
@@ -121,12 +125,12 @@ export class Film {
     on("timeupdate", () => this.onTime());
     on("play", () => (this.shouldPlay = true));
     on("pause", () => !video.error && video.readyState > 0 && this.onPause());
-    on("seeking", () => this.onSeek());
+    on("seeking", () => (this.position = video.currentTime));
     on("seeked", () => video.paused && this.save());
-    on("error", () => this.recover(true));
+    on("error", () => this.onFailure("format"));
     on("waiting", () => this.changeWay() || this.watch());
     on("progress", () => video.readyState < 3 && !video.error && this.watch());
-    on("canplay", () => clearTimeout(this.timer));
+    on("canplay", () => this.intactUrl && clearTimeout(this.timer));
     document.addEventListener("visibilitychange", () => this.save(), { signal });
     signal.addEventListener(
       "abort",
@@ -142,7 +146,7 @@ export class Film {
   /** Starts the film, or goes on from the same place with other choices. */
   play(changes: Partial<Choices> = {}): void {
     this.choices.value = { ...this.choices.peek(), ...changes };
-    this.strikes = 0;
+    this.failures = noFailures;
     void this.load();
   }
 
@@ -235,7 +239,6 @@ export class Film {
       this.intactUrl = filmUrl(plan);
       this.source = routed(this.intactUrl);
       this.loadedAt = this.position;
-      this.isExcused = false;
       this.starvedSeconds = 0;
       if (library) this.attach(library.default);
       else video.src = this.source;
@@ -313,21 +316,13 @@ export class Film {
       if (startPTS <= lateStartSeconds && !partial) frag.gap = false;
     });
     hls.on(Library.Events.ERROR, (_, { details, fatal, frag, type }) => {
-      if (fatal) void this.recover(type !== Library.ErrorTypes.NETWORK_ERROR, frag?.url);
+      const cause = type === Library.ErrorTypes.NETWORK_ERROR ? "connection" : "format";
+      if (fatal) this.onFailure(cause, frag?.url);
       // hls.js has loaded the element anew, which pauses it.
       else if (details === Library.ErrorDetails.MEDIA_SOURCE_REQUIRES_RESET) this.start();
     });
     hls.loadSource(this.source);
     hls.attachMedia(video);
-  }
-
-  /** The browser's own controls seek too. Failures at different places do not add up. */
-  private onSeek(): void {
-    this.position = video.currentTime;
-    if (Math.abs(this.position - this.loadedAt) <= 5) return;
-    this.strikes = 0;
-    // An open GOP is made decodable only where a stream begins, so its failure here proves nothing.
-    this.isExcused = true;
   }
 
   private onTime(): void {
@@ -336,8 +331,7 @@ export class Film {
     // A browser that lacks the picture's codec may play the sound alone, and report nothing.
     const isBlind =
       !!this.status.peek().plan?.picture && video.videoWidth === 0 && !document.hidden;
-    if (isBlind && this.intactUrl && this.position > this.loadedAt + 1) void this.recover(true);
-    if (!isBlind && Math.abs(this.position - this.loadedAt) > 5) this.strikes = 0;
+    if (isBlind && this.position > this.loadedAt + 1) this.onFailure("format");
     if (Math.abs(this.position - this.savedAt) >= 10) this.save();
   }
 
@@ -398,9 +392,9 @@ export class Film {
 
   /** hls.js has timeouts of its own. */
   private watch(): void {
-    if (this.hls || this.tries > 0 || video.paused) return;
+    if (this.hls || !this.intactUrl || this.tries > 0 || video.paused) return;
     clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.recover(false), silenceMs);
+    this.timer = window.setTimeout(() => this.onFailure("connection"), silenceMs);
   }
 
   private fail(error: Error): void {
@@ -414,25 +408,34 @@ export class Film {
     this.timer = window.setTimeout(() => void again(), retryDelay(this.tries++));
   }
 
-  private async recover(blamesFile: boolean, url?: string): Promise<void> {
+  /** The element and hls.js may both report the end of one stream. */
+  private onFailure(cause: Cause, url?: string): void {
+    if (!this.intactUrl) return;
+    this.intactUrl = undefined;
+    void this.recover(cause, url);
+  }
+
+  private async recover(cause: Cause, url?: string): Promise<void> {
     const round = (this.round += 1);
     const { plan } = this.status.peek();
-    this.intactUrl = undefined;
     if (this.changeWay()) return;
     clearTimeout(this.timer);
     const found = await diagnose(this.item, url ?? (plan ? filmUrl(plan) : ""));
     if (round !== this.round) return;
-    if ("error" in found) return this.waitOrFail(found.error, () => this.recover(false, url));
+    // A home that cannot run FFmpeg may still have a file that plays, if not from every place.
+    const lacksFfmpeg = "error" in found && [422, 501].includes(found.error.status);
+    if (lacksFfmpeg && isChromium && this.choices.peek().needsClosedGops === undefined)
+      return this.play({ needsClosedGops: false });
+    if ("error" in found)
+      return this.waitOrFail(found.error, () => this.recover("connection", url));
     this.item = found.item;
-    if (found.verdict === "served" && blamesFile && !this.isExcused) {
-      this.strikes += 1;
-      this.isExcused = true;
-    }
-    if (this.strikes > 1 && this.atLeast !== "convert") {
-      this.atLeast = plan?.hls ? "convert" : "remux";
-      this.strikes = 0;
-    }
-    if (this.strikes <= 2) return this.load();
-    this.fail(new Error(t("This browser cannot play the film. Download it for another player.")));
+    if (found.verdict === "renewed" || this.tries > 0) return this.load();
+    const failure = { cause, seconds: this.position, hasFallback: this.atLeast !== "convert" };
+    const { step, delayMs, failures } = recovery(this.failures, failure);
+    this.failures = failures;
+    const advice = t("This browser cannot play the film. Download it for another player.");
+    if (step === "end") return this.fail(new Error(cause === "format" ? advice : messageOf(cause)));
+    if (step === "fallback") this.atLeast = plan?.hls ? "convert" : "remux";
+    this.timer = window.setTimeout(() => void this.load(), delayMs);
   }
 }

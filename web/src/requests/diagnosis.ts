@@ -4,6 +4,7 @@
 import { fetchMedia, problemOf, unreachable, urlOf, type ApiError } from "./client";
 import { fetchItem } from "./library";
 import { quietMs } from "./silence";
+import { backoffMs } from "../play_rules/recovery";
 import { checkCopy, isCopyAddress } from "../store/copies";
 import type { Item } from "../api/types";
 
@@ -47,7 +48,7 @@ export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
   return { verdict: error.isPassing ? "wait" : "failed", error };
 }
 
-/** Milliseconds until the next try. They stay short, because somebody is waiting for sound. */
+/** Milliseconds until the next try. */
 export function retryDelay(tries: number): number {
-  return Math.max(Math.min(500 * 2 ** tries, 4000), quietMs());
+  return Math.max(backoffMs(tries), quietMs());
 }

@@ -1,17 +1,18 @@
 // Plays what the home has ordered. There is one media element, because many TVs have one decoder.
 
 import { gainFactor } from "../play_rules/loudness";
+import { messageOf, noFailures, recovery, type Cause } from "../play_rules/recovery";
 import { loadLyrics } from "./lyrics";
 import type { Orders, State, Track } from "./protocol";
-import { feed } from "./segments";
+import { feed, Unreachable } from "./segments";
 import { loadSubtitles } from "./subtitles";
 import { media, photo, showTrack } from "./view";
-
-const reloadsMax = 5;
 
 export class Deck {
   track: Track | null = null;
   orders: Orders | undefined;
+  /** Why the last track has failed. It stays until another one begins. */
+  problem = "";
   private isPaused = false;
   /** The track was ordered to begin paused, and cannot play yet. */
   private isCueing = false;
@@ -19,9 +20,11 @@ export class Deck {
   /** In the element's time. It outlasts the element's own, which a reload resets. */
   private seconds = 0;
   private usesSpare = false;
-  private reloads = 0;
+  private failures = noFailures;
   /** Rises with every load, so that the failure of an earlier one is dropped. */
   private round = 0;
+  /** The element and the feed may both report the end of one load. */
+  private failedRound = 0;
   /** The home may still name it, until it hears that the next track has begun. */
   private finishedUrl = "";
 
@@ -40,9 +43,11 @@ export class Deck {
       if (isFirst) onChange();
     });
     media.addEventListener("ended", () => this.onEnd());
-    media.addEventListener("error", () => this.recover(media.error?.code === 2));
+    media.addEventListener("error", () =>
+      this.recover(media.error?.code === 2 ? "connection" : "format"),
+    );
     photo.onload = onChange;
-    photo.onerror = () => this.recover(false);
+    photo.onerror = () => this.recover("format");
   }
 
   get positionMs(): number {
@@ -95,9 +100,10 @@ export class Deck {
 
   begin(track: Track | null, startMs = 0): void {
     this.track = track;
+    if (track) this.problem = "";
     this.seconds = startMs / 1000;
     this.usesSpare = false;
-    this.reloads = 0;
+    this.failures = noFailures;
     this.isCueing = this.isPaused && track?.kind === "audio";
     this.level();
     this.load();
@@ -123,7 +129,11 @@ export class Deck {
     const url = (this.usesSpare && track.spareUrl) || track.url;
     if (track.kind === "image") photo.src = url;
     else if (url.indexOf(".m3u8") < 0 || !("MediaSource" in window)) media.src = url;
-    else feed(media, url, this.seconds).catch(() => round === this.round && this.recover(false));
+    else
+      feed(media, url, this.seconds).catch((error) => {
+        if (round === this.round)
+          this.recover(error instanceof Unreachable ? "connection" : "format");
+      });
     this.setPaused(this.isPaused);
   }
 
@@ -136,16 +146,17 @@ export class Deck {
     this.onChange();
   }
 
-  private recover(isNetwork: boolean): void {
-    const round = (this.round += 1);
-    if (isNetwork && this.reloads < reloadsMax) {
-      setTimeout(() => round === this.round && this.load(), 1000 * this.reloads++);
-    } else if (this.track?.spareUrl && !this.usesSpare) {
-      this.usesSpare = true;
-      this.load();
-    } else {
-      this.fault = "failed";
-      this.onChange();
-    }
+  private recover(cause: Cause): void {
+    if (this.failedRound === this.round) return;
+    const round = (this.failedRound = this.round);
+    const hasFallback = !!this.track?.spareUrl && !this.usesSpare;
+    const next = recovery(this.failures, { cause, seconds: this.seconds, hasFallback });
+    this.failures = next.failures;
+    if (next.step === "fallback") this.usesSpare = true;
+    if (next.step !== "end")
+      return void setTimeout(() => round === this.round && this.load(), next.delayMs);
+    this.fault = "failed";
+    this.problem = messageOf(cause);
+    this.onChange();
   }
 }

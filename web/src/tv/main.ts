@@ -46,6 +46,7 @@ function abilities() {
   const picture = { bitDepthMax: 8, widthMax: 1920, heightMax: 1080 };
   const known = (type: string, ...codecs: object[]) => (plays(type) ? codecs : []);
   return {
+    needsClosedGops: true,
     mimes: "video/mp4 video/webm audio/mpeg audio/mp4 audio/flac audio/ogg audio/wav"
       .split(" ")
       .filter(plays),
@@ -93,7 +94,7 @@ async function report(wish?: Wish): Promise<void> {
   if (orders?.household && !library) loadLibrary();
   else if (orders?.household) library?.follow(track);
   const blocked = t("Press OK or click, so that this browser may play sound.");
-  showNotice(state === "blocked" ? blocked : homeWords(track?.warning ?? ""));
+  showNotice(state === "blocked" ? blocked : deck.problem || homeWords(track?.warning ?? ""));
   const told = { version: orders?.version ?? 0, state, url: track?.url, positionMs: deck.streamMs };
   const { status } = await tell(path("report"), { ...told, ...wish });
   if (status === 403) isApproved = false;

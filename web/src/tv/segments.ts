@@ -14,6 +14,8 @@ interface Segment {
   end: number;
 }
 
+export class Unreachable extends Error {}
+
 /** A home that restarts its connection, or is busy with conversions, is asked again. */
 export async function load<T>(url: string, read: (answer: Response) => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries += 1) {
@@ -25,7 +27,8 @@ export async function load<T>(url: string, read: (answer: Response) => Promise<T
     } catch {
       // The connection has failed.
     }
-    if ((status > 0 && status < 500) || tries === triesMax) throw new Error(`HTTP ${status}`);
+    if (status > 0 && status < 500) throw new Error(`HTTP ${status}`);
+    if (tries === triesMax) throw new Unreachable(`HTTP ${status}`);
     await pause(500 * tries);
   }
 }

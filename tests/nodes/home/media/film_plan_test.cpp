@@ -122,6 +122,24 @@ TEST(FilmPlan, ForcedLinesFollowTheSoundAndNeverReplaceTheFullTrack) {
   EXPECT_EQ(plan_playback(film, {}).subtitles.handling, Handling::keep);
 }
 
+TEST(FilmPlan, OpenGopsAreCopiedIntoHlsOnlyForAPlayerThatNeedsIt) {
+  auto film = disc_rip({spoken("eng", "aac", true, 2)});
+  auto browser = hls_browser();
+  EXPECT_EQ(plan_playback(film, browser).picture.handling, Handling::keep);
+  browser.needs_closed_gops = true;
+  EXPECT_EQ(plan_playback(film, browser).picture.handling, Handling::remux);
+  film.details.picture.has_closed_gops = true;
+  EXPECT_EQ(plan_playback(film, browser).picture.handling, Handling::keep);
+}
+
+TEST(FilmPlan, OpenGopsAreNoReasonToConvert) {
+  auto film = disc_rip({spoken("eng", "aac", true, 2)});
+  film.details.picture.key_frame_gap_ms = 90'000;
+  auto browser = hls_browser();
+  browser.needs_closed_gops = true;
+  EXPECT_EQ(plan_playback(film, browser).picture.handling, Handling::keep);
+}
+
 TEST(FilmPlan, HlsEncodesWhatItCannotCutOrABrowserCannotShow) {
   const auto fitting = disc_rip({spoken("eng", "ac3", true)});
   EXPECT_EQ(plan_playback(fitting, hls_browser()).method, PlaybackMethod::remux);
