@@ -19,7 +19,8 @@ MOVES = sweep(40, 200)
 COUNT = """(() => {
   window.seen = [];
   for (const name of ["error", "loadstart"])
-    document.addEventListener(name, ({ target }) => target.localName === "video" && seen.push(name), true);
+    document.addEventListener(name, ({ target }) =>
+      target.localName === "video" && seen.push(name), true);
   new PerformanceObserver((list) => list.getEntries().forEach(({ name }) =>
     /segment\\./.test(name) && !/copy=(picture|both)/.test(name) && seen.push("conversion"))
   ).observe({ type: "resource" });

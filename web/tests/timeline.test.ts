@@ -113,6 +113,8 @@ test("a clip of one segment ends", async () => {
 });
 
 test("a film whose segments all break ends with the reason", async () => {
+  // With only a loopback interface, hls.js would wait for the browser to come online.
+  await page.evaluate(() => void Object.defineProperty(navigator, "onLine", { value: true }));
   await page.route("**/segment.*", (route) =>
     route.request().headers().range === "bytes=0-0" ? route.continue() : route.abort(),
   );

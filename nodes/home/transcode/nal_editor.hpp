@@ -21,8 +21,9 @@ class NalEditor {
     while (count-- > 0) {
       if (in_bits_ == 0) {
         in_ = in_.subspan(in_zeros_ == 2 && !in_.empty() && in_.front() == 3 ? 1 : 0);
-        in_byte_ = in_.empty() ? 0 : in_.front();
-        in_ = in_.subspan(in_.empty() ? 0 : 1);
+        is_over_ = in_.empty();
+        in_byte_ = is_over_ ? 0 : in_.front();
+        in_ = in_.subspan(is_over_ ? 0 : 1);
         in_zeros_ = in_byte_ == 0 ? in_zeros_ % 2 + 1 : 0;
         in_bits_ = 8;
       }
@@ -63,7 +64,7 @@ class NalEditor {
       code();
     }
   }
-  [[nodiscard]] bool has_more() const { return in_bits_ != 0 || !in_.empty(); }
+  [[nodiscard]] bool has_more() const { return !is_over_ && (in_bits_ != 0 || !in_.empty()); }
 
   /// CABAC's data begins at a whole byte, after bits of one.
   void align() {
@@ -86,6 +87,7 @@ class NalEditor {
  private:
   BytesView in_;
   Bytes out_;
+  bool is_over_ = false;                   ///< More was read than the unit has.
   unsigned in_byte_ = 0, in_bits_ = 0;     ///< The byte that is being read, and its unread bits.
   unsigned out_byte_ = 0, out_bits_ = 0;   ///< The byte that is being written, and its bits so far.
   unsigned in_zeros_ = 0, out_zeros_ = 0;  ///< Zero bytes in a row.

@@ -1,4 +1,4 @@
-"""A player that hangs up as Apple's does can seek at a home that converts at 1.5 times real time."""
+"""A player that hangs up as Apple's does can seek where conversion has 1.5 times real time."""
 
 import contextlib
 import http.client

@@ -11,7 +11,7 @@ import { media, photo, showTrack } from "./view";
 export class Deck {
   track: Track | null = null;
   orders: Orders | undefined;
-  /** Why the last track has failed. It stays until another one begins. */
+  /** Why the last track has failed. It stays until another one begins, or a key is pressed. */
   problem = "";
   private isPaused = false;
   /** The track was ordered to begin paused, and cannot play yet. */

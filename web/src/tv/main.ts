@@ -204,6 +204,7 @@ async function run(): Promise<void> {
 }
 
 addEventListener("keydown", (event) => {
+  deck.problem = "";
   if (!event.repeat) pressedAt = event.timeStamp;
   if (onKey(event.keyCode, event.timeStamp - pressedAt)) event.preventDefault();
 });

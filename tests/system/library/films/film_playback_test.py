@@ -12,6 +12,7 @@ from pathlib import Path
 
 from cluster import Cluster, wait_for
 from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of, tone
+from library.films.awkward_check import without_copied_keys
 from library.films.picture_subtitles import write_pgs
 from suite import long_only, sweep
 
@@ -167,7 +168,8 @@ class FilmPlaybackTest(unittest.TestCase):
         return header + b"".join(self.get(segment) for _, segment in segments)
 
     def assert_even(self, times, period_s):
-        for one, other in itertools.pairwise(times):
+        for (one, _), (other, _) in itertools.pairwise(
+                without_copied_keys([(time, None) for time in times])):
             self.assertAlmostEqual(other - one, period_s, delta=0.0021, msg=f"at {one} s")
 
     def test_still_pictures_are_repeated_and_slow_ones_are_copied(self):
@@ -187,9 +189,11 @@ class FilmPlaybackTest(unittest.TestCase):
         for name in sweep(("two",), ("two", "twin")):
             with self.subTest(name):
                 film = self.whole(self.items[name]["hlsUrl"])
-                self.assertEqual(frame_sums(decode(film, FRAME_SUMS)), self.sums)
-                self.assertEqual(pitch_of(samples_of(film)[4800:96000]), 1000)
                 found = probe(film)
+                frames = zip(found["video"]["times"], frame_sums(decode(film, FRAME_SUMS)),
+                             strict=True)
+                self.assertEqual([each for _, each in without_copied_keys([*frames])], self.sums)
+                self.assertEqual(pitch_of(samples_of(film)[4800:96000]), 1000)
                 self.assertEqual(found["audio"]["codec_name"], "aac")
                 self.assert_even(found["audio"]["times"], 1024 / 48000)
                 self.assert_even(found["video"]["times"], 1 / RATE)

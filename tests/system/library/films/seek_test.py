@@ -34,9 +34,9 @@ def decode_strictly(streams, is_h264):
             if is_h264:
                 outputs += (f"{picture} -c copy -bsf:v noise=amount=0:drop=not(key) {index}.keys"
                             f"{picture} -c copy -bsf:v filter_units=pass_types=5 {index}.idr")
-        ended = subprocess.run(f"ffmpeg -v error -copyts -filter_threads 1{inputs}{outputs}".split(),
-                               cwd=work, capture_output=True, text=True, timeout=PATIENCE,
-                               check=False)
+        command = f"ffmpeg -v error -copyts -filter_threads 1{inputs}{outputs}"
+        ended = subprocess.run(command.split(), cwd=work, capture_output=True, text=True,
+                               timeout=PATIENCE, check=False)
         if complaints := ended.stderr or ended.returncode:
             return complaints, []
 
