@@ -1,8 +1,8 @@
 #include "sim/drill/comparison.hpp"
 
-#include "sim/drill/html_text.hpp"
+#include "sim/drill/html/html_text.hpp"
+#include "sim/drill/json/outcome_json.hpp"
 #include "sim/drill/measures.hpp"
-#include "sim/drill/outcome_json.hpp"
 
 #include <algorithm>
 #include <array>

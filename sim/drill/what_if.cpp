@@ -1,7 +1,7 @@
 #include "sim/drill/what_if.hpp"
 
-#include "sim/drill/html_text.hpp"
-#include "sim/drill/outcome_json.hpp"
+#include "sim/drill/html/html_text.hpp"
+#include "sim/drill/json/outcome_json.hpp"
 #include "sim/drill/summary.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
-#include "sim/drill/findings_json.hpp"
+#include "sim/drill/json/findings_json.hpp"
 
 #include "actors/health/alerts.hpp"
-#include "sim/drill/outcome_json.hpp"
+#include "sim/drill/json/outcome_json.hpp"
 
 #include <algorithm>
 

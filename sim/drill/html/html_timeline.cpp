@@ -1,5 +1,5 @@
-#include "sim/drill/html_charts.hpp"
-#include "sim/drill/html_text.hpp"
+#include "sim/drill/html/html_charts.hpp"
+#include "sim/drill/html/html_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,9 +2,9 @@
 
 #include "actors/health/alerts.hpp"
 #include "sim/drill/embedded_files.hpp"
-#include "sim/drill/findings_json.hpp"
-#include "sim/drill/html_charts.hpp"
-#include "sim/drill/html_text.hpp"
+#include "sim/drill/html/html_charts.hpp"
+#include "sim/drill/html/html_text.hpp"
+#include "sim/drill/json/findings_json.hpp"
 #include "sim/drill/summary.hpp"
 
 #include <fmt/format.h>
@@ -67,8 +67,8 @@ std::string cluster_part(const Report& report) {
   return section(
       fmt::format("The cluster in seed {}", run.seed), "Move the slider through the drill's time.",
       fmt::format(
-          R"(<section class="card"><label class="slider">Time <input id="time" type="range" min="0")"
-          R"( max="{}" value="{}"><output></output></label><div id="cluster" data-run="{}"></div>)"
+          R"(<section class="card"><label class="slider">Time <input id="time" type="range")"
+          R"( min="0" max="{}" value="{}"><output></output></label><div id="cluster" data-run="{}"></div>)"
           R"(</section><script>{}{}</script>)",
           seconds(duration_of(report.input.drill)),
           seconds(first + detection_time(run).value_or(Millis{0})),

@@ -1,6 +1,6 @@
 #include "sim/drill/course.hpp"
-#include "sim/drill/html_charts.hpp"
-#include "sim/drill/html_text.hpp"
+#include "sim/drill/html/html_charts.hpp"
+#include "sim/drill/html/html_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,7 +2,7 @@
 // The members of a run's JSON that findings.hpp defines. Reports of earlier releases lack them all.
 
 #include "sim/drill/findings.hpp"
-#include "sim/drill/json_reader.hpp"
+#include "sim/drill/json/json_reader.hpp"
 
 namespace hearth::drill {
 

@@ -1,7 +1,7 @@
 #pragma once
 // One run as JSON, there and back: for the report, and between the processes that play runs.
 
-#include "sim/drill/json_reader.hpp"
+#include "sim/drill/json/json_reader.hpp"
 #include "sim/drill/outcome.hpp"
 
 namespace hearth::drill {

@@ -1,4 +1,4 @@
-#include "sim/drill/json_reader.hpp"
+#include "sim/drill/json/json_reader.hpp"
 
 #include <fmt/format.h>
 #include <utility>

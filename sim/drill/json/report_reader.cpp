@@ -1,5 +1,5 @@
-#include "sim/drill/findings_json.hpp"
-#include "sim/drill/outcome_json.hpp"
+#include "sim/drill/json/findings_json.hpp"
+#include "sim/drill/json/outcome_json.hpp"
 #include "sim/drill/parser.hpp"
 #include "sim/drill/report.hpp"
 #include "storage/input/bounded_json.hpp"

@@ -1,4 +1,4 @@
-#include "sim/drill/html_text.hpp"
+#include "sim/drill/html/html_text.hpp"
 
 namespace hearth::drill {
 

@@ -1,6 +1,6 @@
-#include "sim/drill/outcome_json.hpp"
+#include "sim/drill/json/outcome_json.hpp"
 
-#include "sim/drill/findings_json.hpp"
+#include "sim/drill/json/findings_json.hpp"
 
 #include <algorithm>
 #include <array>
