@@ -68,80 +68,83 @@ inline const Standings outside_households{Standing::stranger, Standing::super_pe
 inline const Standings in_any_account{Standing::manager, Standing::player, Standing::gateway,
                                       Standing::home, Standing::neighbour};
 
+namespace leaves {
+using enum Standing;
+using enum MessageKind;
+inline const std::vector<Leave> table{
+    // A client's report counts only if it is a known edge: roster_machine_test.cpp.
+    {Role::client, "roster", report_server, everybody},
+    {Role::super_peer, "roster", report_server, {super_peer}},
+    {Role::directory, "roster", report_server, {directory}},
+    // Events of the household's chain, signed by who hands them in.
+    {Role::client, "accounts", append_event, {manager}},
+    {Role::home, "accounts", append_event, {manager}},
+    {Role::client, "accounts", fetch_chain, in_any_account},
+    {Role::home, "accounts", fetch_chain, in_any_account},
+    {Role::client, "accounts", offer_pairing, outside_households},
+    {Role::home, "accounts", offer_pairing, outside_households},
+    {Role::client, "accounts", show_pairing, {manager, neighbour}},
+    {Role::client, "accounts", refuse_pairing, {manager, neighbour}},
+    {Role::client, "accounts", list_homes, in_any_account},
+    {Role::client, "accounts", request_ticket, household_members},
+    {Role::client, "accounts", find_account, in_any_account},
+    {Role::client, "accounts", account_quota, in_any_account},
+    // By the keys of a device: with a password anybody may log in, and look.
+    {Role::client, "accounts", log_in, {manager, neighbour}},
+    {Role::client, "accounts", log_out, {manager, neighbour}},
+    {Role::client, "accounts", show_account, in_any_account},
+    {Role::client, "accounts", change_account, {manager, neighbour}},
+    {Role::home, "accounts", register_home, {home}},
+    {Role::super_peer, "accounts", report_presence, {super_peer}},
+    {Role::super_peer, "accounts", report_usage, {super_peer}},
+    {Role::super_peer, "accounts", list_suspended, {super_peer}},
+    {Role::client, "avatars", put_avatar, {manager, neighbour}},
+    {Role::client, "avatars", fetch_avatar, in_any_account},
+    {Role::directory, "accounts", forwarded, {directory}},
+    {Role::directory, "accounts", compare_service, {directory}},
+    {Role::directory, "replicas", replication_frame, {directory}},
+    {Role::directory, "replicas", describe_replica, {directory}},
+    {Role::directory, "replicas", change_members, {directory}},
+    // With the certificate of the home, and a ticket of the gateway.
+    {Role::home, "relay", attach_home, {home}},
+    {Role::client, "relay", open_tunnel, {gateway}},
+    {Role::client, "relay", present_ticket, {gateway}},
+    {Role::super_peer, "home", offer_tunnel, {super_peer}},
+    {Role::super_peer, "home", order_dial, {super_peer}},
+    {Role::super_peer, "home", leave_relay, {super_peer}},
+    {Role::super_peer, "client", leave_relay, {super_peer}},
+    {Role::client, "home", describe_home, household_members},
+    {Role::client, "home", hand_events, household_members},
+    {Role::client, "home", find_folder, household_members},
+    {Role::client, "home", browse_items, household_members},
+    {Role::client, "home", search_items, household_members},
+    {Role::client, "home", show_item, household_members},
+    {Role::client, "home", start_rescan, household_members},
+    {Role::client, "home", show_scan, household_members},
+    {Role::client, "home", change_personal, household_members},
+    {Role::client, "home", renew_ticket, household_members},
+    {Role::client, "home", manage_access, household_members},
+    {Role::client, "home", show_addresses, household_members},
+    {Role::client, "home", fetch_object, household_members},
+    {Role::client, "accounts", introduce_edge, {gateway}},  // Its keys have an edge's permit.
+    {Role::client, "accounts", locate_home, {gateway}},
+    {Role::client, "relay", introduce_edge, {gateway}},
+    // The domain is public, and a vouch counts only for a pair of the sender.
+    {Role::client, "accounts", list_troubles, everybody},
+    {Role::client, "relay", list_troubles, everybody},
+    {Role::home, "accounts", describe_edge, everybody},
+    {Role::client, "accounts", describe_edge, everybody},
+    {Role::home, "relay", vouch_for_pair, everybody},
+    {Role::home, "relay", describe_edge, everybody},
+    {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
+    {Role::super_peer, "browsers", leave_relay, {super_peer}},
+    {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
+};
+}  // namespace leaves
+
 /// All that is allowed: what is not here is refused, and changes nothing.
 [[nodiscard]] inline const std::vector<Leave>& allowed() {
-  using enum Standing;
-  using enum MessageKind;
-  static const std::vector<Leave> table{
-      // A client's report counts only if it is a known edge: roster_machine_test.cpp.
-      {Role::client, "roster", report_server, everybody},
-      {Role::super_peer, "roster", report_server, {super_peer}},
-      {Role::directory, "roster", report_server, {directory}},
-      // Events of the household's chain, signed by who hands them in.
-      {Role::client, "accounts", append_event, {manager}},
-      {Role::home, "accounts", append_event, {manager}},
-      {Role::client, "accounts", fetch_chain, in_any_account},
-      {Role::home, "accounts", fetch_chain, in_any_account},
-      {Role::client, "accounts", offer_pairing, outside_households},
-      {Role::home, "accounts", offer_pairing, outside_households},
-      {Role::client, "accounts", show_pairing, {manager, neighbour}},
-      {Role::client, "accounts", refuse_pairing, {manager, neighbour}},
-      {Role::client, "accounts", list_homes, in_any_account},
-      {Role::client, "accounts", request_ticket, household_members},
-      {Role::client, "accounts", find_account, in_any_account},
-      {Role::client, "accounts", account_quota, in_any_account},
-      // By the keys of a device: with a password anybody may log in, and look.
-      {Role::client, "accounts", log_in, {manager, neighbour}},
-      {Role::client, "accounts", log_out, {manager, neighbour}},
-      {Role::client, "accounts", show_account, in_any_account},
-      {Role::client, "accounts", change_account, {manager, neighbour}},
-      {Role::home, "accounts", register_home, {home}},
-      {Role::super_peer, "accounts", report_presence, {super_peer}},
-      {Role::super_peer, "accounts", report_usage, {super_peer}},
-      {Role::super_peer, "accounts", list_suspended, {super_peer}},
-      {Role::client, "avatars", put_avatar, {manager, neighbour}},
-      {Role::client, "avatars", fetch_avatar, in_any_account},
-      {Role::directory, "accounts", forwarded, {directory}},
-      {Role::directory, "accounts", compare_service, {directory}},
-      {Role::directory, "replicas", replication_frame, {directory}},
-      {Role::directory, "replicas", describe_replica, {directory}},
-      {Role::directory, "replicas", change_members, {directory}},
-      // With the certificate of the home, and a ticket of the gateway.
-      {Role::home, "relay", attach_home, {home}},
-      {Role::client, "relay", open_tunnel, {gateway}},
-      {Role::client, "relay", present_ticket, {gateway}},
-      {Role::super_peer, "home", offer_tunnel, {super_peer}},
-      {Role::super_peer, "home", order_dial, {super_peer}},
-      {Role::super_peer, "home", leave_relay, {super_peer}},
-      {Role::super_peer, "client", leave_relay, {super_peer}},
-      {Role::client, "home", describe_home, household_members},
-      {Role::client, "home", hand_events, household_members},
-      {Role::client, "home", find_folder, household_members},
-      {Role::client, "home", browse_items, household_members},
-      {Role::client, "home", search_items, household_members},
-      {Role::client, "home", show_item, household_members},
-      {Role::client, "home", start_rescan, household_members},
-      {Role::client, "home", show_scan, household_members},
-      {Role::client, "home", change_personal, household_members},
-      {Role::client, "home", renew_ticket, household_members},
-      {Role::client, "home", manage_access, household_members},
-      {Role::client, "home", show_addresses, household_members},
-      {Role::client, "home", fetch_object, household_members},
-      {Role::client, "accounts", introduce_edge, {gateway}},  // Its keys have an edge's permit.
-      {Role::client, "accounts", locate_home, {gateway}},
-      {Role::client, "relay", introduce_edge, {gateway}},
-      // The domain is public, and a vouch counts only for a pair of the sender.
-      {Role::client, "accounts", list_troubles, everybody},
-      {Role::client, "relay", list_troubles, everybody},
-      {Role::home, "accounts", describe_edge, everybody},
-      {Role::client, "accounts", describe_edge, everybody},
-      {Role::home, "relay", vouch_for_pair, everybody},
-      {Role::home, "relay", describe_edge, everybody},
-      {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
-      {Role::super_peer, "browsers", leave_relay, {super_peer}},
-      {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
-  };
-  return table;
+  return leaves::table;
 }
 
 /// What nobody sends to an actor by itself.

@@ -120,7 +120,7 @@ TEST(Surges, MultiplyOnlyTheirRegionsLoadWhileTheyLast) {
   EXPECT_NEAR(static_cast<double>(surged.run.counters.at("browsers served")), 600 + 600, 120);
 }
 
-TEST(FailingExports, AreShownAndARestoreLosesWhatCameSince) {
+TEST(FailingExports, AreShownAndARestoreLacksWhatCameSince) {
   const auto restore_after = [](const std::string& fault) {
     return watch(fault + R"({ at = "30s", fault = "disk.wipe", role = "directory" },
         { at = "31s", fault = "cluster.restore" })",
@@ -129,7 +129,8 @@ TEST(FailingExports, AreShownAndARestoreLosesWhatCameSince) {
   const auto failing = restore_after(R"({ at = "5s", fault = "export.fail" },)");
   EXPECT_THAT(failing.lines_of("export"), Contains(HasSubstr("the last export failed")));
   EXPECT_EQ(failing.run.counters.at("exports"), 2U);
-  EXPECT_GT(failing.run.lost_events.size(), restore_after("").run.lost_events.size());
+  const auto* const missing = "changes missing after the recovery";
+  EXPECT_GT(failing.run.counters.at(missing), 2 * restore_after("").run.counters[missing]);
 }
 
 TEST(Backbone, WhenCutStopsCommandsButNotPages) {
