@@ -266,7 +266,7 @@ constexpr std::array<std::string_view, 10> examples{
     "list",
     "check my-drill.toml",
     "run region-loss-hard --seeds 5 --report out",
-    "run evening-peak --vary topology.super_peers_per_region=3..6",
+    "run evening-peak --vary topology.super_peers_per_region=1..4",
     "replay region-loss-hard --seed 1 --short",
     "shrink my-drill.toml --seed 7 --output smallest.toml",
     "report out/report.json",
