@@ -15,7 +15,7 @@
       }
     }
     label.textContent = `${slider.value} s`;
-    drawCluster(picture, { regions, servers: [...servers.values()] });
+    window.drawCluster(picture, { regions, servers: [...servers.values()] });
   }
   slider.addEventListener("input", show);
   show();
