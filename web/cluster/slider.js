@@ -4,13 +4,16 @@
   const picture = /** @type {HTMLElement} */ (document.getElementById("cluster"));
   const slider = /** @type {HTMLInputElement} */ (document.getElementById("time"));
   const label = /** @type {Element} */ (slider.nextElementSibling);
-  const { regions, samples } = JSON.parse(picture.dataset.run ?? "");
+  /** @type {unknown} */
+  const run = JSON.parse(picture.dataset.run ?? "");
+  const { regions, samples } = /** @type {DrillRun} */ (run);
 
   function show() {
+    /** @type {Map<string, DrawnServer>} */
     const servers = new Map();
     for (const sample of samples) {
       if (sample.atMs <= 1000 * slider.valueAsNumber || !servers.has(sample.name)) {
-        const [region, role] = sample.name.split("/");
+        const [region, role] = /** @type {[string, ServerRole]} */ (sample.name.split("/"));
         servers.set(sample.name, { ...sample, region, role });
       }
     }

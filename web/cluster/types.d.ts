@@ -23,6 +23,12 @@ interface ClusterSnapshot {
   servers: DrawnServer[];
 }
 
+/** What a drill's report holds for its slider: each change of a server, in the order of time. */
+interface DrillRun {
+  regions: string[];
+  samples: (Omit<DrawnServer, "role" | "region"> & { atMs: number })[];
+}
+
 /** Returns the button for one server or for a whole region, if it has one. */
 type ButtonFor = (servers: DrawnServer[], region?: string) => HTMLButtonElement | undefined;
 

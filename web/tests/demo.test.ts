@@ -151,9 +151,14 @@ test("75 servers stay readable, and names stay text", async () => {
   await inspect(large, "75 servers");
 });
 
-if (process.env.HEARTH_PICTURES)
-  test("a drill's report opens", async () => {
+if (site.url)
+  test("a drill's report shows the lost region at its time", async () => {
     const report = await open(site.url, { width: 1000, height: 820 });
     await says(report, "region-loss-hard");
     await picture("report", report);
+    const cluster = report.locator("#cluster");
+    await report.getByRole("slider").fill("40");
+    assert.match(await cluster.innerText(), /us is down/);
+    await report.getByRole("slider").fill("10");
+    assert.doesNotMatch(await cluster.innerText(), /down/);
   });
