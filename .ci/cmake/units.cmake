@@ -29,6 +29,7 @@ hearth_unity(dlna LAYERS node_dlna node_lan)
 hearth_unity(players COLD LAYERS node_renderer node_visit node_screen)
 hearth_unity(home COLD CAF LAYERS home_roles node_account node_settings node_backup node_setup)
 hearth_unity(outside COLD LAYERS node_outside)
+hearth_unity(acme COLD LAYERS node_acme)
 hearth_unity(import COLD LAYERS node_import)
 hearth_unity(embed COLD CAF LAYERS node_embed)
 hearth_unity(commands COLD CAF LAYERS

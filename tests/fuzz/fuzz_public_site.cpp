@@ -1,9 +1,9 @@
 // Host and X-Forwarded-For as a stranger writes them, a PEM file, and what a CA makes lego print.
 
 #include "messages/base/check.hpp"
+#include "nodes/common/acme/lego_failure.hpp"
 #include "nodes/common/http/public_site.hpp"
 #include "nodes/common/http/tls_certificate.hpp"
-#include "nodes/home/https/lego_failure.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,13 +1,11 @@
 # https: a home's certificate, by ACME or from its owner's files, and the server that uses it.
 hearth_layer(node_https FOLDER nodes/home/https
   SOURCES
-    stored_state.cpp lego_failure.cpp lego_run.cpp challenge_forwarder.cpp
-    https_routes.cpp acme_certificate.cpp own_certificate.cpp https_service.cpp
+    stored_state.cpp https_routes.cpp acme_certificate.cpp own_certificate.cpp https_service.cpp
   HEADERS
-    acme_certificate.hpp challenge_forwarder.hpp https_options.hpp https_routes.hpp
-    https_service.hpp https_status.hpp lego_failure.hpp lego_run.hpp own_certificate.hpp
-    stored_state.hpp
-  PUBLIC hearth::node_http hearth::node_sandbox hearth::node_support
+    acme_certificate.hpp https_options.hpp https_routes.hpp https_service.hpp https_status.hpp
+    own_certificate.hpp stored_state.hpp
+  PUBLIC hearth::node_acme
   PRIVATE hearth::node_api fmt::fmt nlohmann_json::nlohmann_json)
 
 # A home's end of the connections that come through an edge. Apart, because it needs actors.

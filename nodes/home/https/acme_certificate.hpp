@@ -1,9 +1,9 @@
 #pragma once
 
+#include "nodes/common/acme/challenge_forwarder.hpp"
+#include "nodes/common/acme/lego_run.hpp"
 #include "nodes/common/http/tls_certificate.hpp"
 #include "nodes/common/support/monitoring/metrics.hpp"
-#include "nodes/home/https/challenge_forwarder.hpp"
-#include "nodes/home/https/lego_run.hpp"
 #include "nodes/home/https/stored_state.hpp"
 
 #include <functional>

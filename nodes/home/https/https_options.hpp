@@ -1,22 +1,13 @@
 #pragma once
 
+#include "nodes/common/acme/acme_options.hpp"
+
 #include <cstdint>
 #include <filesystem>
 #include <string>
 #include <vector>
 
 namespace hearth::https {
-
-/// How a home gets its certificate when browsers reach it through an edge.
-struct AcmeOptions {
-  std::string directory;          ///< The URL of the CA's ACME directory.
-  std::string email;              ///< Empty: hostmaster@ the home's host name.
-  std::filesystem::path ca_file;  ///< Verifies the directory's server. Empty: the system's roots.
-  std::string eab_kid;            ///< Empty: no external account binding.
-  std::filesystem::path eab_key_file;
-  std::string lego;        ///< A path, or a name in PATH.
-  bool is_chosen = false;  ///< The owner has set `directory`, so the service's CAs do not count.
-};
 
 /// An owner's own way in: a certificate of theirs, or a reverse proxy.
 struct OwnOptions {

@@ -1,19 +1,12 @@
 #pragma once
 
 #include "messages/base/types.hpp"
+#include "nodes/common/acme/acme_options.hpp"
 
 #include <optional>
 #include <string>
 
 namespace hearth::https {
-
-struct Problem {
-  /// Cause and remedy, without a name or an address: it goes into logs. Empty: there is no problem.
-  std::string summary;
-  std::string detail = {};  ///< What the CA or the system said. Only the owner sees it.
-
-  friend bool operator==(const Problem&, const Problem&) = default;
-};
 
 /// What `GET /api/v1/https`, the health check and the metrics show.
 struct HttpsStatus {

@@ -1,7 +1,7 @@
 // When a certificate is ordered, what lego's failures mean, and what is remembered.
 
+#include "nodes/common/acme/lego_failure.hpp"
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/home/https/lego_failure.hpp"
 #include "nodes/home/https/stored_state.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "nodes/home/https/lego_failure.hpp"
+#include "nodes/common/acme/lego_failure.hpp"
 
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/http/text.hpp"

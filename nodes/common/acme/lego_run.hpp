@@ -1,9 +1,9 @@
 #pragma once
 
 #include "messages/edge/certificate_policy.hpp"
+#include "nodes/common/acme/acme_options.hpp"
+#include "nodes/common/acme/lego_failure.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
-#include "nodes/home/https/https_options.hpp"
-#include "nodes/home/https/lego_failure.hpp"
 
 #include <filesystem>
 #include <memory>

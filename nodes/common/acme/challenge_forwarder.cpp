@@ -1,4 +1,4 @@
-#include "nodes/home/https/challenge_forwarder.hpp"
+#include "nodes/common/acme/challenge_forwarder.hpp"
 
 #include <array>
 #include <boost/asio/io_context.hpp>

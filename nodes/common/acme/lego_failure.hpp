@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/edge/renewal_schedule.hpp"
-#include "nodes/home/https/https_status.hpp"
+#include "nodes/common/acme/acme_options.hpp"
 
 #include <optional>
 #include <string_view>

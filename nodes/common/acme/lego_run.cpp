@@ -1,4 +1,4 @@
-#include "nodes/home/https/lego_run.hpp"
+#include "nodes/common/acme/lego_run.hpp"
 
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
