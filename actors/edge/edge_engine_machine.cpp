@@ -166,6 +166,9 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
   if (!name.starts_with(check_label) && !leave_spare_room(id, out)) {
     return;
   }
+  if (site_.acme != 0 && hello.value()->is_acme && name == domain_) {
+    return pass_to_site(id, site_.acme, now, out);
+  }
   if (site_.tls != 0 && (name == domain || name == "www." + domain)) {
     return pass_to_site(id, site_.tls, now, out);
   }

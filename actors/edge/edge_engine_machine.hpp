@@ -46,6 +46,7 @@ struct SitePorts {
   std::uint16_t plain = 0;    ///< For every connection that speaks HTTP.
   std::uint16_t tls = 0;      ///< For the domain itself and its `www`.
   std::uint16_t tunnels = 0;  ///< For every name that begins with `tunnel_label`, and for checks.
+  std::uint16_t acme = 0;     ///< For a CA that validates the domain itself.
 };
 
 /// Why the edge closed a browser's connection.

@@ -4,6 +4,7 @@
 #include "nodes/cli/doctor/network_steps.hpp"
 #include "nodes/cli/doctor/server_load.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/node_status.hpp"
 #include "nodes/cli/trust/root_commands.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
@@ -59,6 +60,17 @@ void add_path_problem(ClusterCheck& found) {
   }
 }
 
+/// Phones play without the site, so its troubles are only warnings.
+void add_site_warnings(ClusterCheck& found, const std::filesystem::path& folder) {
+  const auto server = exports::server_above(folder);
+  const auto edge = server ? node_status(*server / "edge") : NodeStatus();
+  for (const auto& each : edge ? edge.value().problems : std::vector<NodeProblem>()) {
+    if (each.check == "site") {
+      found.warnings.push_back(each.message);
+    }
+  }
+}
+
 }  // namespace
 
 Result<ClusterCheck> ClusterCheck::ask_directory(const ClusterClient& client) {
@@ -109,6 +121,7 @@ ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
       found.problems.push_back({"service", text});
     }
   }
+  add_site_warnings(found, folder);
   const auto store = ask_event_store(folder);
   if (const auto full = disk_problem(exports::server_above(folder).value_or(folder),
                                      store ? store.value() : "")) {

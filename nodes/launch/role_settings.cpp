@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/roles/bandwidth_settings.hpp"
 #include "nodes/cluster/roles/event_settings.hpp"
 #include "nodes/cluster/roles/fleet_settings.hpp"
@@ -98,6 +99,13 @@ Schema edge_schema() {
                     false,
                     {""},
                     "Of the ACME account that may get certificates for the bare domain"});
+  schema.push_back(
+      {"site",
+       "acme",
+       "site-acme",
+       false,
+       {"auto"},
+       "Get the site's certificate from a CA: on, off, or auto for `hearth serve` only"});
   return schema;
 }
 
@@ -265,6 +273,10 @@ Result<EdgeOptions> edge_options(const Settings& settings) {
     return setting_error(settings, "site.acme_thumbprint",
                          "give the 43 characters after the dot of an HTTP-01 answer");
   }
+  const auto acme = settings.text("site.acme");
+  if (acme != "auto" && acme != "on" && acme != "off") {
+    return setting_error(settings, "site.acme", "give on, off or auto");
+  }
   const auto proxies = parse_trusted_proxies(settings.list("edge.trusted_proxies"));
   if (!proxies) {
     return setting_error(settings, "edge.trusted_proxies", proxies.error().detail);
@@ -286,7 +298,8 @@ Result<EdgeOptions> edge_options(const Settings& settings) {
                      member.value(),
                      thumbprint,
                      proxies.value(),
-                     site_listen.value()};
+                     site_listen.value(),
+                     acme == "on" || (acme == "auto" && exports::server_above(node.value().data))};
 }
 
 Result<GatewayOptions> gateway_options(const Settings& settings) {

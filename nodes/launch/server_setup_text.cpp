@@ -125,7 +125,10 @@ std::string edge_text(const ServerEdge& edge, const std::vector<std::string>& ho
   if (port != edge::EdgeService{}.port) {
     text += "Public CAs validate on port 443 only: forward that port to the edge as well.\n";
   }
-  return text + short_address_text(edge) + "A home's owner then runs `hearth https on`.\n";
+  return text + short_address_text(edge) +
+         "Once the records exist, the site gets its certificate, by default from Let's Encrypt, "
+         "whose "
+         "terms you thereby accept.\nA home's owner then runs `hearth https on`.\n";
 }
 
 }  // namespace hearth::cli

@@ -51,8 +51,8 @@ Result<void> invite(ServerFolder& folder, const ServerFlags& flags) {
       edge && edge.value().is_on() && !flags.json) {
     const auto& service = edge.value().service;
     write_stderr(
-        fmt::format("If the site has a certificate, this link leads a household through download "
-                    "and first run:\n{}/#{}\n",
+        fmt::format("This link leads a household through download and first run. If it does not "
+                    "open, run `hearth cluster check`.\n{}/#{}\n",
                     http::PublicUrl{service.domain, service.port}.text(), line));
   }
   return {};

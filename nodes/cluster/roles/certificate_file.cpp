@@ -12,6 +12,7 @@
 namespace hearth::cli {
 namespace {
 
+constexpr const char* certificates_file = "certificates.toml";
 constexpr std::size_t certificate_file_bytes_max = 64U << 10U;
 
 Result<edge::Authority> authority_in(const std::filesystem::path& path, const toml::node& node) {
@@ -98,9 +99,15 @@ Result<edge::CertificatePolicy> load_certificate_policy(const std::filesystem::p
 
 }  // namespace
 
+Result<edge::CertificatePolicy> certificate_policy_beside(
+    const std::filesystem::path& cluster_file) {
+  const auto path = cluster_file.parent_path() / certificates_file;
+  return is_there(path) ? load_certificate_policy(path) : edge::CertificatePolicy{};
+}
+
 CertificateFile::CertificateFile(const std::filesystem::path& cluster_file,
                                  std::shared_ptr<directory::ServiceView> service)
-    : path_(cluster_file.parent_path() / "certificates.toml"),
+    : path_(cluster_file.parent_path() / certificates_file),
       watch_(path_),
       service_(std::move(service)) {
   if (is_there(path_)) {

@@ -10,6 +10,10 @@
 
 namespace hearth::cli {
 
+/// What certificates.toml beside `cluster_file` says. Without that file, the policy is empty.
+[[nodiscard]] Result<edge::CertificatePolicy> certificate_policy_beside(
+    const std::filesystem::path& cluster_file);
+
 /// CertificateFile follows certificates.toml, in which the operator names the homes' CAs. It is
 /// this directory's vote in `service`. While the file cannot be used, the last good policy stays
 /// its vote, and a health check fails.

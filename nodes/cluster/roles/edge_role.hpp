@@ -23,6 +23,7 @@ struct EdgeOptions {
   std::string site_acme_thumbprint = {};
   std::vector<AddressRange> trusted_proxies = {};  ///< They send PROXY headers to `listen`.
   std::vector<seal::Endpoint> site_listen = {};    ///< Further ports, without such headers.
+  bool site_gets_certificate = false;              ///< By ACME, unless `site_certificate` is set.
 };
 
 /// Reads addresses, CIDR ranges and "localhost". Errors: `value_invalid`.

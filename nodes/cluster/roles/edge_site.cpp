@@ -1,5 +1,7 @@
 #include "nodes/cluster/roles/edge_site.hpp"
 
+#include "nodes/cluster/roles/certificate_file.hpp"
+
 #include <mutex>
 #include <utility>
 
@@ -32,6 +34,10 @@ class SiteHealth final : public HealthSource {
 Result<std::shared_ptr<site::Site>> start_edge_site(
     NodeProcess& process, const EdgeOptions& options, const edge::EdgeService& service,
     std::function<void(edge::NameWanted)> find_name) {
+  std::function<Result<edge::CertificatePolicy>()> policy;
+  if (options.site_gets_certificate) {
+    policy = [cluster = options.node.cluster] { return certificate_policy_beside(cluster); };
+  }
   auto started = site::Site::start({.service = service,
                                     .store = options.node.store,
                                     .mirror = process.data() / "packages",
@@ -39,7 +45,9 @@ Result<std::shared_ptr<site::Site>> start_edge_site(
                                     .key = options.site_key,
                                     .is_ready = [&process] { return process.is_ready(); },
                                     .find_name = std::move(find_name),
-                                    .acme_thumbprint = options.site_acme_thumbprint});
+                                    .acme_thumbprint = options.site_acme_thumbprint,
+                                    .acme_policy = std::move(policy),
+                                    .acme_folder = process.data() / "site"});
   if (!started) {
     return started.error();
   }

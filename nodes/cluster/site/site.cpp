@@ -1,7 +1,9 @@
 #include "nodes/cluster/site/site.hpp"
 
+#include "nodes/cluster/site/site_certificate.hpp"
 #include "nodes/cluster/site/site_routes.hpp"
 #include "nodes/common/http/public_server.hpp"
+#include "nodes/common/link/socket.hpp"
 #include "nodes/common/support/files/text_file.hpp"
 
 #include <condition_variable>
@@ -28,7 +30,6 @@ class Site::Impl {
       : options_(std::move(options)), mirror_(options_.store, options_.mirror) {
     view_.service = options_.service;
     view_.acme_thumbprint = options_.acme_thumbprint;
-    view_.has_tls = !options_.certificate.empty();
     view_.repository = mirror_.repository();
   }
   Impl(const Impl&) = delete;
@@ -39,15 +40,22 @@ class Site::Impl {
   }
 
   Result<void> start() {
-    const auto certificate = view_.has_tls ? changed_certificate() : Certificate();
-    auto port = certificate ? listen(plain_, nullptr) : certificate.error();
+    const bool has_files = !options_.certificate.empty();
+    auto port = listen(plain_, /*is_tls=*/false);
     ports_.plain = port ? port.value() : 0;
-    if (port && view_.has_tls) {
-      port = listen(secure_, certificate.value());
+    if (port && (has_files || options_.acme_policy)) {
+      port = listen(secure_, /*is_tls=*/true);
       ports_.tls = port ? port.value() : 0;
+    }
+    if (port && !has_files && options_.acme_policy) {
+      port = start_acme();
+      ports_.acme = port ? port.value() : 0;
     }
     if (!port) {
       return port.error();
+    }
+    if (const auto first = has_files ? changed_certificate() : Certificate(); first) {
+      use(first.value());
     }
     loop_.start();
     follower_ = std::jthread([this](const std::stop_token& stop) { follow(stop); });
@@ -74,18 +82,47 @@ class Site::Impl {
 
   [[nodiscard]] std::vector<std::string> problems() const {
     const std::lock_guard lock(mutex_);
-    return problems_;
+    auto all = problems_;
+    if (!acme_problem_.empty()) {
+      all.push_back(acme_problem_);
+    }
+    return all;
   }
 
  private:
-  Result<std::uint16_t> listen(std::unique_ptr<http::PublicServer>& server,
-                               Certificate certificate) {
+  /// Returns the port for the CA's challenges.
+  Result<std::uint16_t> start_acme() {
+    auto listener = listen_on("127.0.0.1", 0);
+    const auto bound = listener ? local_endpoint(listener.value().get()) : listener.error();
+    if (!bound) {
+      return bound.error();
+    }
+    acme_.emplace(loop_, std::move(listener.value()),
+                  SiteCertificate::Options{options_.service.domain, options_.acme_folder,
+                                           options_.acme_policy,
+                                           [this](const Certificate& issued) { use(issued); },
+                                           [this](const std::string& problem) {
+                                             const std::lock_guard lock(mutex_);
+                                             acme_problem_ = problem;
+                                           }});
+    return bound.value().port;
+  }
+
+  void use(const Certificate& certificate) {
+    if (certificate) {
+      secure_->replace_certificate(certificate);
+      view_.has_tls = true;
+    }
+  }
+
+  /// Until `use`, the server for TLS answers a hello as a bad request, which fails the handshake.
+  Result<std::uint16_t> listen(std::unique_ptr<http::PublicServer>& server, bool is_tls) {
     http::PublicServerOptions options;
     // The edge is the only peer, and has limited each source already.
     options.site = {
         .url = {}, .proxies = {AddressRange::parse("127.0.0.1").value()}, .is_open_to_all = true};
     options.limits.stall_deadline = Millis{60'000};
-    options.handler = [this, is_tls = certificate != nullptr](const http::ExchangePtr& exchange) {
+    options.handler = [this, is_tls](const http::ExchangePtr& exchange) {
       view_.is_ready = options_.is_ready();
       if (auto name = name_in(exchange->request(), view_.service); name && options_.find_name) {
         visitors_.emplace(++last_visitor_, exchange);
@@ -94,7 +131,6 @@ class Site::Impl {
         answer(exchange, view_, is_tls);
       }
     };
-    options.certificate = std::move(certificate);
     server = std::make_unique<http::PublicServer>(loop_, std::move(options));
     return server->listen("127.0.0.1", 0);
   }
@@ -132,12 +168,13 @@ class Site::Impl {
           copied.error().detail));
     }
     loop_.post([this, repository = mirror_.repository()] { view_.repository = repository; });
-    const auto certificate = secure_ ? changed_certificate() : Certificate();
+    const auto certificate = options_.certificate.empty() ? Certificate() : changed_certificate();
     if (!certificate) {
-      found.push_back(fmt::format("the site keeps its last certificate ({}): replace the files",
+      found.push_back(fmt::format("the site {} certificate ({}): replace the files",
+                                  pem_.empty() ? "has no" : "keeps its last",
                                   certificate.error().detail));
     } else if (certificate.value()) {
-      loop_.post([this, renewed = certificate.value()] { secure_->replace_certificate(renewed); });
+      loop_.post([this, renewed = certificate.value()] { use(renewed); });
     }
     return found;
   }
@@ -164,6 +201,8 @@ class Site::Impl {
   mutable std::mutex mutex_;
   std::condition_variable_any wake_;
   std::vector<std::string> problems_;
+  std::string acme_problem_;
+  std::optional<SiteCertificate> acme_;
   std::jthread follower_;
 };
 

@@ -79,13 +79,18 @@ hearth login invite</pre>
 )";
 
 constexpr std::string_view apt_steps = R"(<details>
-<summary>Other packages, and upgrades through apt</summary>
+<summary>Optional: upgrade with your system's updates</summary>
+<p>The download adds no package source, so you install each release yourself. These commands add
+this service as a source. <strong>That lets whoever has its signing key run any program as root on
+your computer at every system update,</strong> and so read your media too.</p>
 <pre>sudo mkdir -p /etc/apt/keyrings
 sudo curl -fsSo /etc/apt/keyrings/hearth.asc {0}/apt/hearth.asc
 echo 'deb [signed-by=/etc/apt/keyrings/hearth.asc] {0}/apt ./' \
   | sudo tee /etc/apt/sources.list.d/hearth.list
 sudo apt update &amp;&amp; sudo apt install hearth</pre>
-<p>apt then keeps it up to date.{1} You can also download a package:</p>
+<p>To take that back, delete <code>/etc/apt/sources.list.d/hearth.list</code>.{1}</p>
+</details>
+<details><summary>Other packages</summary>
 <table>
 <tr><th>Package</th><th>Version</th><th>For</th></tr>
 {2}</table>
@@ -121,7 +126,8 @@ std::string download_for(std::string_view browser, const std::vector<Package>& p
                 found->file.path);
   return note + link(is_arm, "button") + link(!is_arm, "") +
          "<p>Open the downloaded file to install it. It is for Debian 12, Ubuntu 22.04, Linux Mint "
-         "21 and their later versions.</p>\n" +
+         "21 and their later versions. To upgrade, download it and run this in its folder, because "
+         "Ubuntu's App Center installs no newer file: <code>sudo apt install ./FILE</code></p>\n" +
          tarball;
 }
 

@@ -5,6 +5,8 @@
 
 namespace hearth::https {
 
+inline constexpr const char* default_directory = "https://acme-v02.api.letsencrypt.org/directory";
+
 /// How a home behind an edge, or the service's site, gets its certificate.
 struct AcmeOptions {
   std::string directory;          ///< The URL of the CA's ACME directory.

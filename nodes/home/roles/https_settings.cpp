@@ -105,7 +105,7 @@ void add_https_settings(Schema& schema) {
   add("https", "false",
       "Serve browsers through the service's edge. This accepts the terms of the CA, which "
       "publishes the home's host name");
-  add("acme_directory", "https://acme-v02.api.letsencrypt.org/directory",
+  add("acme_directory", https::default_directory,
       "URL of the ACME directory of the CA; setting it overrides those of the service");
   add("acme_email", "", "Contact address for the CA; optional");
   add("acme_ca", "", "PEM file that verifies the ACME server; default: the system's roots", true);
