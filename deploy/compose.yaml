@@ -18,6 +18,8 @@ services:
     command: [home, --lan, auto]
     environment:
       HEARTH_HOME__LAN_HOST: ${LAN_HOST:?set LAN_HOST to the address of this computer}
+      # Only for Docker Desktop, if the home refuses your own network: see install.md.
+      HEARTH_HOME__LAN_ANY_CALLER: ${ANY_CALLER:-false}
     user: ${PUID:-1000}:${PGID:-1000}
     volumes:
       - data:/var/lib/hearth

@@ -135,10 +135,11 @@ pack_library() {
 # Takes what pack_library has left in the tree.
 pack_programs() {
   local usr=debian/hearth/usr program
-  mkdir -p "$usr/lib/hearth/share"
+  mkdir -p "$usr/lib/hearth/share/doc"
   mv "$tree"/{bin,lib,libexec} "$usr/lib/hearth"
   mv "$tree/share/doc/hearth/bundled" "$usr/share/doc/hearth"
   ln -sr "$usr/share/hearth" "$usr/lib/hearth/share"
+  ln -sr "$usr/share/doc/hearth" "$usr/lib/hearth/share/doc"
   for program in "$usr"/lib/hearth/bin/*; do
     # The loader needs /proc for a program's $ORIGIN, and a chroot may lack it.
     patchelf --force-rpath --set-rpath /usr/lib/hearth/lib/bundled "$program"

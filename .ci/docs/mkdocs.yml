@@ -43,6 +43,7 @@ nav:
       - docs/accounts.md
       - docs/managing.md
       - docs/backup.md
+      - docs/questions.md
       - docs/troubleshooting.md
   - Operators:
       - docs/operating/README.md

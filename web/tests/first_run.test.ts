@@ -57,7 +57,7 @@ test("the first run leads from the folders to sound on a phone, without a server
 
 test("a link fills in its invitation and names the service, but joins nothing", async () => {
   const linked = await open(`${site.login}#/join/${encodeURIComponent(site.invitation)}`);
-  await says(linked, `is for the service at ${new URL(site.invitation).hostname}.`);
+  await says(linked, `is for the server at ${new URL(site.invitation).hostname}.`);
   assert.equal(await valueOf(linked, "Invitation"), site.invitation);
   assert.equal(new URL(linked.url()).hash, "#/");
   await button(linked, "Join").waitFor();

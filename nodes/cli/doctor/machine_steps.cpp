@@ -9,7 +9,6 @@
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/sandbox/kernel_check.hpp"
-#include "nodes/common/sandbox/sandbox.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -135,11 +134,10 @@ std::optional<Verdict> MachineSteps::kernel() const {
   if (const auto fit = sandbox::check_kernel(); !fit) {
     return verdict_on(Status::broken, fit.error().detail);
   }
-  if (nodes_.empty() || sandbox::has_landlock()) {
-    return std::nullopt;
+  if (const auto confined = sandbox::check_landlock(); !confined && !nodes_.empty()) {
+    return verdict_on(Status::warning, confined.error().detail);
   }
-  return Verdict{Status::ok,
-                 "it has no Landlock, so the sandbox does not limit which files a decoder reads"};
+  return std::nullopt;
 }
 
 Verdict MachineSteps::node_list() {

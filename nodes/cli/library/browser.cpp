@@ -55,7 +55,7 @@ bool is_own_socket(const sockaddr_in& peer, std::uint16_t port) {
 
 /// Runs in the forked process, until it has given `response` to the user's request for `path`.
 [[noreturn]] void hand_over(int listener, std::uint16_t port, const std::string& path,
-                            const std::string& response) {
+                            const std::string& response, bool is_path_secret) {
   ::setsid();
   ::alarm(handover_life_s);
   ::dup2(listener, 0);
@@ -71,7 +71,8 @@ bool is_own_socket(const sockaddr_in& peer, std::uint16_t port) {
     std::string request(std::size_t{64} << 10U, '\0');
     if (visitor.get() >= 0 && ::poll(&readable, 1, handover_request_ms) == 1 &&
         ::recv(visitor.get(), request.data(), request.size(), 0) > 0) {
-      is_done = request.starts_with("GET " + path + " ") && is_own_socket(peer, port);
+      is_done =
+          request.starts_with("GET " + path + " ") && (is_path_secret || is_own_socket(peer, port));
       const auto& answer = is_done ? response : refusal;
       ::send(visitor.get(), answer.data(), answer.size(), MSG_NOSIGNAL);
     }
@@ -79,8 +80,19 @@ bool is_own_socket(const sockaddr_in& peer, std::uint16_t port) {
   std::_Exit(0);
 }
 
+/// The browser of Windows calls through WSL's relay, so its socket is never this user's. The URL
+/// reaches Windows in the environment instead, which other users cannot read.
+Result<UniqueFd> start_windows_browser(const std::string& url, const Environment& environment) {
+  ::setenv("HEARTH_OPEN_URL", url.c_str(), 1);
+  const auto shared = environment("WSLENV");
+  ::setenv("WSLENV", ("HEARTH_OPEN_URL" + (shared.empty() ? "" : ":" + shared)).c_str(), 1);
+  return start_detached(
+      {"powershell.exe", "-NoProfile", "-Command", "Start-Process $env:HEARTH_OPEN_URL"});
+}
+
 Result<void> answer_browser(const std::string& response, const Environment& environment) {
-  if (environment("DISPLAY").empty() && environment("WAYLAND_DISPLAY").empty() &&
+  const bool is_wsl = !environment("WSL_DISTRO_NAME").empty();
+  if (!is_wsl && environment("DISPLAY").empty() && environment("WAYLAND_DISPLAY").empty() &&
       environment("BROWSER").empty()) {
     return Error{ErrorCode::not_found, "there is no display"};
   }
@@ -93,18 +105,20 @@ Result<void> answer_browser(const std::string& response, const Environment& envi
   const auto path = "/" + to_text(seal::random_id<NodeId>());
   const auto server = ::fork();
   if (server == 0) {
-    hand_over(listener.value().get(), bound.value().port, path, response);
+    hand_over(listener.value().get(), bound.value().port, path, response, is_wsl);
   }
   if (server < 0) {
     return Error{ErrorCode::overloaded, "no further process can be started"};
   }
+  const auto url = fmt::format("http://127.0.0.1:{}{}", bound.value().port, path);
   const auto opener =
-      start_detached({"xdg-open", fmt::format("http://127.0.0.1:{}{}", bound.value().port, path)});
+      is_wsl ? start_windows_browser(url, environment) : start_detached({"xdg-open", url});
   if (opener && !has_failed(opener.value(), opener_patience)) {
     return {};
   }
   ::kill(server, SIGKILL);
-  return opener ? Error{ErrorCode::not_found, "xdg-open failed"} : opener.error();
+  return opener ? Error{ErrorCode::not_found, is_wsl ? "powershell.exe failed" : "xdg-open failed"}
+                : opener.error();
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "nodes/home/api/grant_front.hpp"
 #include "nodes/home/api/grant_routes.hpp"
 #include "nodes/home/api/media_routes.hpp"
+#include "nodes/home/api/page/manual.hpp"
 #include "nodes/home/api/page_routes.hpp"
 #include "nodes/home/api/session_routes.hpp"
 
@@ -101,6 +102,9 @@ class ApiServer::Impl {
   [[nodiscard]] const http::Server& server() const { return *server_; }
 
   void handle_public(const http::ExchangePtr& exchange) {
+    if (page::serve_manual(exchange)) {
+      return;
+    }
     if (!options_.handle_tv_app || !options_.handle_tv_app(exchange)) {
       front_.handle_public(exchange);
     }
@@ -147,7 +151,7 @@ class ApiServer::Impl {
   }
 
   void handle(const http::ExchangePtr& exchange, const Access& access) {
-    if (front_.handle_link_or_app(exchange)) {
+    if (page::serve_manual(exchange) || front_.handle_link_or_app(exchange)) {
       return;
     }
     const auto& request = exchange->request();

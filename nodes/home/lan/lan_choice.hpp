@@ -18,6 +18,7 @@ struct LanChoice {
   bool is_given = false;        ///< `interface` is that of a setting, not a remembered one.
   /// Holds the last `interface` that a flag or the app has chosen.
   std::filesystem::path file;
+  bool admits_any_caller = false;  ///< Behind `host`, also one with a public address.
 
   [[nodiscard]] bool is_on() const { return interface != off; }
   /// Takes `interface` from `file`, if there is one and the choice is not fixed.

@@ -269,7 +269,18 @@ std::optional<http::Refusal> LanFront::admit(const ServedAddress& at, http::Requ
     return each.interface.is_vpn && is_behind(each.interface, request.peer);
   });
   // Behind a published port, the owner's network is not the one that the interface is in.
-  const bool is_behind_port = !choice_.host.empty() && address && !address->is_public();
+  const bool is_behind_port =
+      !choice_.host.empty() && address && (choice_.admits_any_caller || !address->is_public());
+  if (!is_neighbour && !is_in_vpn && !is_behind_port && !choice_.host.empty()) {
+    return http::Refusal{
+        403, "network_not_served",
+        fmt::format(
+            "This home serves only private networks, and sees you at {}. "
+            "Docker Desktop can give every caller such an address. In that case, and if the "
+            "internet cannot reach this port, set home.lan_any_caller, which is "
+            "ANY_CALLER=true in the .env of compose.yaml.",
+            request.peer)};
+  }
   if (!is_neighbour && !is_in_vpn && !is_behind_port) {
     return http::Refusal{403, "network_not_served",
                          "This home serves only its own network. For a VPN, add its interface, as "

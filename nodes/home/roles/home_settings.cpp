@@ -164,6 +164,11 @@ Result<void> read_phone_settings(const Settings& settings, HomeOptions& options)
     return setting_error(settings, "home.lan_host",
                          "give HOST or HOST:PORT, such as 192.168.1.20 or nas.local:8080");
   }
+  const auto any_caller = settings.text("home.lan_any_caller");
+  choice.admits_any_caller = any_caller == "true";
+  if (any_caller != "false" && (!choice.admits_any_caller || choice.host.empty())) {
+    return setting_error(settings, "home.lan_any_caller", "give false, or true with home.lan_host");
+  }
   return {};
 }
 
@@ -201,6 +206,8 @@ Schema home_schema() {
       "off. Add a VPN as in auto,tailscale0. It is remembered; at first: off");
   add("lan_host", "lan-host", "",
       "HOST[:PORT] at which that network reaches the home, if it runs in a container");
+  add("lan_any_caller", "lan-any-caller", "false",
+      "With --lan-host, also serve callers that have a public address, as under Docker Desktop");
   add("token_file", "token-file", "",
       "File with the token that opens the API; default: `token` in its data folder")
       .is_path = true;

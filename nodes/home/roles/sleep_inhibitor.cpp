@@ -23,8 +23,19 @@ constexpr Millis use_check_period{1000};
 constexpr Millis awake_after_use = std::chrono::minutes(10);
 
 constexpr const char* idle_lock = "--what=idle";
+constexpr const char* sleep_lock = "--what=sleep";
+/// From systemd 257, a plain lock also refuses the owner's own "Suspend". Older ones refuse this
+/// mode, and their plain lock is the weak one.
+constexpr const char* weak_lock = "--mode=block-weak";
+constexpr const char* why_awake = "Music or a film is playing";
 
 using InhibitCommand = std::vector<std::string>;
+
+InhibitCommand logind_command(InhibitCommand options) {
+  options.insert(options.begin(), "systemd-inhibit");
+  options.insert(options.end(), {"--who=Hearth", "--why", why_awake, "cat"});
+  return options;
+}
 
 /// `usual` is the bus's socket if the variable does not name one.
 bool has_bus(const char* variable, const char* usual) {
@@ -36,16 +47,14 @@ bool has_bus(const char* variable, const char* usual) {
 /// No single lock holds everywhere. Polkit gives a service without a session only the one for
 /// `idle`. GNOME suspends in spite of the locks that its own user has taken from logind.
 std::vector<InhibitCommand> inhibit_commands() {
-  const std::string why = "Music or a film is playing";
   std::vector<InhibitCommand> commands;
   if (has_bus("DBUS_SYSTEM_BUS_ADDRESS", "/run/dbus/system_bus_socket")) {
-    for (const auto* what : {"--what=sleep", idle_lock}) {
-      commands.push_back({"systemd-inhibit", what, "--who=Hearth", "--why=" + why, "cat"});
-    }
+    commands.push_back(logind_command({weak_lock, sleep_lock}));
+    commands.push_back(logind_command({idle_lock}));
   }
   if (has_bus("DBUS_SESSION_BUS_ADDRESS", "")) {
     commands.push_back({"gnome-session-inhibit", "--inhibit", "suspend", "--app-id", "Hearth",
-                        "--reason", why, "cat"});
+                        "--reason", why_awake, "cat"});
   }
   return commands;
 }
@@ -93,24 +102,33 @@ void SleepInhibitor::take_locks() {
   if (commands.empty() || ::pipe2(ends.data(), O_CLOEXEC) != 0) {
     return;
   }
-  const UniqueFd read_end(ends[0]);
+  holders_input_ = UniqueFd(ends[0]);
   pipe_ = UniqueFd(ends[1]);
-  for (auto command : commands) {
-    command.front() = sandbox::find_program(command.front());
-    if (command.front().empty()) {
-      continue;
-    }
-    if (auto holder = sandbox::ChildProcess::spawn(command, {.input = read_end.get()},
-                                                   inhibit_environment())) {
-      holders_[command.at(1)] = std::move(holder.value());
-    }
+  for (const auto& command : commands) {
+    start_holder(command);
+  }
+}
+
+void SleepInhibitor::start_holder(InhibitCommand command) {
+  command.front() = sandbox::find_program(command.front());
+  if (command.front().empty()) {
+    return;
+  }
+  if (auto holder = sandbox::ChildProcess::spawn(command, {.input = holders_input_.get()},
+                                                 inhibit_environment())) {
+    holders_[command.at(1)] = std::move(holder.value());
   }
 }
 
 void SleepInhibitor::reap_holders() {
+  const bool had_weak_lock = holders_.contains(weak_lock);
   const auto ended = std::erase_if(
       holders_, [](const auto& holder) { return holder.second->exit_status().has_value(); });
   if (!held_until_) {
+    return;
+  }
+  if (had_weak_lock && !holders_.contains(weak_lock)) {
+    start_holder(logind_command({sleep_lock}));
     return;
   }
   // Without even the lock for `idle` there is no logind or polkit, and so no desktop that suspends.

@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -29,6 +30,7 @@ class SleepInhibitor final {
  private:
   void check();
   void take_locks();
+  void start_holder(std::vector<std::string> command);
   void reap_holders();
 
   http::EventLoop& loop_;
@@ -40,6 +42,7 @@ class SleepInhibitor final {
   std::map<std::string, std::unique_ptr<sandbox::ChildProcess>> holders_;
   bool may_sleep_ = false;
   UniqueFd pipe_;
+  UniqueFd holders_input_;  ///< The other end of `pipe_`.
   std::shared_ptr<void> timer_;
 };
 

@@ -38,6 +38,9 @@ http::Response listing_response(const FolderListing& listing) {
   for (const auto& name : listing.names) {
     json["folders"].push_back({{"name", name}, {"path", folder_text(listing.path / name)}});
   }
+  if (!listing.disks.empty()) {
+    json["disks"] = folders_json(listing.disks);
+  }
   if (listing.is_truncated) {
     json["truncated"] = true;
   }

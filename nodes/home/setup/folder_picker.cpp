@@ -6,10 +6,14 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <climits>
 #include <fmt/format.h>
 #include <iterator>
+#include <memory>
+#include <mntent.h>
 #include <optional>
+#include <set>
 #include <sstream>
 #include <strings.h>
 #include <sys/stat.h>
@@ -60,12 +64,28 @@ fs::path resolved(std::string text, const fs::path& home) {
   return path.has_filename() ? path : path.parent_path();
 }
 
+bool is_windows_path(std::string_view text) {
+  return text.size() >= 2 && std::isalpha(static_cast<unsigned char>(text[0])) != 0 &&
+         text[1] == ':' && (text.size() == 2 || text[2] == '\\' || text[2] == '/');
+}
+
+/// As in smb://nas/music, \\nas\music, //nas/music and nas:/music.
+bool is_network_share(std::string_view text) {
+  const auto colon = text.find(":/");
+  return text.starts_with("\\\\") || text.starts_with("//") ||
+         (colon != std::string_view::npos && colon < text.find('/') && !text.starts_with("file:"));
+}
+
 /// What `typed` may mean. The first is the usual reading, and the one that errors name.
 std::array<fs::path, 3> readings(const std::string& typed, const fs::path& home) {
   constexpr std::string_view scheme = "file://";
   std::string bare(unquoted(trimmed(typed)));
   if (bare.starts_with(scheme)) {
     bare = percent_decoded(bare.substr(scheme.size())).value_or(bare);
+  }
+  if (is_windows_path(bare)) {
+    std::ranges::replace(bare, '\\', '/');
+    bare = "/mnt/" + ascii_lower(bare.substr(0, 1)) + bare.substr(2);
   }
   return {resolved(bare, home), resolved(typed, home), resolved(unescaped(bare), home)};
 }
@@ -172,6 +192,17 @@ Result<fs::path> best_reading(const std::string& typed, const fs::path& home,
       return path;
     }
   }
+  const auto bare = unquoted(trimmed(typed));
+  if (is_windows_path(bare)) {
+    return Error{ErrorCode::value_invalid,
+                 "this is a Windows path, and the home does not see that folder: type its Linux "
+                 "path, such as /mnt/d/Music in WSL or /media in a container"};
+  }
+  if (is_network_share(bare)) {
+    return Error{ErrorCode::value_invalid,
+                 "this is a network share: mount it on the home's computer, and choose the folder "
+                 "where it is mounted"};
+  }
   return meant[0];
 }
 
@@ -229,6 +260,24 @@ Folders suggested_folders(const UserPlaces& user) {
   return folders;
 }
 
+Folders mounted_disks() {
+  std::set<fs::path> disks;
+  const std::unique_ptr<FILE, int (*)(FILE*)> table(::setmntent("/proc/self/mounts", "re"),
+                                                    ::endmntent);
+  std::array<char, 16384> line{};
+  for (mntent entry{}; table && ::getmntent_r(table.get(), &entry, line.data(),
+                                              static_cast<int>(line.size())) != nullptr;) {
+    const std::string path = entry.mnt_dir;
+    // WSL keeps its own sockets in /mnt/wsl and /mnt/wslg.
+    if ((path.starts_with("/media/") || path.starts_with("/run/media/") ||
+         (is_within(path, "/mnt") && !path.starts_with("/mnt/wsl"))) &&
+        is_utf8(path)) {
+      disks.emplace(path);
+    }
+  }
+  return {disks.begin(), disks.end()};
+}
+
 Result<fs::path> typed_folder(const std::string& typed, const fs::path& home) {
   auto folder = typed_path(typed, home);
   const auto why = folder ? try_opening(folder.value()) : std::error_code();
@@ -263,7 +312,11 @@ std::string folder_text(const fs::path& folder) {
 
 Result<FolderListing> list_folders(const std::string& typed, const fs::path& home) {
   const auto folder = typed_folder(typed.empty() ? "~" : typed, home);
-  return folder ? subfolders_of(folder.value()) : folder.error();
+  auto listing = folder ? subfolders_of(folder.value()) : folder.error();
+  if (listing && typed.empty()) {
+    listing.value().disks = mounted_disks();
+  }
+  return listing;
 }
 
 Result<fs::path> typed_path(const std::string& typed, const fs::path& home) {

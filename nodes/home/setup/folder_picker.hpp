@@ -34,8 +34,12 @@ struct UserPlaces {
 /// Those of the user's media folders that exist.
 [[nodiscard]] Folders suggested_folders(const UserPlaces& user);
 
+/// Where disks and shares are mounted below /media, /run/media and /mnt. It looks at no disk.
+[[nodiscard]] Folders mounted_disks();
+
 /// The absolute path of a readable folder. `typed` may have spaces or quotes around it, a shell's
-/// backslashes, `~`, `$HOME` or `file://`, and is relative to `home`. Error: `value_invalid`.
+/// backslashes, `~`, `$HOME` or `file://`, and is relative to `home`. A Windows path is looked for
+/// where WSL mounts its drive. Error: `value_invalid`.
 [[nodiscard]] Result<std::filesystem::path> typed_folder(const std::string& typed,
                                                          const std::filesystem::path& home);
 
@@ -53,6 +57,7 @@ struct FolderListing {
   std::vector<std::string> names;  ///< Sorted. Hidden names and those not in UTF-8 are left out.
   bool is_truncated = false;
   std::optional<std::filesystem::path> parent = {};  ///< Empty path: the list of the roots.
+  Folders disks = {};                                ///< Shortcuts, where the picker starts.
 };
 
 /// The subfolders of `typed`, or of `home` if that is empty. Error: `value_invalid`.

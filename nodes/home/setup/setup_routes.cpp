@@ -24,6 +24,7 @@ constexpr Millis suggestion_patience{500};
 struct Suggestions {
   Folders folders;
   Folders roots;
+  Folders disks;
 };
 
 Json join_json(const SetupStatus& status) {
@@ -52,6 +53,7 @@ http::Response status_response(unsigned code, const SetupStatus& status,
   Json json{{"firstRun", status.is_first_run},
             {"folders", folders_json(status.folders)},
             {"suggestions", folders_json(suggested.folders)},
+            {"disks", folders_json(suggested.disks)},
             {"roots", folders_json(status.roots)},
             {"rootSuggestions", folders_json(suggested.roots)},
             {"joined", has_joined},
@@ -147,7 +149,7 @@ class SetupRoutes {
   void show(const http::ExchangePtr& exchange) {
     suggestions_.read<Suggestions>(
         [user = user_] {
-          return Suggestions{suggested_folders(user), suggested_roots()};
+          return Suggestions{suggested_folders(user), suggested_roots(), mounted_disks()};
         },
         [this, exchange](const Suggestions* found) {
           if (found != nullptr) {

@@ -1,6 +1,6 @@
 #include "nodes/home/transcode/transcoder.hpp"
 
-#include "nodes/common/sandbox/sandbox.hpp"
+#include "nodes/common/sandbox/kernel_check.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/transcode/job_table.hpp"
 
@@ -24,11 +24,8 @@ void Output::read(std::size_t bytes_max, OnRead done) {
 }
 
 Transcoder::Transcoder(Options options) : table_(std::make_shared<JobTable>(std::move(options))) {
-  if (!sandbox::has_landlock()) {
-    logs::warning(
-        "sandbox.no_landlock",
-        "this kernel has no Landlock, so media decoders can read every file that the home "
-        "can: use Linux 5.13 or later with landlock in the lsm= boot parameter");
+  if (const auto confined = sandbox::check_landlock(); !confined) {
+    logs::warning("sandbox.no_landlock", confined.error().detail);
   }
 }
 

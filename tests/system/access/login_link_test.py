@@ -108,6 +108,25 @@ class LoginLinkTest(unittest.TestCase):
         self.assertEqual(self.follow(url, "nobody"), ["403"])
         self.assertEqual(self.follow(url), ["303", self.link])
 
+    @unittest.skipUnless(pathlib.Path("/").stat().st_uid == os.geteuid(), "it needs root")
+    def test_in_wsl_the_browser_of_windows_gets_the_link_by_a_secret_url(self):
+        self.install_opener('echo "$*" > "$0.arguments"')
+        wsl = {"WSL_DISTRO_NAME": "Debian", "WSLENV": "OWN/p", "DISPLAY": ":0"}
+        self.assertEqual(self.hearth_open(**wsl).stdout, self.link + "\n")
+        self.assertFalse((self.work / "xdg-open.arguments").exists(), "it would open a refusal")
+        shell = self.work / "powershell.exe"
+        shell.write_text('#!/bin/sh\necho "$WSLENV\n$HEARTH_OPEN_URL\n$*" > "$0.got"\n')
+        shell.chmod(0o700)
+        self.hearth_open(**wsl)
+        got = self.work / "powershell.exe.got"
+        told = wait_for("PowerShell", lambda: got.exists() and got.read_text())
+        shared, url, arguments = told.splitlines()
+        self.assertEqual(shared, "HEARTH_OPEN_URL:OWN/p")
+        self.assertNotIn(url.rsplit("/")[-1], arguments)
+        self.assertEqual(self.follow(url[:-1], "nobody"), ["403"])
+        self.assertEqual(self.follow(url, "nobody"), ["303", self.link])
+        self.assertEqual(self.follow(url, "nobody"), ["000"])
+
     def test_open_prints_no_link_that_would_not_work(self):
         to = self.cluster.ready["gateway"]
         self.assertEqual(self.hearth_open("--to", to, code=AUTH, HEARTH_TOKEN="old").stdout, "")

@@ -85,6 +85,66 @@ class ComputerTest(unittest.TestCase):
                 self.assertEqual(report["broken"], "kernel")
                 self.assertIn(name, report["steps"][0]["detail"])
 
+    def test_the_doctor_says_what_is_open_without_landlock_and_what_helps(self):
+        self.start("--standalone", "--media", self.music)
+        for error, remedy in ((errno.ENOSYS, "built with Landlock"), (errno.EOPNOTSUPP, "lsm=")):
+            done = subprocess.run(
+                [PROGRAM, "doctor", "--data", self.pc.data], env=self.pc.environment, text=True,
+                capture_output=True, timeout=PATIENCE, check=False,
+                preexec_fn=lambda error=error: forbid("landlock_create_ruleset", error))
+            self.assertRegex(done.stdout, f"(?s)warning +sandbox .*its keys.*{remedy}")
+            self.assertEqual("lsm=" in done.stdout, remedy == "lsm=")
+
+    def test_windows_paths_and_shares_are_understood_or_explained(self):
+        page = self.start("--standalone")
+        for typed, advice in (("smb://nas/music", "mount it"), (r"\\nas\music", "mount it"),
+                              ("//nas/music", "mount it"), ("nas:/music", "mount it"),
+                              (r"Q:\Music", "Windows path"), ("/no/a:/b", "does not exist")):
+            refusal = page.call("PUT", "setup/folders", {"folders": [typed]}, 400)
+            self.assertIn(advice, refusal["detail"], typed)
+        self.mount("mount", "-t", "tmpfs", "tmpfs", "/mnt")
+        for disk in ("/mnt/c", "/mnt/wslg"):
+            os.mkdir(disk)
+            self.mount("mount", "-t", "tmpfs", "tmpfs", disk)
+        os.makedirs("/mnt/c/Users/Ann B/Music")
+        setup = page.get("setup")
+        self.assertEqual({"/mnt/c", "/mnt/wslg"} & {*setup["disks"]}, {"/mnt/c"})
+        self.assertNotIn("/mnt/c", setup["suggestions"])
+        typed = [r'"C:\Users\Ann B\Music"', f"/{self.music}"]
+        chosen = page.call("PUT", "setup/folders", {"folders": typed})["folders"]
+        self.assertEqual(chosen, ["/mnt/c/Users/Ann B/Music", str(self.music)])
+
+    def test_the_installed_manual_is_served_and_nothing_beside_it(self):
+        manual = self.work / "share/doc/hearth/html"
+        manual.mkdir(parents=True)
+        (manual / "index.html").write_text("the manual")
+        (manual.parent / "private.txt").write_text("private")
+        (self.work / "bin").mkdir()
+        for name in ("hearth", "hearth-prober", "hearth-sandbox"):
+            shutil.copy(pathlib.Path(PROGRAM).with_name(name), self.work / "bin")
+        page = Browser(self.pc.start("home", "--standalone", "--lan", "127.0.0.1", until=LINK,
+                                     program=self.work / "bin/hearth")[1])
+        page.headers = {}
+        for page.host in (page.host, "127.0.0.1:24378"):
+            self.assertEqual(page.send("GET", "/manual/")[1], "the manual")
+            for path in ("../private.txt", "%2e%2e/private.txt", f"{manual.parent}/private.txt"):
+                self.assertIn(page.send("GET", f"/manual/{path}")[0].status, (400, 404), path)
+
+    def test_the_lock_is_a_weak_one_where_systemd_has_those(self):
+        inhibit = self.work / "systemd-inhibit"
+        inhibit.write_text('#!/bin/sh\necho "$*" >> "$0.calls"\nexec cat\n')
+        inhibit.chmod(0o755)
+        self.pc.environment.update(PATH=f"{self.work}:{os.environ['PATH']}",
+                                   DBUS_SYSTEM_BUS_ADDRESS=f"unix:path={self.work}/bus")
+        page = self.start("--standalone", "--media", self.music)
+        song = wait_for("the scan", lambda: page.items("view=tracks"))[0]["mediaUrl"]
+        urllib.request.urlopen(song, timeout=PATIENCE).read()
+        calls = self.work / "systemd-inhibit.calls"
+        wait_for("the lock", lambda: calls.exists() and "sleep" in calls.read_text())
+        time.sleep(1.5)  # The home looks at its locks once a second.
+        locks = [line for line in calls.read_text().splitlines() if "--what=sleep" in line]
+        self.assertEqual(["--mode=block-weak" in line for line in locks], [True])
+
     def test_an_idle_home_leaves_a_network_mount_alone_and_looks_when_it_is_used(self):
         share = self.work / "share"
         share.mkdir()

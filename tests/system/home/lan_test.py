@@ -19,6 +19,7 @@ PORT = 24378
 ORIGIN = f"http://{LAPTOP}:{PORT}"
 PUBLIC_PORT = 21443
 ELSEWHERE = "192.168.9.9"
+PUBLIC_CALLER = "198.51.100.7"
 INVITATION = r"/#/signin/(\w+)"
 
 
@@ -153,6 +154,23 @@ class PhonesTest(LanTest):
             self.assertEqual(phone.send("GET", f"/api/v1/{path}")[0], 404)
         self.start("--lan-host", "nas.example:8080", until="at http://nas.example:8080,")
         self.assertEqual(Phone(ELSEWHERE).send("GET", "/", Host="nas.example:8080")[0], 200)
+
+    def test_a_container_serves_a_public_address_only_if_it_is_told_to(self):
+        ip(f"route add {PUBLIC_CALLER} dev wlan0")
+        with self.as_device():
+            ip(f"addr add {PUBLIC_CALLER}/32 dev eth0")
+        flags = ("--lan", "auto", "--media", self.music, "--lan-host", LAPTOP)
+        self.start(*flags)
+        status, _, refusal = Phone(PUBLIC_CALLER).send("GET", "/")
+        self.assertEqual(status, 403)
+        self.assertRegex(refusal.decode(), f"{PUBLIC_CALLER}.*home.lan_any_caller")
+        self.start(*flags, "--lan-any-caller")
+        self.assertEqual(Phone(PUBLIC_CALLER).send("GET", "/")[0], 200)
+        self.assertEqual(Phone(PUBLIC_CALLER).send("GET", "/api/v1/homes")[0], 401)
+        self.start(*flags)
+        self.assertEqual(Phone(PUBLIC_CALLER).send("GET", "/")[0], 403)
+        self.pc.stop()
+        self.assertIn("lan_host", self.pc.operate("home", "--lan-any-caller", code=USAGE))
 
     def test_a_login_of_the_lan_opens_nothing_at_the_public_address(self):
         def at_public(path, cookie="", body=None):

@@ -1,6 +1,6 @@
 // Choosing the home's media folders.
 
-import { mdiArrowUp, mdiFolder, mdiFolderPlusOutline } from "@mdi/js";
+import { mdiArrowUp, mdiFolder, mdiFolderPlusOutline, mdiHarddisk } from "@mdi/js";
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { get, send, withQuery } from "../requests/client";
@@ -15,7 +15,7 @@ import { t } from "../words/words";
 function Browser({ route, onChosen }: { route: string; onChosen: (path: string) => void }) {
   const [path, setPath] = useState("");
   const directory = useLoad(() => get<FolderListing>(withQuery(route, { path })), path);
-  const content = ({ path, parent, folders, truncated }: FolderListing) => (
+  const content = ({ path, parent, folders, disks, truncated }: FolderListing) => (
     <>
       <p role="status">{path ? <code>{path}</code> : t("Where is the folder?")}</p>
       {path && (
@@ -24,6 +24,11 @@ function Browser({ route, onChosen }: { route: string; onChosen: (path: string) 
         </Button>
       )}
       <div class="menu">
+        {disks?.map((disk) => (
+          <Button key={disk} icon={mdiHarddisk} onClick={() => setPath(disk)}>
+            <bdi>{disk}</bdi>
+          </Button>
+        ))}
         {parent !== undefined && (
           <Button icon={mdiArrowUp} onClick={() => setPath(parent)}>
             {t("The folder above")}
@@ -98,7 +103,9 @@ interface FoldersProps {
 }
 
 export function Folders({ setup, missing = [], submit, onSaved }: FoldersProps) {
-  const [offered, setOffered] = useState([...new Set([...setup.folders, ...setup.suggestions])]);
+  const [offered, setOffered] = useState([
+    ...new Set([...setup.folders, ...setup.suggestions, ...(setup.disks ?? [])]),
+  ]);
   const [chosen, setChosen] = useState(setup.folders.length ? setup.folders : setup.suggestions);
   // The first run offers the usual places for disks, until some have been chosen.
   const asksForRoots = setup.firstRun && !setup.rootsFixedBy;
@@ -132,18 +139,20 @@ export function Folders({ setup, missing = [], submit, onSaved }: FoldersProps) 
           <MissingMark missing={missing} path={path} />
         </p>
       ))}
-      {offered
-        .filter((path) => !fixed.includes(path))
-        .map((path) => (
-          <Fragment key={path}>
-            <Check
-              label={path}
-              checked={chosen.includes(path)}
-              onChange={(isOn) => tick(path, isOn)}
-            />
-            <MissingMark missing={missing} path={path} />
-          </Fragment>
-        ))}
+      <div class="folder-choices">
+        {offered
+          .filter((path) => !fixed.includes(path))
+          .map((path) => (
+            <Fragment key={path}>
+              <Check
+                label={path}
+                checked={chosen.includes(path)}
+                onChange={(isOn) => tick(path, isOn)}
+              />
+              <MissingMark missing={missing} path={path} />
+            </Fragment>
+          ))}
+      </div>
       <OtherMissing missing={missing} rows={[...fixed, ...offered]} />
       <Button icon={mdiFolderPlusOutline} onClick={browse}>
         {t("Add a folder …")}

@@ -54,12 +54,23 @@ function Version({ version, commit, newer, canRestart }: HomeHealth) {
     <>
       <p>{t("This home runs Hearth {version}.", { version: build })}</p>
       {newer && (
-        <p>
-          {t("Hearth {version} is available.", { version: newer.version })}{" "}
-          {rich("Install it on the home's computer, with that system's updates or from {site}.", {
-            site,
-          })}
-        </p>
+        <>
+          <p>
+            {t("Hearth {version} is available.", { version: newer.version })}{" "}
+            {rich("On the home's computer, download it from {site}, and run this in a terminal:", {
+              site,
+            })}
+          </p>
+          {/* Ubuntu's App Center shows a newer file as installed, and cannot install it. */}
+          <p>
+            <code>{`sudo apt install "$(xdg-user-dir DOWNLOAD)"/hearth_${newer.version}*.deb`}</code>
+          </p>
+          <p>
+            <a href="/manual/docs/install.html#upgrade" target="_blank" rel="noreferrer">
+              {t("How to upgrade a tarball or a container")}
+            </a>
+          </p>
+        </>
       )}
       {canRestart && (
         <>

@@ -1,7 +1,7 @@
 // Short answers for a household. The app works without the internet, so they are part of it.
 
 import { Panel } from "../ui/entry";
-import { rich, t } from "../words/words";
+import { t } from "../words/words";
 
 const answers: [title: string, text: string, page: string, link: string][] = [
   [
@@ -58,17 +58,17 @@ const answers: [title: string, text: string, page: string, link: string][] = [
 export function HelpPage({ offers }: { offers: (page: string) => boolean }) {
   return (
     <>
+      <p>
+        <a class="button" href="/manual/docs/questions.html" target="_blank" rel="noreferrer">
+          {t("Open the manual")}
+        </a>
+      </p>
       {answers.map(([title, text, page, link]) => (
         <Panel key={page} title={title}>
           <p>{text}</p>
           {offers(page) && <a href={`#/settings/${page}`}>{link}</a>}
         </Panel>
       ))}
-      <p class="about">
-        {rich("The whole manual is installed with Hearth on the home's computer, in {folder}.", {
-          folder: <code>share/doc/hearth/docs</code>,
-        })}
-      </p>
       <p class="about">
         {t(
           "This product uses TMDB and the TMDB APIs but is not endorsed, certified, or otherwise approved by TMDB.",

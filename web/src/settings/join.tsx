@@ -87,7 +87,7 @@ function InvitationField() {
       {servers && (
         <p>
           {rich(
-            "This invitation is for the service at {servers}. Join only if you trust its operator.",
+            "This invitation is for the server at {servers}. Join only if you trust its operator.",
             { servers: <strong>{servers}</strong> },
           )}
         </p>

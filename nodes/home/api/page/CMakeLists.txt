@@ -33,10 +33,11 @@ add_custom_command(OUTPUT "${built_source}"
   COMMENT "Building the web app" VERBATIM)
 
 hearth_layer(node_page FOLDER nodes/home/api/page
-  SOURCES static_files.cpp
-  HEADERS static_files.hpp
+  SOURCES manual.cpp static_files.cpp
+  HEADERS manual.hpp static_files.hpp
   INTERNAL built_files.hpp
-  PUBLIC hearth::node_http)
+  PUBLIC hearth::node_http
+  PRIVATE hearth::node_support)
 target_sources(hearth_node_page PRIVATE "${built_source}")
 set_source_files_properties("${built_source}" PROPERTIES
   COMPILE_OPTIONS -Wno-overlength-strings SKIP_UNITY_BUILD_INCLUSION ON)
