@@ -125,7 +125,8 @@ class ComputerTest(unittest.TestCase):
         page = Browser(self.pc.start("home", "--standalone", "--lan", "127.0.0.1", until=LINK,
                                      program=self.work / "bin/hearth")[1])
         page.headers = {}
-        for page.host in (page.host, "127.0.0.1:24378"):
+        for host in (page.host, "127.0.0.1:24378"):
+            page.host = host
             self.assertEqual(page.send("GET", "/manual/")[1], "the manual")
             for path in ("../private.txt", "%2e%2e/private.txt", f"{manual.parent}/private.txt"):
                 self.assertIn(page.send("GET", f"/manual/{path}")[0].status, (400, 404), path)
