@@ -1,6 +1,6 @@
 // Choosing the home's media folders.
 
-import { mdiArrowUp, mdiFolder, mdiFolderPlusOutline, mdiHarddisk } from "@mdi/js";
+import { mdiArrowUp, mdiFolder, mdiFolderPlusOutline } from "@mdi/js";
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { get, send, withQuery } from "../requests/client";
@@ -25,7 +25,7 @@ function Browser({ route, onChosen }: { route: string; onChosen: (path: string) 
       )}
       <div class="menu">
         {disks?.map((disk) => (
-          <Button key={disk} icon={mdiHarddisk} onClick={() => setPath(disk)}>
+          <Button key={disk} icon={mdiFolder} onClick={() => setPath(disk)}>
             <bdi>{disk}</bdi>
           </Button>
         ))}
