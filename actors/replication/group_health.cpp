@@ -97,8 +97,9 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
     findings.push_back(
         "directory " + label + " does not answer: start it, or if its disk is lost, " +
         replace.value_or(
-            "`hearth cluster retire` its server and `hearth cluster admit` a new one; without "
-            "`hearth serve`, `hearth node init directory` and `hearth cluster member replace`"));
+            "`hearth cluster retire` its server and `hearth cluster admit` a new one (if it "
+            "runs by itself, use `hearth node init directory` and `hearth cluster member "
+            "replace`)"));
     return;
   }
   if (!health.lives && group.leader != nullptr) {

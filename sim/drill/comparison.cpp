@@ -83,7 +83,12 @@ bool Comparison::has(Change change) const {
 }
 
 Comparison compare(const Report& before, const Report& after) {
-  Comparison comparison{{}, before.drill_hash == after.drill_hash};
+  Comparison comparison;
+  if (before.drill_hash != after.drill_hash) {
+    comparison.other_drills = fmt::format("{}, and {}", before.input.source, after.input.source);
+  }
+  comparison.has_begun_to_fail =
+      before.verdict == Verdict::held && after.verdict == Verdict::failed;
   const auto add = [&comparison](const ObjectiveResult& one, const ObjectiveResult& other) {
     if (one.predicted.runs() > 0 && other.predicted.runs() > 0) {
       comparison.rows.push_back(
@@ -101,7 +106,7 @@ Comparison compare(const Report& before, const Report& after) {
 }
 
 std::string to_text(const Comparison& comparison) {
-  constexpr std::string_view columns = "  {:<33} {:<32} {:<32} {}\n";
+  constexpr std::string_view columns = "  {:<33} {:<36} {:<36} {}\n";
   auto text =
       fmt::format(columns, "median (best to worst seed)", "first", "second", "the second is");
   for (const auto& [before, after, change] : comparison.rows) {
@@ -109,8 +114,13 @@ std::string to_text(const Comparison& comparison) {
                         change == Change::none ? "within the seeds' spread"
                                                : change_names.at(static_cast<std::size_t>(change)));
   }
-  if (!comparison.is_same_drill) {
-    text += "The two drill files differ.\n";
+  if (!comparison.other_drills.empty()) {
+    text += fmt::format(
+        "The drills differ: {}. A share \"during faults\" may then cover another time.\n",
+        comparison.other_drills);
+  }
+  if (comparison.has_begun_to_fail) {
+    text += "The first held, and the second failed.\n";
   }
   if (comparison.rows.front().change == Change::unknown) {
     return text + "There are too few seeds to tell: run both with --seeds 5 or more.\n";
@@ -133,8 +143,8 @@ std::string to_json(const Comparison& comparison) {
                     {"second", spread_json(after.predicted)},
                     {"change", change_names.at(static_cast<std::size_t>(change))}});
   }
-  return Json{{"sameDrill", comparison.is_same_drill},
-              {"worse", comparison.has(Change::worse)},
+  return Json{{"sameDrill", comparison.other_drills.empty()},
+              {"worse", comparison.is_worse()},
               {"measures", std::move(rows)}}
       .dump();
 }

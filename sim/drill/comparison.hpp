@@ -22,10 +22,12 @@ struct Comparison {
     ObjectiveResult after;
     Change change = Change::none;
   };
-  std::vector<Row> rows;  ///< The share of failed seeds, then each objective that both measured.
-  bool is_same_drill = true;
+  std::vector<Row> rows;     ///< The share of failed seeds, then each objective that both measured.
+  std::string other_drills;  ///< Names the two, if they differ.
+  bool has_begun_to_fail = false;
 
   [[nodiscard]] bool has(Change change) const;
+  [[nodiscard]] bool is_worse() const { return has_begun_to_fail || has(Change::worse); }
 };
 
 [[nodiscard]] Comparison compare(const Report& before, const Report& after);

@@ -69,7 +69,9 @@ std::optional<Millis> detection_time(const RunOutcome& run) {
 }
 
 std::string_view why_unseen(const FaultAction& action, const Topology& topology) {
-  if (strikes_households(action, topology) || std::holds_alternative<HotItem>(action)) {
+  const auto* dns = std::get_if<FailDns>(&action);
+  if (strikes_households(action, topology) || std::holds_alternative<HotItem>(action) ||
+      (dns != nullptr && dns->nodes == NodeChoice{})) {
     return "it strikes households, or their way to the servers";
   }
   const auto* narrow = std::get_if<LimitBandwidth>(&action);

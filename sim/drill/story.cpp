@@ -136,7 +136,8 @@ std::vector<std::string> what_was_seen(const Drill& drill, const RunOutcome& run
           : std::string{};
   const auto detected = detection_time(run);
   if (!detected) {
-    return {"The operator's tools showed nothing new." + (outage ? why_green(drill) : "") + breach};
+    return {"The operator's tools showed nothing new." +
+            (outage && breach.empty() ? why_green(drill) : breach)};
   }
   std::vector lines{fmt::format("The operator's tools showed the first finding at {}. {}{}",
                                 spoken(run.faults.front().begin + *detected),

@@ -263,6 +263,11 @@ std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {
   }
   std::stable_sort(events.begin(), events.end(),
                    [](const auto& a, const auto& b) { return a.at < b.at; });
+  // Several findings can raise one alert.
+  const auto is_repeated = [](const auto& a, const auto& b) {
+    return a.at == b.at && a.text == b.text;
+  };
+  events.erase(std::unique(events.begin(), events.end(), is_repeated), events.end());
   return events;
 }
 

@@ -79,7 +79,11 @@ Result<std::vector<Variation>> variations_from(std::string_view text) {
     const auto dots = std::min(value.find(".."), value.size());
     const auto first = whole_number_in(value.substr(0, dots));
     const auto last = whole_number_in(value.substr(std::min(dots + 2, value.size())));
-    if (!first || !last || *last < *first) {
+    if (first && last && *last < *first) {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("write the range as {}..{}", *last, *first)};
+    }
+    if (!first || !last) {
       all.push_back({key, value});
       continue;
     }
@@ -87,12 +91,13 @@ Result<std::vector<Variation>> variations_from(std::string_view text) {
       all.push_back({key, std::to_string(number)});
     }
   }
-  if (key.find('.') == std::string::npos || all.size() > variations_max ||
-      std::ranges::count(all, "", &Variation::value) > 0) {
+  if (all.size() > variations_max) {
+    return Error{ErrorCode::value_invalid, fmt::format("give at most {} values", variations_max)};
+  }
+  if (key.find('.') == std::string::npos || std::ranges::count(all, "", &Variation::value) > 0) {
     return Error{ErrorCode::value_invalid,
-                 fmt::format("give a key with its section and 1 to {} values, such as "
-                             "topology.super_peers_per_region=1..4 or method.1.for=10s,30s",
-                             variations_max)};
+                 "give a key with its section and its values, such as "
+                 "topology.super_peers_per_region=1..4 or method.1.for=10s,30s"};
   }
   return all;
 }

@@ -67,7 +67,7 @@ DrillExit compare_reports(const CompareSettings& settings) {
   }
   const auto comparison = drill::compare(*first, *second);
   fmt::print("{}", settings.json ? drill::to_json(comparison) + "\n" : drill::to_text(comparison));
-  return comparison.has(drill::Change::worse) ? DrillExit::failed : DrillExit::held;
+  return comparison.is_worse() ? DrillExit::failed : DrillExit::held;
 }
 
 }  // namespace hearth::sim

@@ -58,7 +58,9 @@ void tell_failure(const drill::Report& report, const drill::RunOutcome& run) {
     const auto& one = run.violations.front();
     fmt::print("    {} at {}, {}: {}\n", one.promise, drill::spoken(one.at), one.node, one.message);
   }
-  fmt::print("    {}\n", drill::replay_command(report.input.source, run.seed));
+  fmt::print(
+      "    {}\n    Add --short for the outline, or use `shrink` to find the faults that matter.\n",
+      drill::replay_command(report.input.source, run.seed));
 }
 
 void tell_live(const drill::Report& report) {

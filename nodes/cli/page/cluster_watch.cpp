@@ -35,7 +35,7 @@ Json ClusterWatch::look() {
     answer = ask_server_overview(directories_[asked_]);
   }
   if (!answer) {
-    return {{"error", "No directory on this machine answers. Start one, or upgrade it to 0.7 (" +
+    return {{"error", "No directory on this machine answers. Start one of release 0.7 or later (" +
                           answer.error().detail + ")."}};
   }
   auto shown = input::json_or_null<Json>(answer.value());

@@ -111,6 +111,9 @@ void add_cluster_page_routes(http::Router& router, ClusterWatch& watch,
     if (flags.is_demo) {
       shown["demo"] = {{"hasSampleHome", flags.has_sample_home}};
     }
+    if (flags.has_sample_home && shown.is_object()) {
+      shown.erase("warnings");  // They ask for the care that only a real service needs.
+    }
     respond_with(exchange, shown);
   });
   if (flags.is_demo) {

@@ -32,8 +32,8 @@ TEST(Variations, AreReadAsPeopleTypeThem) {
   EXPECT_THAT(values_listed_in("a.b = 1..3, 10 ,0.5"), ElementsAre("1", "2", "3", "10", "0.5"));
   EXPECT_THAT(values_listed_in(R"(a.b=["x","y"],"p,q",{ c = 1, d = 2 })"),
               ElementsAre(R"(["x","y"])", R"("p,q")", "{ c = 1, d = 2 }"));
-  for (const auto* wrong :
-       {"", "a.b", "a.b=", "a.b=1,,2", "homes=1", "a.b=1..65", "a.b=0..18446744073709551615"}) {
+  for (const auto* wrong : {"", "a.b", "a.b=", "a.b=1,,2", "homes=1", "a.b=4..1", "a.b=1..65",
+                            "a.b=0..18446744073709551615"}) {
     EXPECT_THAT(values_listed_in(wrong), IsEmpty()) << wrong;
   }
 }

@@ -36,6 +36,12 @@ TEST(WhatIf, NamesTheValuesThatHoldAndItsReportsCompareAndReplay) {
   const auto worse = shell.run("hearth drill compare out/2 out/1/report.json");
   EXPECT_EQ(worse.exit_code, 1) << worse.err;
   EXPECT_THAT(worse.out, HasSubstr("worse, by more than seeds differ"));
+  EXPECT_EQ(shell
+                .run("hearth drill run lone.toml --vary topology.super_peers_per_region=2,1 "
+                     "--seeds 1 --report few")
+                .exit_code,
+            0);
+  EXPECT_EQ(shell.run("hearth drill compare few/1 few/2").exit_code, 1);
   const auto same = shell.run("hearth drill compare out/1 out/1 --json");
   EXPECT_EQ(same.exit_code, 0) << same.err;
   EXPECT_EQ(nlohmann::json::parse(same.out).at("measures").at(0).at("change"), "same");
