@@ -50,7 +50,7 @@ class ApiServer::Impl {
         library_(source),
         front_(loop,
                {library_, capabilities_, wall_now, {}, options_.lan_url, options_.remote_play},
-               options_.is_home) {}
+               options_.is_home, options_.home) {}
 
   Result<void> listen() {
     auto server = http::Server::listen(

@@ -40,6 +40,7 @@ struct ApiOptions {
   const RemotePlay* remote_play = nullptr;    ///< Likewise. It outlives the server's last request.
   /// Is offered each request at the public and LAN addresses, and returns whether it answers it.
   std::function<bool(const http::ExchangePtr&)> handle_tv_app = {};
+  NodeId home = {};  ///< Tells the home's own logins at the LAN address from those of another.
 };
 
 /// Whom a home's address in its own network serves.

@@ -110,9 +110,10 @@ subsonic::Authenticator app_authenticator(http::EventLoop& loop, media::MediaSou
 
 }  // namespace
 
-GrantFront::GrantFront(http::EventLoop& loop, ApiContext context, bool is_home)
+GrantFront::GrantFront(http::EventLoop& loop, ApiContext context, bool is_home, const NodeId& home)
     : loop_(loop),
       context_(std::move(context)),
+      home_(home),
       check_(loop, context_.library, is_home),
       subsonic_(subsonic::make_handler(loop, app_authenticator(loop, context_.library, check_),
                                        cli::version)),
@@ -177,9 +178,10 @@ void GrantFront::open_link(const std::string& token, const http::ExchangePtr& ex
 }
 
 void GrantFront::open_login(const http::ExchangePtr& exchange) {
-  const auto token = login_cookie(exchange->request());
+  const auto token = login_cookie(exchange->request(), home_);
   if (!token) {
-    exchange->respond(signed_out_response(exchange->request(), {ErrorCode::login_needed, ""}));
+    exchange->respond(
+        signed_out_response(exchange->request(), home_, {ErrorCode::login_needed, ""}));
     return;
   }
   // The URLs hold only the login's id. They are useless without the cookie, and never change.
@@ -187,7 +189,7 @@ void GrantFront::open_login(const http::ExchangePtr& exchange) {
     if (verified) {
       serve(verified.value(), to_text(verified.value().shown.grants.at(0).id), exchange);
     } else {
-      exchange->respond(signed_out_response(exchange->request(), verified.error()));
+      exchange->respond(signed_out_response(exchange->request(), home_, verified.error()));
     }
   };
   check_.ask(home::question_for(home::GrantKind::login, *token), exchange->request(), answer);

@@ -14,8 +14,8 @@ namespace hearth::gateway {
 /// the local token. Use it on the loop's thread, and destroy it after the loop has stopped.
 class GrantFront {
  public:
-  /// `context` is that of the local API. `is_home`: its source is a home's own.
-  GrantFront(http::EventLoop& loop, ApiContext context, bool is_home);
+  /// `context` is that of the local API. `is_home`: its source is that of `home` itself.
+  GrantFront(http::EventLoop& loop, ApiContext context, bool is_home, const NodeId& home);
 
   /// Answers a request for a share link, the Subsonic API or a screen. False for any other.
   [[nodiscard]] bool handle_link_or_app(const http::ExchangePtr& exchange);
@@ -31,6 +31,7 @@ class GrantFront {
 
   http::EventLoop& loop_;
   ApiContext context_;
+  NodeId home_;
   CredentialCheck check_;
   http::Handler subsonic_;
   http::Router open_routes_;

@@ -25,21 +25,27 @@ using SessionJson = nlohmann::ordered_json;
 constexpr const char* session_path = "/api/v1/session";
 
 /// Browsers send a cookie to every port of a host, so two homes of one host need two names.
-std::string login_cookie_name(const http::Request& request) {
+std::string login_cookie_name(const http::Request& request, const NodeId& home) {
   const auto colon = request.host.rfind(':');
   const bool has_port = colon != std::string::npos && !request.host.ends_with(']');
   // Browsers take that prefix only with the attribute Secure, which needs HTTPS.
-  return (request.is_lan ? "hearth-lan" : "__Host-hearth") +
-         (has_port ? "-" + request.host.substr(colon + 1) : "");
+  const auto usual = (request.is_lan ? "hearth-lan" : "__Host-hearth") +
+                     (has_port ? "-" + request.host.substr(colon + 1) : "");
+  // A LAN address may pass to another home and back, so that home's cookie is left alone.
+  const auto own = usual + "-" + short_digest(to_text(home));
+  const auto held = cookies_named(request, usual);
+  const bool is_taken = !held.empty() && home::question_for(home::GrantKind::login, held.front()) &&
+                        !home::may_be_from(home, held.front());
+  return request.is_lan && (is_taken || !cookies_named(request, own).empty()) ? own : usual;
 }
 
 /// An empty token deletes the cookie.
 http::Response with_cookie(http::Response response, const http::Request& request,
-                           const std::string& token) {
+                           const NodeId& home, const std::string& token) {
   const auto life = token.empty() ? Millis{0} : home::login_idle_max;
   response.fields.add("set-cookie",
                       fmt::format("{}={}; Path=/; Max-Age={}; {}HttpOnly; SameSite=Strict",
-                                  login_cookie_name(request), token, life.count() / 1000,
+                                  login_cookie_name(request, home), token, life.count() / 1000,
                                   request.is_lan ? "" : "Secure; "));
   return response;
 }
@@ -71,7 +77,7 @@ void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& v
   } else {
     exchange->mark_authenticated();
     exchange->respond(with_cookie(describe(verified.value()), exchange->request(),
-                                  home::token_of(grants.front())));
+                                  verified.value().home, home::token_of(grants.front())));
   }
 }
 
@@ -225,17 +231,17 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
                                                                     const auto& /*values*/) {
     const auto& request = exchange->request();
     exchange->respond(with_cookie(login_session(router, home, login, context.remote_play), request,
-                                  login_cookie(request).value_or("")));
+                                  home, login_cookie(request, home).value_or("")));
   });
-  router.add({"DELETE", session_path},
-             [context, home, id = login.id](const auto& exchange, const auto& /*values*/) {
-               context.library.manage(
-                   home, {.action = home::AccessAction::revoke, .grant = id},
-                   [exchange](const Result<home::AccessShown>& revoked) {
-                     exchange->respond(revoked ? with_cookie(no_content(), exchange->request(), "")
-                                               : http::problem_of(revoked.error()));
-                   });
-             });
+  router.add({"DELETE", session_path}, [context, home, id = login.id](const auto& exchange,
+                                                                      const auto& /*values*/) {
+    context.library.manage(
+        home, {.action = home::AccessAction::revoke, .grant = id},
+        [exchange, home](const Result<home::AccessShown>& revoked) {
+          exchange->respond(revoked ? with_cookie(no_content(), exchange->request(), home, "")
+                                    : http::problem_of(revoked.error()));
+        });
+  });
 }
 
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
@@ -272,17 +278,19 @@ bool watch_login(http::EventLoop& loop, media::MediaSource& library, const Verif
   return true;
 }
 
-std::optional<std::string> login_cookie(const http::Request& request) {
-  const auto values = cookies_named(request, login_cookie_name(request));
+std::optional<std::string> login_cookie(const http::Request& request, const NodeId& home) {
+  const auto values = cookies_named(request, login_cookie_name(request, home));
   return values.empty() ? std::nullopt : std::optional(values.front());
 }
 
-http::Response signed_out_response(const http::Request& request, const Error& why) {
+http::Response signed_out_response(const http::Request& request, const NodeId& home,
+                                   const Error& why) {
   const bool is_wrong =
       why.code == ErrorCode::login_needed || why.code == ErrorCode::too_many_attempts;
   if (is_wrong && request.path == session_path) {
     auto response = request.method == "DELETE" ? no_content() : ok({{"signedIn", false}});
-    return login_cookie(request) ? with_cookie(std::move(response), request, "") : response;
+    return login_cookie(request, home) ? with_cookie(std::move(response), request, home, "")
+                                       : response;
   }
   return why.code == ErrorCode::login_needed
              ? http::problem(401, "login_needed", "This browser is not signed in, or no longer.")

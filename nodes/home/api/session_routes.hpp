@@ -34,10 +34,12 @@ void add_sign_in_routes(http::Router& router, CredentialCheck& check,
 [[nodiscard]] bool watch_login(http::EventLoop& loop, media::MediaSource& library,
                                const Verified& login, const http::ExchangePtr& exchange);
 
-/// Returns the value of the request's login cookie.
-[[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request);
+/// Returns the value of the request's login cookie. At a LAN address, it is the one for `home`.
+[[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request,
+                                                      const NodeId& home);
 
 /// Returns the answer to a request on the public origin that has no valid login.
-[[nodiscard]] http::Response signed_out_response(const http::Request& request, const Error& why);
+[[nodiscard]] http::Response signed_out_response(const http::Request& request, const NodeId& home,
+                                                 const Error& why);
 
 }  // namespace hearth::gateway

@@ -250,8 +250,6 @@ class HomeNode::Impl {
       show(metrics, streams_->stats());
       direct_->show(metrics);
       show_parking(metrics, streams_->pool().counts());
-    });
-    process_->metrics().observe([this](Metrics& metrics) {
       metrics.set_counter("hearth_small_objects_total", {},
                           static_cast<double>(objects_->objects_read()));
     });
@@ -283,6 +281,7 @@ class HomeNode::Impl {
     api.port = options_.http.port;
     api.aliases = {options_.http_hosts, "home.http_hosts (hearth home --http-host)"};
     api.token = address_.token;
+    api.home = address_.id;
     api.capability_secret = capability_secret(process_->identity());
     api.account = home_account_port(options_, address_.id, ending_.get_token());
     api.observer.refused = [this](std::string_view reason) {

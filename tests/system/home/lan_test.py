@@ -234,6 +234,23 @@ class PhonesTest(LanTest):
         page.call("POST", "setup/finish")
         wait_for("the port to close", lambda: not is_open())
 
+    def test_another_home_at_the_address_neither_accepts_nor_clears_a_login(self):
+        phone = self.signed_in()
+        first, cookie = self.pc, phone.cookie
+        first.stop()
+        self.pc = self.machine("other")
+        link = self.start("--lan", "auto", "--media", self.music, until=INVITATION)[0]
+        _, head, text = phone.send("GET", "/api/v1/session")
+        self.assertEqual((json.loads(text), head["set-cookie"]), ({"signedIn": False}, None))
+        phone.sign_in(link)
+        self.assertNotEqual(phone.cookie.split("=")[0], cookie.split("=")[0])
+        phone.cookie += f"; {cookie}"
+        self.assertTrue(phone.call("GET", "session")["signedIn"])
+        self.pc.stop()
+        self.pc = first
+        self.start()
+        self.assertTrue(phone.call("GET", "session")["signedIn"])
+
     def test_the_address_follows_the_interface(self):
         page = Browser(self.start("--lan", "wlan0", "--media", self.music, until=LINK)[1])
         restore = ("link set wlan0 up", f"route replace {ELSEWHERE} dev wlan0")
