@@ -4,11 +4,13 @@
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
 #include "nodes/common/client/outside_client.hpp"
-#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/new_program.hpp"
+#include "nodes/home/setup/autostart.hpp"
+#include "nodes/home/setup/held_input.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>
@@ -19,6 +21,7 @@
 #include <fmt/format.h>
 #include <map>
 #include <memory>
+#include <poll.h>
 #include <utility>
 
 namespace hearth::cli {
@@ -34,19 +37,47 @@ Result<void> run_with(Result<Options> options, int ready_fd, StopSignals& stop,
   return role_main(options.value(), stop);
 }
 
-Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& settings) {
+constexpr std::size_t held_file_bytes_max = 1U << 20U;
+
+/// Turns each input that can be read only once into a flag that names its held copy.
+Result<Settings> with_held_inputs(const Settings& settings, RoleFlags& flags) {
+  constexpr std::size_t token_bytes_max = 1024;
+  auto values = settings.all();
+  for (const std::string name :
+       {"home.token_file", "home.acme_ca", "home.acme_eab_key_file", "home.tls_certificate",
+        "home.tls_key", "home.dlna_profiles", "node.cluster", "node.node_list"}) {
+    const auto held = setup::hold_input(
+        settings.text(name), name == "home.token_file" ? token_bytes_max : held_file_bytes_max);
+    if (!held) {
+      return held.error();
+    }
+    if (held.value() != settings.text(name)) {
+      flags.values[name] = values[name].values = {held.value()};
+    }
+  }
+  return Settings(std::move(values));
+}
+
+Result<HomeOptions> home_options_with(RoleFlags flags, const Settings& loaded) {
+  const auto held = with_held_inputs(loaded, flags);
+  if (!held) {
+    return held.error();
+  }
+  const auto& settings = held.value();
   auto options = home_options(settings);
   if (options) {
     auto& node = options.value().node;
     node.is_standalone = node.is_standalone || flags.join.standalone;
     node.admin_may_move = node.is_standalone && settings.origin("node.admin") == "default";
-    auto lasting = flags;  // The home remembers these, and its page may change them.
-    lasting.values.erase("home.lan");
-    for (const auto& choice : home_choices) {
-      lasting.values.erase(std::string(choice.setting));
-    }
+    // The home remembers these, or the app has overridden them.
+    std::erase_if(flags.values, [&settings](const auto& flag) {
+      return is_flag_remembered(flag.first) || settings.origin(flag.first) == app_origin;
+    });
     options.value().is_behind_gateway = flags.ready_fd >= 0;
-    options.value().service_flags = service_flags(lasting, settings);
+    options.value().service_flags = service_flags(flags, settings);
+    if (!flags.join.invitation && !is_upgraded_process()) {
+      options.value().flag_note = note_on_flags(settings);
+    }
     if (flags.isolated && options.value().http_may_move) {
       options.value().http.port = 0;  // `hearth up` leaves the usual port to a real home.
     }
@@ -60,7 +91,8 @@ void note_home_flags(const HomeOptions& options, const Settings& given) {
   // The start that follows reports a folder that is in use or cannot be made.
   const bool is_ready =
       is_there(data / "role") || (options.node.is_standalone && init_standalone_home(data));
-  if (is_ready && !is_in_use(data)) {
+  // An upgrade leaves flags out, but the unit will repeat them.
+  if (is_ready && !is_in_use(data) && !is_upgraded_process()) {
     note_choice_flags(given, data);
   }
 }
@@ -150,10 +182,37 @@ Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
                            ended.error().detail, choice)};
 }
 
-Result<void> begin_home(const RoleFlags& flags) {
+/// A unit that finds its home running outside it waits for that home's end. It then ends too, and
+/// systemd starts it anew. That gives it the current program, and leaves a home that is only
+/// restarting the time to take its folder again.
+Result<void> stand_by(const std::filesystem::path& data) {
+  constexpr int period_ms = 500;
+  write_stderr("The home runs outside this unit, which takes over when that process ends.\n");
+  for (; setup::is_unit_of(data); ::poll(nullptr, 0, period_ms)) {
+    if (!is_in_use(data)) {
+      return Error{ErrorCode::stopping, "the home has ended, so this unit restarts to take over"};
+    }
+  }
+  return {};
+}
+
+Result<void> begin_home(RoleFlags flags) {
+  const auto config = setup::hold_input(flags.config, held_file_bytes_max);
+  if (!config) {
+    return config.error();
+  }
+  flags.config = config.value();
   const auto data = data_folder_of("home", flags);
   if (!data) {
     return begin_role("home", flags);  // It says which setting is wrong.
+  }
+  const bool is_unit = setup::is_run_by_unit() && setup::is_unit_of(data.value());
+  if (is_unit && is_in_use(data.value())) {
+    return stand_by(data.value());
+  }
+  // The unit tries again every few seconds, and so waits for a late disk.
+  if (auto found = check_data_disk(data.value(), is_unit); !found) {
+    return found;
   }
   auto ended = backup::prepare_start(data.value());
   ended = ended ? begin_role("home", flags) : ended;

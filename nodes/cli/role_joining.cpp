@@ -12,6 +12,7 @@
 #include "nodes/common/support/text/terminal.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/home_join.hpp"
+#include "nodes/home/setup/held_input.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <algorithm>
@@ -62,7 +63,8 @@ Result<std::string> remembered_flags(const Settings& settings, const JoiningNode
     const bool is_given =
         setting.origin.starts_with("--") || setting.origin.find(joined_file) != std::string::npos;
     if (!is_given || name == "node.data" || name == "home.lan" || name == "home.backup_folder" ||
-        name == "home.media_roots" || name.starts_with("log.")) {
+        name == "home.media_roots" || name.starts_with("log.") ||
+        std::ranges::any_of(setting.values, setup::is_descriptor_path)) {
       continue;
     }
     const bool is_media = name == "home.media";

@@ -12,15 +12,22 @@
 #include "nodes/common/support/config/invitation.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/journal.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/common/support/text/tolerant_json.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/home_greeting.hpp"
 #include "nodes/home/setup/autostart.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <cerrno>
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <poll.h>
 #include <unistd.h>
 
@@ -29,7 +36,6 @@ namespace {
 
 /// For a home to open or close its log on a slow disk.
 constexpr Millis background_patience{120'000};
-constexpr Millis systemctl_patience{10'000};
 
 /// Neither a folder's lock nor a home that systemd runs has anything to wait on, so it polls.
 template <class Condition>
@@ -44,15 +50,18 @@ bool comes_true(const Condition& condition) {
   return false;
 }
 
-/// The folder that is named, or else the usual one, unless this user runs a home only elsewhere.
+/// The folder that is named, or else that of a running home, of the unit, or the usual one.
 Result<std::filesystem::path> meant_home(const std::string& named) {
   auto data = named.empty() ? configured_folder("home") : absolute_path(named);
   if (!named.empty() || !data || is_in_use(data.value())) {
     return data;
   }
+  if (const auto of_unit = setup::unit_data(); !of_unit.empty()) {
+    data = of_unit;
+  }
   const auto running = running_nodes("home");
   for (const auto& home : running ? running.value() : std::vector<RunningNode>()) {
-    if (!home.url.empty()) {
+    if (!is_in_use(data.value()) && !home.url.empty()) {
       return home.data;
     }
   }
@@ -77,21 +86,38 @@ Result<Connection> answering_home(const std::string& named) {
 }
 
 /// The unit has the owner's flags, and outlasts the desktop's session.
-bool has_started_unit() {
-  const auto state = setup::autostart_state();
-  if (state != setup::Autostart::on && state != setup::Autostart::at_login) {
-    return false;
+Result<void> start_by_unit(const std::string& named) {
+  bool is_started = false;
+  bool is_lost = false;
+  comes_true([&] {
+    if (answering_home(named)) {
+      return true;
+    }
+    if (setup::has_unit_ended()) {
+      is_lost = std::exchange(is_started, true);
+      if (!is_lost) {
+        setup::start_unit();
+      }
+    }
+    return is_lost;
+  });
+  if (is_lost) {
+    return Error{ErrorCode::unreachable, "the home did not start; " + setup::unit_failure()};
   }
-  const auto order = start_detached(
-      {"systemctl", ::geteuid() == 0 ? "--system" : "--user", "start", "hearth-home.service"});
-  return order && !has_failed(order.value(), systemctl_patience);
+  return {};
 }
 
 Result<void> start_in_background(const std::filesystem::path& data) {
-  std::vector<std::string> command{companion_program("hearth"), "home", "--data", data};
-  if (!is_there(data / "role")) {
+  std::vector<std::string> command{"", "home", "--data", data};
+  if (setup::is_unit_of(data)) {  // systemd is out of reach, as after su.
+    if (auto found = check_data_disk(data, /*is_for_unit=*/true); !found) {
+      return found;
+    }
+    command = setup::unit_command();
+  } else if (!is_there(data / "role")) {
     command.emplace_back("--standalone");
   }
+  command.front() = companion_program("hearth");
   const auto path = user_folder(UserFolder::data) / "home.log";
   static_cast<void>(make_folder(path.parent_path()));  // A home also plays without a log.
   const UniqueFd log(::open(path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
@@ -108,6 +134,17 @@ Result<void> start_in_background(const std::filesystem::path& data) {
                                            sandbox::last_line(log)};
 }
 
+/// Without a screen, the link to 127.0.0.1 is of no use by itself.
+void print_way_from_elsewhere(const Connection& home) {
+  if (has_display() || is_journal(STDERR_FILENO)) {
+    return;
+  }
+  const auto lan = ApiClient(home).get("/lan");
+  const auto link = lan ? tolerant::text_in(lan.value(), "setupUrl") : "";
+  const auto port = home.gateway.substr(home.gateway.rfind(':') + 1);
+  write_stderr(link.empty() ? words_for_tunnel(port) : words_for_setup(printable(link)));
+}
+
 Result<void> start_and_open(const std::string& named, const std::string& link) {
   // A desktop keeps the output of its menu entries in a log, where the token must not be.
   OpenOptions page{.is_quiet = ::isatty(STDOUT_FILENO) == 0};
@@ -122,16 +159,28 @@ Result<void> start_and_open(const std::string& named, const std::string& link) {
   if (!data) {
     return data.error();
   }
-  if (is_in_use(data.value()) || (named.empty() && has_started_unit())) {
-    comes_true([&] { return answering_home(named).ok(); });
-  } else if (auto started = start_in_background(data.value()); !started) {
-    return started;
+  bool runs = false;
+  comes_true([&] {
+    runs = is_in_use(data.value());
+    return !runs || answering_home(named).ok();
+  });
+  if (!runs) {
+    const bool is_meant = named.empty() || setup::is_unit_of(data.value());
+    auto started = is_meant && setup::has_enabled_unit() ? start_by_unit(named)
+                                                         : start_in_background(data.value());
+    if (!started) {
+      return started;
+    }
   }
   const auto home = answering_home(named);
-  if (home) {
-    write_stderr("The home runs. `hearth stop` stops it.\n");
+  if (!home) {
+    return home.error();
   }
-  return home ? open_page(home.value(), page, process_variable) : home.error();
+  write_stderr("The home runs. `hearth stop` stops it.\n");
+  auto opened = open_page(home.value(), page, process_variable);
+  static_cast<void>(flush_stdout());
+  print_way_from_elsewhere(home.value());
+  return opened;
 }
 
 Result<void> stop_and_wait(const std::string& named) {
@@ -139,6 +188,9 @@ Result<void> stop_and_wait(const std::string& named) {
   // A folder that this user cannot read may belong to a home that runs.
   if (data && !is_in_use(data.value()) &&
       (::access(data.value().c_str(), R_OK) == 0 || errno == ENOENT)) {
+    if (setup::is_unit_of(data.value())) {
+      setup::stop_unit();  // It may be between two attempts.
+    }
     return Error{ErrorCode::unreachable,
                  "no home runs from " + data.value().string() + ", so there is nothing to stop"};
   }

@@ -202,19 +202,22 @@ ConfigSources sources_of(const std::string& role) {
 Result<Settings> load_role_settings(const std::string& role, const ConfigSources& sources) {
   const auto schema = schema_of(role);
   auto settings = load_settings(schema, sources);
-  const auto joined = settings ? fs::path(settings.value().text("node.data")) / joined_file : "";
-  if (!is_there(joined)) {
+  if (!settings) {
     return settings;
   }
-  auto remembered = load_settings(schema, {{joined}, {}, {}, {}});
-  if (!remembered) {
-    return remembered;
-  }
   auto values = settings.value().all();
-  for (auto& [name, value] : values) {
-    value = value.origin == "default" ? remembered.value().all().at(name) : value;
+  if (const auto joined = fs::path(settings.value().text("node.data")) / joined_file;
+      is_there(joined)) {
+    auto remembered = load_settings(schema, {{joined}, {}, {}, {}});
+    if (!remembered) {
+      return remembered;
+    }
+    for (auto& [name, value] : values) {
+      value = value.origin == "default" ? remembered.value().all().at(name) : value;
+    }
   }
-  return Settings(std::move(values));
+  const Settings layered(std::move(values));
+  return role == "home" ? with_app_settings(layered) : layered;
 }
 
 Result<DirectoryOptions> directory_options(const Settings& settings) {

@@ -95,6 +95,7 @@ ExitCode run_doctor(const DoctorFlags& flags) {
   steps.insert(steps.end(), {{"home", [&] { return media.home(flags.home); }},
                              {"folders", [&] { return media.reported("folders"); }},
                              {"backup-disk", [&] { return media.reported("backup-disk"); }},
+                             {"address", [&] { return media.reported("address"); }},
                              {"dlna", [&] { return media.reported("dlna"); }},
                              {"conversion", [&] { return media.reported("conversion"); }},
                              {"listing", [&] { return media.listing(); }},

@@ -433,8 +433,10 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
                           "check that it is connected, and ask it rather than a gateway"));
         return;
       }
-      // The caller knows best under which name its network reaches the home.
-      lan_url = request.is_lan && !lan_url.empty() ? origin_of(request) : lan_url;
+      // The caller knows best under which name its network reaches the home. But these URLs are
+      // for other devices, and not all of them resolve multicast DNS.
+      const bool is_mdns = request.host.find(".local:") != std::string::npos;
+      lan_url = request.is_lan && !is_mdns && !lan_url.empty() ? origin_of(request) : lan_url;
       const auto query = http::Query::parse(request.query);
       const GrantWriter writer{route, urls_for(context, request, home.value()), current, lan_url,
                                query ? query->find("like").value_or("") : ""};

@@ -1,15 +1,20 @@
 #include "nodes/home/lan/lan_front.hpp"
 
 #include "messages/base/address_range.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/home/api/api.hpp"
 #include "nodes/home/lan/app_discovery.hpp"
 
 #include <algorithm>
 #include <array>
+#include <boost/asio/ip/host_name.hpp>
 #include <fmt/format.h>
 #include <fstream>
+#include <nlohmann/json.hpp>
 #include <sstream>
 #include <string_view>
 #include <tuple>
@@ -23,6 +28,7 @@ constexpr Millis interface_check_period{1000};
 /// Further homes of one machine take the next ports in these steps, so that bookmarks last.
 constexpr std::uint16_t port_step = 100;
 constexpr std::uint16_t port_last = usual_port + 9 * port_step;
+constexpr const char* address_path = "/lan-address";
 
 /// Strangers cannot register such a name and point it here (DNS rebinding). The exception is
 /// whoever holds the public domain fritz.box, under which FRITZ!Box routers name their devices.
@@ -94,7 +100,9 @@ LanFront::LanFront(http::EventLoop& loop, LanChoice choice, Ports ports)
     : loop_(loop),
       choice_(std::move(choice)),
       ports_(std::move(ports)),
-      last_interface_(last_interfaces_of(choice_)) {}
+      last_interface_(last_interfaces_of(choice_)),
+      known_(std::make_shared<KnownAddress>(choice_.file.string() + "_address.json")),
+      port_(std::clamp(known_->known().port, usual_port, port_last)) {}
 
 Result<void> LanFront::start() {
   const bool is_flag = choice_.is_given && choice_.fixed_by.empty();
@@ -191,16 +199,55 @@ void LanFront::follow_interfaces() {
   if (const auto best = best_origin(); std::exchange(origin_, best) != best) {
     ports_.url_changed();
   }
+  follow_address();
+}
+
+void LanFront::follow_address() {
+  if (url().empty()) {
+    known_->compare({});
+    return;
+  }
+  const auto& known = known_->known().address;
+  const bool is_kept = std::ranges::any_of(
+      listeners_, [&known](const Listener& each) { return each.interface.address == known; });
+  // No router gives out the address of a container or a VPN.
+  const auto& best = best_address();
+  const auto address = choice_.host.empty() && !best.is_vpn ? best.address : "";
+  known_->compare({last_interface_, is_kept ? known : address, port_});
+}
+
+std::string LanFront::setup_url() const {
+  const auto token = ports_.setup_token();
+  return token.empty() || origin_.empty() ? "" : origin_ + "/login?token=" + token;
+}
+
+/// Only a phone can tell whether the name leads it here: it may lack multicast DNS, or another
+/// computer may have the name. So its page asks this at the address and at the name, and compares.
+http::Response LanFront::describe_address(const http::Request& request) const {
+  nlohmann::ordered_json json{{"id", ports_.server_id}};
+  // A VPN may lead a phone to the wifi's address from anywhere, but carries no multicast DNS.
+  if (is_there("/run/avahi-daemon/socket") && choice_.host.empty() && vpn_url().empty() &&
+      missing_.empty() && "http://" + request.host == origin_) {
+    const auto name = ascii_lower(boost::asio::ip::host_name());
+    json["nameUrl"] = fmt::format("http://{}.local:{}", name.substr(0, name.find('.')), port_);
+  }
+  auto response = gateway::ok(json);
+  response.fields.set("access-control-allow-origin", origin_);
+  return response;
 }
 
 Result<void> LanFront::open(const ServedAddress& interface) {
   http::PublicServerOptions options;
-  options.site.cross_origin_paths = {"/rest/", "/cast/"};
+  options.site.cross_origin_paths = {"/rest/", "/cast/", address_path};
   options.site.admit_in_lan = [this, interface](auto& request, const std::string& host) {
     return admit(interface, request, host);
   };
   options.handler = [this](const http::ExchangePtr& exchange) {
-    ports_.handle(exchange, {choice_.is_on(), ports_.setup_token(), port_});
+    if (exchange->request().path == address_path) {
+      exchange->respond(describe_address(exchange->request()));
+    } else {
+      ports_.handle(exchange, {choice_.is_on(), ports_.setup_token(), port_});
+    }
   };
   options.limits.body_bytes_max = gateway::api_body_bytes_max;
   options.limits.long_query_path = "/rest/";
@@ -216,26 +263,27 @@ Result<void> LanFront::open(const ServedAddress& interface) {
       listeners_.push_back({interface, std::move(server)});
       return {};
     }
-    if (bound.error().code != ErrorCode::in_use || !listeners_.empty() || port == port_last) {
+    if (bound.error().code != ErrorCode::in_use || !listeners_.empty() || port >= port_last) {
       return bound.error();
     }
   }
+}
+
+const ServedAddress& LanFront::best_address() const {
+  const auto routed = listeners_.size() > 1 ? interface_of_default_route() : "";
+  // Every phone of the household is on the wifi, but only some are in the VPN.
+  const auto rank = [&routed](const Listener& each) {
+    return std::tuple(each.interface.is_vpn, each.interface.is_ipv6(),
+                      each.interface.name != routed);
+  };
+  return std::ranges::min_element(listeners_, {}, rank)->interface;
 }
 
 std::string LanFront::best_origin() const {
   if (listeners_.empty()) {
     return {};
   }
-  auto host = choice_.host;
-  if (host.empty()) {
-    const auto routed = listeners_.size() > 1 ? interface_of_default_route() : "";
-    // Every phone of the household is on the wifi, but only some are in the VPN.
-    const auto rank = [&routed](const Listener& each) {
-      return std::tuple(each.interface.is_vpn, each.interface.is_ipv6(),
-                        each.interface.name != routed);
-    };
-    host = url_host_of(std::ranges::min_element(listeners_, {}, rank)->interface);
-  }
+  const auto host = choice_.host.empty() ? url_host_of(best_address()) : choice_.host;
   const bool has_port = host.find(':') != std::string::npos && !host.ends_with(']');
   return has_port ? "http://" + host : fmt::format("http://{}:{}", host, port_);
 }

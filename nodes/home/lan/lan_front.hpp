@@ -2,6 +2,7 @@
 
 #include "nodes/common/http/public_server.hpp"
 #include "nodes/home/api/api_server.hpp"
+#include "nodes/home/lan/known_address.hpp"
 #include "nodes/home/lan/lan_choice.hpp"
 #include "nodes/home/lan/vpn.hpp"
 
@@ -50,6 +51,9 @@ class LanFront final {
   [[nodiscard]] std::string url() const { return choice_.is_on() ? origin_ : ""; }
   /// The origin at which phones are served through a VPN. Empty: nowhere.
   [[nodiscard]] std::string vpn_url() const;
+  /// The link to a first run from another computer. Empty: there is none.
+  [[nodiscard]] std::string setup_url() const;
+  [[nodiscard]] const std::shared_ptr<KnownAddress>& known_address() const { return known_; }
   /// The chosen interfaces that have no address now.
   [[nodiscard]] const std::vector<std::string>& missing() const { return missing_; }
   /// Why it does not listen although it should, with the remedy.
@@ -66,7 +70,11 @@ class LanFront final {
   void follow_interfaces();
   [[nodiscard]] std::vector<ServedAddress> look_up_interfaces();
   [[nodiscard]] Result<void> open(const ServedAddress& interface);
+  /// Precondition: there is a listener.
+  [[nodiscard]] const ServedAddress& best_address() const;
   [[nodiscard]] std::string best_origin() const;
+  void follow_address();
+  [[nodiscard]] http::Response describe_address(const http::Request& request) const;
   [[nodiscard]] std::string origin_for_neighbour(const std::string& peer) const;
   [[nodiscard]] std::optional<http::Refusal> admit(const ServedAddress& at, http::Request& request,
                                                    const std::string& host) const;
@@ -75,7 +83,8 @@ class LanFront final {
   LanChoice choice_;
   Ports ports_;
   std::string last_interface_;  ///< Those on which it listens while it is off, or returns to.
-  std::uint16_t port_ = usual_port;
+  std::shared_ptr<KnownAddress> known_;
+  std::uint16_t port_;
   std::list<Listener> listeners_;
   /// Those that `choose` has dropped. One of them may still be answering that very request.
   std::list<Listener> dropped_;

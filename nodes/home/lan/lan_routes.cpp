@@ -17,6 +17,8 @@ http::Response status_of(const LanFront& front) {
   nlohmann::ordered_json json{{"enabled", front.choice().is_on()}};
   for (const auto& [name, text] : {std::pair{"url", front.url()},
                                    {"vpnUrl", front.vpn_url()},
+                                   {"setupUrl", front.setup_url()},
+                                   {"change", front.known_address()->change()},
                                    {"fixedBy", front.choice().fixed_by},
                                    {"problem", front.choice().is_on() ? front.problem() : ""}}) {
     if (!text.empty()) {
@@ -74,6 +76,11 @@ void add_lan_routes(http::Router& router, LanFront& front) {
   router.add({"PUT", "/api/v1/lan"}, [&front](const auto& exchange, const auto& /*values*/) {
     exchange->respond(switched(front, exchange->request()));
   });
+  router.add({"DELETE", "/api/v1/lan/change"},
+             [&front](const auto& exchange, const auto& /*values*/) {
+               const auto done = front.known_address()->accept();
+               exchange->respond(done ? status_of(front) : http::problem_of(done.error()));
+             });
 }
 
 }  // namespace hearth::lan

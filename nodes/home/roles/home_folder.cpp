@@ -12,6 +12,7 @@
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
+#include <fstab.h>
 #include <set>
 #include <sstream>
 #include <string>
@@ -45,7 +46,34 @@ Result<void> save_folder_list(const fs::path& file, const std::vector<fs::path>&
   return is_there(file) && old && old.value() == text ? Result<void>() : save_choice(file, text);
 }
 
+/// Whether `place` is below a mount point of /etc/fstab that is only an empty folder now.
+bool is_on_missing_disk(const fs::path& place) {
+  std::error_code ignored;
+  const auto path = (fs::weakly_canonical(place, ignored) / "").string();
+  bool is_missing = false;
+  while (const auto* entry = ::getfsent()) {
+    const auto point = fs::canonical(entry->fs_file, ignored) / "";
+    struct stat own {};
+    struct stat above {};
+    is_missing |= path.starts_with(point.native()) && ::stat(point.c_str(), &own) == 0 &&
+                  ::stat((point / "..").c_str(), &above) == 0 && own.st_dev == above.st_dev &&
+                  fs::is_empty(point, ignored);
+  }
+  ::endfsent();
+  return is_missing;
+}
+
 }  // namespace
+
+Result<void> check_data_disk(const fs::path& data, bool is_for_unit) {
+  if (is_there(data / "role") || is_there(data / "identity") ||
+      (!is_for_unit && !is_on_missing_disk(data))) {
+    return {};
+  }
+  return Error{ErrorCode::not_found,
+               "the data folder " + data.string() + " is missing: connect and mount its disk" +
+                   (is_for_unit ? ", or run `hearth autostart off` to set up a new home" : "")};
+}
 
 Result<void> init_standalone_home(const fs::path& data) {
   if (const auto identity = init_node_folder(data, "home"); !identity) {

@@ -13,6 +13,10 @@
 
 namespace hearth::cli {
 
+/// Keeps a start from making a second home while the disk of the first is away. Error: `not_found`
+/// if `data` has no home, and either its disk is not mounted or the start `is_for_unit`.
+[[nodiscard]] Result<void> check_data_disk(const std::filesystem::path& data, bool is_for_unit);
+
 /// Creates the log and the keys where they are missing. A home that has never been in a cluster
 /// is standalone from now on. Errors: those of `init_node_folder`.
 [[nodiscard]] Result<void> init_standalone_home(const std::filesystem::path& data);

@@ -49,34 +49,43 @@ std::string words_for_phones(HomeNode& node, const HomeOptions& options,
   return text;
 }
 
-std::string words_for_setup(const HomeAddress& address, const std::string& token) {
-  if (address.lan_origin.empty()) {
-    return fmt::format(
-        "To set it up from another computer, run `ssh -L {0}:127.0.0.1:{0} THIS_MACHINE` there "
-        "and open the link above.\n",
-        address.port);
-  }
-  return fmt::format(
-      "To set it up from another computer in this network, open {}/login?token={}\n"
-      "That link is not encrypted, and ends with the setup. With --lan off there is none.\n",
-      address.lan_origin, token);
+}  // namespace
+
+bool has_display() {
+  return !process_variable("DISPLAY").empty() || !process_variable("WAYLAND_DISPLAY").empty();
 }
 
-}  // namespace
+std::string words_for_tunnel(const std::string& port) {
+  return fmt::format(
+      "To set it up from another computer, run `ssh -L {0}:127.0.0.1:{0} THIS_MACHINE` there "
+      "and open the link of `hearth open`.\n",
+      port);
+}
+
+std::string words_for_setup(const std::string& link) {
+  return fmt::format(
+      "To set it up from another computer in this network, open {}\n"
+      "That link is not encrypted, and ends with the setup. With --lan off there is none.\n",
+      link);
+}
 
 bool is_set_up_from_elsewhere(const HomeOptions& options) {
   const bool is_refused = options.phones.is_given && !options.phones.is_on();
-  return !is_refused && options.node.ready_fd < 0 && !is_journal(STDOUT_FILENO) &&
-         process_variable("DISPLAY").empty() && process_variable("WAYLAND_DISPLAY").empty();
+  return !is_refused && options.node.ready_fd < 0 && !is_journal(STDOUT_FILENO) && !has_display();
 }
 
 void greet(HomeNode& node, const HomeOptions& options, const HomeAddress& address,
            const std::string& setup_token) {
   auto more = fmt::format("Its data folder is {}.\n", printable(options.node.data.string()));
   if (!setup_token.empty()) {
-    more += words_for_setup(address, setup_token);
+    more += address.lan_origin.empty()
+                ? words_for_tunnel(std::to_string(address.port))
+                : words_for_setup(address.lan_origin + "/login?token=" + setup_token);
   } else if (options.phones.is_on()) {
     more += words_for_phones(node, options, address);
+  }
+  if (!is_journal(STDOUT_FILENO)) {  // A service repeats its flags.
+    more += options.flag_note;
   }
   print_login_link("home", address.login_link, more);
 }

@@ -7,6 +7,11 @@
 
 namespace hearth::cli {
 
+[[nodiscard]] bool has_display();
+/// The two ways to the page from another computer: ssh to its `port`, and the setup link.
+[[nodiscard]] std::string words_for_tunnel(const std::string& port);
+[[nodiscard]] std::string words_for_setup(const std::string& link);
+
 /// Whether a first run has to be offered to another computer, and its link may be printed.
 [[nodiscard]] bool is_set_up_from_elsewhere(const HomeOptions& options);
 

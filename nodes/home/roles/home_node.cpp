@@ -347,6 +347,7 @@ class HomeNode::Impl {
   }
 
   void add_owner_routes(http::Router& local) {
+    folder_health_.add(phones_->known_address());
     const auto add = add_routes_({address_.id, loop_, *source_, *backups_, lan_->dlna_server(),
                                   folder_health_, observer_.ask_outside},
                                  local);

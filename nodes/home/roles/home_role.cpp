@@ -1,4 +1,5 @@
 #include "messages/seal/random.hpp"
+#include "nodes/home/roles/app_settings.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/home_greeting.hpp"
 #include "nodes/home/roles/home_runner.hpp"
@@ -21,10 +22,12 @@ class HomeProcess final {
         runner_(options, signals, observer(ask_outside),
                 [this](const setup::RunningHome& home, http::Router& router) {
                   setup::add_setup_routes(router, home.loop, setup_, setup::user_places());
+                  settings_.add_routes(router);
                   auto add = setup::manage_routes(home, setup_, runner_.upkeep());
                   add(router);
                   return add;
                 }),
+        settings_(options, runner_, setup_),
         setup_(setup_status(options), setup_ports(options, runner_)) {}
 
   Result<void> run() { return runner_.run(); }
@@ -70,6 +73,7 @@ class HomeProcess final {
   bool is_first_start_ = true;
   const std::string setup_token_;
   HomeRunner runner_;
+  AppSettings settings_;
   setup::HomeSetup setup_;  ///< Last, because its thread uses the others.
 };
 

@@ -63,6 +63,9 @@ Result<void> HomeRunner::run() {
     std::unique_lock lock(ending_mutex_);
     ending_.reset();
     const auto file = std::exchange(restore_from_, {});
+    if (const auto change = std::exchange(change_, nullptr)) {
+      change(options_);
+    }
     lock.unlock();
     if (!file.empty()) {
       restore(file);
@@ -157,6 +160,11 @@ void HomeRunner::restart_from(std::filesystem::path backup) {
   restore_from_ = std::move(backup);
 }
 
+void HomeRunner::restart_with(std::function<void(HomeOptions&)> change) {
+  const std::lock_guard lock(ending_mutex_);
+  change_ = std::move(change);
+}
+
 void HomeRunner::restore(const std::filesystem::path& file) {
   const auto& data = options_.node.data;
   const auto report = backup::restore_home({data, file});
@@ -230,7 +238,7 @@ std::optional<Result<void>> HomeRunner::ending() {
     end_node({});
   }
   const std::lock_guard lock(ending_mutex_);
-  if (!ending_ && !restore_from_.empty()) {
+  if (!ending_ && (!restore_from_.empty() || change_)) {
     ending_ = Result<void>();
   }
   return ending_;

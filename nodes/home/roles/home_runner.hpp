@@ -30,6 +30,9 @@ class HomeRunner final : private StopSource {
   void restart_as_member() { has_joined_ = true; }
   /// Stops the home, restores `backup`, tells the observer, and starts the home. Any thread.
   void restart_from(std::filesystem::path backup);
+  /// Stops the home, and starts it with the options that `change` has made. A later call before
+  /// that replaces the change. Any thread.
+  void restart_with(std::function<void(HomeOptions&)> change);
   [[nodiscard]] setup::Upkeep& upkeep() { return upkeep_; }
 
   /// These two are for the observer's `serving`.
@@ -67,7 +70,8 @@ class HomeRunner final : private StopSource {
   std::mutex ending_mutex_;
   std::optional<Result<void>> ending_;  ///< Of the current node.
   std::filesystem::path restore_from_;  ///< Guarded by `ending_mutex_`. Empty: no restore is due.
-  std::mutex serving_mutex_;            ///< Guards the rest.
+  std::function<void(HomeOptions&)> change_;  ///< Likewise.
+  std::mutex serving_mutex_;                  ///< Guards the rest.
   HomeNode* serving_ = nullptr;
   std::optional<std::vector<std::filesystem::path>> chosen_media_;
 };

@@ -6,8 +6,10 @@
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/http/host_check.hpp"
 #include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/quantity.hpp"
+#include "nodes/common/support/text/tolerant_json.hpp"
 #include "nodes/common/support/text/typed_duration.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/https_settings.hpp"
@@ -16,6 +18,7 @@
 #include <charconv>
 #include <chrono>
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
 
@@ -174,8 +177,25 @@ Result<void> read_phone_settings(const Settings& settings, HomeOptions& options)
 
 }  // namespace
 
+Settings with_app_settings(const Settings& settings) {
+  const std::filesystem::path data = settings.text("node.data");
+  auto values = settings.all();
+  for (const auto& choice : home_choices) {
+    const auto text = choice.is_app_setting() ? choice_or_fallback(data / choice.file) : "";
+    if (text.empty()) {
+      continue;
+    }
+    auto& value = values.at(std::string(choice.setting));
+    if (fixing_origin(value.origin).empty() && !value.origin.starts_with("--")) {
+      const auto json = nlohmann::json::parse(text, nullptr, false);
+      value = {{tolerant::text_in(json, "value")}, app_origin};
+    }
+  }
+  return Settings(std::move(values));
+}
+
 std::string fixing_origin(const std::string& origin) {
-  const bool is_own_record = origin.find(joined_file) != std::string::npos;
+  const bool is_own_record = origin == app_origin || origin.find(joined_file) != std::string::npos;
   return origin == "default" || origin.starts_with("--") || is_own_record ? "" : origin;
 }
 
@@ -236,6 +256,7 @@ Schema home_schema() {
 
 Result<HomeOptions> home_options_without_media(const Settings& settings) {
   HomeOptions options;
+  options.settings = settings;
   auto node = node_options(settings);
   if (!node) {
     return node.error();

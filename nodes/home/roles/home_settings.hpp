@@ -47,9 +47,17 @@ struct HomeOptions {
   https::HttpsOptions https;
   /// The flags with which a service runs this home as it runs now.
   std::vector<std::string> service_flags;
+  std::string flag_note;  ///< Says how to keep the flags that are not remembered, if there are any.
+  Settings settings{{}};  ///< From which these options were made.
 };
 
 [[nodiscard]] Schema home_schema();
+
+/// The origin of a value that the owner has set in the app.
+inline constexpr const char* app_origin = "the app";
+
+/// `settings` with the app's choices in place of defaults and of what `--join` remembered.
+[[nodiscard]] Settings with_app_settings(const Settings& settings);
 
 /// `origin` if that is a file or variable, whose value the app cannot change. Otherwise empty.
 [[nodiscard]] std::string fixing_origin(const std::string& origin);

@@ -1,9 +1,11 @@
 #include "nodes/home/roles/new_program.hpp"
 
+#include "messages/base/user_folders.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/terminal.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/setup/held_input.hpp"
 
 #include <cerrno>
 #include <chrono>
@@ -19,13 +21,21 @@ namespace {
 constexpr Millis trial_patience = std::chrono::minutes(10);
 constexpr Millis trial_stop_patience{30'000};
 constexpr Millis trial_check_period{50};
+constexpr const char* upgraded_variable = "HEARTH_UPGRADED";
+
+std::vector<std::string> upgraded_environment() {
+  auto variables = sandbox::own_environment();
+  if (!is_upgraded_process()) {
+    variables.push_back(std::string(upgraded_variable) + "=1");
+  }
+  return variables;
+}
 
 Result<void> try_program(std::vector<std::string> command, StopSource& stop) {
   // Its standard input is the one descriptor that it inherits and has no other use for.
   const UniqueFd ready(::memfd_create("ready", MFD_CLOEXEC));
   command.insert(command.end(), {"--ready-fd", "0"});
-  const auto run =
-      sandbox::run_program(std::move(command), sandbox::own_environment(), ready.get());
+  const auto run = sandbox::run_program(std::move(command), upgraded_environment(), ready.get());
   if (!run) {
     return run.error();
   }
@@ -50,6 +60,10 @@ Result<void> try_program(std::vector<std::string> command, StopSource& stop) {
 
 }  // namespace
 
+bool is_upgraded_process() {
+  return !process_variable(upgraded_variable).empty();
+}
+
 Error become_new_program(const std::filesystem::path& program, const HomeOptions& options,
                          StopSource& stop) {
   // The original arguments would join again, or undo what the app has changed since.
@@ -62,7 +76,10 @@ Error become_new_program(const std::filesystem::path& program, const HomeOptions
     return tried.error();
   }
   ::close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC);
-  ::execv(program.c_str(), sandbox::pointers_to(command).data());
+  setup::pass_on_held_inputs(command);
+  auto environment = upgraded_environment();
+  ::execve(program.c_str(), sandbox::pointers_to(command).data(),
+           sandbox::pointers_to(environment).data());
   return file_error(errno, program, "cannot run");
 }
 

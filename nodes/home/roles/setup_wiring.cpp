@@ -97,6 +97,31 @@ Result<setup::Joined> join_from_page(const HomeOptions& options, const setup::Jo
   return setup::Joined{joined.value().name, unconfirmed_key(data)};
 }
 
+/// A user has one unit, and it may be that of another home.
+bool is_unit_of_another(const fs::path& data) {
+  return !setup::unit_data().empty() && !setup::is_unit_of(data);
+}
+
+setup::Autostart autostart_of(const fs::path& data) {
+  const auto state = setup::autostart_state();
+  const bool is_off = state != setup::Autostart::unavailable && is_unit_of_another(data);
+  return is_off ? setup::Autostart::off : state;
+}
+
+Result<void> switch_autostart(bool is_on, const fs::path& data,
+                              const std::vector<std::string>& flags) {
+  if (!is_unit_of_another(data)) {
+    return is_on ? setup::enable_autostart(flags) : setup::disable_autostart();
+  }
+  if (!is_on) {
+    return {};
+  }
+  return Error{ErrorCode::in_use,
+               "the home in " + setup::unit_data().string() +
+                   " starts with the computer, and each user can have only one such home: run "
+                   "`hearth autostart off` first"};
+}
+
 }  // namespace
 
 void forget_replaced_folders(const HomeOptions& options) {
@@ -135,7 +160,7 @@ setup::SetupStatus setup_status(const HomeOptions& options) {
   status.roots_fixed_by = fixing_origin(options.media_roots_origin);
   status.backup_folder_fixed_by = fixing_origin(options.backup_folder_origin);
   status.data = data;
-  status.autostart = setup::autostart_state();
+  status.autostart = autostart_of(data);
   status.can_create_account = page_may_sign(options);
   if (!options.node.is_standalone || is_cluster_member(data)) {
     status.state = setup::JoinState::done;
@@ -173,12 +198,17 @@ setup::SetupPorts setup_ports(const HomeOptions& options, HomeRunner& runner) {
     return join_from_page(options, wish, show, stop);
   };
   ports.restart = [&runner] { runner.restart_as_member(); };
-  ports.stop = [&runner] { runner.upkeep().request_stop(); };
+  ports.stop = [data, &runner] {
+    if (setup::is_unit_of(data) && !setup::is_run_by_unit()) {
+      setup::stop_unit();  // It would take over.
+    }
+    runner.upkeep().request_stop();
+  };
   ports.erase_recovery_key = [data] { return remove_file(unconfirmed_key_file(data)); };
   ports.end_first_run = [data] { return end_first_run(data); };
-  ports.set_autostart = [flags = options.service_flags](bool is_on) -> Result<setup::Autostart> {
-    const auto done = is_on ? setup::enable_autostart(flags) : setup::disable_autostart();
-    return done ? Result(setup::autostart_state()) : done.error();
+  ports.set_autostart = [data, flags = options.service_flags](bool is_on) {
+    const auto done = switch_autostart(is_on, data, flags);
+    return done ? Result(autostart_of(data)) : done.error();
   };
   return ports;
 }

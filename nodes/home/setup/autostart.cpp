@@ -3,17 +3,22 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/home/setup/embedded_files.hpp"
+#include "nodes/home/setup/held_input.hpp"
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstdlib>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <fstream>
 #include <pwd.h>
+#include <sstream>
 #include <string_view>
 #include <unistd.h>
 
@@ -44,11 +49,6 @@ std::filesystem::path environment_file() {
   return unit_folder() / "hearth-home.env";
 }
 
-bool is_own_unit(const std::filesystem::path& file) {
-  const auto text = read_text_file(file, unit_bytes_max);
-  return text && text.value().starts_with(own_mark);
-}
-
 bool lingers() {
   passwd user{};
   passwd* found = nullptr;
@@ -57,17 +57,26 @@ bool lingers() {
   return found != nullptr && is_there(std::string("/var/lib/systemd/linger/") + user.pw_name);
 }
 
-/// The unit is in place whether or not these succeed, and `autostart_state` tells the outcome.
-void tell_systemd(std::vector<std::string> command) {
+/// Returns the last line of its output, or nothing. The unit is in place whether or not these
+/// succeed, and `autostart_state` tells the outcome.
+std::string tell_systemd(std::vector<std::string> command) {
   constexpr Millis patience{10'000};
   command.front() = sandbox::find_program(command.front());
-  if (const auto run = sandbox::run_program(std::move(command), sandbox::own_environment())) {
-    static_cast<void>(run.value().wait(patience));
-  }
+  const auto run = sandbox::run_program(std::move(command), sandbox::own_environment());
+  return run && run.value().wait(patience) == 0 ? sandbox::last_line(run.value().output) : "";
+}
+
+std::string systemctl(std::vector<std::string> words) {
+  words.insert(words.begin(), {"systemctl", is_system_wide() ? "--system" : "--user"});
+  return tell_systemd(std::move(words));
 }
 
 void reload_units() {
-  tell_systemd({"systemctl", is_system_wide() ? "--system" : "--user", "daemon-reload"});
+  systemctl({"daemon-reload"});
+}
+
+std::string unit_property(const char* name) {
+  return systemctl({"show", "--value", "--property", name, unit_name});
 }
 
 /// Source: "Command lines" in systemd.service(5). The program's own path expands no variables.
@@ -82,6 +91,27 @@ std::string unit_word(const std::string& word, bool is_program) {
     }
   }
   return text + '"';
+}
+
+/// Undoes `unit_word`, for the text between the quotes.
+std::string plain_word(std::string_view text, bool is_program) {
+  std::string word;
+  while (!text.empty()) {
+    std::size_t size = text.starts_with("%%") || (text.starts_with("$$") && !is_program) ? 2 : 1;
+    auto byte = static_cast<unsigned char>(text.front());
+    if (text.starts_with("\\x") && text.size() >= 4) {
+      size = 4;
+      std::from_chars(text.data() + 2, text.data() + size, byte, 16);
+    }
+    word += static_cast<char>(byte);
+    text.remove_prefix(size);
+  }
+  return word;
+}
+
+std::string own_unit_text() {
+  const auto text = read_text_file(unit_folder() / unit_name, unit_bytes_max);
+  return text && text.value().starts_with(own_mark) ? text.value() : "";
 }
 
 std::string shell_word(const std::string& word) {
@@ -161,6 +191,79 @@ Autostart autostart_state() {
   return is_system_wide() || lingers() ? Autostart::on : Autostart::at_login;
 }
 
+std::vector<std::string> unit_command() {
+  const auto text = is_there(enabling_link()) ? own_unit_text() : "";
+  const auto start = std::min(text.find("\nExecStart=\""), text.size());
+  std::istringstream line(text.substr(start, text.find('\n', start + 1) - start));
+  std::vector<std::string> command;
+  for (std::string word; std::getline(line, word, '"') && std::getline(line, word, '"');) {
+    command.push_back(plain_word(word, command.empty()));
+  }
+  return command;
+}
+
+std::filesystem::path unit_data() {
+  const auto command = unit_command();
+  const auto flag = std::ranges::find(command, "--data");
+  return command.end() - flag > 1 ? flag[1] : "";
+}
+
+bool is_unit_of(const std::filesystem::path& data) {
+  const auto own = unit_data();
+  std::error_code ignored;
+  return !own.empty() && (own / "" == data / "" || std::filesystem::equivalent(own, data, ignored));
+}
+
+/// $INVOCATION_ID would not do, because a desktop's terminals inherit one too.
+bool is_run_by_unit() {
+  std::ifstream groups("/proc/self/cgroup");
+  for (std::string line; std::getline(groups, line);) {
+    if (line.ends_with(fmt::format("/{}", unit_name))) {
+      return true;
+    }
+  }
+  return false;
+}
+
+bool has_enabled_unit() {
+  const auto state = autostart_state();
+  return (state == Autostart::on || state == Autostart::at_login) &&
+         unit_property("LoadState") == "loaded";
+}
+
+bool has_unit_ended() {
+  const auto state = unit_property("SubState");
+  return state == "dead" || state == "failed" || state.starts_with("auto-restart");
+}
+
+void start_unit() {
+  if (const auto command = unit_command(); !command.empty() && !is_there(command.front())) {
+    auto text = own_unit_text();
+    const auto old = unit_word(command.front(), true);
+    if (text.find(old) != std::string::npos) {  // Else somebody has edited it.
+      fill_in(text, old, unit_word(companion_program("hearth"), true));
+      static_cast<void>(write_file(unit_folder() / unit_name, text, 0644));
+      reload_units();
+    }
+  }
+  systemctl({"reset-failed", unit_name});  // Or a few failures in a row would forbid the start.
+  // "start" would sit out the pause before the next attempt.
+  const bool is_pausing = unit_property("SubState").starts_with("auto-restart");
+  systemctl({is_pausing ? "restart" : "start", unit_name});
+}
+
+void stop_unit() {
+  systemctl({"--no-block", "stop", unit_name});
+}
+
+std::string unit_failure() {
+  // The journal may not know the unit of a process that has ended at once, but it knows its id.
+  const auto said = tell_systemd({"journalctl", "--quiet", "--boot", "--all", "--output=cat",
+                                  "--lines=1", "_PID=" + unit_property("ExecMainPID")});
+  return fmt::format("`journalctl {}--unit hearth-home` {}", is_system_wide() ? "" : "--user ",
+                     said.empty() ? "says why" : "ends with " + said);
+}
+
 std::vector<std::string> kept_variables() {
   std::vector<std::string> names{"https_proxy", "HTTPS_PROXY",   "http_proxy",
                                  "all_proxy",   "ALL_PROXY",     "no_proxy",
@@ -172,6 +275,12 @@ std::vector<std::string> kept_variables() {
 Result<void> enable_autostart(const std::vector<std::string>& arguments) {
   std::vector<std::string> command{companion_program("hearth"), "home"};
   command.insert(command.end(), arguments.begin(), arguments.end());
+  if (const auto pipe = std::ranges::find_if(command, is_descriptor_path); pipe != command.end()) {
+    return Error{ErrorCode::value_invalid,
+                 pipe[-1] +
+                     " names a pipe or descriptor, which a later start cannot read: give a "
+                     "regular file"};
+  }
   if (autostart_state() == Autostart::unavailable) {
     std::ranges::transform(command, command.begin(), shell_word);
     const auto kept = kept_variables();
@@ -183,7 +292,7 @@ Result<void> enable_autostart(const std::vector<std::string>& arguments) {
                     kept.empty() ? "" : fmt::format(", with your {}", fmt::join(kept, ", ")))};
   }
   const auto file = unit_folder() / unit_name;
-  if (is_there(file) && !is_own_unit(file)) {
+  if (is_there(file) && own_unit_text().empty()) {
     return Error{ErrorCode::in_use,
                  file.string() +
                      " was not written by Hearth: enable it with systemctl, or move it "
@@ -207,13 +316,16 @@ Result<void> enable_autostart(const std::vector<std::string>& arguments) {
   if (autostart_state() == Autostart::at_login) {
     tell_systemd({"loginctl", "--no-ask-password", "enable-linger"});
   }
+  if (is_in_use(unit_data())) {
+    start_unit();
+  }
   return {};
 }
 
 Result<void> disable_autostart() {
   std::error_code failed;
   std::filesystem::remove(enabling_link(), failed);
-  if (const auto file = unit_folder() / unit_name; !failed && is_own_unit(file)) {
+  if (const auto file = unit_folder() / unit_name; !failed && !own_unit_text().empty()) {
     std::filesystem::remove(environment_file(), failed);
     std::filesystem::remove(file, failed);
     reload_units();
@@ -222,11 +334,10 @@ Result<void> disable_autostart() {
 }
 
 void end_autostart_retries() {
-  const auto file = unit_folder() / unit_name;
-  const auto text = read_text_file(file, unit_bytes_max);
+  const auto text = own_unit_text();
   const std::string rule = "RestartPreventExitStatus=203\n";
-  if (text && text.value().starts_with(own_mark) && text.value().find(rule) == std::string::npos) {
-    static_cast<void>(write_file(file, text.value() + "\n[Service]\n" + rule, 0644));
+  if (!text.empty() && text.find(rule) == std::string::npos) {
+    static_cast<void>(write_file(unit_folder() / unit_name, text + "\n[Service]\n" + rule, 0644));
   }
 }
 

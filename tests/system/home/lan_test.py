@@ -234,6 +234,37 @@ class PhonesTest(LanTest):
         page.call("POST", "setup/finish")
         wait_for("the port to close", lambda: not is_open())
 
+    def test_start_prints_the_setup_link_where_there_is_no_screen(self):
+        self.addCleanup(self.pc.attempt, "stop", "--data", self.pc.data)
+        said = self.pc.attempt("start", "--data", self.pc.data).stderr
+        page = RemoteBrowser(re.search(re.escape(ORIGIN) + r"/login\S+", said)[0])
+        self.assertTrue(page.get("setup")["firstRun"])
+
+    def test_two_homes_keep_their_ports_in_either_order(self):
+        homes = [self.pc, self.machine("second")]
+        for order in (homes, homes[::-1]):
+            for home in homes:
+                home.stop()
+            ports = {home: home.start("home", "--lan", "auto", "--media", self.music,
+                                      until=rf"reach it at http://{LAPTOP}:(\d+)")[1]
+                     for home in order}
+            self.assertEqual([ports[home] for home in homes], ["24378", "24478"])
+
+    def test_a_taken_port_is_reported_and_given_up_only_when_the_owner_says_so(self):
+        def start():
+            return Browser(self.start("--lan", "auto", "--media", self.music, until=LINK)[1])
+
+        start()
+        for accepts, port in ((False, PORT), (True, PORT + 100)):
+            self.pc.stop()
+            with socket.create_server((LAPTOP, PORT)):
+                page = start()
+                self.assertIn(f"has port {PORT}", self.pc.attempt("doctor").stdout)
+                if accepts:
+                    self.assertNotIn("change", page.call("DELETE", "lan/change"))
+            self.assertEqual(start().get("lan"),
+                             {"enabled": True, "url": f"http://{LAPTOP}:{port}"})
+
     def test_another_home_at_the_address_neither_accepts_nor_clears_a_login(self):
         phone = self.signed_in()
         first, cookie = self.pc, phone.cookie
@@ -250,6 +281,12 @@ class PhonesTest(LanTest):
         self.pc = first
         self.start()
         self.assertTrue(phone.call("GET", "session")["signedIn"])
+
+    def test_a_phone_at_the_computers_name_invites_others_to_its_address(self):
+        phone = self.signed_in()
+        _, _, text = phone.send("POST", f"/api/v1/{phone.home}/logins/invitations", {"lan": True},
+                                Host=f"pc.local:{PORT}")
+        self.assertTrue(json.loads(text)["url"].startswith(ORIGIN), text)
 
     def test_the_address_follows_the_interface(self):
         page = Browser(self.start("--lan", "wlan0", "--media", self.music, until=LINK)[1])

@@ -8,6 +8,7 @@ import pathlib
 import shutil
 import subprocess
 import tempfile
+import threading
 import time
 import unittest
 import urllib.parse
@@ -150,6 +151,32 @@ class UpgradeTest(unittest.TestCase):
         self.assertTrue(self.page.items("view=tracks"))
         self.install()
         wait_for("the new program", self.runs_installed, pause=0.2)
+
+    def restart_with(self, *flags):
+        self.pc.stop()
+        self.page = Browser(self.pc.start("home", *flags, until=LINK, program=self.program)[1])
+
+    def test_a_token_from_a_pipe_outlasts_a_failed_trial_and_two_upgrades(self):
+        pipe = self.work / "pipe"
+        os.mkfifo(pipe)
+        threading.Thread(target=pipe.write_text, args=("secret",), daemon=True).start()
+        self.restart_with("--token-file", pipe)
+        self.install("exit 127")
+        self.finding("upgrade")
+        for _ in range(2):
+            self.install()
+            wait_for("the new program", self.runs_installed, pause=0.2)
+        refusal = self.page.call("PUT", "setup/autostart", {"enabled": True}, status=400)
+        self.assertIn("--token-file names a pipe", refusal["detail"])
+
+    def test_an_upgrade_does_not_revive_a_flag_that_the_app_has_overridden(self):
+        self.restart_with("--follow-symlinks")
+        self.page.call("PUT", "setup/settings", {"followSymlinks": False})
+        self.restart_with("--follow-symlinks")
+        self.install()
+        wait_for("the new program", self.runs_installed, pause=0.2)
+        self.restart_with("--follow-symlinks")
+        self.assertEqual(self.page.get("setup/settings")["followSymlinks"], {"value": False})
 
     def test_a_stop_ends_the_trial_of_a_program_that_hangs(self):
         self.install("exec sleep infinity")

@@ -49,6 +49,16 @@ class FirstRunTest(LanTest):
                                 until=r"Open (http://\S+)\n")
         run_steps("manage", login=started.group(1), media=disk)
 
+    def test_the_settings_keep_linked_folders_and_a_proxy(self):
+        started = self.pc.start("home", "--standalone", "--media", self.pc.folder / "Records",
+                                "--follow-symlinks", until=r"Open (http://\S+)\n")
+        run_steps("kept_settings", login=started.group(1))
+        self.pc.stop()
+        self.pc.environment["HEARTH_NODE__DATA"] = str(self.pc.data)
+        shown = self.pc.run("config", "show", "home")
+        self.assertRegex(shown, "follow_symlinks.*true")
+        self.assertRegex(shown, "public_url.*https://music.example.org")
+
     @long_only  # The switch and the sign-in of the LAN again, at another address.
     def test_a_vpn_is_turned_on_in_the_settings(self):
         ip("link add tailscale0 type veth peer name tailnet", "link set tailscale0 up",

@@ -12,10 +12,17 @@ import { rich, t } from "../words/words";
 
 const Request = lazy(async () => (await import("./sign_in_code")).Request);
 
-/** After "Continue on this wifi", the browser has invited itself, so nobody is asked anything. */
+/** The person has asked for this at another address of the home, and is not asked again. */
 function Continuation({ secret }: { secret: string }) {
-  const done = useLoad(() => signIn(secret, deviceName(true)), secret);
+  const done = useLoad(() => signIn(secret, route.value.query.name ?? deviceName(true)), secret);
   return <Loaded of={done}>{() => null}</Loaded>;
+}
+
+/** A browser that was signed in here before stays, because its downloads belong to this origin. */
+async function accept(secret: string, name: string): Promise<void> {
+  const mayMove = location.protocol === "http:" && !lastLogin.value;
+  if (!mayMove || !(await (await import("./sign_in_name")).continueAtName(secret, name)))
+    await signIn(secret, name);
 }
 
 function Invitation({ secret }: { secret: string }) {
@@ -23,7 +30,7 @@ function Invitation({ secret }: { secret: string }) {
   return (
     <>
       <p>{t("This signs the browser in to the library, until the login is revoked.")}</p>
-      <Form submit={t("Sign in")} onSubmit={(read) => signIn(secret, read("name"))}>
+      <Form submit={t("Sign in")} onSubmit={(read) => accept(secret, read("name"))}>
         <NameField />
       </Form>
       <a href="#/">{t("Use a short code instead")}</a>

@@ -3,6 +3,7 @@
 import { get, send, sentence } from "../requests/client";
 import type { LanStatus } from "../api/types";
 import { useLoad, type Load } from "../ui/use_load";
+import { Button } from "../ui/controls";
 import { Copyable } from "../ui/secret";
 import { Failure, Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
@@ -37,6 +38,17 @@ export function LanSwitch({ lan }: { lan: Load<LanStatus> }) {
     </>
   );
   return <Loaded of={lan}>{content}</Loaded>;
+}
+
+export function AddressChange({ lan }: { lan: Load<LanStatus> }) {
+  if (!lan.value?.change) return null;
+  const accept = async () => lan.set(await send<LanStatus>("DELETE", "/lan/change"));
+  return (
+    <>
+      <Failure error={sentence(lan.value.change)} />
+      <Button onClick={accept}>{t("Keep the new address")}</Button>
+    </>
+  );
 }
 
 /** A switch for each VPN that is up, and for each chosen interface that is not. */

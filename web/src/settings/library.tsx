@@ -6,10 +6,11 @@ import { homePath } from "../requests/library";
 import type { Scan } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
-import { homeId, loadHomes } from "../state/session";
+import { can, homeId, loadHomes } from "../state/session";
 import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
+import { HomeSetting } from "./home_settings";
 import { MediaFoldersPanels } from "./media_folders";
 import { homeWords, plural, t } from "../words/words";
 
@@ -24,7 +25,9 @@ const reasons: Record<string, string> = {
   not_responding: t("The drive does not respond"),
   special: t("Not a regular file"),
   subtitle: t("Subtitles that belong to no film"),
-  symlink: t("A symbolic link, which is followed only with --follow-symlinks"),
+  symlink: t(
+    "A symbolic link, which the owner can allow under “Linked folders” on the home's computer",
+  ),
   system: t("A bin, snapshot or thumbnail folder"),
   unmounted: t("The drive is not mounted"),
   no_prober: t("The program hearth-prober is missing, so install Hearth again"),
@@ -117,6 +120,7 @@ export function LibraryPage() {
   return (
     <>
       <MediaFoldersPanels missing={scan.value?.missing ?? []} />
+      {can("setup") && <HomeSetting name="followSymlinks" />}
       <Panel title={t("Scan")}>
         <Loaded of={scan}>{status}</Loaded>
       </Panel>

@@ -15,8 +15,9 @@ import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Failure, Loaded, Loading } from "../ui/states";
+import { HomeSetting } from "./home_settings";
 import { NeedsServer } from "./join";
-import { LanSwitch, useLan, VpnSwitches } from "./lan";
+import { AddressChange, LanSwitch, useLan, VpnSwitches } from "./lan";
 import { useForWhom } from "../household/person_choice";
 import { revokeLogin } from "./revoke_login";
 import { rich, t } from "../words/words";
@@ -208,6 +209,7 @@ function LanPanel({ onChanged }: { onChanged: (vpnUrl?: string) => void }) {
   return (
     <Panel title={t("Phones on this wifi")}>
       <LanSwitch lan={lan} />
+      <AddressChange lan={lan} />
       {url && <Copyable what="wifi" text={url} />}
       <VpnSwitches lan={lan} />
     </Panel>
@@ -225,6 +227,12 @@ function HttpsPanel() {
       {(!lacksServer || https.value?.enabled) && <HttpsStatus https={https} />}
     </Panel>
   );
+}
+
+/** A proxy's address would replace that of the edge, and sign its phones out. */
+function ProxyPanel() {
+  const https = useHttps().value;
+  return https && !(https.mode === "edge" && https.enabled) && <HomeSetting name="publicUrl" />;
 }
 
 /** A login that holds only at the LAN address can let others in only there. */
@@ -314,6 +322,7 @@ export function PhonePage() {
           {(value) => <Logins logins={value.logins} reload={logins.reload} />}
         </Loaded>
       </Panel>
+      {can("setup") && <ProxyPanel />}
     </>
   );
 }

@@ -37,6 +37,10 @@ struct HomeChoice {
   /// An example with the types of the members. "NAME?" may be missing or null, "*" is every member,
   /// and null is any value.
   const char* shape = "{}";
+
+  /// Whether its member "value" is the text of `setting`. Only the app writes such a file, so the
+  /// setting's flag lasts for one start.
+  [[nodiscard]] constexpr bool is_app_setting() const { return form == json && !setting.empty(); }
 };
 
 inline constexpr auto home_choices = std::to_array<HomeChoice>({
@@ -55,6 +59,12 @@ inline constexpr auto home_choices = std::to_array<HomeChoice>({
      "home.dlna"},
     {"backup_folder", HomeChoice::path, HomeChoice::mends, "", "backups go to the data folder",
      "home.backup_folder"},
+    {"follow_symlinks.json", HomeChoice::json, HomeChoice::moves, R"({"value":"false"})",
+     "linked folders are not served", "home.follow_symlinks", R"({"value":""})"},
+    {"public_url.json", HomeChoice::json, HomeChoice::moves, R"({"value":""})",
+     "the port for your reverse proxy is closed", "home.public_url", R"({"value":""})"},
+    {"lan_address.json", HomeChoice::json, HomeChoice::moves, "", "the port for phones may change",
+     "", R"({"interfaces":"","address":"","port":0})"},
     {"screens.json", HomeChoice::json, HomeChoice::moves, "",
      "the short address and playing on TVs from phones are off", "",
      R"({"shortAddress?":true,"phonesUseRenderers?":true})"},

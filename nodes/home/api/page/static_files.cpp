@@ -22,17 +22,19 @@ const File& file_at(std::string_view path) {
 }
 
 /// The page at the public address may fetch media from the LAN address. The policy cannot name that
-/// address, because a phone keeps its copy of the page while the address changes.
+/// address, because a phone keeps its copy of the page while the address changes. The page at the
+/// LAN address may ask whether the computer's name leads to the same home.
 http::Response response_with_policy(std::string_view type, const char* caching,
-                                    bool is_public = false) {
+                                    bool is_public = false, bool is_lan = false) {
   const std::string wifi = is_public ? " http://*:*/cast/" : "";
+  const std::string name = is_lan ? " http://*.local:*/lan-address" : "";
   http::Response response;
   response.fields.add("content-type", std::string{type});
   response.fields.add("cache-control", caching);
   // hls.js hands its MediaSource to the video element as a blob: URL. Avatars are blobs too,
   // because fetching one needs a header, and so are the songs that a phone keeps.
   response.fields.add("content-security-policy",
-                      "default-src 'self'; connect-src 'self' blob:" + wifi +
+                      "default-src 'self'; connect-src 'self' blob:" + wifi + name +
                           "; media-src 'self' blob:" + wifi +
                           "; object-src 'none'; img-src 'self' blob:; "
                           "base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
@@ -73,7 +75,7 @@ http::Response file_response(const http::Request& request, std::string_view path
   const bool has_hashed_name = path.starts_with("/assets/");
   auto response = response_with_policy(
       file.type, has_hashed_name ? "public, max-age=31536000, immutable" : "no-cache",
-      request.is_secure);
+      request.is_secure, request.is_lan);
   const auto etag = '"' + std::string{file.digest} + (compresses ? "-gzip\"" : "\"");
   response.fields.add("etag", etag);
   response.fields.add("vary", "accept-encoding");

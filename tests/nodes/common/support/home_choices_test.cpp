@@ -25,6 +25,10 @@ std::string released(const std::string& file) {
       {"lan_last", "auto\n"},
       {"dlna", "on eth0.10\n"},
       {"backup_folder", "/mnt/disk/home-0123456789abcdef"},
+      {"follow_symlinks.json", R"({"version":1,"value":"true"})"},
+      {"public_url.json", R"({"version":1,"value":"https://a.test"})"},
+      {"lan_address.json",
+       R"({"version":1,"interfaces":"auto","address":"10.0.0.2","port":24478})"},
       {"screens.json", R"({"version":1,"shortAddress":true,"phonesUseRenderers":true})"},
       {"https/state.json",
        R"({"version":1,"choice":null,"url":"","issuer":"","obtainedAtMs":0,"failure":{"order":"",)"

@@ -337,8 +337,8 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
         path.starts_with("/api/v1/session") || path.starts_with("/api/v1/shared/") ||
         path.starts_with("/api/v1/manage/") || path.starts_with("/api/v1/setup") ||
         path == "/api/v1/scrobbling" || path.find("/match") != std::string::npos ||
-        path == "/api/v1/https" || path == "/api/v1/lan" || path.starts_with("/api/v1/screen") ||
-        path.starts_with("/api/v1/wifi");
+        path == "/api/v1/https" || path.starts_with("/api/v1/lan") ||
+        path.starts_with("/api/v1/screen") || path.starts_with("/api/v1/wifi");
     for (const auto& [method, operation] : methods.items()) {
       if (method != "parameters" && !is_elsewhere) {
         told.insert(method + " " + path);
