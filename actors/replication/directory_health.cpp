@@ -11,7 +11,8 @@ bool DirectoryHealth::is_found_late() const {
 
 void DirectoryHealth::learn_from(const NodeId& self, const RaftMachine& raft, Instant now) {
   std::erase_if(avoided_until_, [now](const auto& each) { return each.second <= now; });
-  if (raft.is_disk_slow(now) || is_found_late()) {
+  const bool is_late = is_found_late();
+  if (raft.is_disk_slow(now) || is_late) {
     avoided_until_[self] = now + avoid_self_for;
   }
   for (const auto& [node, line] : lines_) {
@@ -20,6 +21,12 @@ void DirectoryHealth::learn_from(const NodeId& self, const RaftMachine& raft, In
     }
   }
   for (const auto& peer : raft.peers()) {
+    // A peer that finds us in time is behind the same poor line, and would hand the lead back.
+    const auto line = lines_.find(peer.member.node);
+    if (is_late && (line == lines_.end() || !line->second.finds_us_late)) {
+      auto& until = avoided_until_[peer.member.node];
+      until = std::max<Instant>(until, now + avoid_self_for);
+    }
     if (peer.lagged_at && now < *peer.lagged_at + avoid_peer_for) {
       auto& until = avoided_until_[peer.member.node];
       until = std::max<Instant>(until, *peer.lagged_at + avoid_peer_for);

@@ -49,6 +49,7 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
                                      {"edge-overload", 8810003},
                                      {"dormant-homes", 1},
                                      {"slow-edge", 1},
+                                     {"late-neighbours", 1},
                                      {"one-edge-restarts-without-directories", 1}};
 
 const std::filesystem::path found_folder =
