@@ -9,11 +9,10 @@ import types
 import urllib.error
 from pathlib import Path
 
-import films_awkward
 import films_kodi
-import films_skips
 import network
 from browsers import chromium, firefox
+from film_checks import awkward, skips
 from films_app import STRICT_TAPS, VIDEO, App, has_colour
 from films_library import (BLUE, DISC_FILM, EPISODE_S, EPISODES, FILM, FORCED_LINE, HDR_FILM,
                            HEAVY_FILM, PHOTOS, PLOT, RED, SERIES, TONES_HZ, colour_at, line_at,
@@ -277,28 +276,28 @@ def travel(work, media, name):
 
 def play_awkward_films(work):
     print("Awkward films in Chromium:")
-    films = films_awkward.most_awkward()
+    films = awkward.most_awkward()
     for film in films:
         film.write(work / "Awkward")
     with (new_home(work / "home-awkward", work / "Awkward", films[-1].name) as (_, api),
           sound_card(work / "awkward") as card,
           in_chromium("home", work / "awkward", card.server) as browser):
-        films_awkward.play_all(api, browser, films)
+        awkward.play_all(api, browser, films)
 
 
 def skip_in_open_gops(work):
-    for film in films_skips.FILMS:
+    for film in skips.FILMS:
         film.write(work / "Gops")
-    with new_home(work / "home-skips", work / "Gops", films_skips.FILMS[-1].name) as (_, api):
+    with new_home(work / "home-skips", work / "Gops", skips.FILMS[-1].name) as (_, api):
         print("Open GOPs in Chromium:")
         with (sound_card(work / "skips") as card,
               in_chromium("home", work / "skips", card.server) as browser):
-            films_skips.in_app(api, browser)
-            films_skips.on_tv(api, browser)
+            skips.in_app(api, browser)
+            skips.on_tv(api, browser)
         print("Open GOPs in Firefox:")
         (work / "firefox").mkdir()
         with firefox("home", work / "firefox", None) as browser:
-            films_skips.in_app(api, types.SimpleNamespace(
+            skips.in_app(api, types.SimpleNamespace(
                 open=browser.open, evaluate=lambda script: browser.evaluate(f"return {script}"),
                 click=lambda xpath: browser.call("ElementClick", id=browser.find(xpath))))
 

@@ -68,8 +68,8 @@ std::string cluster_part(const Report& report) {
       fmt::format("The cluster in seed {}", run.seed), "Move the slider through the drill's time.",
       fmt::format(
           R"(<section class="card"><label class="slider">Time <input id="time" type="range")"
-          R"( min="0" max="{}" value="{}"><output></output></label><div id="cluster" data-run="{}"></div>)"
-          R"(</section><script>{}{}</script>)",
+          R"( min="0" max="{}" value="{}"><output></output></label>)"
+          R"(<div id="cluster" data-run="{}"></div></section><script>{}{}</script>)",
           seconds(duration_of(report.input.drill)),
           seconds(first + detection_time(run).value_or(Millis{0})),
           escaped(data.dump(-1, ' ', false, Json::error_handler_t::replace)),

@@ -1,0 +1,1 @@
+"""The longer checks of the journey `films`."""
