@@ -1,42 +1,13 @@
 // Signing in at the public or LAN address: with the secret of a QR code, or with a short code.
 
 import { lastLogin } from "../state/preferences";
-import { route } from "../state/router";
 import { LockedStore } from "../ui/locked_store";
-import { Form } from "../ui/controls";
 import { LanguageChoice } from "../ui/language_choice";
-import { lazy, Loaded, Solo } from "../ui/states";
-import { useLoad } from "../ui/use_load";
-import { deviceName, NameField, signIn } from "./sign_in_steps";
+import { lazy, Solo } from "../ui/states";
 import { rich, t } from "../words/words";
 
 const Request = lazy(async () => (await import("./sign_in_code")).Request);
-
-/** The person has asked for this at another address of the home, and is not asked again. */
-function Continuation({ secret }: { secret: string }) {
-  const done = useLoad(() => signIn(secret, route.value.query.name ?? deviceName(true)), secret);
-  return <Loaded of={done}>{() => null}</Loaded>;
-}
-
-/** A browser that was signed in here before stays, because its downloads belong to this origin. */
-async function accept(secret: string, name: string): Promise<void> {
-  const mayMove = location.protocol === "http:" && !lastLogin.value;
-  if (!mayMove || !(await (await import("./sign_in_name")).continueAtName(secret, name)))
-    await signIn(secret, name);
-}
-
-function Invitation({ secret }: { secret: string }) {
-  if (route.value.query.continues) return <Continuation secret={secret} />;
-  return (
-    <>
-      <p>{t("This signs the browser in to the library, until the login is revoked.")}</p>
-      <Form submit={t("Sign in")} onSubmit={(read) => accept(secret, read("name"))}>
-        <NameField />
-      </Form>
-      <a href="#/">{t("Use a short code instead")}</a>
-    </>
-  );
-}
+const Invitation = lazy(async () => (await import("./sign_in_invitation")).Invitation);
 
 function Ended() {
   const isGuest = lastLogin.value === "guest";
