@@ -19,6 +19,7 @@ constexpr std::array<std::string_view, 4> change_names{"same", "better", "worse"
 
 ObjectiveResult failures_as_result(const Report& report) {
   std::vector<std::optional<double>> failed;
+  failed.reserve(report.verdicts.size());
   for (const auto verdict : report.verdicts) {
     failed.emplace_back(verdict == Verdict::failed ? 1 : 0);
   }

@@ -129,7 +129,8 @@ void respond_with(const http::ExchangePtr& exchange, const Result<Json>& json) {
 
 void add_demo_routes(http::Router& router, const fs::path& data, bool has_sample_home) {
   using Values = http::PathValues;
-  const auto add = [&router](http::Route route, std::function<Result<Json>(const Values&)> answer) {
+  const auto add = [&router](http::Route route,
+                             const std::function<Result<Json>(const Values&)>& answer) {
     router.add(std::move(route), [answer](const http::ExchangePtr& exchange, const Values& values) {
       respond_with(exchange, answer(values));
     });
