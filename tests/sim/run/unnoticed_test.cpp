@@ -20,8 +20,8 @@ struct Disaster {
   std::string name;  ///< Such as phones_edge_process_slow_3, for the third strength or form.
 };
 
-void PrintTo(const Disaster& disaster,
-             std::ostream* out) {  // NOLINT(readability-identifier-naming)
+// NOLINTNEXTLINE(readability-identifier-naming)
+void PrintTo(const Disaster& disaster, std::ostream* out) {
   *out << disaster.name;
 }
 
