@@ -9,7 +9,10 @@ async function openSettings(page, name) {
   await page.getByRole("link", { name: new RegExp(`^${name}`) }).click();
 }
 
-/** `names` lead from a root to the folder. Returns the sentence that says who will see it. */
+/**
+ * `names` lead from a root to the folder.
+ * @returns {Promise<string>} The sentence that says who will see it.
+ */
 export async function addFolder(page, ...names) {
   await openSettings(page, "Folders and scan");
   await button(page, "Add a folder …").click();
@@ -23,7 +26,7 @@ export async function addFolder(page, ...names) {
   return audience;
 }
 
-/** Returns the URL in the person's QR code. */
+/** @returns {Promise<string>} The URL in the person's QR code. */
 export async function addPerson(page, name) {
   await openSettings(page, "People");
   await button(page, "Add a person").click();
@@ -33,7 +36,7 @@ export async function addPerson(page, name) {
   return page.getByRole("textbox", { name: "Sign-in link" }).inputValue();
 }
 
-/** Returns how many of the listed backups were made on request. */
+/** @returns {Promise<number>} How many of the listed backups were made on request. */
 export async function backUp(page) {
   await openSettings(page, "Backups");
   await page.getByRole("heading", { name: "Backup folder" }).waitFor();
@@ -42,7 +45,7 @@ export async function backUp(page) {
   return page.getByText("made on request").count();
 }
 
-/** Returns what the page says of the home's health. */
+/** @returns {Promise<string>} What the page says of the home's health. */
 export async function checkHealth(page) {
   await openSettings(page, "Health and version");
   await page.getByText(/^This home runs Hearth \d/).waitFor();
