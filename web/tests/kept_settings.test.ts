@@ -8,13 +8,13 @@ test("the computer keeps what a flag has set, and saves the address of a proxy",
   const hint = page.getByText("Save it to keep it for every start.");
   await hint.waitFor();
   await inspect(page, "linked-folders");
-  await button(page.locator("form", { has: hint }), "Save").click();
+  await button(page, "Save and restart").click();
   await hint.waitFor({ state: "hidden" });
 
   await go(page, "#/settings/phone");
   const address = page.getByRole("textbox", { name: "Address of your proxy" });
   await address.fill("https://music.example.org");
   await inspect(page, "proxy");
-  await button(page, "Save").click();
+  await button(page, "Save and restart").click();
   await says(page, "Sign in a phone"); // The home has restarted, and has an address now.
 });

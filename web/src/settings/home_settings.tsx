@@ -37,7 +37,7 @@ export function HomeSetting({ name }: { name: keyof HomeSettings }) {
       {fixedBy ? (
         <p>{t("This is set by {setting}. Change it there.", { setting: fixedBy })}</p>
       ) : (
-        <Form submit={t("Save")} onSubmit={(read) => save(read("value"))}>
+        <Form submit={t("Save and restart")} onSubmit={(read) => save(read("value"))}>
           {control}
           {flag && (
             <p>{t("This comes from {flag}. Save it to keep it for every start.", { flag })}</p>
