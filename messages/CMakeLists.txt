@@ -57,6 +57,7 @@ hearth_layer(messages FOLDER messages
     base/outside_text.cpp base/user_folders.cpp
     base/names.cpp
     home/library_codec.cpp home/library_question.cpp
+    home/access_wire.cpp home/personal_commands.cpp home/personal_wire.cpp
     base/legacy_text.cpp base/language.cpp home/film_streams_codec.cpp
     edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp edge/renewal_schedule.cpp
     home/access_codec.cpp seal/md5.cpp
@@ -96,7 +97,8 @@ hearth_layer(messages FOLDER messages
     edge/edge_messages.hpp edge/home_name.hpp edge/tunnel.hpp seal/edge_permit.hpp
     edge/certificate_policy.hpp edge/renewal_schedule.hpp
     home/access_messages.hpp seal/md5.hpp home/object_messages.hpp home/film_facts.hpp
-    home/cue_sheet.hpp
+    home/cue_sheet.hpp base/overloaded.hpp
+    home/access_commands.hpp home/access_wire.hpp home/personal_commands.hpp home/personal_wire.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp
     directory/service_messages.hpp
     fleet/fleet_messages.hpp fleet/roster_messages.hpp seal/join_token.hpp

@@ -4,6 +4,7 @@
 #include "actors/access/grant_log.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "actors/access/login_requests.hpp"
+#include "actors/access/proofs.hpp"
 #include "actors/access/viewers.hpp"
 #include "actors/directory/guess_limit.hpp"
 #include "messages/base/names.hpp"
@@ -22,17 +23,12 @@ using Grants = std::vector<Grant>;
 constexpr std::size_t wrong_codes_max = 10;
 
 struct AccessStep {
-  const ManageAccess& question;
+  const AccessQuestion& question;
   const AccessCaller& caller;
   const AccessContext& context;
   AccessMachine::Appends& appends;
 
   [[nodiscard]] std::int64_t now_ms() const { return context.time.time_since_epoch().count(); }
-  /// An app asks whether its code is approved, before it collects the result.
-  [[nodiscard]] bool polls_request() const {
-    return question.action == AccessAction::verify && question.grant_kind == GrantKind::request;
-  }
-  [[nodiscard]] bool is_for_app() const { return question.grant_kind == GrantKind::app_password; }
 };
 
 Result<Grants> only(const Result<Grant>& grant) {
@@ -56,41 +52,26 @@ class AccessMachine::Impl {
     if (step.context.is_disk_full && is_change(step.question)) {
       return no_room_for_changes();
     }
-    auto grants = decide(step);
+    if (!step.question.is<ListViewers, AddViewer, RemoveViewer>() &&
+        !may_ask(step.question, step.caller, log_.find(step.caller.grant))) {
+      return Error{ErrorCode::not_allowed, ""};
+    }
+    auto grants = std::visit([&](const auto& command) { return decide(command, step); },
+                             step.question.command);
     if (!grants) {
       return grants.error();
     }
     prepare_for_answer(grants.value(), step.question, step.context);
     AccessShown shown{std::move(grants.value()), public_url_};
-    if (step.question.action == AccessAction::list && is_in_lan(step)) {
-      shown.unlisted_items = items_linked_outside_lan(
-          log_.of(step.caller.account, step.question.grant_kind), step.context.time);
+    if (const auto* listing = step.question.as<ListGrants>();
+        listing != nullptr && is_in_lan(step)) {
+      shown.unlisted_items =
+          items_linked_outside_lan(log_.of(step.caller.account, listing->kind), step.context.time);
     }
     return shown;
   }
 
  private:
-  [[nodiscard]] bool may_ask(const AccessStep& step) const {
-    const auto& question = step.question;
-    const auto action = question.action;
-    if (action == AccessAction::redeem || action == AccessAction::request ||
-        action == AccessAction::collect || step.polls_request()) {
-      return step.caller.is_home();
-    }
-    const auto& rights = step.caller.rights;
-    const bool is_leaving = signs_out(question, step.caller);
-    const auto* asking = log_.find(step.caller.grant);
-    if (!rights.manages_grants() && !is_leaving && !continues_on_wifi(asking, question)) {
-      return false;
-    }
-    if (!rights.is_owner() && action != AccessAction::list &&
-        (question.grant_kind == GrantKind::person || !question.person.empty())) {
-      return false;
-    }
-    const bool has_ended = !step.caller.grant.is_zero() && asking == nullptr;
-    return !has_ended && (!rights.is_app || is_leaving || manages_links(question));
-  }
-
   /// What crosses the home's network is not encrypted. So whatever is made there, or by a login
   /// that was, holds nowhere else, and such a login learns no secret that does.
   [[nodiscard]] bool is_in_lan(const AccessStep& step) const {
@@ -98,52 +79,13 @@ class AccessMachine::Impl {
     return step.question.in_lan || (asking != nullptr && asking->is_lan_only);
   }
 
-  Result<Grants> decide(const AccessStep& step) {
-    if (is_about_viewers(step.question)) {
-      return manage_viewers(step.question, step.caller, draft(GrantKind::screen, step.caller, step),
-                            log_, step.appends);
-    }
-    if (!may_ask(step)) {
-      return Error{ErrorCode::not_allowed, ""};
-    }
-    switch (step.question.action) {
-      case AccessAction::list: return list(step);
-      case AccessAction::create:
-        return only(step.question.grant_kind == GrantKind::person ? put(draft_person(step), step)
-                                                                  : create(step));
-      case AccessAction::revoke: return revoke(step);
-      case AccessAction::verify: return step.polls_request() ? collect(step) : only(verify(step));
-      case AccessAction::check:
-        if (step.caller.is_home() && log_.was_revoked(step.question.grant)) {
-          return revoked_login();
-        }
-        return only(if_holding(visible(log_.find(step.question.grant), step), step.context));
-      case AccessAction::redeem: return only(redeem(step));
-      case AccessAction::request: return only(request(step));
-      case AccessAction::approve: return only(approve(step));
-      case AccessAction::confirm:
-      case AccessAction::amend: return only(amend(step));
-      case AccessAction::erase: return person_to_erase(step);
-      case AccessAction::collect: break;
-    }
-    return collect(step);
-  }
-
-  /// A gateway serves the grants that it verifies with its own rights, so it gets no person's.
-  static const Grant* visible(const Grant* grant, const AccessStep& step) {
-    const bool may_see =
-        grant != nullptr &&
-        (step.caller.is_home() || (grant->account == step.caller.account && grant->person.empty()));
-    return may_see ? grant : nullptr;
-  }
-
   [[nodiscard]] Grant with_secret(Grant grant) const {
     grant.secret = key_.secret_of(grant);
     return grant;
   }
 
-  [[nodiscard]] Grants list(const AccessStep& step) const {
-    auto grants = log_.of(step.caller.account, step.question.grant_kind);
+  [[nodiscard]] Grants list(GrantKind kind, const AccessStep& step) const {
+    auto grants = log_.of(step.caller.account, kind);
     std::erase_if(grants, [&, in_lan = is_in_lan(step)](const Grant& each) {
       return has_expired(each, step.context.time) ||
              (in_lan && each.kind == GrantKind::link && !each.is_lan_only);
@@ -173,12 +115,12 @@ class AccessMachine::Impl {
             .creators = creator != nullptr ? lineage_of(*creator) : std::vector<GrantId>()};
   }
 
-  /// The person that the question names, with the folders that it gives them. Nothing is stored.
-  [[nodiscard]] Result<Grant> draft_person(const AccessStep& step) const {
-    const auto& question = step.question;
-    const auto* known = find_person(question.person);
-    if (const auto checked = check_folders(question.folders, known, step.context.find_item);
-        !checked) {
+  /// The person with this name and these folders. Nothing is stored.
+  [[nodiscard]] Result<Grant> draft_person(const std::string& name,
+                                           const std::vector<ItemId>& folders,
+                                           const AccessStep& step) const {
+    const auto* known = find_person(name);
+    if (const auto checked = check_folders(folders, known, step.context.find_item); !checked) {
       return checked.error();
     }
     if (known == nullptr &&
@@ -186,20 +128,15 @@ class AccessMachine::Impl {
       return Error{ErrorCode::limit_reached, ""};
     }
     auto person = known != nullptr ? *known
-                                   : Grant{.id = key_.id_of_person(question.person),
+                                   : Grant{.id = key_.id_of_person(name),
                                            .kind = GrantKind::person,
-                                           .name = visible_name(question.person),
+                                           .name = visible_name(name),
                                            .created_at_ms = step.now_ms()};
     if (const auto named = check_new_name(person.name); !named) {
       return named.error();
     }
     person.person = person.name;
-    person.folders = question.folders;
-    if (question.grant_kind != GrantKind::person && person.folders.empty()) {
-      // The name came with a login or a password, and a typo must not lift a limit.
-      person.folders =
-          similar_person(person.name, log_.of({}, GrantKind::person)).value_or(Grant{}).folders;
-    }
+    person.folders = folders;
     return person;
   }
 
@@ -210,47 +147,26 @@ class AccessMachine::Impl {
     return grant;
   }
 
-  /// The library erases. This gives the person, or nobody if they have been removed.
-  [[nodiscard]] Result<Grants> person_to_erase(const AccessStep& step) const {
-    if (const auto named = check_new_name(step.question.person); !named) {
-      return named.error();
-    }
-    const auto* known = find_person(step.question.person);
-    return known == nullptr ? Grants() : Grants{*known};
-  }
-
-  /// Makes `grant` that of the person whom the question names, and returns them if they are new.
-  Result<Grants> give_to_person(const AccessStep& step, Grant& grant) const {
-    if (step.question.person.empty()) {
+  /// Makes `grant` that of the holder, and returns them if they are a new person.
+  Result<Grants> give_to(const GrantHolder& holder, Grant& grant, const AccessStep& step) const {
+    if (holder.person.empty()) {
       return Grants();
     }
-    if (grant.kind == GrantKind::link) {
-      return Error{ErrorCode::value_invalid, "a link belongs to no person"};
+    if (const auto* known = find_person(holder.person)) {
+      grant.person = known->name;
+      return Grants();
     }
-    const auto* known = find_person(step.question.person);
-    const auto person = known != nullptr ? *known : draft_person(step);
-    grant.person = person ? person.value().name : "";
-    return known != nullptr ? Grants() : only(person);
-  }
-
-  static Result<void> fill_in(const AccessStep& step, Grant& grant) {
-    const auto& question = step.question;
-    if (grant.kind == GrantKind::app_password) {
-      return give_name(question.name, grant);
+    auto person = draft_person(holder.person, holder.folders, step);
+    if (!person) {
+      return person.error();
     }
-    if (grant.kind == GrantKind::invitation) {
-      grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
-      return {};
+    grant.person = person.value().name;
+    if (holder.folders.empty()) {
+      // The name came with a login or a password, and a typo must not lift a limit.
+      person.value().folders =
+          similar_person(grant.person, log_.of({}, GrantKind::person)).value_or(Grant{}).folders;
     }
-    if (grant.kind != GrantKind::link || !step.caller.rights.is_owner()) {
-      return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
-    }
-    grant.expires_at_ms = expiry_of(grant, question);
-    grant.hides_originals = question.hides_originals;
-    const auto item = step.context.find_item(question.item);
-    auto pointed = item ? point_at(item.value(), grant) : item.error();
-    grant = step.context.updated(grant, true);
-    return pointed;
+    return only(person);
   }
 
   /// Stores `grant` and `persons` in one change that removes `replaced`, unless it is a retry.
@@ -279,39 +195,64 @@ class AccessMachine::Impl {
     return grant;
   }
 
-  Result<Grant> create(const AccessStep& step) {
-    auto grant = draft(step.question.grant_kind, step.caller, step);
-    const auto filled = grant.kind == GrantKind::screen
-                            ? make_screen(step.question, list(step), grant)
-                            : fill_in(step, grant);
-    const auto given = filled ? give_to_person(step, grant) : filled.error();
-    const auto added = given ? add(grant, step, given.value()) : given.error();
-    return added ? with_secret(added.value()) : added;
+  [[nodiscard]] Result<Grants> only_with_secret(const Result<Grant>& grant) const {
+    return only(grant ? with_secret(grant.value()) : grant);
   }
 
-  /// The caller can change only a link that it would find in its list.
-  Result<Grant> amend(const AccessStep& step) {
-    const auto links = list(step);
-    const auto found = std::ranges::find(links, step.question.grant, &Grant::id);
-    if (found == links.end() || found->kind != GrantKind::link) {
+  Result<Grants> create(Grant grant, const GrantHolder& holder, const AccessStep& step) {
+    const auto given = give_to(holder, grant, step);
+    return only_with_secret(given ? add(grant, step, given.value()) : given.error());
+  }
+
+  /// The caller can change only a link that it would find in its list. It comes without its secret.
+  [[nodiscard]] Result<Grant> listed_link(const GrantId& id, const AccessStep& step) const {
+    auto links = list(GrantKind::link, step);
+    const auto found = std::ranges::find(links, id, &Grant::id);
+    if (found == links.end()) {
       return Error{ErrorCode::not_found, ""};
     }
-    const auto link = put(amended(*found, step.question, step.context), step);
-    return link ? with_secret(link.value()) : link;
+    found->secret.clear();
+    return *found;
   }
 
-  /// Returns the revoked grant, and then those that ended with it.
-  Result<Grants> revoke(const AccessStep& step) {
+  [[nodiscard]] Result<Grant> proven(const auto& proof, const AccessStep& step) const {
+    const ProofCheck check{log_, key_, step.caller, step.context, step.question.in_lan};
+    return if_holding(check.find(proof), step.context);
+  }
+
+  /// The login or app password that `request` was given, or none while it waits.
+  Result<Grants> approval_of(const GrantId& request, const std::string& secret, bool is_for_app,
+                             const AccessStep& step) {
+    requests_.expire(step.context.now);
+    const auto* waiting = requests_.with_id(request);
+    if (waiting == nullptr || waiting->is_app != is_for_app ||
+        !key_.proves(waiting->grant, secret, {})) {
+      return unknown_credential();
+    }
+    if (waiting->login.is_zero()) {
+      return Grants{};
+    }
+    const auto login = if_holding(log_.find(waiting->login), step.context);
+    return login && login.value().kind == GrantKind::login ? only_with_secret(login) : only(login);
+  }
+
+  // ---- one function for each command ----
+
+  Result<Grants> decide(const ListGrants& command, const AccessStep& step) const {
+    return list(command.kind, step);
+  }
+
+  Result<Grants> decide(const RevokeGrant& command, const AccessStep& step) {
     const auto is_callers = [&step](const Grant& grant) {
       return grant.account == step.caller.account;
     };
-    const auto* found = log_.find(step.question.grant);
-    if (found != nullptr && (!is_callers(*found) || found->kind != step.question.grant_kind)) {
+    const auto* found = log_.find(command.grant);
+    if (found != nullptr && (!is_callers(*found) || found->kind != command.kind)) {
       return Error{ErrorCode::not_found, ""};
     }
     auto ended = found != nullptr ? Grants{*found} : Grants{};
     for (const auto& [id, grant] : log_.all()) {
-      if (&grant != found && is_callers(grant) && ends_with(grant, step.question, found)) {
+      if (&grant != found && is_callers(grant) && ends_with(grant, command, found)) {
         ended.push_back(grant);
       }
     }
@@ -326,57 +267,19 @@ class AccessMachine::Impl {
     return ended;
   }
 
-  /// Returns the grant of this kind that the question proves to know, or null.
-  [[nodiscard]] const Grant* proven(GrantKind kind, const AccessStep& step) const {
-    return find_proven(kind, step.question, log_, [&](const Grant& grant) {
-      return visible(&grant, step) != nullptr &&
-             is_proof(step.question, grant, key_, step.caller, step.context);
-    });
-  }
-
-  Result<Grant> verify(const AccessStep& step) {
-    auto grant = if_holding(proven(step.question.grant_kind, step), step.context);
-    if (grant && !step.context.is_disk_full &&
-        step.now_ms() - grant.value().used_at_ms >= grant_use_period.count()) {
-      grant.value().used_at_ms = step.now_ms();
-      step.appends.push_back(log_.record({{grant.value()}, {}}));
-    }
-    return grant;
-  }
-
-  Result<Grant> redeem(const AccessStep& step) {
-    const auto invitation = if_holding(proven(GrantKind::invitation, step), step.context);
-    if (!invitation) {
-      return invitation.error();
-    }
-    const auto& from = invitation.value();
-    auto login = draft(GrantKind::login, {from.account, from.device, from.id}, step);
-    const auto named = give_name(step.question.name, login);
-    const auto replaced = replaced_by(from, log_.of(from.account, GrantKind::login));
-    const auto added = named ? add(login, step, {}, replaced) : named.error();
-    return added ? with_secret(added.value()) : added;
-  }
-
-  Result<Grant> request(const AccessStep& step) {
-    requests_.expire(step.context.now);
-    auto grant = draft(GrantKind::request, {}, step);
+  Result<Grants> decide(const CreateInvitation& command, const AccessStep& step) {
+    auto grant = draft(GrantKind::invitation, step.caller, step);
     grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
-    if (const auto named = give_name(step.question.name, grant); !named) {
-      return named.error();
-    }
-    if (requests_.with_code(step.question.code) != nullptr) {
-      return Error{ErrorCode::in_use, "the random code is taken: try again"};
-    }
-    requests_.add({grant,
-                   step.question.code,
-                   step.question.source,
-                   step.context.now + invitation_lifetime,
-                   {},
-                   step.is_for_app()});
-    return with_secret(grant);
+    return create(std::move(grant), command.holder, step);
   }
 
-  Result<Grant> approve(const AccessStep& step) {
+  Result<Grants> decide(const CreateAppPassword& command, const AccessStep& step) {
+    auto grant = draft(GrantKind::app_password, step.caller, step);
+    const auto named = give_name(command.name, grant);
+    return named ? create(grant, command.holder, step) : named.error();
+  }
+
+  Result<Grants> decide(const ApproveCode& command, const AccessStep& step) {
     const auto now = step.context.now;
     requests_.expire(now);
     wrong_codes_.expire(now);
@@ -385,41 +288,138 @@ class AccessMachine::Impl {
     }
     for (const auto kind : {GrantKind::login, GrantKind::app_password}) {
       if (const auto* retried = log_.find(draft(kind, step.caller, step).id)) {
-        return *retried;
+        return Grants{*retried};
       }
     }
-    auto* waiting = requests_.with_code(step.question.code);
+    auto* waiting = requests_.with_code(command.code);
     if (waiting == nullptr || !waiting->login.is_zero()) {
       wrong_codes_.was_wrong(step.caller.account, now);
       return Error{ErrorCode::pairing_unknown, ""};
     }
     const auto kind = waiting->is_app ? GrantKind::app_password : GrantKind::login;
     auto login = draft(kind, step.caller, step);
-    const auto made = answer_request(waiting->grant, step.question, login);
-    const auto given = made ? give_to_person(step, login) : made.error();
-    auto added = given ? add(login, step, given.value()) : given.error();
+    const auto made = answer_request(waiting->grant, command.lifetime_s, login);
+    const auto given = made ? give_to(command.holder, login, step) : made.error();
+    const auto added = given ? add(login, step, given.value()) : given.error();
     waiting->login = added ? login.id : GrantId{};
-    return added;
+    return only(added);
   }
 
-  Result<Grants> collect(const AccessStep& step) {
+  Result<Grants> decide(const CreateLink& command, const AccessStep& step) {
+    if (!step.caller.rights.is_owner()) {
+      return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
+    }
+    auto link = draft(GrantKind::link, step.caller, step);
+    link.expires_at_ms = expiry_of(link, command.lifetime_s);
+    link.hides_originals = command.hides_originals;
+    const auto item = step.context.find_item(command.item);
+    const auto pointed = item ? point_at(item.value(), link) : item.error();
+    return pointed ? create(step.context.updated(link, true), {}, step) : pointed.error();
+  }
+
+  Result<Grants> decide(const AmendLink& command, const AccessStep& step) {
+    const auto link = listed_link(command.link, step);
+    return only_with_secret(put(link ? amended(link.value(), command) : link, step));
+  }
+
+  Result<Grants> decide(const ConfirmLink& command, const AccessStep& step) {
+    const auto link = listed_link(command.link, step);
+    return only_with_secret(
+        put(link ? confirmed(link.value(), command, step.context) : link, step));
+  }
+
+  Result<Grants> decide(const SetPerson& command, const AccessStep& step) {
+    return only(put(draft_person(command.name, command.folders, step), step));
+  }
+
+  /// The library erases. This gives the person, or nobody if they have been removed.
+  Result<Grants> decide(const ErasePerson& command, const AccessStep& /*step*/) const {
+    if (const auto named = check_new_name(command.name); !named) {
+      return named.error();
+    }
+    const auto* known = find_person(command.name);
+    return known == nullptr ? Grants() : Grants{*known};
+  }
+
+  Result<Grants> decide(const AddTv& command, const AccessStep& step) {
+    auto tv = draft(GrantKind::screen, step.caller, step);
+    const auto made = make_screen(command, list(GrantKind::screen, step), tv);
+    return made ? create(tv, command.holder, step) : made.error();
+  }
+
+  Result<Grants> decide(const ListViewers& command, const AccessStep& step) const {
+    return list_viewers(command.tv, step.caller, log_);
+  }
+
+  Result<Grants> decide(const AddViewer& command, const AccessStep& step) {
+    const auto drafted = step.question.nonce.is_zero()
+                             ? std::nullopt
+                             : std::optional(draft(GrantKind::screen, step.caller, step));
+    return add_viewer(command.tv, step.caller, drafted, log_, step.appends);
+  }
+
+  Result<Grants> decide(const RemoveViewer& command, const AccessStep& step) {
+    return remove_viewer(command.tv, step.caller, log_, step.appends);
+  }
+
+  Result<Grants> decide(const CheckGrant& command, const AccessStep& step) const {
+    if (step.caller.is_home() && log_.was_revoked(command.grant)) {
+      return revoked_login();
+    }
+    const auto* grant = log_.find(command.grant);
+    const bool is_seen = grant != nullptr && may_see(step.caller, *grant);
+    return only(if_holding(is_seen ? grant : nullptr, step.context));
+  }
+
+  Result<Grants> decide(const OneOf<VerifyToken, VerifyPassword, VerifyItemId> auto& proof,
+                        const AccessStep& step) {
+    auto grant = proven(proof, step);
+    if (grant && !step.context.is_disk_full &&
+        step.now_ms() - grant.value().used_at_ms >= grant_use_period.count()) {
+      grant.value().used_at_ms = step.now_ms();
+      step.appends.push_back(log_.record({{grant.value()}, {}}));
+    }
+    return only(grant);
+  }
+
+  Result<Grants> decide(const RedeemInvitation& command, const AccessStep& step) {
+    const auto invitation =
+        proven(VerifyToken{GrantKind::invitation, command.invitation, command.secret}, step);
+    if (!invitation) {
+      return invitation.error();
+    }
+    const auto& from = invitation.value();
+    auto login = draft(GrantKind::login, {from.account, from.device, from.id}, step);
+    const auto named = give_name(command.name, login);
+    const auto replaced = replaced_by(from, log_.of(from.account, GrantKind::login));
+    return only_with_secret(named ? add(login, step, {}, replaced) : named.error());
+  }
+
+  Result<Grants> decide(const RequestApproval& command, const AccessStep& step) {
     requests_.expire(step.context.now);
-    const auto* waiting = requests_.with_id(step.question.grant);
-    if (waiting == nullptr || waiting->is_app != (step.is_for_app() || step.polls_request()) ||
-        !key_.proves(waiting->grant, step.question.secret, {})) {
-      return unknown_credential();
+    auto grant = draft(GrantKind::request, {}, step);
+    grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
+    if (const auto named = give_name(command.name, grant); !named) {
+      return named.error();
     }
-    if (waiting->login.is_zero()) {
-      return Grants{};
+    if (requests_.with_code(command.code) != nullptr) {
+      return Error{ErrorCode::in_use, "the random code is taken: try again"};
     }
-    const auto login = if_holding(log_.find(waiting->login), step.context);
-    if (!login) {
-      return login.error();
+    const auto ends_at = step.context.now + invitation_lifetime;
+    requests_.add({grant, command.code, command.source, ends_at, {}, command.is_for_app});
+    return only_with_secret(grant);
+  }
+
+  Result<Grants> decide(const PollApproval& command, const AccessStep& step) {
+    return approval_of(command.request, command.secret, /*is_for_app=*/true, step);
+  }
+
+  Result<Grants> decide(const CollectApproval& command, const AccessStep& step) {
+    auto approved = approval_of(command.request, command.secret, command.is_for_app, step);
+    if (approved && !approved.value().empty()) {
+      requests_.remove(command.request);
     }
-    if (!step.polls_request()) {
-      requests_.remove(step.question.grant);
-    }
-    return only(login.value().kind == GrantKind::login ? with_secret(login.value()) : login);
+    return approved;
   }
 
   CredentialKey key_;
@@ -446,8 +446,9 @@ void AccessMachine::set_public_url(std::string url) {
   impl_->set_public_url(std::move(url));
 }
 
-Result<AccessShown> AccessMachine::answer(const ManageAccess& question, const AccessCaller& caller,
-                                          const AccessContext& context, Appends& appends) {
+Result<AccessShown> AccessMachine::answer(const AccessQuestion& question,
+                                          const AccessCaller& caller, const AccessContext& context,
+                                          Appends& appends) {
   return impl_->answer({question, caller, context, appends});
 }
 

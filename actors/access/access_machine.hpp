@@ -2,7 +2,7 @@
 
 #include "actors/access/rights.hpp"
 #include "messages/base/result.hpp"
-#include "messages/home/access_messages.hpp"
+#include "messages/home/access_commands.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/seal/identity.hpp"
 #include "storage/event_log.hpp"
@@ -70,9 +70,10 @@ class AccessMachine {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   void set_public_url(std::string url);
 
-  /// Errors: see `ManageAccess`.
-  [[nodiscard]] Result<AccessShown> answer(const ManageAccess& question, const AccessCaller& caller,
-                                           const AccessContext& context, Appends& appends);
+  /// Errors: see `AccessQuestion`.
+  [[nodiscard]] Result<AccessShown> answer(const AccessQuestion& question,
+                                           const AccessCaller& caller, const AccessContext& context,
+                                           Appends& appends);
   /// Returns the grant if it holds now. Errors: `login_needed`, `item_gone`, `home_offline`.
   [[nodiscard]] Result<Grant> holding(const GrantId& id, const AccessContext& context) const;
   [[nodiscard]] bool is_link(const GrantId& id) const;

@@ -118,20 +118,12 @@ std::string token_of(const Grant& grant) {
   return to_text(grant.id) + grant.secret;
 }
 
-ManageAccess question_for_item(const ItemId& encrypted) {
-  // Guesses are paced unless their `secret` was valid before, so each id needs one of its own.
-  return {.action = AccessAction::verify,
-          .grant_kind = GrantKind::app_password,
-          .item = encrypted,
-          .secret = to_text(encrypted)};
-}
-
-std::optional<ManageAccess> question_for(GrantKind kind, std::string_view token) {
+std::optional<VerifyToken> question_for(GrantKind kind, std::string_view token) {
   const auto bytes = from_hex(token);
   if (!bytes || bytes->size() != GrantId::size + secret_bytes) {
     return std::nullopt;
   }
-  ManageAccess question{.action = AccessAction::verify, .grant_kind = kind};
+  VerifyToken question{kind};
   std::copy_n(bytes->begin(), GrantId::size, question.grant.bytes.begin());
   question.secret = to_hex(BytesView(*bytes).subspan(GrantId::size));
   return question;

@@ -1,7 +1,7 @@
 #pragma once
 // The ids and secrets of grants: docs/dev/formats/access.md.
 
-#include "messages/home/access_messages.hpp"
+#include "messages/home/access_commands.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/identity.hpp"
 
@@ -53,8 +53,6 @@ class CredentialKey {
 /// Returns id and secret as one word, for a cookie or a URL.
 [[nodiscard]] std::string token_of(const Grant& grant);
 /// Returns the question that verifies `token`, or nothing if it does not have the form of one.
-[[nodiscard]] std::optional<ManageAccess> question_for(GrantKind kind, std::string_view token);
-/// Returns the question that finds the app password under whose `item_key` this id names an item.
-[[nodiscard]] ManageAccess question_for_item(const ItemId& encrypted);
+[[nodiscard]] std::optional<VerifyToken> question_for(GrantKind kind, std::string_view token);
 
 }  // namespace hearth::home

@@ -107,9 +107,7 @@ std::size_t GrantLog::credential_count() const {
 void GrantLog::apply(const AccessChanged& change) {
   for (const auto& id : change.removed) {
     if (const auto* tv = find(id); tv != nullptr && tv->kind == GrantKind::screen) {
-      std::erase_if(grants_, [&id](const auto& each) {
-        return is_viewer(each.second) && each.second.item == id;
-      });
+      std::erase_if(grants_, [&id](const auto& each) { return viewed_tv(each.second) == id; });
     }
     grants_.erase(id);
   }

@@ -1,16 +1,12 @@
 #include "actors/access/grant_rules.hpp"
 
 #include "actors/access/access_machine.hpp"
-#include "actors/access/credentials.hpp"
-#include "actors/access/grant_log.hpp"
 #include "actors/access/viewers.hpp"
 #include "actors/library/indexes/search_rank.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
-#include "messages/seal/aes_block.hpp"
-#include "messages/seal/digest.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -28,6 +24,47 @@ bool is_twin_of(const Grant& grant, const Grant& login) {
   return is_persons_login(login) && std::ranges::count(grant.creators, login.id) != 0;
 }
 
+/// Whether a person's login or an app asks for its own end.
+bool signs_out(const AccessQuestion& question, const AccessCaller& caller) {
+  const auto* revoke = question.as<RevokeGrant>();
+  if (revoke == nullptr || revoke->grant != caller.grant) {
+    return false;
+  }
+  return caller.rights.is_app ? revoke->kind == GrantKind::app_password && !revoke->with_created
+                              : caller.rights.kind == UserKind::person;
+}
+
+/// Whether a person's login asks to sign its browser in at the LAN address too. The login that
+/// comes of this is its twin. It has one at most, so that it cannot use up the account's logins.
+bool continues_on_wifi(const Grant* asking, const AccessQuestion& question) {
+  return asking != nullptr && is_persons_login(*asking) && !asking->is_lan_only &&
+         question.is<CreateInvitation>() && question.in_lan;
+}
+
+/// Whether the question gives a grant to a person, or claims to be one.
+bool acts_for_person(const AccessQuestion& question) {
+  return std::visit(
+      []<class Command>(const Command& command) {
+        if constexpr (requires { command.holder; }) {
+          return !command.holder.person.empty();
+        } else if constexpr (OneOf<Command, VerifyToken>) {
+          return command.kind == GrantKind::person;
+        } else {
+          return false;
+        }
+      },
+      question.command);
+}
+
+/// Whether the question concerns only links. An app password may ask nothing else.
+bool manages_links(const AccessQuestion& question) {
+  const auto* list = question.as<ListGrants>();
+  const auto* revoke = question.as<RevokeGrant>();
+  return question.is<CreateLink, AmendLink>() ||
+         (list != nullptr && list->kind == GrantKind::link) ||
+         (revoke != nullptr && revoke->kind == GrantKind::link && !revoke->with_created);
+}
+
 }  // namespace
 
 std::size_t grants_max(GrantKind kind) {
@@ -39,14 +76,13 @@ std::size_t grants_max(GrantKind kind) {
   }
 }
 
-std::int64_t expiry_of(const Grant& grant, const ManageAccess& question) {
-  return question.lifetime_s == 0 ? 0
-                                  : grant.created_at_ms + std::int64_t{question.lifetime_s} * 1000;
+std::int64_t expiry_of(const Grant& grant, std::uint32_t lifetime_s) {
+  return lifetime_s == 0 ? 0 : grant.created_at_ms + std::int64_t{lifetime_s} * 1000;
 }
 
 bool has_expired(const Grant& grant, WallTime time) {
   const auto now_ms = time.time_since_epoch().count();
-  if (grant.kind == GrantKind::login || (grant.kind == GrantKind::screen && !is_viewer(grant))) {
+  if (grant.kind == GrantKind::login || is_household_tv(grant)) {
     return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count();
   }
   return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms;
@@ -80,44 +116,6 @@ Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
   return *grant;
 }
 
-const Grant* find_proven(GrantKind kind, const ManageAccess& question, const GrantLog& log,
-                         const std::function<bool(const Grant&)>& is_proven) {
-  const auto fits = [&](const Grant* grant) {
-    return grant != nullptr && grant->kind == kind && (question.in_lan || !grant->is_lan_only) &&
-           is_proven(*grant);
-  };
-  const bool is_app = kind == GrantKind::app_password;
-  const bool has_user = is_app && !question.name.empty();
-  if (!is_app || has_user || !question.grant.is_zero()) {
-    const auto* grant = has_user ? log.find_user(question.name) : log.find(question.grant);
-    return fits(grant) ? grant : nullptr;
-  }
-  // An API key is an app password without its user. An item id names no grant either.
-  for (const auto& [id, grant] : log.all()) {
-    if (fits(&grant)) {
-      return &grant;
-    }
-  }
-  return nullptr;
-}
-
-bool is_proof(const ManageAccess& question, const Grant& grant, const CredentialKey& key,
-              const AccessCaller& caller, const AccessContext& context) {
-  const bool may_be_tv_app =
-      grant.kind == GrantKind::app_password && question.name.empty() && caller.is_home();
-  if (may_be_tv_app && !question.item.is_zero()) {
-    const seal::AesBlock cipher(key.item_key(grant), seal::AesBlock::Direction::decrypt);
-    return context.find_item({cipher.apply(question.item.bytes)}).ok();
-  }
-  if (may_be_tv_app && !question.grant.is_zero()) {
-    const auto expected = key.app_token(grant);
-    const auto shown = to_text(question.grant) + question.secret;
-    return seal::equal_in_constant_time(Bytes(expected.begin(), expected.end()),
-                                        Bytes(shown.begin(), shown.end()));
-  }
-  return key.proves(grant, question.secret, question.salt);
-}
-
 bool may_tell_place(const StreamRequest& request, const Item& item) {
   return request.rendition.format == RenditionFormat::original &&
          (request.part == StreamPart::art || item.kind != ItemKind::audio);
@@ -142,15 +140,24 @@ std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants, W
   return items;
 }
 
-bool signs_out(const ManageAccess& question, const AccessCaller& caller) {
-  const bool may = caller.rights.is_app
-                       ? question.grant_kind == GrantKind::app_password && !question.with_created
-                       : caller.rights.kind == UserKind::person;
-  return may && question.action == AccessAction::revoke && question.grant == caller.grant;
+bool may_ask(const AccessQuestion& question, const AccessCaller& caller, const Grant* asking) {
+  if (question.is<RedeemInvitation, RequestApproval, PollApproval, CollectApproval>()) {
+    return caller.is_home();
+  }
+  const auto& rights = caller.rights;
+  const bool is_leaving = signs_out(question, caller);
+  if (!rights.manages_grants() && !is_leaving && !continues_on_wifi(asking, question)) {
+    return false;
+  }
+  if (!rights.is_owner() && (changes_persons(question) || acts_for_person(question))) {
+    return false;
+  }
+  const bool has_ended = !caller.grant.is_zero() && asking == nullptr;
+  return !has_ended && (!rights.is_app || is_leaving || manages_links(question));
 }
 
-Result<void> answer_request(const Grant& request, const ManageAccess& question, Grant& approved) {
-  if (question.lifetime_s != 0 && approved.kind == GrantKind::login) {
+Result<void> answer_request(const Grant& request, std::uint32_t lifetime_s, Grant& approved) {
+  if (lifetime_s != 0 && approved.kind == GrantKind::login) {
     return Error{ErrorCode::value_invalid,
                  "this is a browser's code, and only a TV app can be approved for some days"};
   }
@@ -161,7 +168,7 @@ Result<void> answer_request(const Grant& request, const ManageAccess& question, 
   }
   approved.name = request.name;
   approved.is_lan_only = request.is_lan_only;
-  approved.expires_at_ms = expiry_of(approved, question);
+  approved.expires_at_ms = expiry_of(approved, lifetime_s);
   return {};
 }
 
@@ -185,12 +192,12 @@ Result<void> point_at(const Item& item, Grant& link) {
   return {};
 }
 
-void prepare_for_answer(std::vector<Grant>& grants, const ManageAccess& question,
+void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context) {
   constexpr std::size_t long_lists_max = 20;  // The answer must have room for all links.
   std::size_t long_lists = 0;
   for (auto& grant : grants) {
-    if (question.action == AccessAction::list || is_change(question)) {
+    if (question.is<ListGrants, ListViewers>() || is_change(question)) {
       context.add_findings(grant);
     }
     if (!grant.doubts.more_withheld.empty() && ++long_lists > long_lists_max) {
@@ -244,12 +251,11 @@ std::optional<Grant> similar_person(std::string_view typed, const std::vector<Gr
   return found;
 }
 
-Result<void> make_screen(const ManageAccess& question, const std::vector<Grant>& others,
-                         Grant& screen) {
-  if (question.person.empty()) {
+Result<void> make_screen(const AddTv& command, const std::vector<Grant>& others, Grant& screen) {
+  if (command.holder.person.empty()) {
     return Error{ErrorCode::value_invalid, "name the person whose folders the TV sees"};
   }
-  screen.name = trimmed_name(question.name);
+  screen.name = trimmed_name(command.name);
   screen.is_lan_only = true;
   const auto is_namesake = [&screen](const Grant& other) {
     return other.id != screen.id && name_key(other.name) == name_key(screen.name);
@@ -261,46 +267,41 @@ Result<void> make_screen(const ManageAccess& question, const std::vector<Grant>&
   return check_new_name(screen.name);
 }
 
-bool is_change(const ManageAccess& question) {
-  return question.action == AccessAction::create || question.action == AccessAction::revoke ||
-         question.action == AccessAction::redeem || question.action == AccessAction::approve ||
-         question.action == AccessAction::amend || question.action == AccessAction::erase ||
-         question.action == AccessAction::confirm;
+bool is_change(const AccessQuestion& question) {
+  const Overloaded changes{
+      [](const OneOf<RevokeGrant, CreateInvitation, CreateAppPassword, ApproveCode, CreateLink,
+                     AmendLink, ConfirmLink, SetPerson, ErasePerson, AddTv, AddViewer, RemoveViewer,
+                     RedeemInvitation> auto&) { return true; },
+      [](const OneOf<ListGrants, ListViewers, CheckGrant, VerifyToken, VerifyPassword, VerifyItemId,
+                     RequestApproval, PollApproval, CollectApproval> auto&) { return false; }};
+  return std::visit(changes, question.command);
 }
 
-bool manages_links(const ManageAccess& question) {
-  return question.grant_kind == GrantKind::link && !question.with_created &&
-         (question.action == AccessAction::list || question.action == AccessAction::create ||
-          question.action == AccessAction::amend || question.action == AccessAction::revoke);
+bool changes_persons(const AccessQuestion& question) {
+  const auto* revoke = question.as<RevokeGrant>();
+  return question.is<SetPerson, ErasePerson>() ||
+         (revoke != nullptr && revoke->kind == GrantKind::person);
 }
 
-Result<Grant> amended(Grant link, const ManageAccess& question, const AccessContext& context) {
-  link.secret.clear();
-  if (question.action == AccessAction::confirm) {
-    auto found = link;
-    context.add_findings(found);
-    if (question.digest == 0 || question.digest == found.doubts.digest) {
-      return context.updated(link, true);
-    }
-    if (found.doubts == LinkDoubts{}) {
-      return link;  // It is a retry, or the files have gone.
-    }
-    return Error{ErrorCode::item_changed, "the link withholds other files now"};
+Result<Grant> amended(Grant link, const AmendLink& command) {
+  if (const auto named = command.name.empty() ? Result<void>() : give_name(command.name, link);
+      !named) {
+    return named.error();
   }
-  if (!question.name.empty()) {
-    link.name = trimmed_name(question.name);
-    if (const auto named = check_new_name(link.name); !named) {
-      return named.error();
-    }
-  }
-  link.expires_at_ms = expiry_of(link, question);
+  link.expires_at_ms = expiry_of(link, command.lifetime_s);
   return link;
 }
 
-bool continues_on_wifi(const Grant* asking, const ManageAccess& question) {
-  return asking != nullptr && is_persons_login(*asking) && !asking->is_lan_only &&
-         question.action == AccessAction::create && question.grant_kind == GrantKind::invitation &&
-         question.in_lan;
+Result<Grant> confirmed(Grant link, const ConfirmLink& command, const AccessContext& context) {
+  auto found = link;
+  context.add_findings(found);
+  if (command.digest == 0 || command.digest == found.doubts.digest) {
+    return context.updated(link, true);
+  }
+  if (found.doubts == LinkDoubts{}) {
+    return link;  // It is a retry, or the files have gone.
+  }
+  return Error{ErrorCode::item_changed, "the link withholds other files now"};
 }
 
 std::vector<GrantId> replaced_by(const Grant& invitation, const std::vector<Grant>& logins) {
@@ -315,18 +316,18 @@ std::vector<GrantId> replaced_by(const Grant& invitation, const std::vector<Gran
   return replaced;
 }
 
-bool ends_with(const Grant& grant, const ManageAccess& question, const Grant* revoked) {
+bool ends_with(const Grant& grant, const RevokeGrant& command, const Grant* revoked) {
   if (revoked != nullptr && revoked->kind == GrantKind::person) {
     return grant.person == revoked->person;
   }
   if (grant.kind == GrantKind::invitation && !grant.creators.empty() &&
-      grant.creators.back() == question.grant) {
+      grant.creators.back() == command.grant) {
     return true;  // No list shows it, so nobody would know that it still signs a browser in.
   }
   if (revoked != nullptr && is_twin_of(grant, *revoked)) {
     return true;
   }
-  return question.with_created && std::ranges::count(grant.creators, question.grant) != 0;
+  return command.with_created && std::ranges::count(grant.creators, command.grant) != 0;
 }
 
 }  // namespace hearth::home

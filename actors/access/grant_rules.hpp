@@ -3,7 +3,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/home/access_messages.hpp"
+#include "messages/home/access_commands.hpp"
 #include "messages/home/home_messages.hpp"
 
 #include <chrono>
@@ -17,8 +17,6 @@ namespace hearth::home {
 
 struct AccessCaller;
 struct AccessContext;
-class CredentialKey;
-class GrantLog;
 
 inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);  ///< Also of a code.
 inline constexpr Millis login_idle_max = std::chrono::hours(180 * 24);
@@ -27,8 +25,8 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 
 /// Returns how many grants of this kind an account may have.
 [[nodiscard]] std::size_t grants_max(GrantKind kind);
-/// The `expires_at_ms` that the lifetime in the question gives to `grant`.
-[[nodiscard]] std::int64_t expiry_of(const Grant& grant, const ManageAccess& question);
+/// The `expires_at_ms` that this lifetime gives to `grant`. Zero is unlimited.
+[[nodiscard]] std::int64_t expiry_of(const Grant& grant, std::uint32_t lifetime_s);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
 [[nodiscard]] Error unknown_credential();
 /// What `check` tells the home's own process about a login that somebody has ended.
@@ -38,14 +36,6 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] Result<void> give_name(const std::string& name, Grant& grant);
 /// Returns `grant`, which may be null, if it holds now. Errors: see `AccessMachine::holding`.
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
-/// Returns the grant of this kind that the question can mean and that `is_proven`, or null.
-[[nodiscard]] const Grant* find_proven(GrantKind kind, const ManageAccess& question,
-                                       const GrantLog& log,
-                                       const std::function<bool(const Grant&)>& is_proven);
-/// Whether the question shows the grant's secret, or a Jellyfin app's token or item id.
-[[nodiscard]] bool is_proof(const ManageAccess& question, const Grant& grant,
-                            const CredentialKey& key, const AccessCaller& caller,
-                            const AccessContext& context);
 
 /// The file of a photo, a video or a cover may say where it was taken. Renditions have no metadata.
 [[nodiscard]] bool may_tell_place(const StreamRequest& request, const Item& item);
@@ -55,18 +45,20 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants,
                                                            WallTime time);
 
-/// Whether a person's login or an app asks for its own end.
-[[nodiscard]] bool signs_out(const ManageAccess& question, const AccessCaller& caller);
+/// Whether `caller` may ask this at all. `asking` is their grant, or null if it is not stored. The
+/// commands about viewers have their own rule.
+[[nodiscard]] bool may_ask(const AccessQuestion& question, const AccessCaller& caller,
+                           const Grant* asking);
 
 /// Makes `approved` the login or app password that `request` waits for. Errors: `value_invalid`,
 /// `not_allowed`.
-[[nodiscard]] Result<void> answer_request(const Grant& request, const ManageAccess& question,
+[[nodiscard]] Result<void> answer_request(const Grant& request, std::uint32_t lifetime_s,
                                           Grant& approved);
 
 /// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
 /// Adds the fields that only answers have, and clears those that none has.
-void prepare_for_answer(std::vector<Grant>& grants, const ManageAccess& question,
+void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context);
 
 /// Puts those of `links` that `AccessContext::updated` changes.
@@ -82,24 +74,21 @@ void prepare_for_answer(std::vector<Grant>& grants, const ManageAccess& question
 [[nodiscard]] std::optional<Grant> similar_person(std::string_view typed,
                                                   const std::vector<Grant>& persons);
 /// Makes `screen` a TV of the household, beside `others`. Errors: `value_invalid`, `name_taken`.
-[[nodiscard]] Result<void> make_screen(const ManageAccess& question,
-                                       const std::vector<Grant>& others, Grant& screen);
+[[nodiscard]] Result<void> make_screen(const AddTv& command, const std::vector<Grant>& others,
+                                       Grant& screen);
 /// Whether the question can add or remove a stored grant.
-[[nodiscard]] bool is_change(const ManageAccess& question);
-/// Whether the question concerns only links. An app password may ask nothing else.
-[[nodiscard]] bool manages_links(const ManageAccess& question);
-/// The link with the name and the lifetime that the question gives it, and without its secret.
-[[nodiscard]] Result<Grant> amended(Grant link, const ManageAccess& question,
-                                    const AccessContext& context);
-/// Whether a person's login asks to sign its browser in at the LAN address too. The login that
-/// comes of this is its twin. It has one at most, so that it cannot use up the account's logins.
-[[nodiscard]] bool continues_on_wifi(const Grant* asking, const ManageAccess& question);
+[[nodiscard]] bool is_change(const AccessQuestion& question);
+[[nodiscard]] bool changes_persons(const AccessQuestion& question);
+/// The link with the name and the lifetime that the command gives it.
+[[nodiscard]] Result<Grant> amended(Grant link, const AmendLink& command);
+/// The link with all that its item has now. Error: `item_changed`.
+[[nodiscard]] Result<Grant> confirmed(Grant link, const ConfirmLink& command,
+                                      const AccessContext& context);
 /// Returns what ends when `invitation` is redeemed: itself, and an earlier twin among `logins`.
 [[nodiscard]] std::vector<GrantId> replaced_by(const Grant& invitation,
                                                const std::vector<Grant>& logins);
-/// Whether `grant` ends with the grant that `question` revokes. `revoked` is that one, or null if
+/// Whether `grant` ends with the grant that `command` revokes. `revoked` is that one, or null if
 /// it has ended before.
-[[nodiscard]] bool ends_with(const Grant& grant, const ManageAccess& question,
-                             const Grant* revoked);
+[[nodiscard]] bool ends_with(const Grant& grant, const RevokeGrant& command, const Grant* revoked);
 
 }  // namespace hearth::home

@@ -6,6 +6,7 @@
 #include "actors/access/access_machine.hpp"
 #include "actors/access/grant_log.hpp"
 
+#include <optional>
 #include <vector>
 
 namespace hearth::home {
@@ -14,17 +15,26 @@ namespace hearth::home {
   return grant.kind == GrantKind::screen && !grant.item.is_zero();
 }
 
-/// Such a question names the TV in `item`, and gives no name to a new one.
-[[nodiscard]] inline bool is_about_viewers(const ManageAccess& question) {
-  return question.grant_kind == GrantKind::screen && !question.item.is_zero() &&
-         question.name.empty();
+[[nodiscard]] inline bool is_household_tv(const Grant& grant) {
+  return grant.kind == GrantKind::screen && !is_viewer(grant);
 }
 
-/// Lists the TV's viewers, after it has added or removed the caller for `create` or `revoke`.
-/// `drafted` is a new grant of the caller's. Errors: `not_allowed`, `not_found`, `value_invalid`.
-[[nodiscard]] Result<std::vector<Grant>> manage_viewers(const ManageAccess& question,
-                                                        const AccessCaller& caller, Grant drafted,
-                                                        GrantLog& log,
-                                                        AccessMachine::Appends& appends);
+/// The grant of the TV that a viewer watches on. Zero for any other grant.
+[[nodiscard]] inline GrantId viewed_tv(const Grant& grant) {
+  return is_viewer(grant) ? grant.item : GrantId{};
+}
+
+// Each of these returns the viewers of the TV as they are afterwards. Errors: `not_allowed`,
+// `not_found`.
+
+[[nodiscard]] Result<std::vector<Grant>> list_viewers(const GrantId& tv, const AccessCaller& caller,
+                                                      const GrantLog& log);
+/// `drafted` is a new grant of the caller's. Without it, the error is `value_invalid`.
+[[nodiscard]] Result<std::vector<Grant>> add_viewer(const GrantId& tv, const AccessCaller& caller,
+                                                    std::optional<Grant> drafted, GrantLog& log,
+                                                    AccessMachine::Appends& appends);
+[[nodiscard]] Result<std::vector<Grant>> remove_viewer(const GrantId& tv,
+                                                       const AccessCaller& caller, GrantLog& log,
+                                                       AccessMachine::Appends& appends);
 
 }  // namespace hearth::home

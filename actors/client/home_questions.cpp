@@ -65,26 +65,7 @@ std::uint64_t features_for(const Question& question) {
     }
     return home::needs_views(request) ? link::feature_views : 0;
   }
-  if (const auto* manage = std::get_if<home::ManageAccess>(&ask->question);
-      manage != nullptr && manage->action == home::AccessAction::erase) {
-    return link::feature_erase;
-  }
-  if (home::needs_heirs(ask->question)) {
-    return link::feature_heirs;
-  }
-  if (home::needs_playlists(ask->question)) {
-    return link::feature_playlists;
-  }
-  if (home::needs_films(ask->question)) {
-    return link::feature_films;
-  }
-  if (home::needs_persons(ask->question)) {
-    return link::feature_persons;
-  }
-  if (std::holds_alternative<home::ManageAccess>(ask->question)) {
-    return link::feature_access;
-  }
-  return home::needs_views(ask->question) ? link::feature_views : 0;
+  return home::feature_needed(ask->question);
 }
 
 Envelope pack_question(const Header& header, const Question& question, const HomeSession& session) {
@@ -96,8 +77,7 @@ Envelope pack_question(const Header& header, const Question& question, const Hom
   if (const auto* object = std::get_if<AskObject>(&question)) {
     return pack(header, home::FetchObject{object->request});
   }
-  return std::visit([&header](const auto& message) { return pack(header, message); },
-                    std::get<AskHome>(question).question);
+  return home::pack_question(header, std::get<AskHome>(question).question);
 }
 
 Result<Answer> read_answer(const Question& asked, const Envelope& envelope,
@@ -112,7 +92,7 @@ Result<Answer> read_answer(const Question& asked, const Envelope& envelope,
   if (std::holds_alternative<home::FindFolder>(question.question)) {
     return answer_as<home::FolderFound>(envelope);
   }
-  if (std::holds_alternative<home::ManageAccess>(question.question)) {
+  if (std::holds_alternative<home::AccessQuestion>(question.question)) {
     return answer_as<home::AccessShown>(envelope);
   }
   if (std::holds_alternative<home::StartRescan>(question.question) ||

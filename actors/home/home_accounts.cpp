@@ -74,7 +74,7 @@ LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) cons
   const auto context = access_context(now);
   auto tv = access_.holding(caller.grant, context);
   if (tv && is_viewer(tv.value())) {
-    tv = access_.holding(tv.value().item, context);
+    tv = access_.holding(viewed_tv(tv.value()), context);
   }
   return tv ? common_scope(own, scope_given_to(tv.value().person, tv.value().device))
             : LibraryScope();
@@ -369,17 +369,16 @@ void HomeMachine::end_streams(const std::vector<directory::Device>& trusted,
 Result<LibraryAnswer> HomeMachine::ask_library(const LibraryQuestion& question,
                                                const LibraryCaller& asker, Instant now,
                                                HomeEffects& effects) {
-  const auto* change = std::get_if<ChangePersonal>(&question);
+  const auto* change = std::get_if<PersonalChange>(&question);
   if (change == nullptr || !asker.account.is_zero() ||
-      (change->action != PersonalAction::extend_playlist &&
-       change->action != PersonalAction::replace_playlist)) {
+      !change->is<AppendEntries, ReplaceEntries>()) {
     return library_.answer(question, asker, effects);
   }
-  const auto before = library_.entries_of(change->item);
+  const auto before = library_.entries_of(change->target());
   auto answer = library_.answer(question, asker, effects);
   auto context = access_context(now);
   context.updated = [&](const Grant& link, bool /*is_approved*/) {
-    return answer && link.item == change->item ? library_.edited(link, before) : link;
+    return answer && link.item == change->target() ? library_.edited(link, before) : link;
   };
   access_.note_contents(context, effects.appends);
   return answer;

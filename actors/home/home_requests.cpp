@@ -44,7 +44,7 @@ bool is_for_guests(const LibraryQuestion& question) {
   return std::holds_alternative<BrowseItems>(question) ||
          std::holds_alternative<SearchItems>(question) ||
          std::holds_alternative<ShowItem>(question) ||
-         std::holds_alternative<ChangePersonal>(question);
+         std::holds_alternative<PersonalChange>(question);
 }
 
 template <class Value>
@@ -69,7 +69,7 @@ bool HomeMachine::must_wait(const Input& input, const AccessCaller& caller,
     }
     return library_.prepare(question, library_caller(served.value(), now), effects);
   };
-  const bool changes = std::holds_alternative<ChangePersonal>(question);
+  const bool changes = std::holds_alternative<PersonalChange>(question);
   const bool waits = waiting_.hold(input, changes ? std::optional(account) : std::nullopt, prepare);
   schedule_work(effects);
   return waits;
@@ -380,7 +380,7 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
 
 /// What the owner asks at the home depends on no directory, unless it is about a grant.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
-  const bool manages = std::holds_alternative<ManageAccess>(input.question);
+  const bool manages = std::holds_alternative<AccessQuestion>(input.question);
   if (manages || !input.grant.is_zero() || access_.is_link(sole_id(input.question))) {
     stay_awake(now, effects);
     if (dormancy_.hold(input)) {
@@ -414,18 +414,16 @@ void HomeMachine::take(const LocateStream& input, Instant now, HomeEffects& effe
 Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
                                                  const LibraryQuestion& question, Instant now,
                                                  HomeEffects& effects) {
-  if (const auto* manage = std::get_if<ManageAccess>(&question)) {
+  if (const auto* manage = std::get_if<AccessQuestion>(&question)) {
     auto shown = access_.answer(*manage, caller, access_context(now), effects.appends);
-    if (shown && manage->action == AccessAction::erase) {
-      effects.commands.emplace_back(
-          PersonalNotice{PersonalNotice::Kind::erased, account_of_person(manage->person)});
+    if (const auto* erasure = manage->as<ErasePerson>(); erasure != nullptr && shown) {
+      const auto account = account_of_person(erasure->name);
+      effects.commands.emplace_back(PersonalNotice{PersonalNotice::Kind::erased, account});
+      if (!library_.erase_personal(account, effects) && shown.value().grants.empty()) {
+        return Error{ErrorCode::not_found, "there is no such person, and no data of one"};
+      }
     }
-    if (shown && manage->action == AccessAction::erase &&
-        !library_.erase_personal(account_of_person(manage->person), effects) &&
-        shown.value().grants.empty()) {
-      return Error{ErrorCode::not_found, "there is no such person, and no data of one"};
-    }
-    if (shown && manage->grant_kind == GrantKind::person && manage->action != AccessAction::list) {
+    if (shown && changes_persons(*manage)) {
       warm_persons(now);
     }
     return library_answer(std::move(shown));

@@ -23,15 +23,14 @@ FamilyNames family_of(const AccessCaller& caller, const AccessMachine& access) {
 
 Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller caller,
                                const AccessMachine& access) {
-  const auto* change = std::get_if<ChangePersonal>(&question);
-  if (change != nullptr && change->action == PersonalAction::import_watched &&
-      !caller.rights.is_owner()) {
+  const auto* change = std::get_if<PersonalChange>(&question);
+  if (change != nullptr && change->is<ImportNfoMarks>() && !caller.rights.is_owner()) {
     return Error{ErrorCode::not_allowed, "the marks in NFO files are the owner's to give"};
   }
   if (change == nullptr || change->person.empty()) {
     return caller;
   }
-  if (!caller.rights.is_owner() || !is_import(*change)) {
+  if (!caller.rights.is_owner() || !change->is_import()) {
     return Error{ErrorCode::not_allowed, "only the owner may import for another person"};
   }
   if (!family_of(caller, access)(account_of_person(change->person))) {

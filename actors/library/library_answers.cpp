@@ -67,15 +67,15 @@ LibraryMachine::Found found_kept(std::string path, const Item& shown,
 }
 
 /// A retry is no further play, so this has to be asked before the change is made.
-bool is_new_play(const ChangePersonal& wanted, const LibraryView& view) {
-  return wanted.action == PersonalAction::count_play && !view.personal().has_applied(wanted);
+bool is_new_play(const PersonalChange& wanted, const LibraryView& view) {
+  return wanted.is<CountPlay>() && !view.personal().has_applied(wanted.id);
 }
 
-PersonalNotice play_notice(const ChangePersonal& play, const LibraryCaller& caller, Item item) {
+PersonalNotice play_notice(const PersonalChange& play, const LibraryCaller& caller, Item item) {
   const auto now_ms = caller.now.time_since_epoch().count();
   return {PersonalNotice::Kind::played, caller.account, std::move(item),
-          play.at_ms > 0 ? std::min(now_ms, play.at_ms) : now_ms,
-          play.at_ms > 0 && play.index == static_cast<std::uint32_t>(PlayTime::began)};
+          play.made_at_ms > 0 ? std::min(now_ms, play.made_at_ms) : now_ms,
+          play.made_at_ms > 0 && std::get<CountPlay>(play.command).time == PlayTime::began};
 }
 
 /// Tells whoever awaits a scan that it waits for room. The problems of the last one give way.
@@ -96,7 +96,7 @@ bool LibraryMachine::catch_up(const LibraryQuestion& question, const LibraryCall
   if (is_disk_full_) {
     return true;
   }
-  if (!std::holds_alternative<ChangePersonal>(question) &&
+  if (!std::holds_alternative<PersonalChange>(question) &&
       is_plain_subject(catalogue_.store(), subject_asked(question))) {
     WorkBudget first_step;
     has_personal_work_ = !personal_.meet(caller, step, first_step) || has_personal_work_;
@@ -132,7 +132,7 @@ bool LibraryMachine::prepare(const LibraryQuestion& question, const LibraryCalle
   if (const auto* query = std::get_if<ShowItem>(&question)) {
     return has_smart_songs(query->item, query->within) && is_current();
   }
-  const auto* wanted = std::get_if<ChangePersonal>(&question);
+  const auto* wanted = std::get_if<PersonalChange>(&question);
   return wanted == nullptr || (is_current() && personal_.prepare(*wanted, caller, step, budget));
 }
 
@@ -148,7 +148,7 @@ bool LibraryMachine::prepare_link(const ItemId& root, const FamilyScopes& family
 Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller, HomeEffects& effects) {
   const PersonalStep step{catalogue_, index_, effects.appends};
-  if (is_disk_full_ && (std::holds_alternative<ChangePersonal>(question) ||
+  if (is_disk_full_ && (std::holds_alternative<PersonalChange>(question) ||
                         std::holds_alternative<StartRescan>(question))) {
     return no_room_for_changes();
   }
@@ -177,7 +177,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   if (const auto* query = std::get_if<FindFolder>(&question)) {
     return as_answer(find_folder(*query, view));
   }
-  if (const auto* wanted = std::get_if<ChangePersonal>(&question)) {
+  if (const auto* wanted = std::get_if<PersonalChange>(&question)) {
     const bool is_play = is_new_play(*wanted, view);
     auto changed = personal_.change(*wanted, caller, step);
     if (is_play && changed && !changed.value().items.empty()) {
@@ -186,9 +186,9 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
     // The last part of an import is short. Its many marks make the lists start anew, and
     // keeping them up to date between its parts would cost as much as the import.
-    if (is_import(*wanted) && wanted->imported.size() < imported_items_max) {
+    if (wanted->is_import() && wanted->described().size() < imported_items_max) {
       warm(caller);
-    } else if (wanted->action == PersonalAction::import_marks) {
+    } else if (wanted->is<ImportMarks>()) {
       std::erase_if(cold_, [&](const auto& each) { return each.account == caller.account; });
     }
     return as_answer(std::move(changed));

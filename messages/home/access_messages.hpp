@@ -99,7 +99,7 @@ struct Grant {
   AccountId account = {};      ///< Whose share and personal data it has. Zero: the home's owner.
   NodeId device = {};          ///< The device that it descends from and ends with. Zero: the home.
   std::string name = {};       ///< Of a link: at first the title of its item.
-  ItemId item = {};            ///< Of a link.
+  ItemId item = {};            ///< Of a link. A viewer has its TV here: see `viewed_tv`.
   std::string extension = {};  ///< Of a link to a file.
   std::int64_t created_at_ms = 0;
   std::int64_t expires_at_ms = 0;    ///< Zero: never.
@@ -123,27 +123,24 @@ struct Grant {
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 
-/// Each action names the fields of `ManageAccess` that it uses. Numbers travel: append only.
+/// Numbers travel: append only.
 enum class AccessAction : std::uint8_t {
-  list = 0,     ///< `grant_kind`. Only links come with their secrets.
-  create = 1,   ///< `grant_kind`, `nonce`, `person`, and `name` or `item` and `lifetime_s`
-  revoke = 2,   ///< `grant_kind`, `grant`, `with_created`
-  verify = 3,   ///< `grant_kind`, `grant`, `secret`. An app password: `name` is its user, `salt`.
-  check = 4,    ///< `grant`: whether it still holds.
-  redeem = 5,   ///< `grant` and `secret` of an invitation, `name`, `nonce`
-  request = 6,  ///< `code`, `name`, `source`, `nonce`
-  approve = 7,  ///< `code`, `nonce`, `person`
-  collect = 8,  ///< `grant` and `secret` of a request. No grant comes back while it waits.
-  /// `grant` of a link, its `name` unless that is empty, and `lifetime_s` since it was created.
+  list = 0,
+  create = 1,
+  revoke = 2,
+  verify = 3,
+  check = 4,
+  redeem = 5,
+  request = 6,
+  approve = 7,
+  collect = 8,
   amend = 9,
-  erase = 10,    ///< The personal data of `person`, who may have been removed.
-  confirm = 11,  ///< `grant` of a link, which is given all that its item has now, and `digest`
+  erase = 10,
+  confirm = 11,
 };
 
-/// Manages the grants of the caller's account. Answer: `AccessShown`. Errors: `login_needed` for a
-/// credential that does not hold, `item_gone` for an expired link, `not_found`, `pairing_unknown`,
-/// `too_many_attempts`, `limit_reached`, `not_allowed`, `value_invalid`, and `home_offline` while
-/// the home cannot tell whether a grant's device or share is still valid.
+/// ManageAccess is the form in which an `AccessQuestion` travels. What a field means depends on the
+/// action, so only access_wire.cpp reads and writes them.
 struct ManageAccess {
   static constexpr MessageKind kind = MessageKind::manage_access;
   AccessAction action = AccessAction::list;
@@ -151,22 +148,17 @@ struct ManageAccess {
   GrantId grant = {};
   std::string name = {};
   ItemId item = {};
-  std::uint32_t lifetime_s = 0;  ///< Zero: unlimited.
+  std::uint32_t lifetime_s = 0;
   std::string secret = {};
-  std::string salt = {};    ///< If not empty, `secret` is the hexadecimal MD5 of password and salt.
-  std::string code = {};    ///< As `directory::read_pairing_code` returns it.
-  std::string source = {};  ///< The network address that a request comes from.
-  ChangeId nonce = {};      ///< Random. A retry with the same nonce takes effect once.
-  /// The question comes through the home's address in its own network, or is meant for it. Only
-  /// the home's own API sets this, so it does not travel.
-  bool in_lan = false;
-  std::string person = {};  ///< A name. A person who is new is added.
-  /// Of a person who is created. They replace those of a person who exists.
+  std::string salt = {};
+  std::string code = {};
+  std::string source = {};
+  ChangeId nonce = {};
+  std::string person = {};
   std::vector<ItemId> folders = {};
-  bool with_created = false;  ///< All that a login has created ends too, even after the login.
-  /// The `LinkDoubts::digest` that the owner was shown. Zero: any. Error: `item_changed`.
+  bool with_created = false;
   std::uint32_t digest = 0;
-  bool hides_originals = false;  ///< Of a link that is created.
+  bool hides_originals = false;
   friend bool operator==(const ManageAccess&, const ManageAccess&) = default;
 };
 

@@ -1,7 +1,10 @@
 #include "messages/home/library_question.hpp"
 
 #include "messages/envelope/codec.hpp"
+#include "messages/home/access_wire.hpp"
+#include "messages/home/personal_wire.hpp"
 #include "messages/home/views.hpp"
+#include "messages/link/frame.hpp"
 
 #include <utility>
 
@@ -15,10 +18,55 @@ Result<LibraryQuestion> unpack_as(const Envelope& envelope) {
   return message ? Result<LibraryQuestion>(std::move(message.value())) : message.error();
 }
 
+Result<LibraryQuestion> unpack_personal(const Envelope& envelope) {
+  const auto wire = unpack<ChangePersonal>(envelope);
+  return wire ? Result<LibraryQuestion>(from_wire(wire.value())) : wire.error();
+}
+
+Result<LibraryQuestion> unpack_access(const Envelope& envelope) {
+  const auto wire = unpack<ManageAccess>(envelope);
+  auto question = wire ? from_wire(wire.value()) : wire.error();
+  return question ? Result<LibraryQuestion>(std::move(question.value())) : question.error();
+}
+
+/// Series, ratings and mixes came with `link::feature_films`.
+bool is_later_view(const ItemId& id) {
+  return view_with_id(id).value_or(ViewName{}).view > View::queue;
+}
+
+std::uint64_t listing_feature(const BrowseItems& browse) {
+  if (is_later_view(browse.parent)) {
+    return link::feature_films;
+  }
+  if (browse.options.for_export) {
+    return link::feature_persons;
+  }
+  const ListOptions plain{.with_missing = browse.options.with_missing};
+  const bool is_plain = browse == BrowseItems{browse.parent, browse.cursor, browse.limit, plain};
+  return is_plain && !view_with_id(browse.parent) ? 0 : link::feature_views;
+}
+
+std::uint64_t search_feature(const SearchItems& search) {
+  if (is_later_view(search.parent)) {
+    return link::feature_films;
+  }
+  const ListOptions plain{.ranks = search.options.ranks};
+  const bool is_plain = search == SearchItems{search.query, search.cursor, search.limit, {}, plain};
+  return is_plain ? 0 : link::feature_views;
+}
+
 }  // namespace
 
 Error no_room_for_changes() {
   return {ErrorCode::disk_full, std::string(explanation_of(ErrorCode::disk_full))};
+}
+
+Envelope pack_question(const Header& header, const LibraryQuestion& question) {
+  return std::visit(
+      Overloaded{[&](const PersonalChange& change) { return pack(header, to_wire(change)); },
+                 [&](const AccessQuestion& access) { return pack(header, to_wire(access)); },
+                 [&](const auto& message) { return pack(header, message); }},
+      question);
 }
 
 Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelope) {
@@ -29,75 +77,29 @@ Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelo
     case StartRescan::kind: return unpack_as<StartRescan>(envelope);
     case ShowScan::kind: return unpack_as<ShowScan>(envelope);
     case FindFolder::kind: return unpack_as<FindFolder>(envelope);
-    case ChangePersonal::kind: return unpack_as<ChangePersonal>(envelope);
-    case ManageAccess::kind: return unpack_as<ManageAccess>(envelope);
+    case ChangePersonal::kind: return unpack_personal(envelope);
+    case ManageAccess::kind: return unpack_access(envelope);
     default: return Error{ErrorCode::message_malformed, "not a question about the library"};
   }
 }
 
-bool needs_views(const LibraryQuestion& question) {
-  if (const auto* browse = std::get_if<BrowseItems>(&question)) {
-    const ListOptions plain{.with_missing = browse->options.with_missing};
-    return view_with_id(browse->parent) ||
-           *browse != BrowseItems{browse->parent, browse->cursor, browse->limit, plain};
-  }
-  if (const auto* search = std::get_if<SearchItems>(&question)) {
-    const ListOptions plain{.ranks = search->options.ranks};
-    return *search != SearchItems{search->query, search->cursor, search->limit, {}, plain};
-  }
-  if (const auto* show = std::get_if<ShowItem>(&question)) {
-    return view_with_id(show->item) || !show->within.empty();
-  }
-  return std::holds_alternative<ChangePersonal>(question);
+std::uint64_t feature_needed(const LibraryQuestion& question) {
+  constexpr std::uint64_t none = 0;
+  return std::visit(
+      Overloaded{[](const BrowseItems& browse) { return listing_feature(browse); },
+                 [](const SearchItems& search) { return search_feature(search); },
+                 [](const ShowItem& show) {
+                   const bool is_plain = !view_with_id(show.item) && show.within.empty();
+                   return is_plain ? 0 : link::feature_views;
+                 },
+                 [](const PersonalChange& change) { return feature_needed(change); },
+                 [](const AccessQuestion& access) { return feature_needed(access); },
+                 [](const OneOf<StartRescan, ShowScan, FindFolder> auto&) { return none; }},
+      question);
 }
 
 bool needs_views(const StreamRequest& request) {
   return request.rendition != Rendition{} || !request.within.empty();
-}
-
-bool needs_heirs(const LibraryQuestion& question) {
-  const auto* change = std::get_if<ChangePersonal>(&question);
-  const auto* manage = std::get_if<ManageAccess>(&question);
-  return (change != nullptr && change->action >= PersonalAction::hide_series) ||
-         (change != nullptr && change->action == PersonalAction::set_unwatched &&
-          !change->imported.empty()) ||
-         (manage != nullptr && manage->action == AccessAction::confirm);
-}
-
-bool needs_playlists(const LibraryQuestion& question) {
-  const auto* change = std::get_if<ChangePersonal>(&question);
-  return change != nullptr &&
-         (change->action >= PersonalAction::import_watched || change->edit != PlaylistEdit{} ||
-          !change->person.empty() || change->is_preview);
-}
-
-bool needs_persons(const LibraryQuestion& question) {
-  if (const auto* manage = std::get_if<ManageAccess>(&question)) {
-    return manage->grant_kind == GrantKind::person || !manage->person.empty() ||
-           manage->with_created;
-  }
-  if (const auto* change = std::get_if<ChangePersonal>(&question)) {
-    return change->action >= PersonalAction::import_marks;
-  }
-  const auto* browse = std::get_if<BrowseItems>(&question);
-  return browse != nullptr && browse->options.for_export;
-}
-
-bool needs_films(const LibraryQuestion& question) {
-  const auto is_later_view = [](const ItemId& id) {
-    return view_with_id(id).value_or(ViewName{}).view > View::queue;
-  };
-  if (const auto* manage = std::get_if<ManageAccess>(&question)) {
-    return manage->action == AccessAction::amend;
-  }
-  if (const auto* change = std::get_if<ChangePersonal>(&question)) {
-    return change->action >= PersonalAction::set_rating;
-  }
-  if (const auto* search = std::get_if<SearchItems>(&question)) {
-    return is_later_view(search->parent);
-  }
-  const auto* browse = std::get_if<BrowseItems>(&question);
-  return browse != nullptr && is_later_view(browse->parent);
 }
 
 bool needs_films(const StreamRequest& request) {

@@ -11,40 +11,31 @@
 
 namespace hearth::home {
 
-/// Each action names the fields of `ChangePersonal` that it uses. Numbers are stored: append only.
+/// Numbers travel and are stored: append only. Records have only the actions up to `set_queue`.
 enum class PersonalAction : std::uint8_t {
-  favourite = 0,         ///< `item`
-  unfavourite = 1,       ///< `item`
-  count_play = 2,        ///< `item`, `keeps_position`, and in `index` a `PlayTime`
-  set_position = 3,      ///< `item`, `position_ms`, and `keeps_position` for a mere bookmark
-  create_playlist = 4,   ///< `name`, `items`, `edit`
-  rename_playlist = 5,   ///< `item`, `edit`, and `name` unless that stays
-  replace_playlist = 6,  ///< `item`, `items`, `with_missing`, `revision`
-  extend_playlist = 7,   ///< `item`, `items`. With an `index`, an import fills a copy: no edit.
-  delete_playlist = 8,   ///< `item`
-  set_queue = 9,         ///< `items`, `index`, `position_ms`, and the app's `name`
-  // These are stored as the actions above. Their answer lists the imported items that are missing,
-  // and those that several files fit, whose number is their `child_count`.
-  /// `imported`, each with its marks. An album may have one of its songs in `versions`.
+  favourite = 0,
+  unfavourite = 1,
+  count_play = 2,
+  set_position = 3,
+  create_playlist = 4,
+  rename_playlist = 5,
+  replace_playlist = 6,
+  extend_playlist = 7,
+  delete_playlist = 8,
+  set_queue = 9,
   import_marks = 10,
-  /// `imported`, `offset`, `name`, `edit`, `at_ms` of its creation, and in `index` a
-  /// `PlaylistOrigin`. If a playlist file stands in its place, the answer has only that file, with
-  /// the number of `imported` as its `child_count`, and for one of the parts with its title.
   import_playlist = 11,
-  import_queue = 12,  ///< `imported`, `offset`, `index`, `position_ms`, `at_ms`
-  // These are stored in fields of `PersonalChanged`.
-  set_rating = 13,     ///< `item`, and in `index` 1 to 5 stars or zero for none
-  set_watched = 14,    ///< `item`: a file, or a container for all its files
-  set_unwatched = 15,  ///< Likewise. Both clear the positions.
-  set_languages = 16,  ///< `languages`. The answer has the view `films`.
-  /// Imports the marks that NFO files state. The answer's `total` counts the videos that have any.
+  import_queue = 12,
+  set_rating = 13,
+  set_watched = 14,
+  set_unwatched = 15,
+  set_languages = 16,
   import_watched = 17,
-  // These are stored as the marks of the series.
-  hide_series = 18,  ///< `item`: a series, which "Next up" leaves out until an episode is watched.
-  unhide_series = 19,  ///< `item`
+  hide_series = 18,
+  unhide_series = 19,
 };
 
-/// What the `at_ms` of a play is. Without one, it is counted now.
+/// What the stated time of a play is. Without one, it is counted now.
 enum class PlayTime : std::uint8_t { began = 0, counted = 1 };
 
 enum class PlaylistOrigin : std::uint8_t {
@@ -68,9 +59,8 @@ struct PlaylistEdit {
   friend bool operator==(const PlaylistEdit&, const PlaylistEdit&) = default;
 };
 
-/// Changes what the home keeps for the caller's account. The answer is an `ItemsPage` with the
-/// item, playlist or queue as it is afterwards, or an empty one for a deleted playlist. Errors:
-/// `item_unknown`, `item_gone`, `value_invalid`, and `item_changed` for a stale `revision`.
+/// ChangePersonal is the form in which a `PersonalChange` travels and is stored. What a field means
+/// depends on the action, so only personal_wire.cpp reads and writes them.
 struct ChangePersonal {
   static constexpr MessageKind kind = MessageKind::change_personal;
   PersonalAction action = PersonalAction::favourite;
@@ -79,21 +69,16 @@ struct ChangePersonal {
   std::vector<ItemId> items = {};
   std::uint32_t index = 0;
   std::uint64_t position_ms = 0;
-  /// Random. A retry with the same id takes effect once.
   ChangeId id = {};
   bool keeps_position = false;
-  /// The caller was shown the missing entries, so those that it leaves out are removed.
   bool with_missing = false;
-  /// As `ListOptions::for_export` described them, perhaps at another home.
   std::vector<Item> imported = {};
-  std::uint32_t offset = 0;  ///< Of the first of `imported` in its list.
-  /// When a mark or the queue was changed, if that was earlier. It then gives way to later changes.
+  std::uint32_t offset = 0;
   std::int64_t at_ms = 0;
   Languages languages = {};
   PlaylistEdit edit = {};
-  std::string person = {};  ///< For whom the home's owner imports. Empty: the caller.
-  bool is_preview = false;  ///< An import is answered, and nothing is changed.
-  /// The `revision_of` the playlist from which `items` were made. Zero: any. It is not stored.
+  std::string person = {};
+  bool is_preview = false;
   std::uint32_t revision = 0;
   friend bool operator==(const ChangePersonal&, const ChangePersonal&) = default;
 };

@@ -43,7 +43,7 @@ inline constexpr std::uint64_t feature_node_lists = 1;  ///< `list_version` and 
 inline constexpr std::uint64_t feature_time = 2;        ///< `time_request` and `time`.
 inline constexpr std::uint64_t feature_views = 4;       ///< See `home::needs_views`.
 inline constexpr std::uint64_t feature_edge = 8;        ///< The messages of `messages/edge`.
-inline constexpr std::uint64_t feature_access = 16;     ///< `home::ManageAccess`.
+inline constexpr std::uint64_t feature_access = 16;     ///< `home::AccessQuestion`.
 inline constexpr std::uint64_t feature_fleet = 32;      ///< `fleet::ChangeFleet`.
 inline constexpr std::uint64_t feature_service = 64;    ///< Avatars and suspended accounts.
 inline constexpr std::uint64_t feature_parking = 128;   ///< Data connections may wait.
@@ -54,8 +54,8 @@ inline constexpr std::uint64_t feature_persons = 2048;  ///< Persons, and person
 inline constexpr std::uint64_t feature_lan = 4096;      ///< Sessions in the home's own network.
 inline constexpr std::uint64_t feature_films = 8192;    ///< See `home::needs_films`.
 inline constexpr std::uint64_t feature_idle = 16'384;   ///< `beat`, `wake` and `detour`.
-inline constexpr std::uint64_t feature_erase = 32'768;  ///< `home::AccessAction::erase`.
-inline constexpr std::uint64_t feature_playlists = 65'536;  ///< See `home::needs_playlists`.
+inline constexpr std::uint64_t feature_erase = 32'768;  ///< `home::ErasePerson`.
+inline constexpr std::uint64_t feature_playlists = 65'536;  ///< See `home::feature_needed`.
 /// A client plays `Item::parts` and `Item::versions`. They came with the same version.
 inline constexpr std::uint64_t feature_cards = feature_playlists;
 /// A home takes `relay::LeaveRelay` for one browser's connection.
@@ -63,7 +63,7 @@ inline constexpr std::uint64_t feature_wind_down = 16'777'216;
 /// Super-peers report short addresses with their presence.
 inline constexpr std::uint64_t feature_names = 1'048'576;
 inline constexpr std::uint64_t feature_agreement = 2'097'152;  ///< `directory::CompareService`.
-/// `home::PersonalAction::hide_series` and `unhide_series`, and `home::AccessAction::confirm`.
+/// `home::HideSeries`, `UnhideSeries`, `RestoreProgress` and `ConfirmLink`.
 inline constexpr std::uint64_t feature_heirs = 33'554'432;
 /// `edge::ListTroubles`, and the reports in `edge::IntroduceEdge`.
 inline constexpr std::uint64_t feature_troubles = 67'108'864;

@@ -13,7 +13,7 @@ hearth_layer(sim_run FOLDER sim
     run/operator_tools.cpp run/operator_watch.cpp run/world_options.cpp
   HEADERS run/aftermath.hpp run/drill_run.hpp run/liar.hpp run/record.hpp
     run/sim_driver.hpp run/town.hpp run/idle_workload.hpp
-    run/loss_ledger.hpp run/recovery_operator.hpp run/access_trial.hpp
+    run/loss_ledger.hpp run/recovery_operator.hpp run/access_trial.hpp run/grant_commands.hpp
     run/access_workloads.hpp run/browser_workload.hpp run/grant_workload.hpp run/people.hpp
     run/personal_trials.hpp run/persons.hpp run/certificates.hpp run/geo_dns.hpp
     run/share_workload.hpp run/ticket_trials.hpp run/visit_workload.hpp run/screen_workload.hpp

@@ -4,6 +4,7 @@
 #include "messages/home/views.hpp"
 #include "messages/seal/md5.hpp"
 #include "sim/run/access_trial.hpp"
+#include "sim/run/grant_commands.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -15,10 +16,9 @@ namespace hearth::sim {
 namespace {
 
 using namespace std::chrono_literals;
-using enum home::AccessAction;
+using home::AccessQuestion;
 using home::Grant;
 using home::GrantKind;
-using home::ManageAccess;
 using Asker = AccessTrial::Asker;
 
 // The limits are repeated here, so that a change of them shows.
@@ -35,24 +35,45 @@ Asker holder_of(const Grant& grant) {
   return {nullptr, grant.id};
 }
 
-ManageAccess about(home::AccessAction action, const Grant& grant, const std::string& name = {}) {
-  return {.action = action,
-          .grant_kind = grant.kind,
-          .grant = grant.id,
-          .name = name,
-          .secret = grant.secret,
-          .in_lan = grant.is_lan_only};
+/// Asks from where `grant` holds.
+AccessQuestion about(const Grant& grant, const home::AccessCommand& command) {
+  return {.command = command, .in_lan = grant.is_lan_only};
 }
 
-ManageAccess new_grant(GrantKind kind, const ItemId& item = {}, const std::string& person = {}) {
-  return {.action = create, .grant_kind = kind, .name = "an app", .item = item, .person = person};
+AccessQuestion verify(const Grant& grant) {
+  return about(grant, proof_for(grant));
+}
+
+AccessQuestion check(const Grant& grant) {
+  return about(grant, home::CheckGrant{grant.id});
+}
+
+AccessQuestion revoke(const Grant& grant, bool with_created = false) {
+  return about(grant, home::RevokeGrant{grant.kind, grant.id, with_created});
+}
+
+AccessQuestion redeem(const Grant& invitation, const std::string& name = {}) {
+  return about(invitation, home::RedeemInvitation{invitation.id, invitation.secret, name});
+}
+
+AccessQuestion collect(const Grant& request) {
+  return about(request, home::CollectApproval{request.id, request.secret});
+}
+
+AccessQuestion amend(const Grant& link, const std::string& name = {},
+                     std::uint32_t lifetime_s = 0) {
+  return about(link, home::AmendLink{link.id, name, lifetime_s});
+}
+
+AccessQuestion new_grant(GrantKind kind, const ItemId& item = {}, const std::string& person = {}) {
+  return {creation_of(kind, item, person)};
 }
 
 Grant sign_in(AccessTrial& trial, bool in_lan = false, const std::string& person = {}) {
   auto wish = new_grant(GrantKind::invitation, {}, person);
   wish.in_lan = in_lan;
   const auto invitation = trial.works("an invitation", wish, owner);
-  return trial.works("to redeem an invitation", about(redeem, invitation, "a browser"), owner);
+  return trial.works("to redeem an invitation", redeem(invitation, "a browser"), owner);
 }
 
 void try_logins(AccessTrial& trial, SimNode& device) {
@@ -60,78 +81,75 @@ void try_logins(AccessTrial& trial, SimNode& device) {
   const auto proof = home::question_for(GrantKind::login, home::token_of(login));
   trial.expect(proof && !home::question_for(GrantKind::login, home::token_of(login) + "00"),
                "a token has an id and a secret");
-  const auto used = trial.works("a login's token", proof.value_or(ManageAccess{}), owner);
+  const auto used =
+      trial.works("a login's token", AccessQuestion{proof.value_or(home::VerifyToken{})}, owner);
   trial.expect(used.used_at_ms != 0, "the use of a login is noted");
-  auto salted = about(verify, login);
-  salted.salt = "salt";
-  salted.secret = seal::md5_hex(login.secret + salted.salt);
+  const AccessQuestion salted{
+      home::VerifyPassword{"", seal::md5_hex(login.secret + "salt"), "salt"}};
   trial.fails("a login's secret as a digest", ErrorCode::login_needed, salted, owner);
-  trial.fails("a login out of nothing", ErrorCode::not_allowed, new_grant(GrantKind::login), owner);
 
   const auto invite = new_grant(GrantKind::invitation);
   const auto own = trial.works("a login's invitation", invite, holder_of(login));
   const auto other = trial.works("a login's invitation", invite, holder_of(sign_in(trial)));
-  trial.fails("an invitation from a gateway", ErrorCode::not_allowed, about(redeem, other, "a"),
+  trial.fails("an invitation from a gateway", ErrorCode::not_allowed, redeem(other, "a"),
               {&device});
-  trial.fails("a login without a name", ErrorCode::value_invalid, about(redeem, other), owner);
+  trial.fails("a login without a name", ErrorCode::value_invalid, redeem(other), owner);
   trial.fails("to revoke a login as a link", ErrorCode::not_found,
-              ManageAccess{revoke, GrantKind::link, login.id}, owner);
-  const auto ended = trial.ask(about(revoke, login), {&device});
+              AccessQuestion{home::RevokeGrant{GrantKind::link, login.id}}, owner);
+  const auto ended = trial.ask(revoke(login), {&device});
   trial.expect(ended && ended.value().size() == 2 && ended.value().back().id == own.id,
                "a login ends with its own invitations");
-  trial.works("an invitation of another login", about(redeem, other, "a browser"), owner);
+  trial.works("an invitation of another login", redeem(other, "a browser"), owner);
 
   const auto oldest = trial.works("an invitation", invite, owner);
   trial.people().world().run_for(10ms);
   for (int made = 1; made < invitations_max; ++made) {
     trial.works("an invitation", invite, owner);
   }
-  trial.works("the oldest of 16 invitations", about(check, oldest), owner);
+  trial.works("the oldest of 16 invitations", check(oldest), owner);
   trial.works("an invitation too many", invite, owner);
-  trial.fails("a displaced invitation", ErrorCode::login_needed, about(check, oldest), owner);
+  trial.fails("a displaced invitation", ErrorCode::login_needed, check(oldest), owner);
 }
 
 void try_codes(AccessTrial& trial, SimNode& device) {
   const auto knock = [&trial](const std::string& code, const std::string& source, bool in_lan) {
-    return trial.works(
-        "a browser's request",
-        ManageAccess{
-            .action = request, .name = "a", .code = code, .source = source, .in_lan = in_lan},
-        owner);
+    return trial.works("a browser's request",
+                       AccessQuestion{home::RequestApproval{code, "a", false, source}, in_lan},
+                       owner);
   };
   const auto code = [](const std::string& digits, const std::string& person = {}) {
-    return ManageAccess{.action = approve, .code = digits, .person = person};
+    return AccessQuestion{home::ApproveCode{digits, {person}}};
   };
   const auto far = knock("far", "a", false);
   const auto near = knock("near", "b", true);
   const auto approved = knock("approved", "crowd", true);
-  trial.fails("a code twice", ErrorCode::in_use,
-              ManageAccess{.action = request, .name = "a", .code = "far"}, owner);
-  trial.fails("a request without a name", ErrorCode::value_invalid, ManageAccess{request}, owner);
-  for (const auto action : {request, collect}) {
-    trial.fails("a gateway as a browser", ErrorCode::not_allowed, about(action, far, "a"),
-                {&device});
+  trial.fails("a code twice", ErrorCode::in_use, AccessQuestion{home::RequestApproval{"far", "a"}},
+              owner);
+  trial.fails("a request without a name", ErrorCode::value_invalid,
+              AccessQuestion{home::RequestApproval{}}, owner);
+  for (const auto& question : {AccessQuestion{home::RequestApproval{"", "a"}}, collect(far)}) {
+    trial.fails("a gateway as a browser", ErrorCode::not_allowed, question, {&device});
   }
-  trial.expect(trial.works("to wait", about(collect, far), owner).id.is_zero(),
+  trial.expect(trial.works("to wait", collect(far), owner).id.is_zero(),
                "a browser waits for approval");
   trial.works("an approval", code("approved"), owner);
   trial.fails("an approval twice", ErrorCode::pairing_unknown, code("approved"), owner);
   const auto displaced = knock("first", "crowd", false);
   for (int more = 0; more < requests_of_a_source_max; ++more) {
-    trial.works("the oldest of 8 requests", about(collect, displaced), owner);
+    trial.works("the oldest of 8 requests", collect(displaced), owner);
     knock(std::to_string(more), "crowd", false);
   }
-  trial.fails("a displaced request", ErrorCode::login_needed, about(collect, displaced), owner);
-  const auto login = trial.works("an approved browser", about(collect, approved), owner);
-  trial.fails("to collect twice", ErrorCode::login_needed, about(collect, approved), owner);
+  trial.fails("a displaced request", ErrorCode::login_needed, collect(displaced), owner);
+  const auto login = trial.works("an approved browser", collect(approved), owner);
+  trial.fails("to collect twice", ErrorCode::login_needed, collect(approved), owner);
 
   trial.fails("a LAN's approval elsewhere", ErrorCode::not_allowed, code("far"), holder_of(login));
   const auto revoked = trial.works("an approval in the LAN", code("near"), holder_of(login));
-  trial.works("to revoke a login", about(revoke, revoked), owner);
-  trial.fails("a revoked approval", ErrorCode::login_needed, about(collect, near), owner);
+  trial.works("to revoke a login", revoke(revoked), owner);
+  trial.fails("a revoked approval", ErrorCode::login_needed, collect(near), owner);
   trial.fails("a person without a name", ErrorCode::value_invalid, code("far", " "), owner);
   trial.works("an approval", code("far"), holder_of(sign_in(trial)));
-  trial.expect(!trial.works("a browser", about(collect, far), owner).secret.empty(),
+  trial.expect(!trial.works("a browser", collect(far), owner).secret.empty(),
                "an approved browser gets its login");
   for (int wrong = 1; wrong < wrong_codes_max; ++wrong) {
     trial.fails("a wrong code", ErrorCode::pairing_unknown, code("wrong"), owner);
@@ -141,24 +159,25 @@ void try_codes(AccessTrial& trial, SimNode& device) {
 
 void try_apps(AccessTrial& trial, const ItemId& file) {
   const auto app = trial.works("an app password", new_grant(GrantKind::app_password), owner);
-  ManageAccess proof{.action = verify, .grant_kind = app.kind, .secret = app.secret};
-  trial.expect(trial.works("an API key", proof, owner).id == app.id, "a key finds its app");
-  proof.name = "0000000000";
-  trial.fails("a password of another user", ErrorCode::login_needed, proof, owner);
-  proof.name = home::user_of(app.id);
-  trial.works("a user and password", proof, owner);
-  proof.salt = "salt";
-  proof.secret = seal::md5_hex(app.secret + proof.salt);
-  trial.works("a salted password", proof, owner);
+  const auto password = [](const std::string& user, const std::string& secret,
+                           const std::string& salt = {}) {
+    return AccessQuestion{home::VerifyPassword{user, secret, salt}};
+  };
+  const auto user = home::user_of(app.id);
+  trial.expect(trial.works("an API key", password("", app.secret), owner).id == app.id,
+               "a key finds its app");
+  trial.fails("a password of another user", ErrorCode::login_needed,
+              password("0000000000", app.secret), owner);
+  trial.works("a user and password", password(user, app.secret), owner);
+  trial.works("a salted password", password(user, seal::md5_hex(app.secret + "salt"), "salt"),
+              owner);
 
   const auto link = trial.works("an app's link", new_grant(GrantKind::link, file), holder_of(app));
   trial.expect(trial.listed(link, holder_of(app)) == link, "an app lists links");
-  trial.works("an app to rename a link", about(amend, link, "new"), holder_of(app));
-  trial.fails("an app to check a link", ErrorCode::not_allowed, about(check, link), holder_of(app));
-  auto removal = about(revoke, link);
-  removal.with_created = true;
-  trial.fails("an app to revoke more", ErrorCode::not_allowed, removal, holder_of(app));
-  trial.works("an app to revoke a link", about(revoke, link), holder_of(app));
+  trial.works("an app to rename a link", amend(link, "new"), holder_of(app));
+  trial.fails("an app to check a link", ErrorCode::not_allowed, check(link), holder_of(app));
+  trial.fails("an app to revoke more", ErrorCode::not_allowed, revoke(link, true), holder_of(app));
+  trial.works("an app to revoke a link", revoke(link), holder_of(app));
 }
 
 void try_links(AccessTrial& trial, const ItemId& folder, const ItemId& file) {
@@ -173,8 +192,6 @@ void try_links(AccessTrial& trial, const ItemId& folder, const ItemId& file) {
               new_grant(GrantKind::link, home::view_id(home::View::albums)), owner);
   trial.fails("a link to nothing", ErrorCode::item_unknown, new_grant(GrantKind::link, link.id),
               owner);
-  trial.fails("a person's link", ErrorCode::value_invalid, new_grant(GrantKind::link, file, "Ann"),
-              owner);
 
   const auto local = holder_of(sign_in(trial, true));
   const auto remote = sign_in(trial);
@@ -182,53 +199,50 @@ void try_links(AccessTrial& trial, const ItemId& folder, const ItemId& file) {
   trial.expect(trial.listed(in_lan, local) == in_lan && trial.listed(link, local) == Grant{} &&
                    trial.listed(remote, local).id == remote.id,
                "a login of the LAN lists all but the links that hold elsewhere");
-  trial.fails("to amend a login", ErrorCode::not_found, about(amend, remote), owner);
-  trial.fails("a blank name", ErrorCode::value_invalid, about(amend, link, " "), owner);
-  const auto renamed = trial.works("a new name", about(amend, link, "new"), owner);
+  trial.fails("to amend a login", ErrorCode::not_found, amend(remote), owner);
+  trial.fails("a blank name", ErrorCode::value_invalid, amend(link, " "), owner);
+  const auto renamed = trial.works("a new name", amend(link, "new"), owner);
   trial.expect(renamed.name == "new" && renamed.expires_at_ms == 0 &&
                    trial.listed(link, owner) == renamed && renamed.secret == link.secret,
                "a link keeps its secret with its new name");
-  auto shortening = about(amend, link);
-  shortening.lifetime_s = 3;
-  trial.works("a new lifetime", shortening, owner);
-  trial.works("a link before its end", about(verify, link), owner);
+  trial.works("a new lifetime", amend(link, "", 3), owner);
+  trial.works("a link before its end", verify(link), owner);
   trial.people().world().run_for(4s);
-  trial.fails("an expired link", ErrorCode::item_gone, about(verify, link), owner);
-  trial.fails("to amend an expired link", ErrorCode::not_found, about(amend, link), owner);
+  trial.fails("an expired link", ErrorCode::item_gone, verify(link), owner);
+  trial.fails("to amend an expired link", ErrorCode::not_found, amend(link), owner);
 }
 
 void try_full_disk(AccessTrial& trial, const ItemId& file) {
   const auto link = trial.works("a link", new_grant(GrantKind::link, file), owner);
   trial.home().home()->machine(home::SetDiskFull{true});
-  trial.expect(trial.works("a link on a full disk", about(verify, link), owner).used_at_ms == 0,
+  trial.expect(trial.works("a link on a full disk", verify(link), owner).used_at_ms == 0,
                "nothing is written to a full disk");
-  for (const auto action : {create, revoke, redeem, approve, amend}) {
-    trial.fails("a change on a full disk", ErrorCode::disk_full, about(action, link), owner);
+  for (const auto& change : {new_grant(GrantKind::link, file), revoke(link), redeem(link),
+                             AccessQuestion{home::ApproveCode{}}, amend(link)}) {
+    trial.fails("a change on a full disk", ErrorCode::disk_full, change, owner);
   }
   trial.home().home()->machine(home::SetDiskFull{false});
 }
 
 void try_persons(AccessTrial& trial, const ItemId& folder, const ItemId& file) {
   const auto limited_to = [](const ItemId& item) {
-    auto wish = new_grant(GrantKind::person, {}, "Ann");
-    wish.folders = {item};
-    return wish;
+    return AccessQuestion{home::SetPerson{"Ann", {item}}};
   };
   const auto ann = trial.works("a person", limited_to(folder), owner);
   for (const auto& no_folder : {file, ann.id, home::view_id(home::View::albums)}) {
     trial.fails("a limit that is no folder", ErrorCode::folder_unknown, limited_to(no_folder),
                 owner);
   }
-  trial.fails("a secret of a person", ErrorCode::login_needed, about(verify, ann), owner);
+  trial.fails("a secret of a person", ErrorCode::login_needed, verify(ann), owner);
   const auto login = sign_in(trial, false, "ann");
   trial.expect(login.person == "Ann", "a login is that of its invitation's person");
   trial.works("a person's file", home::ShowItem{file}, holder_of(login));
-  trial.fails("a person's question about grants", ErrorCode::not_allowed, about(check, login),
+  trial.fails("a person's question about grants", ErrorCode::not_allowed, check(login),
               holder_of(login));
-  trial.works("a person to sign out", about(revoke, login), holder_of(login));
+  trial.works("a person to sign out", revoke(login), holder_of(login));
 
   for (const auto kind : {GrantKind::person, GrantKind::app_password}) {
-    const auto held = trial.ask(ManageAccess{list, kind}, owner);
+    const auto held = trial.ask(AccessQuestion{home::ListGrants{kind}}, owner);
     const auto wish = [kind](std::size_t number) {
       return new_grant(kind, {}, kind == GrantKind::person ? fmt::format("Kin {}", number) : "");
     };
@@ -279,32 +293,33 @@ void try_guests(AccessTrial& trial, SimNode& device, const ItemId& folder, const
   end_shares_like(trial, share);
   change_shares(trial, client::GrantShare{share}, is_shown);
   const auto app = trial.works("a guest's app password", new_grant(GrantKind::app_password), guest);
-  trial.works("a guest's own grant", about(check, app), guest);
+  trial.works("a guest's own grant", check(app), guest);
   trial.expect(trial.listed(app, guest).id == app.id, "a guest lists their grants");
   for (const auto& asker : {guest, holder_of(app)}) {
     trial.works("a guest a file", home::ShowItem{file}, asker);
     trial.works("a guest a page", home::BrowseItems{folder, {}, 1}, asker);
     trial.works("a guest a search", home::SearchItems{"Opus", {}, 1}, asker);
     trial.works("a guest a folder", home::FindFolder{{}, share.folder}, asker);
-    trial.works("a guest a favourite",
-                home::ChangePersonal{.item = file, .id = trial.people().draw_id<home::ChangeId>()},
-                asker);
+    trial.works(
+        "a guest a favourite",
+        home::PersonalChange{home::AddFavourite{file}, trial.people().draw_id<home::ChangeId>()},
+        asker);
   }
-  trial.works("a guest a list of persons", ManageAccess{list, GrantKind::person}, guest);
+  trial.works("a guest a list of persons", AccessQuestion{home::ListGrants{GrantKind::person}},
+              guest);
   trial.fails("a guest's person", ErrorCode::not_allowed, new_grant(GrantKind::person), guest);
   const auto login = sign_in(trial);
   const auto link =
       trial.works("a login's link", new_grant(GrantKind::link, file), holder_of(login));
   trial.fails("a link's id from a guest", ErrorCode::item_unknown, home::ShowItem{file, {link.id}},
               guest);
-  auto removal = about(revoke, login);
-  trial.works("to revoke a login", removal, owner);
-  removal.with_created = true;
-  trial.fails("a guest to revoke the owner's links", ErrorCode::not_found, removal, guest);
+  trial.works("to revoke a login", revoke(login), owner);
+  trial.fails("a guest to revoke the owner's links", ErrorCode::not_found, revoke(login, true),
+              guest);
 
   end_shares_like(trial, share);
   change_shares(trial, client::GrantShare{share}, is_shown);
-  trial.fails("a grant of an earlier share", ErrorCode::login_needed, about(check, app), owner);
+  trial.fails("a grant of an earlier share", ErrorCode::login_needed, check(app), owner);
   const auto is_behind = [&trial](const SimNode* each) {
     const auto* machine = each->machine<home::HomeMachine>();
     return machine != nullptr && !machine->is_dormant() &&
@@ -320,13 +335,13 @@ void try_dormant_home(AccessTrial& trial, SimNode& device, const ItemId& file) {
   auto& world = trial.people().world();
   const auto link = trial.works("a device's link", new_grant(GrantKind::link, file), {&device});
   const auto invitation = trial.works("an invitation", new_grant(GrantKind::invitation), {&device});
-  const auto login = trial.works("a login", about(redeem, invitation, "a browser"), owner);
+  const auto login = trial.works("a login", redeem(invitation, "a browser"), owner);
   for (const auto& household : world.households()) {
     std::ranges::for_each(household.clients, &SimNode::crash);
   }
   world.run_for(dormant_within);
   switch (trial.people().random().below(5)) {
-    case 0: trial.works("a login when dormant", about(verify, login), owner); break;
+    case 0: trial.works("a login when dormant", verify(login), owner); break;
     case 1: trial.works("a page when dormant", home::ShowItem{file}, holder_of(login)); break;
     case 2: trial.works("a link when dormant", home::ShowItem{file, {link.id}}, owner); break;
     case 3: trial.expect(trial.can_stream(file, {}, login.id), "a dormant home plays"); break;

@@ -25,7 +25,7 @@ void await(Engine& engine, const std::optional<Answer>& answer) {
 }  // namespace
 
 Result<AccessTrial::Grants> AccessTrial::ask(home::LibraryQuestion question, const Asker& asker) {
-  if (auto* manage = std::get_if<home::ManageAccess>(&question);
+  if (auto* manage = std::get_if<home::AccessQuestion>(&question);
       manage != nullptr && manage->nonce.is_zero()) {
     manage->nonce = people_.draw_id<home::ChangeId>();
   }
@@ -71,7 +71,7 @@ void AccessTrial::expect(bool holds, const std::string& what) {
 }
 
 home::Grant AccessTrial::listed(const home::Grant& grant, const Asker& asker) {
-  const auto answer = ask(home::ManageAccess{home::AccessAction::list, grant.kind}, asker);
+  const auto answer = ask(home::AccessQuestion{home::ListGrants{grant.kind}}, asker);
   const auto all = answer ? answer.value() : Grants{};
   expect(answer.ok() && std::ranges::is_sorted(all, {}, &home::Grant::created_at_ms) &&
              std::ranges::count(all, grant.kind, &home::Grant::kind) == std::ssize(all),

@@ -26,7 +26,7 @@ class AccessTrial final {
   [[nodiscard]] SimNode& home() { return home_; }
   [[nodiscard]] const Shelf& shelf() { return people_.shelf(home_); }
 
-  /// Gives a `ManageAccess` a nonce if it has none. Answers of other kinds have no grants.
+  /// Gives an `AccessQuestion` a nonce if it has none. Answers of other kinds have no grants.
   [[nodiscard]] Result<Grants> ask(home::LibraryQuestion question, const Asker& asker);
   /// Returns the first grant of the answer, or an empty one.
   home::Grant works(const std::string& what, home::LibraryQuestion question, const Asker& asker);

@@ -1,6 +1,6 @@
 #include "sim/run/grant_workload.hpp"
 
-#include "actors/access/credentials.hpp"
+#include "sim/run/grant_commands.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -10,9 +10,8 @@ namespace hearth::sim {
 
 namespace {
 
-using home::AccessAction;
+using home::AccessQuestion;
 using home::GrantKind;
-using home::ManageAccess;
 
 /// Few, so that each is tried often after it has ended. The first are made at once, and the others
 /// one a second, when guests have come in too.
@@ -21,14 +20,12 @@ constexpr std::size_t grants_kept_max = 32;
 constexpr std::size_t grants_with_descendants_max = 48;
 constexpr std::int64_t invitation_ms = 600'000;
 
-ManageAccess proof_of(const GrantRecord& kept) {
-  const auto& grant = kept.grant;
-  return {.action = AccessAction::verify,
-          .grant_kind = grant.kind,
-          .grant = grant.id,
-          .name = grant.kind == GrantKind::app_password ? home::user_of(grant.id) : "",
-          .secret = grant.secret,
-          .in_lan = kept.is_lan_only};
+AccessQuestion proof_of(const GrantRecord& kept) {
+  return {proof_for(kept.grant), kept.is_lan_only};
+}
+
+std::string person_of(const GrantRecord& draft) {
+  return draft.person == nullptr ? "" : draft.person->name;
 }
 
 bool acts_for_somebody(const GrantRecord& kept) {
@@ -102,14 +99,12 @@ void GrantWorkload::use_daily_login() {
           .home = &home, .grant = shown.value().grants.front(), .used_at = people_.scene().now()};
     }
   };
-  const ManageAccess invite{
-      .action = AccessAction::create, .grant_kind = GrantKind::invitation, .name = "a regular"};
+  const AccessQuestion invite{home::CreateInvitation{}};
   manage(nullptr, home, invite, [this, &home, remember](const Result<home::AccessShown>& shown) {
     if (shown) {
-      auto question = proof_of({.home = &home, .grant = shown.value().grants.front()});
-      question.action = AccessAction::redeem;
-      question.name = "a regular";
-      manage(nullptr, home, question, remember);
+      const auto& invitation = shown.value().grants.front();
+      manage(nullptr, home, {home::RedeemInvitation{invitation.id, invitation.secret, "a regular"}},
+             remember);
     }
   });
 }
@@ -125,7 +120,7 @@ GrantRecord& GrantWorkload::draw_grant() {
   }
 }
 
-void GrantWorkload::manage(SimNode* client, SimNode& home, ManageAccess question, Shown shown,
+void GrantWorkload::manage(SimNode* client, SimNode& home, AccessQuestion question, Shown shown,
                            const home::GrantId& login) {
   question.nonce = people_.draw_id<home::ChangeId>();
   const auto tell = [then = std::move(shown)](const auto& answer) {
@@ -139,8 +134,7 @@ void GrantWorkload::manage(SimNode* client, SimNode& home, ManageAccess question
   }
 }
 
-void GrantWorkload::ask_for(const GrantRecord& draft, ManageAccess question, Shown shown) {
-  question.person = draft.person == nullptr ? "" : draft.person->name;
+void GrantWorkload::ask_for(const GrantRecord& draft, AccessQuestion question, Shown shown) {
   auto* login = draft.creator;
   if (login == nullptr) {
     return manage(people_.world().find(draft.device), *draft.home, std::move(question),
@@ -181,34 +175,35 @@ void GrantWorkload::create(GrantRecord* creator) {
   }
   const bool in_lan = (creator != nullptr || draft.device.is_zero()) && random.chance(0.4);
   draft.is_lan_only = in_lan || (creator != nullptr && creator->is_lan_only);
-  ManageAccess question{
-      .action = AccessAction::create, .grant_kind = kind, .name = "an app", .in_lan = in_lan};
+  home::CreateLink link;
   if (kind == GrantKind::link) {
     const auto& shelf = people_.shelf(home);
-    question.item = people_.pick(random.chance(0.6) ? shelf.folders() : shelf.media());
-    question.lifetime_s =
-        random.chance(0.5) ? static_cast<std::uint32_t>(random.between(1, 10)) : 0;
+    link.item = people_.pick(random.chance(0.6) ? shelf.folders() : shelf.media());
+    link.lifetime_s = random.chance(0.5) ? static_cast<std::uint32_t>(random.between(1, 10)) : 0;
   } else if (people_.scene().are_of_one_household(draft.issuer(), home.id()) &&
              random.chance(0.45)) {
     draft.person = &persons_.draw(home);
   }
-  if (kind == GrantKind::app_password && draft.person != nullptr && kept_.size() % 3 != 0) {
-    // The household's TV, which is for the LAN wherever it was approved.
-    question.grant_kind = GrantKind::screen;
-    question.name = fmt::format("TV {}", kept_.size());
-    draft.is_lan_only = true;
-  }
   if (kind == GrantKind::login) {
     return approve_browser(draft, in_lan);
   }
-  ask_for(draft, question, [this, draft, question](const auto& shown) {
+  AccessQuestion question{creation_of(kind, {}, person_of(draft)), in_lan};
+  if (kind == GrantKind::link) {
+    question.command = link;
+  } else if (kind == GrantKind::app_password && draft.person != nullptr && kept_.size() % 3 != 0) {
+    // The household's TV, which is for the LAN wherever it was approved.
+    question.command = home::AddTv{fmt::format("TV {}", kept_.size()), {person_of(draft)}};
+    draft.is_lan_only = true;
+  }
+  ask_for(draft, question, [this, draft, link](const auto& shown) {
     if (shown) {
-      keep(draft, question, shown.value().grants.front());
+      keep(draft, link, shown.value().grants.front());
     }
   });
 }
 
-void GrantWorkload::keep(GrantRecord draft, const ManageAccess& asked, const home::Grant& grant) {
+void GrantWorkload::keep(GrantRecord draft, const home::CreateLink& asked,
+                         const home::Grant& grant) {
   const auto lifetime_ms =
       grant.kind == GrantKind::invitation ? invitation_ms : std::int64_t{asked.lifetime_s} * 1000;
   if (grant.expires_at_ms != (lifetime_ms == 0 ? 0 : grant.created_at_ms + lifetime_ms)) {
@@ -236,30 +231,28 @@ void GrantWorkload::approve_browser(const GrantRecord& draft, bool in_lan) {
   auto& home = *draft.home;
   const auto code = fmt::format("{:06}", people_.random().below(1'000'000));
   const auto collect = [this, draft, &home](const home::Grant& request) {
-    ManageAccess question{.action = AccessAction::collect, .grant = request.id, .secret = "guess"};
-    manage(nullptr, home, question, expect_refusal(home, "a wrong secret of a waiting browser"));
-    question.secret = request.secret;
+    manage(nullptr, home, {home::CollectApproval{request.id, "guess"}},
+           expect_refusal(home, "a wrong secret of a waiting browser"));
+    const AccessQuestion question{home::CollectApproval{request.id, request.secret}};
     manage(nullptr, home, question, [this, draft](const auto& shown) {
       if (shown && !shown.value().grants.empty()) {
         keep(draft, {}, shown.value().grants.front());
       }
     });
   };
-  const ManageAccess request{
-      .action = AccessAction::request, .name = "a browser", .code = code, .in_lan = in_lan};
+  const AccessQuestion request{home::RequestApproval{code, "a browser"}, in_lan};
   manage(nullptr, home, request, [this, draft, code, collect](const auto& waiting) {
     if (waiting) {
-      ask_for(draft, {.action = AccessAction::approve, .code = code},
+      ask_for(draft, {home::ApproveCode{code, {person_of(draft)}}},
               [collect, grant = waiting.value().grants.front()](const auto&) { collect(grant); });
     }
   });
 }
 
 void GrantWorkload::redeem(GrantRecord& invitation) {
-  auto question = proof_of(invitation);
-  question.action = AccessAction::redeem;
-  question.name = "a browser";
-  question.in_lan = question.in_lan || people_.random().chance(0.2);
+  const AccessQuestion question{
+      home::RedeemInvitation{invitation.grant.id, invitation.grant.secret, "a browser"},
+      invitation.is_lan_only || people_.random().chance(0.2)};
   const GrantRecord draft{invitation.home, invitation.device, invitation.creator, invitation.person,
                           question.in_lan};
   invitation.end.is_asked = true;
@@ -292,11 +285,8 @@ void GrantWorkload::revoke(GrantRecord& kept) {
     }
   };
   manage(signs_out ? nullptr : people_.world().find(kept.device), *kept.home,
-         {.action = AccessAction::revoke,
-          .grant_kind = kept.grant.kind,
-          .grant = kept.grant.id,
-          .with_created = with_created},
-         judge, signs_out ? kept.grant.id : home::GrantId{});
+         {home::RevokeGrant{kept.grant.kind, kept.grant.id, with_created}}, judge,
+         signs_out ? kept.grant.id : home::GrantId{});
 }
 
 /// A list has the grants of the asker's account only, and no secrets but those of links. A login
@@ -305,8 +295,7 @@ void GrantWorkload::list(GrantRecord& kept) {
   const bool by_login = is_an_accounts_login(kept) && people_.random().chance(0.5);
   const auto kind = kept_[people_.random().below(kept_.size())].grant.kind;
   ask_for(
-      {kept.home, kept.device, by_login ? &kept : nullptr},
-      {.action = AccessAction::list, .grant_kind = kind},
+      {kept.home, kept.device, by_login ? &kept : nullptr}, {home::ListGrants{kind}},
       [this, &kept, in_lan = by_login && kept.is_lan_only](const auto& shown) {
         for (const auto& grant : shown ? shown.value().grants : std::vector<home::Grant>{}) {
           const bool may_have_secret =
@@ -345,19 +334,22 @@ void GrantWorkload::misuse(GrantRecord& kept) {
   } else if (kept.person != nullptr && acts_for_somebody(kept) && people_.random().chance(0.6)) {
     misuse_as_person(kept);
   } else if (what == 0) {
-    const std::vector<std::string> secrets{"", question.secret.substr(1), question.secret + "0",
-                                           question.secret.substr(0, 8)};
-    question.secret = people_.pick(secrets);
+    auto forged = kept.grant;
+    const std::vector<std::string> secrets{"", forged.secret.substr(1), forged.secret + "0",
+                                           forged.secret.substr(0, 8)};
+    forged.secret = people_.pick(secrets);
+    question.command = proof_for(forged);
     manage(nullptr, home, question, expect_refusal(home, "a wrong secret"));
   } else if (what == 1) {
-    question.grant_kind = kept.grant.kind == GrantKind::login ? GrantKind::link : GrantKind::login;
+    const auto other = kept.grant.kind == GrantKind::login ? GrantKind::link : GrantKind::login;
+    question.command = home::VerifyToken{other, kept.grant.id, kept.grant.secret};
     manage(nullptr, home, question, expect_refusal(home, "a grant as one of another kind"));
   } else if (what < 4) {
     misuse_as_guest(kept);
   } else if (kept.grant.kind != GrantKind::login) {
     // An app password or a TV manages no logins. A link or an invitation acts for no account at
     // all.
-    const auto wish = acts_for_somebody(kept) ? home::LibraryQuestion(ManageAccess{})
+    const auto wish = acts_for_somebody(kept) ? home::LibraryQuestion(AccessQuestion{})
                                               : people_.draw_question(home);
     home.home()->ask(wish, kept.grant.id, [this, &home](const auto& answer) {
       if (answer) {
@@ -375,19 +367,15 @@ void GrantWorkload::misuse_as_guest(const GrantRecord& kept) {
     return;
   }
   auto* guest = people_.pick(found->guests->clients);
-  auto question = proof_of(kept);
+  AccessQuestion question;
   switch (people_.random().below(kept.person == nullptr ? 3 : 4)) {
-    case 0: question.action = AccessAction::revoke; break;
-    case 1: question.action = AccessAction::check; break;
-    case 2:
-      question = {.action = AccessAction::create,
-                  .grant_kind = GrantKind::link,
-                  .item = people_.pick(people_.shelf(home).media())};
-      break;
+    case 0: question.command = home::RevokeGrant{kept.grant.kind, kept.grant.id}; break;
+    case 1: question.command = home::CheckGrant{kept.grant.id}; break;
+    case 2: question.command = home::CreateLink{people_.pick(people_.shelf(home).media())}; break;
     default:
-      question = {.action = AccessAction::create,
-                  .grant_kind = people_.pick(std::vector{GrantKind::person, GrantKind::invitation}),
-                  .person = kept.grant.person};
+      question.command =
+          creation_of(people_.pick(std::vector{GrantKind::person, GrantKind::invitation}), {},
+                      kept.grant.person);
   }
   manage(guest, home, question, expect_refusal(home, "from a guest what only its owner may ask"));
 }
@@ -399,7 +387,9 @@ void GrantWorkload::misuse_as_person(const GrantRecord& kept) {
     return persons_.overstep(kept, kept_[random.below(kept_.size())].grant);
   }
   auto question = proof_of(kept);
-  question.action = random.chance(0.5) ? AccessAction::verify : AccessAction::check;
+  if (!random.chance(0.5)) {
+    question.command = home::CheckGrant{kept.grant.id};
+  }
   manage(people_.pick(people_.world().household_of(*kept.home).clients), *kept.home, question,
          expect_refusal(*kept.home, "a person's credential from a gateway", "P13"));
 }

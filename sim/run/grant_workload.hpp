@@ -29,13 +29,14 @@ class GrantWorkload final {
   void use_daily_login();
   /// Asks over the session of `client`. If that is null, asks in the home's own process, with
   /// `login` if there is one.
-  void manage(SimNode* client, SimNode& home, home::ManageAccess question, Shown shown,
+  void manage(SimNode* client, SimNode& home, home::AccessQuestion question, Shown shown,
               const home::GrantId& login = {});
-  /// Asks as the creator or the device of `draft`, and for its person.
-  void ask_for(const GrantRecord& draft, home::ManageAccess question, Shown shown);
+  /// Asks as the creator or the device of `draft`.
+  void ask_for(const GrantRecord& draft, home::AccessQuestion question, Shown shown);
   /// `creator` is the login that asks, or null.
   void create(GrantRecord* creator);
-  void keep(GrantRecord draft, const home::ManageAccess& asked, const home::Grant& grant);
+  /// `asked` is empty unless `grant` is a link.
+  void keep(GrantRecord draft, const home::CreateLink& asked, const home::Grant& grant);
   void approve_browser(const GrantRecord& draft, bool in_lan);
   void redeem(GrantRecord& invitation);
   void revoke(GrantRecord& kept);

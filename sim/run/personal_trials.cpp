@@ -64,13 +64,11 @@ void PersonalTrials::add(const GrantRecord& kept) {
   const auto holder = holder_of(kept);
   const auto item = people_.pick(people_.shelf(*kept.home).media());
   const bool is_playlist = people_.random().chance(0.4);
-  home::ChangePersonal change{.id = people_.draw_id<home::ChangeId>()};
+  home::PersonalChange change{.id = people_.draw_id<home::ChangeId>()};
   if (is_playlist) {
-    change.action = home::PersonalAction::create_playlist;
-    change.name = holder;
-    change.items = {item};
+    change.command = home::CreatePlaylist{holder, {item}};
   } else {
-    change.item = item;
+    change.command = home::AddFavourite{item};
     favourites_asked_.insert(favourite_of(kept, item));
   }
   kept.home->home()->ask(
@@ -105,10 +103,11 @@ void PersonalTrials::try_to_remove(const GrantRecord& kept, const Belonging& ano
   if (favourites_asked_.contains(favourite_of(kept, anothers.id))) {
     return;
   }
-  const home::ChangePersonal change{.action = is_playlist ? home::PersonalAction::delete_playlist
-                                                          : home::PersonalAction::unfavourite,
-                                    .item = anothers.id,
-                                    .id = people_.draw_id<home::ChangeId>()};
+  home::PersonalChange change{home::RemoveFavourite{anothers.id},
+                              people_.draw_id<home::ChangeId>()};
+  if (is_playlist) {
+    change.command = home::DeletePlaylist{anothers.id};
+  }
   kept.home->home()->ask(change, kept.grant.id, [this, &kept, is_playlist](const auto& answer) {
     if (answer && is_playlist) {
       people_.scene().violate("P13", kept.home->name(),

@@ -1,5 +1,7 @@
 #include "sim/run/persons.hpp"
 
+#include "sim/run/grant_commands.hpp"
+
 #include <fmt/format.h>
 #include <utility>
 #include <variant>
@@ -7,9 +9,8 @@
 
 namespace hearth::sim {
 
-using home::AccessAction;
+using home::AccessQuestion;
 using home::GrantKind;
-using home::ManageAccess;
 
 PersonRecord& Persons::draw(SimNode& home) {
   for (auto& person : all_) {
@@ -32,7 +33,7 @@ void Persons::change(PersonRecord& person) {
     return limit(person);
   }
   person.removal.is_asked = true;
-  person.home->home()->ask(ManageAccess{AccessAction::revoke, GrantKind::person, person.id}, {},
+  person.home->home()->ask(AccessQuestion{home::RevokeGrant{GrantKind::person, person.id}}, {},
                            [this, &person](const auto& answer) {
                              if (answer) {
                                person.removal.acknowledge(people_.scene().now());
@@ -47,10 +48,8 @@ void Persons::limit(PersonRecord& person) {
     portion.tops.insert(people_.pick(people_.shelf(*person.home).folders()));
   }
   portion.is_all = portion.tops.empty();
-  const ManageAccess question{.action = AccessAction::create,
-                              .grant_kind = GrantKind::person,
-                              .person = person.name,
-                              .folders = {portion.tops.begin(), portion.tops.end()}};
+  const AccessQuestion question{
+      home::SetPerson{person.name, {portion.tops.begin(), portion.tops.end()}}};
   const auto earlier = person.limits.size();
   person.limits.push_back({std::move(portion)});
   person.home->home()->ask(question, {}, [this, &person, earlier](const auto& answer) {
@@ -73,21 +72,16 @@ void Persons::overstep(const GrantRecord& kept, const home::Grant& other) {
     }
   };
   std::vector<home::LibraryQuestion> wishes{
-      ManageAccess{AccessAction::list, other.kind},
-      ManageAccess{AccessAction::list, GrantKind::person},
-      ManageAccess{.action = AccessAction::create,
-                   .grant_kind = other.kind,
-                   .name = "an app",
-                   .item = item,
-                   .nonce = people_.draw_id<home::ChangeId>()},
-      ManageAccess{.action = AccessAction::create,
-                   .grant_kind = GrantKind::person,
-                   .person = kept.person->name},
-      ManageAccess{AccessAction::revoke, GrantKind::person, kept.person->id},
+      AccessQuestion{home::ListGrants{other.kind}},
+      AccessQuestion{home::ListGrants{GrantKind::person}},
+      AccessQuestion{.command = creation_of(other.kind, item),
+                     .nonce = people_.draw_id<home::ChangeId>()},
+      AccessQuestion{home::SetPerson{kept.person->name}},
+      AccessQuestion{home::RevokeGrant{GrantKind::person, kept.person->id}},
       home::StartRescan{},
       home::ShowScan{}};
   if (other.id != kept.grant.id) {
-    wishes.emplace_back(ManageAccess{AccessAction::revoke, other.kind, other.id});
+    wishes.emplace_back(AccessQuestion{home::RevokeGrant{other.kind, other.id}});
   }
   if (other.kind == GrantKind::link) {
     wishes.emplace_back(home::ShowItem{other.item, {other.id}});

@@ -33,18 +33,12 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
     const bool in_lan = people_.random().chance(0.3);
     const auto redeem = [this, in_lan](const Answer& invitation) {
       if (invitation) {
-        manage({.action = home::AccessAction::redeem,
-                .grant = invitation.value().id,
-                .name = "Phone",
-                .secret = invitation.value().secret,
-                .in_lan = in_lan},
+        manage({home::RedeemInvitation{invitation.value().id, invitation.value().secret, "Phone"},
+                in_lan},
                [this](const Answer& login) { login_ = login ? login.value() : login_; });
       }
     };
-    manage({.action = home::AccessAction::create,
-            .grant_kind = home::GrantKind::invitation,
-            .in_lan = in_lan},
-           redeem);
+    manage({home::CreateInvitation{}, in_lan}, redeem);
   }
 
   void step() {
@@ -79,7 +73,7 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
     return SimClock::beginning + std::chrono::duration_cast<Millis>(now().time_since_epoch());
   }
 
-  void manage(home::ManageAccess question, const std::function<void(const Answer&)>& then) {
+  void manage(home::AccessQuestion question, const std::function<void(const Answer&)>& then) {
     question.nonce = people_.draw_id<home::ChangeId>();
     if (home_.up()) {
       const auto tell = [self = shared_from_this(), then](const auto& told) {
@@ -91,7 +85,7 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
   }
 
   void check_login() {
-    manage({.action = home::AccessAction::check, .grant = login_.id}, [this](const Answer& held) {
+    manage({home::CheckGrant{login_.id}}, [this](const Answer& held) {
       if (!held && held.error().code == ErrorCode::login_needed) {
         policy_.end_with(login_.id);
       }
@@ -122,7 +116,7 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
       policy_.end(tv.id);
       tv.ends_at = std::min(*tv.ends_at, now());
     } else if (what == 36 && !std::exchange(is_revoking_, true)) {
-      manage({.action = home::AccessAction::revoke, .grant = login_.id},
+      manage({home::RevokeGrant{home::GrantKind::login, login_.id}},
              [this](const Answer& ended) { revoked_at_ = ended ? now() : revoked_at_; });
     } else if (what < 50 && tv.ends_at > now()) {
       give_order(tv);

@@ -93,10 +93,9 @@ void ShareWorkload::act() {
     case 8: return overstep(*client);
     case 9:
       return look(*client, *home,
-                  home::ChangePersonal{.action = home::PersonalAction::create_playlist,
-                                       .name = account,
-                                       .items = {people_.pick(people_.shelf(*home).media())},
-                                       .id = people_.draw_id<home::ChangeId>()});
+                  home::PersonalChange{
+                      home::CreatePlaylist{account, {people_.pick(people_.shelf(*home).media())}},
+                      people_.draw_id<home::ChangeId>()});
     case 10:
     case 11: {
       const auto& shelf = people_.shelf(*home);

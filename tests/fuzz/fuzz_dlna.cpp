@@ -65,7 +65,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_title(text);
   check_id(text);
   if (const auto change = change_of_tags(text)) {
-    HEARTH_CHECK(change->position_ms == 0 || change->action == home::PersonalAction::set_position);
+    HEARTH_CHECK(change->is_mark() && change->target().is_zero());
   }
   if (const auto keys = parse_sort(text)) {
     HEARTH_CHECK(keys->size() <= home::sort_keys_max);

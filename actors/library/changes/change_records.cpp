@@ -14,153 +14,193 @@ namespace hearth::home {
 namespace {
 
 /// Puts the entries that the caller was not shown back at their places in the new list.
-void keep_unseen_entries(ChangePersonal& change, const LibraryItems& items) {
+void keep_unseen_entries(ReplaceEntries& command, const LibraryItems& items) {
   const auto& playlists = items.view().personal().playlists();
-  const auto playlist = playlists.find(change.item);
-  if (change.action != PersonalAction::replace_playlist || playlist == playlists.end()) {
+  const auto playlist = playlists.find(command.playlist);
+  if (playlist == playlists.end()) {
     return;
   }
-  const std::set<ItemId> given(change.items.begin(), change.items.end());
+  auto& entries = command.items;
+  const std::set<ItemId> given(entries.begin(), entries.end());
   std::ptrdiff_t place = 0;
   for (const auto& id : playlist->second.items) {
     if (!items.find(id) && !given.contains(id) &&
-        !(change.with_missing && items.find_missing(id))) {
-      change.items.insert(change.items.begin() + std::min(place, std::ssize(change.items)), id);
+        !(command.with_missing && items.find_missing(id))) {
+      entries.insert(entries.begin() + std::min(place, std::ssize(entries)), id);
     }
     ++place;
   }
 }
 
-/// An audiobook has one place, so a position in one of its files ends those in the others.
-void leave_other_files(PersonalChanged& event, const LibraryItems& items) {
-  const auto& store = items.store();
-  const auto file = store.find(event.change.item);
-  const auto book = book_of(items, event.change.item);
-  const auto& all = items.view().personal().marks();
-  for (const auto other : book == no_slot ? std::vector<Slot>() : items.groups().files(book)) {
-    if (const auto found = all.find(store.at(other).id);
-        other != file && found != all.end() && found->second.position_ms != 0) {
-      event.replaced.push_back({found->first, found->second});
-      event.replaced.back().marks.position_ms = 0;
-    }
+/// Completes a change of a playlist. Earlier releases read the record of an edit as a renaming, so
+/// it always has a name. Error: `not_allowed`.
+Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
+                                      const LibraryItems& items) {
+  if (auto* replace = std::get_if<ReplaceEntries>(&change.command)) {
+    keep_unseen_entries(*replace, items);
+    replace->revision = 0;
   }
-  if (!event.replaced.empty()) {
-    auto marks = items.view().personal().marks_of(event.change.item);
-    marks.position_ms = event.change.position_ms;
-    marks.played_at_ms = event.at_ms;
-    event.replaced.push_back({event.change.item, marks});
-    event.change = neutral_change(event.change.id);
+  if (auto* edit = change.edit()) {
+    edit->is_shared = edit->is_shared && has_family;  // A guest has no family here.
   }
-}
-
-/// Completes an edit of a playlist, so that earlier releases read its record as a renaming.
-Result<void> complete_edit(ChangePersonal& change, bool has_family, const LibraryItems& items) {
-  change.edit.is_shared = change.edit.is_shared && has_family;  // A guest has no family here.
-  const auto ref =
-      is_mark(change) || change.item.is_zero() ? std::nullopt : items.find(change.item);
+  const auto ref = change.target().is_zero() ? std::nullopt : items.find(change.target());
   if (!ref || ref->table() != Ref::Table::playlists) {
     return {};
   }
   if (items.foreign(*ref) != nullptr) {
     return Error{ErrorCode::not_allowed, "only its owner can change this playlist: make a copy"};
   }
-  if (change.action == PersonalAction::rename_playlist && change.name.empty() &&
-      change.edit != PlaylistEdit{}) {
-    change.name = items.playlist(*ref).name;
+  if (auto* command = std::get_if<EditPlaylist>(&change.command);
+      command != nullptr && command->name.empty() && command->edit != PlaylistEdit{}) {
+    command->name = items.playlist(*ref).name;
   }
   return {};
 }
 
-/// `set_unwatched` with `imported` gives just those of `files` the progress that they state.
-void restore_progress(const std::vector<Item>& stated, const std::vector<ItemId>& files,
-                      PersonalChanged& event, ChangeOrder& order, const LibraryItems& items) {
-  for (const auto& file : stated) {
-    const auto ref = items.find(file.id);
-    if (!ref || std::ranges::count(files, file.id) == 0 ||
-        !order.claim(MarkAspect::watched, file.id)) {
-      continue;
-    }
-    auto marks = items.marks(*ref);
-    marks.play_count = file.context.marks.play_count;
-    if (order.claim(MarkAspect::position, file.id)) {
-      marks.position_ms = file.context.marks.position_ms;
-      marks.played_at_ms =
-          std::max<std::int64_t>(0, std::min(file.context.marks.played_at_ms, event.at_ms));
-    }
-    event.replaced.push_back({file.id, marks});
-  }
-}
+/// RecordWriter puts one command into `event`. A command that the first release did not know is
+/// stored as the marks that it leaves, beside a neutral change, which every release passes over.
+struct RecordWriter {
+  const PersonalChange& change;
+  PersonalChanged& event;
+  ChangeOrder& order;
+  const LibraryItems& items;
 
-/// Rewrites an action that earlier releases do not know as a record that they pass over.
-Result<void> rewrite_later_action(PersonalChanged& event, ChangeOrder& order,
-                                  const LibraryItems& items) {
-  const auto wanted = event.change;
-  if (wanted.action == PersonalAction::set_position && wanted.position_ms != 0 &&
-      !wanted.keeps_position) {
-    leave_other_files(event, items);
-  }
-  if (wanted.action < PersonalAction::set_rating) {
+  Result<void> operator()(const AddFavourite& command) const {
+    // An undo gives the mark its old date. The change's stamp keeps the present one.
+    event.at_ms = std::min(event.at_ms, command.since_ms.value_or(event.at_ms));
+    event.change = to_wire({AddFavourite{command.item}, change.id, change.made_at_ms});
     return {};
   }
-  event.change = neutral_change(wanted.id);
-  if (wanted.action == PersonalAction::set_languages) {
-    event.sets_languages = true;
-    event.change.languages = wanted.languages;
-    return check_languages(wanted.languages);
+
+  /// An audiobook has one place, so a position in one of its files ends those in the others.
+  Result<void> operator()(const SetPosition& command) const {
+    const auto& store = items.store();
+    const auto& personal = items.view().personal();
+    const bool leaves_others = command.position_ms != 0 && !command.is_bookmark;
+    const auto book = leaves_others ? book_of(items, command.item) : no_slot;
+    for (const auto other : book == no_slot ? std::vector<Slot>() : items.groups().files(book)) {
+      if (const auto id = store.at(other).id;
+          id != command.item && personal.marks_of(id).position_ms != 0) {
+        event.replaced.emplace_back(MarkedItem{id, personal.marks_of(id)}).marks.position_ms = 0;
+      }
+    }
+    if (event.replaced.empty()) {
+      return store_unchanged();
+    }
+    auto marks = personal.marks_of(command.item);
+    marks.position_ms = command.position_ms;
+    marks.played_at_ms = event.at_ms;
+    event.replaced.push_back({command.item, marks});
+    return {};
   }
-  const auto add = [&](const ItemId& id) -> PersonalMarks& {
+
+  Result<void> operator()(const SetRating& command) const {
+    auto& marks = replace_marks(command.item);
+    marks.rating = static_cast<std::uint8_t>(command.stars);
+    marks.is_rated = true;
+    return check_rating(command.stars);
+  }
+
+  Result<void> operator()(const SetWatched& command) const {
+    const auto files = expand_containers(items, {command.item});
+    return files ? set_watched(files.value(), true) : files.error();
+  }
+
+  Result<void> operator()(const SetUnwatched& command) const {
+    auto files = expand_containers(items, {command.item});
+    if (!files) {
+      return files.error();
+    }
+    if (const auto group = items.find(command.item); group && group->is_group()) {
+      for (const auto episode : deleted_episodes_in(items, group->slot())) {
+        files.value().push_back(items.id(episode));  // "Next up" would go on after it.
+      }
+    }
+    return set_watched(files.value(), false);
+  }
+
+  Result<void> operator()(const RestoreProgress& command) const {
+    const auto files = expand_containers(items, {command.item});
+    if (!files) {
+      return files.error();
+    }
+    for (const auto& stated : command.files) {
+      if (!items.find(stated.file) || std::ranges::count(files.value(), stated.file) == 0 ||
+          !order.claim(MarkAspect::watched, stated.file)) {
+        continue;
+      }
+      auto& marks = replace_marks(stated.file);
+      marks.play_count = stated.play_count;
+      if (order.claim(MarkAspect::position, stated.file)) {
+        marks.position_ms = stated.position_ms;
+        marks.played_at_ms = std::max<std::int64_t>(0, std::min(stated.played_at_ms, event.at_ms));
+      }
+    }
+    return {};
+  }
+
+  Result<void> operator()(const HideSeries& command) const { return hide(command.item, true); }
+  Result<void> operator()(const UnhideSeries& command) const { return hide(command.item, false); }
+
+  Result<void> operator()(const SetLanguages& command) const {
+    event.sets_languages = true;
+    event.change.languages = command.languages;
+    return check_languages(command.languages);
+  }
+
+  Result<void> operator()(
+      const OneOf<RemoveFavourite, CountPlay, CreatePlaylist, SaveQueue> auto& /*command*/) const {
+    return store_unchanged();
+  }
+  Result<void> operator()(const PlaylistCommand auto& /*command*/) const {
+    return store_unchanged();
+  }
+  Result<void> operator()(const ImportCommand auto& /*command*/) const {
+    return Error{ErrorCode::value_invalid, "an import is not stored as such"};
+  }
+
+  [[nodiscard]] Result<void> store_unchanged() const {
+    event.change = to_wire(change);
+    return {};
+  }
+
+  /// Adds the present marks of `id` to the record, for the caller to change.
+  [[nodiscard]] PersonalMarks& replace_marks(const ItemId& id) const {
     const auto ref = items.find(id);
     event.replaced.push_back({id, ref ? items.marks(*ref) : items.view().personal().marks_of(id)});
     return event.replaced.back().marks;
-  };
-  if (wanted.action == PersonalAction::set_rating) {
-    auto& marks = add(wanted.item);
-    marks.rating = static_cast<std::uint8_t>(wanted.index);
-    marks.is_rated = true;
-    return check_rating(wanted.index);
   }
-  if (wanted.action == PersonalAction::hide_series ||
-      wanted.action == PersonalAction::unhide_series) {
-    add(wanted.item).is_hidden = wanted.action == PersonalAction::hide_series;
-    return items.item(items.find(wanted.item).value()).collection == Collection::series
-               ? Result<void>()
-               : Error{ErrorCode::value_invalid,
-                       "only a series can be hidden: give an episode's seriesId"};
-  }
-  auto files = expand_containers(items, {wanted.item});
-  if (!files) {
-    return files.error();
-  }
-  if (wanted.action == PersonalAction::set_unwatched && !wanted.imported.empty()) {
-    restore_progress(wanted.imported, files.value(), event, order, items);
+
+  [[nodiscard]] Result<void> hide(const ItemId& series, bool is_hidden) const {
+    replace_marks(series).is_hidden = is_hidden;
+    if (items.item(items.find(series).value()).collection != Collection::series) {
+      return Error{ErrorCode::value_invalid,
+                   "only a series can be hidden: give an episode's seriesId"};
+    }
     return {};
   }
-  if (const auto group = items.find(wanted.item);
-      wanted.action == PersonalAction::set_unwatched && group && group->is_group()) {
-    for (const auto episode : deleted_episodes_in(items, group->slot())) {
-      files.value().push_back(items.id(episode));  // "Next up" would go on after it.
-    }
-  }
-  for (const auto& id : files.value()) {
-    if (!order.claim(MarkAspect::watched, id)) {
-      continue;
-    }
-    auto& marks = add(id);
-    const bool is_unwatched = wanted.action == PersonalAction::set_unwatched;
-    if (order.claim(MarkAspect::position, id)) {
-      marks.position_ms = 0;
-      if (is_unwatched || marks.play_count == 0) {
-        marks.played_at_ms = is_unwatched ? 0 : event.at_ms;
+
+  [[nodiscard]] Result<void> set_watched(const std::vector<ItemId>& files, bool is_watched) const {
+    for (const auto& id : files) {
+      if (!order.claim(MarkAspect::watched, id)) {
+        continue;
       }
+      auto& marks = replace_marks(id);
+      if (order.claim(MarkAspect::position, id)) {
+        marks.position_ms = 0;
+        if (!is_watched || marks.play_count == 0) {
+          marks.played_at_ms = is_watched ? event.at_ms : 0;
+        }
+      }
+      marks.play_count = is_watched ? std::max(marks.play_count, 1U) : 0;
     }
-    marks.play_count = is_unwatched ? 0 : std::max(marks.play_count, 1U);
+    return {};
   }
-  return {};
-}
+};
 
 /// The same change of another item. Its id is the same at each retry, and names the same device.
-ChangePersonal further_change(ChangePersonal change, const ItemId& item) {
-  change.item = item;
+PersonalChange further_change(PersonalChange change, const ItemId& item) {
+  change.set_target(item);
   for (auto at = change_device_bytes; at < ChangeId::size; ++at) {
     change.id.bytes.at(at) ^= item.bytes.at(at);
   }
@@ -169,35 +209,37 @@ ChangePersonal further_change(ChangePersonal change, const ItemId& item) {
 
 }  // namespace
 
-Result<void> complete_record(PersonalChanged& event, ChangeOrder& order, bool has_family,
-                             const LibraryItems& items) {
-  keep_unseen_entries(event.change, items);
-  if (event.change.action == PersonalAction::favourite && !event.change.imported.empty()) {
-    // An undo gives the mark its old date. The change's stamp keeps the present one.
-    event.at_ms = std::min(event.at_ms, event.change.imported[0].context.marks.favourite_at_ms);
+Result<void> complete_record(PersonalChange change, PersonalChanged& event, ChangeOrder& order,
+                             bool has_family, const LibraryItems& items) {
+  if (!change.is_mark()) {
+    if (auto completed = complete_playlist_change(change, has_family, items); !completed) {
+      return completed;
+    }
   }
-  const auto completed = complete_edit(event.change, has_family, items);
-  auto rewritten = completed ? rewrite_later_action(event, order, items) : completed;
+  event.change = neutral_change(change.id);
+  auto written = std::visit(RecordWriter{change, event, order, items}, change.command);
   spread_marks(event, items);
-  return rewritten;
+  return written;
 }
 
-std::vector<ChangePersonal> changes_for_heirs(const ChangePersonal& wanted,
+std::vector<PersonalChange> changes_for_heirs(const PersonalChange& wanted,
                                               const Succession& succession) {
-  const bool is_position = wanted.action == PersonalAction::set_position && wanted.position_ms != 0;
-  const bool is_end =
-      wanted.action == PersonalAction::count_play || wanted.action == PersonalAction::set_watched;
-  std::vector<ChangePersonal> changes;
+  const auto* place = wanted.as<SetPosition>();
+  const auto* play = wanted.as<CountPlay>();
+  const auto position_ms = place != nullptr ? place->position_ms : 0;
+  const bool is_position = position_ms != 0;
+  const bool is_end = wanted.is<CountPlay, SetWatched>();
+  const bool is_bookmark =
+      (place != nullptr && place->is_bookmark) || (play != nullptr && play->keeps_position);
+  std::vector<PersonalChange> changes;
   for (const auto& heir : succession.heirs) {
     auto change = further_change(wanted, heir.id);
-    const auto marks = marks_for_heir(
-        {.play_count = is_end ? 1U : 0U, .position_ms = is_position ? wanted.position_ms : 0},
-        succession, heir);
+    const auto marks = marks_for_heir({.play_count = is_end ? 1U : 0U, .position_ms = position_ms},
+                                      succession, heir);
     if (marks.position_ms != 0) {
-      change.action = PersonalAction::set_position;
-      change.position_ms = marks.position_ms;
+      change.command = SetPosition{heir.id, marks.position_ms, is_bookmark};
     } else if (is_position && marks.play_count != 0) {
-      change.action = PersonalAction::set_watched;
+      change.command = SetWatched{heir.id};
     } else if (is_position || (succession.is_book && heir.start_ms < 0)) {
       continue;
     }
@@ -207,12 +249,12 @@ std::vector<ChangePersonal> changes_for_heirs(const ChangePersonal& wanted,
   return changes;
 }
 
-std::vector<ChangePersonal> positions_in_other_versions(const ChangePersonal& change,
+std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& change,
                                                         const LibraryItems& items) {
   const auto& store = items.store();
-  const auto file = store.find(change.item);
-  std::vector<ChangePersonal> changes;
-  if (change.action != PersonalAction::set_position || file == no_slot) {
+  const auto file = store.find(change.target());
+  std::vector<PersonalChange> changes;
+  if (!change.is<SetPosition>() || file == no_slot) {
     return changes;
   }
   const auto& cards = items.index().cards();
@@ -229,10 +271,8 @@ std::vector<ChangePersonal> positions_in_other_versions(const ChangePersonal& ch
   return changes;
 }
 
-std::optional<ChangePersonal> unhiding_by(const ChangePersonal& wanted, const LibraryItems& items) {
-  const bool is_watched =
-      wanted.action == PersonalAction::count_play || wanted.action == PersonalAction::set_watched;
-  const auto file = is_watched ? items.find(wanted.item) : std::nullopt;
+std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted, const LibraryItems& items) {
+  const auto file = wanted.is<CountPlay, SetWatched>() ? items.find(wanted.target()) : std::nullopt;
   if (!file || !file->is_entry() ||
       film_facts(items.store().at(file->slot())).role != VideoRole::episode) {
     return std::nullopt;
@@ -240,7 +280,7 @@ std::optional<ChangePersonal> unhiding_by(const ChangePersonal& wanted, const Li
   const auto season = items.groups().group_of(items.index().cards().lead_of(file->slot()));
   const Ref series(Ref::Table::groups, series_holding(items.groups(), season));
   auto change = further_change(wanted, items.id(series));
-  change.action = PersonalAction::unhide_series;
+  change.command = UnhideSeries{items.id(series)};
   return items.marks(series).is_hidden ? std::optional(change) : std::nullopt;
 }
 

@@ -85,16 +85,16 @@ bool EarlierRelinks::migrate(PersonalChanged& event, const PersonalData& data) {
     return true;
   }
   // Release 0.5 recorded split and merged entries as an edit that has the id of its playlist.
-  const auto& change = event.change;
-  const auto edited = data.playlists().find(change.item);
-  if (change.action != PersonalAction::replace_playlist || change.id.bytes != change.item.bytes ||
+  const auto change = from_wire(event.change);
+  const auto edited = data.playlists().find(change.target());
+  if (!change.is<ReplaceEntries>() || change.id.bytes != change.target().bytes ||
       edited == data.playlists().end()) {
     return false;
   }
   const auto& before = edited->second;
-  const std::set<ItemId> kept(change.items.begin(), change.items.end());
+  const std::set<ItemId> kept(change.entries().begin(), change.entries().end());
   auto& after = event.followed = before;
-  replace_entries(after, change.items);
+  replace_entries(after, change.entries());
   for (std::size_t at = 0; at < after.items.size(); ++at) {
     bool is_given = std::ranges::count(before.items, after.items[at]) != 0;
     for (std::size_t old = 0; old < before.items.size() && !is_given; ++old) {

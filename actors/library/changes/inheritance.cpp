@@ -172,11 +172,9 @@ void edit_playlists(const AccountId& account, PersonalLog& log, const auto& edit
   for (auto at = data.playlists().begin(); at != data.playlists().end();) {
     const auto& before = at++->second;
     const std::optional<Playlist> after = edited(before);
-    if (after && (after->items.size() <= before.items.size() ||
-                  data.check(ChangePersonal{.action = PersonalAction::replace_playlist,
-                                            .item = before.id,
-                                            .items = after->items,
-                                            .id = {before.id.bytes}}))) {
+    if (after &&
+        (after->items.size() <= before.items.size() ||
+         data.check(PersonalChange{ReplaceEntries{before.id, after->items}, {before.id.bytes}}))) {
       log.add({.account = account, .change = neutral_change(), .followed = *after});
     }
   }

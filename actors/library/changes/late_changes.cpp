@@ -24,11 +24,11 @@ Slot book_of(const LibraryItems& items, const ItemId& item) {
   return is_part ? items.groups().group_of(file) : no_slot;
 }
 
-ChangeOrder::ChangeOrder(const ChangePersonal& wanted, PersonalChanged& event,
+ChangeOrder::ChangeOrder(const PersonalChange& wanted, PersonalChanged& event,
                          const LibraryItems& items)
     : wanted_(wanted), event_(event), items_(items) {
-  if (wanted.at_ms > 0 && (is_mark(wanted) || wanted.action == PersonalAction::set_queue)) {
-    event.at_ms = std::min(event.at_ms, wanted.at_ms);
+  if (wanted.made_at_ms > 0 && (wanted.is_mark() || wanted.is<SaveQueue>())) {
+    event.at_ms = std::min(event.at_ms, wanted.made_at_ms);
   }
 }
 
@@ -45,7 +45,7 @@ ItemId ChangeOrder::subject_for(MarkAspect aspect, const ItemId& item) const {
 bool ChangeOrder::claim(MarkAspect aspect, const ItemId& item) {
   const auto subject = subject_for(aspect, item);
   const auto* last = items_.view().personal().stamps().find(aspect, subject);
-  if (wanted_.at_ms > 0 && last != nullptr && last->at_ms > event_.at_ms) {
+  if (wanted_.made_at_ms > 0 && last != nullptr && last->at_ms > event_.at_ms) {
     if (!is_same_device(last->change, wanted_.id)) {
       return false;
     }
@@ -56,26 +56,30 @@ bool ChangeOrder::claim(MarkAspect aspect, const ItemId& item) {
 }
 
 /// Every play counts, unless the item has been marked as unwatched since.
-bool ChangeOrder::admit_play() {
-  claim(MarkAspect::position, wanted_.item);
-  const bool is_latest = claim(MarkAspect::watched, wanted_.item);
+bool ChangeOrder::admit_play(const ItemId& item) {
+  claim(MarkAspect::position, item);
+  const bool is_latest = claim(MarkAspect::watched, item);
   event_.stamps.push_back({MarkAspect::play, ItemId{wanted_.id.bytes}, event_.at_ms});
-  const auto ref = items_.find(wanted_.item);
+  const auto ref = items_.find(item);
   return is_latest || (ref && items_.marks(*ref).play_count != 0);
 }
 
 bool ChangeOrder::admit() {
-  switch (wanted_.action) {
-    case PersonalAction::favourite:
-    case PersonalAction::unfavourite: return claim(MarkAspect::favourite, wanted_.item);
-    case PersonalAction::set_rating: return claim(MarkAspect::rating, wanted_.item);
-    case PersonalAction::set_position:
-    case PersonalAction::set_queue: return claim(MarkAspect::position, subject_of(wanted_));
-    case PersonalAction::hide_series:
-    case PersonalAction::unhide_series: return claim(MarkAspect::watched, wanted_.item);
-    case PersonalAction::count_play: return admit_play();
-    default: return true;
-  }
+  const auto item = subject_of(wanted_);
+  const Overloaded admit_command{
+      [&](const OneOf<AddFavourite, RemoveFavourite> auto&) {
+        return claim(MarkAspect::favourite, item);
+      },
+      [&](const SetRating&) { return claim(MarkAspect::rating, item); },
+      [&](const OneOf<SetPosition, SaveQueue> auto&) { return claim(MarkAspect::position, item); },
+      [&](const OneOf<HideSeries, UnhideSeries> auto&) { return claim(MarkAspect::watched, item); },
+      [&](const CountPlay&) { return admit_play(item); },
+      [](const OneOf<SetWatched, SetUnwatched, RestoreProgress> auto&) { return true; },
+      // The last of these to arrive counts.
+      [](const OneOf<CreatePlaylist, SetLanguages> auto&) { return true; },
+      [](const PlaylistCommand auto&) { return true; },
+      [](const ImportCommand auto&) { return true; }};
+  return std::visit(admit_command, wanted_.command);
 }
 
 }  // namespace hearth::home

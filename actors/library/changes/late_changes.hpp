@@ -3,6 +3,7 @@
 // Of two changes to one aspect of an item the later one counts, in whichever order they arrive.
 
 #include "actors/library/lists/library_items.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "messages/home/personal_events.hpp"
 
 namespace hearth::home {
@@ -11,7 +12,7 @@ namespace hearth::home {
 class ChangeOrder {
  public:
   /// All three must outlive it. `event` is the record of `wanted`, which gets its time and stamps.
-  ChangeOrder(const ChangePersonal& wanted, PersonalChanged& event, const LibraryItems& items);
+  ChangeOrder(const PersonalChange& wanted, PersonalChanged& event, const LibraryItems& items);
 
   /// Stamps what the change alters. False if a later change has replaced all that it would do.
   /// It is true for watched marks, whose files are each claimed by themselves.
@@ -21,9 +22,9 @@ class ChangeOrder {
 
  private:
   [[nodiscard]] ItemId subject_for(MarkAspect aspect, const ItemId& item) const;
-  [[nodiscard]] bool admit_play();
+  [[nodiscard]] bool admit_play(const ItemId& item);
 
-  const ChangePersonal& wanted_;
+  const PersonalChange& wanted_;
   PersonalChanged& event_;
   const LibraryItems& items_;
 };

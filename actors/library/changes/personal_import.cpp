@@ -48,94 +48,118 @@ void add_lacking_marks(const ItemId& id, PersonalMarks marks, const PersonalData
   }
 }
 
-bool add_marks(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
-               const PersonalData& data, PersonalChanged& event) {
-  event.change.action = PersonalAction::unfavourite;
-  for (std::size_t i = 0; i < ids.size(); ++i) {
-    const auto& item = wanted.imported[i];
+/// ImportedPart is one part of an import, whose described items have the `ids` at this home.
+struct ImportedPart {
+  const std::vector<ItemId>& ids;
+  const LibraryCaller& caller;
+  const LibraryView& view;
+  ChangeId change_id;
+  std::int64_t now_ms = caller.now.time_since_epoch().count();
+
+  /// The record of `command`. It has the present time unless `at_ms` states one.
+  [[nodiscard]] PersonalChanged record_of(PersonalCommand command, std::int64_t at_ms = 0) const {
+    return {caller.account, at_ms != 0 ? at_ms : now_ms, to_wire({std::move(command), change_id})};
+  }
+};
+
+// Each of these returns the record that adds what the account lacks, or nothing.
+
+std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
+                                             const ImportedPart& part) {
+  const auto& data = part.view.personal();
+  auto event = part.record_of(RemoveFavourite{}, at_ms);  // See `neutral_change`.
+  for (std::size_t i = 0; i < part.ids.size(); ++i) {
+    const auto& item = wanted.described[i];
     const auto* playlist = item.collection == Collection::playlist
                                ? playlist_like(item.title, item.added_at_ms, data)
                                : nullptr;
-    if (const auto id = playlist != nullptr ? playlist->id : ids[i]; !id.is_zero()) {
+    if (const auto id = playlist != nullptr ? playlist->id : part.ids[i]; !id.is_zero()) {
       add_lacking_marks(id, item.context.marks, data, event);
     }
   }
-  return !event.imported.empty();
+  return event.imported.empty() ? std::nullopt : std::optional(std::move(event));
 }
 
-bool add_entries(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
-                 const PersonalData& data, PersonalChanged& event) {
-  event.change.items = ids;
-  const auto* playlist =
-      playlist_like(wanted.name, wanted.at_ms, data, wanted.edit.rules.has_value());
-  if (playlist == nullptr) {
-    event.change.action = PersonalAction::create_playlist;
-    event.change.name = wanted.name;
-    event.change.edit = wanted.edit;
-    return true;
+/// A playlist with rules, or one that is shared, is no mere copy of another program's.
+PlaylistOrigin origin_in(const ImportPlaylist& wanted) {
+  return wanted.edit.rules || wanted.edit.is_shared ? PlaylistOrigin::own : wanted.origin;
+}
+
+PersonalChanged new_playlist(const ImportPlaylist& wanted, ImportedPart part) {
+  CreatePlaylist command{wanted.name, part.ids, wanted.edit};
+  command.edit.is_shared = command.edit.is_shared && part.caller.family;
+  const auto created_at_ms = wanted.created_at_ms != 0 ? wanted.created_at_ms : part.now_ms;
+  // The id of its creation lets `origin_of` recognise a copy. It is taken if an earlier copy was
+  // renamed.
+  if (const auto origin = origin_in(wanted); origin != PlaylistOrigin::own) {
+    const Playlist copy{.name = trimmed_name(wanted.name), .created_at_ms = created_at_ms};
+    const auto id = copy_change_id(part.caller.account, copy, origin);
+    if (!part.view.personal().playlists().contains(subject_of({CreatePlaylist{}, id}))) {
+      part.change_id = id;
+    }
   }
-  event.change.action = PersonalAction::extend_playlist;
-  event.change.item = playlist->id;
+  return part.record_of(std::move(command), created_at_ms);
+}
+
+std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
+                                               const ImportedPart& part) {
+  const auto* playlist = playlist_like(wanted.name, wanted.created_at_ms, part.view.personal(),
+                                       wanted.edit.rules.has_value());
+  if (playlist == nullptr) {
+    return new_playlist(wanted, part);
+  }
+  AppendEntries command{playlist->id, part.ids};
   if (playlist->items.size() != wanted.offset) {  // Otherwise these continue it, repeats and all.
-    std::set<ItemId> lacking(ids.begin(), ids.end());
+    std::set<ItemId> lacking(part.ids.begin(), part.ids.end());
     for (auto id = playlist->items.begin(); id != playlist->items.end() && !lacking.empty(); ++id) {
       lacking.erase(*id);
     }
-    std::erase_if(event.change.items, [&](const ItemId& id) { return !lacking.contains(id); });
+    std::erase_if(command.items, [&](const ItemId& id) { return !lacking.contains(id); });
   }
-  return !event.change.items.empty() && playlist->rules.empty();
+  if (command.items.empty() || !playlist->rules.empty()) {
+    return std::nullopt;
+  }
+  if (const auto origin = origin_in(wanted);
+      (wanted.offset != 0 || origin == PlaylistOrigin::read_only) &&
+      origin_of(part.view, *playlist) == origin) {
+    command.origin = origin;  // It stays a copy.
+  }
+  return part.record_of(std::move(command));
 }
 
 /// The newer queue stays.
-bool add_queue(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
-               const PersonalData& data, PersonalChanged& event) {
-  const auto& queue = data.queue();
+std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const ImportedPart& part) {
+  const auto& queue = part.view.personal().queue();
   const bool begins =
-      wanted.offset == 0 && (queue.items.empty() || queue.changed_at_ms < wanted.at_ms);
-  if (ids.empty() ||
-      (!begins && (queue.changed_at_ms != wanted.at_ms || queue.items.size() != wanted.offset))) {
-    return false;
+      wanted.offset == 0 && (queue.items.empty() || queue.changed_at_ms < wanted.changed_at_ms);
+  const bool continues =
+      queue.changed_at_ms == wanted.changed_at_ms && queue.items.size() == wanted.offset;
+  if (part.ids.empty() || (!begins && !continues)) {
+    return std::nullopt;
   }
-  auto& change = event.change;
-  change.action = PersonalAction::set_queue;
-  change.items = begins ? std::vector<ItemId>() : queue.items;
-  change.items.insert(change.items.end(), ids.begin(), ids.end());
-  change.index = std::min(wanted.index, static_cast<std::uint32_t>(change.items.size() - 1));
-  change.position_ms = wanted.position_ms;
-  event.at_ms = wanted.at_ms;
-  return true;
+  SaveQueue command{begins ? std::vector<ItemId>() : queue.items};
+  command.items.insert(command.items.end(), part.ids.begin(), part.ids.end());
+  command.index = std::min(wanted.index, static_cast<std::uint32_t>(command.items.size() - 1));
+  command.position_ms = wanted.position_ms;
+  auto event = part.record_of(std::move(command));
+  event.at_ms = wanted.changed_at_ms;  // Even zero, by which the next part finds this one.
+  return event;
 }
 
-PlaylistOrigin origin_in(const ChangePersonal& wanted) {
-  const bool is_known = wanted.action == PersonalAction::import_playlist && !wanted.edit.rules &&
-                        !wanted.edit.is_shared &&
-                        wanted.index <= static_cast<std::uint32_t>(PlaylistOrigin::read_only);
-  return is_known ? static_cast<PlaylistOrigin>(wanted.index) : PlaylistOrigin::own;
-}
-
-/// Lets `origin_of` recognise the playlist that `event` creates or continues.
-void keep_origin(const ChangePersonal& wanted, const LibraryView& view, PersonalChanged& event) {
-  const auto origin = origin_in(wanted);
-  if (origin == PlaylistOrigin::own) {
-    return;
+std::optional<PersonalChanged> import_event(const PersonalChange& wanted,
+                                            const ImportedPart& part) {
+  if (const auto* marks = wanted.as<ImportMarks>()) {
+    return lacking_marks(*marks, wanted.made_at_ms, part);
   }
-  const auto& playlists = view.personal().playlists();
-  if (event.change.action == PersonalAction::create_playlist) {
-    const Playlist copy{.name = trimmed_name(wanted.name), .created_at_ms = event.at_ms};
-    event.change.id = copy_change_id(event.account, copy, origin);
-    if (playlists.contains(subject_of(event.change))) {  // An earlier copy was renamed.
-      event.change.id = wanted.id;
-    }
-  } else if (const auto& copy = playlists.at(event.change.item);
-             (wanted.offset != 0 || origin == PlaylistOrigin::read_only) &&
-             origin_of(view, copy) == origin) {
-    event.change.index = wanted.index;
+  if (const auto* playlist = wanted.as<ImportPlaylist>()) {
+    return lacking_entries(*playlist, part);
   }
+  return lacking_queue(std::get<ImportQueue>(wanted.command), part);
 }
 
 /// The answer to a part of a playlist that is there as a file. Entries can be compared only at the
 /// last part, which is short. The earlier parts have then made a copy.
-std::optional<Item> file_instead(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
+std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector<ItemId>& ids,
                                  const LibraryItems& items) {
   const auto origin = origin_in(wanted);
   const bool is_last = ids.size() < imported_items_max;
@@ -146,7 +170,8 @@ std::optional<Item> file_instead(const ChangePersonal& wanted, const std::vector
   Playlist whole{.name = trimmed_name(wanted.name), .comment = wanted.edit.comment.value_or("")};
   auto file = originals.find(whole, origin);
   const bool is_told = !file || wanted.offset == 0;
-  if (const auto* begun = playlist_like(wanted.name, wanted.at_ms, items.view().personal(), false);
+  if (const auto* begun =
+          playlist_like(wanted.name, wanted.created_at_ms, items.view().personal(), false);
       begun != nullptr && begun->items.size() >= wanted.offset) {
     whole.items.assign(begun->items.begin(), begun->items.begin() + wanted.offset);
   }
@@ -163,25 +188,6 @@ std::optional<Item> file_instead(const ChangePersonal& wanted, const std::vector
   answer.collection = Collection::playlist_file;
   answer.context.child_count = static_cast<std::uint32_t>(ids.size());
   return answer;
-}
-
-/// `ids` are those of `wanted.imported` at this home.
-std::optional<PersonalChanged> import_event(const ChangePersonal& wanted,
-                                            const std::vector<ItemId>& ids,
-                                            const LibraryCaller& caller, const LibraryView& view) {
-  PersonalChanged event{caller.account,
-                        wanted.at_ms != 0 ? wanted.at_ms : caller.now.time_since_epoch().count(),
-                        {.id = wanted.id}};
-  const auto add = wanted.action == PersonalAction::import_marks      ? add_marks
-                   : wanted.action == PersonalAction::import_playlist ? add_entries
-                                                                      : add_queue;
-  const bool lacks_any = add(wanted, ids, view.personal(), event);
-  event.change.edit.is_shared = event.change.edit.is_shared && caller.family;
-  if (event.change.action == PersonalAction::extend_playlist) {
-    event.at_ms = caller.now.time_since_epoch().count();
-  }
-  keep_origin(wanted, view, event);
-  return lacks_any ? std::optional(std::move(event)) : std::nullopt;
 }
 
 /// An export of Hearth gives each item its id. Other programs and scripts give none.
@@ -224,9 +230,9 @@ struct ImportedItems {
   ItemsPage unmatched = {};
 };
 
-void match_file(const ChangePersonal& wanted, std::size_t at, const LibraryItems& items,
+void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems& items,
                 ImportIndex& index, ImportedItems& imported) {
-  const auto& item = wanted.imported[at];
+  const auto& item = wanted.described()[at];
   const auto match = index.find(item, items);
   const auto entry = entry_from_elsewhere(item, items.view().account(), match.rivals != 0);
   if (match.file != no_slot) {
@@ -244,7 +250,7 @@ void match_file(const ChangePersonal& wanted, std::size_t at, const LibraryItems
   imported.unmatched.items.back().title = entry.item.title;
   imported.unmatched.items.back().context.child_count = match.rivals;
   // An ambiguous entry keeps its place in a list, where its owner sees it and can replace it.
-  if (match.rivals == 0 || wanted.action != PersonalAction::import_marks) {
+  if (match.rivals == 0 || !wanted.is<ImportMarks>()) {
     imported.ids[at] = imported.unknown.at(imported.unknown.put(entry)).id;
   }
 }
@@ -275,15 +281,15 @@ ItemId group_from_elsewhere(const Item& item, const LibraryItems& items, ImportI
   return ref ? items.id(*ref) : named;
 }
 
-ImportedItems match_items(const ChangePersonal& wanted, const LibraryItems& items,
+ImportedItems match_items(const PersonalChange& wanted, const LibraryItems& items,
                           RecordingTracker& tracker, ImportIndex& index) {
-  ImportedItems imported{std::vector<ItemId>(wanted.imported.size())};
+  ImportedItems imported{std::vector<ItemId>(wanted.described().size())};
   std::vector<Item> exported;
-  std::ranges::remove_copy_if(wanted.imported, std::back_inserter(exported), is_from_elsewhere);
+  std::ranges::remove_copy_if(wanted.described(), std::back_inserter(exported), is_from_elsewhere);
   const auto adopted = tracker.adopt(exported, items, imported.unknown);
   auto next = adopted.begin();
-  for (std::size_t at = 0; at < wanted.imported.size(); ++at) {
-    const auto& item = wanted.imported[at];
+  for (std::size_t at = 0; at < wanted.described().size(); ++at) {
+    const auto& item = wanted.described()[at];
     if (is_from_elsewhere(item)) {
       match_file(wanted, at, items, index, imported);
       continue;
@@ -303,7 +309,7 @@ ImportedItems match_items(const ChangePersonal& wanted, const LibraryItems& item
 
 }  // namespace
 
-bool PersonalLibrary::prepare_import(const ChangePersonal& wanted, const CatalogueStore& store,
+bool PersonalLibrary::prepare_import(const PersonalChange& wanted, const CatalogueStore& store,
                                      WorkBudget& budget) {
   if (!import_index_) {
     import_index_ = std::make_shared<ImportIndex>();
@@ -311,7 +317,7 @@ bool PersonalLibrary::prepare_import(const ChangePersonal& wanted, const Catalog
   const auto needs_index = [](const Item& item) {
     return is_from_elsewhere(item) || !item.versions.empty();
   };
-  return std::ranges::none_of(wanted.imported, needs_index) ||
+  return std::ranges::none_of(wanted.described(), needs_index) ||
          import_index_->advance(store, budget);
 }
 
@@ -329,31 +335,32 @@ void PersonalLibrary::drop_copies_of_files(const LibraryCaller& caller, const Pe
     }
   }
   for (const auto& id : copies) {
-    add_to_log({caller.account,
-                caller.now.time_since_epoch().count(),
-                {.action = PersonalAction::delete_playlist, .item = id, .id = ChangeId{id.bytes}}},
+    add_to_log({caller.account, caller.now.time_since_epoch().count(),
+                to_wire({DeletePlaylist{id}, ChangeId{id.bytes}})},
                items, step);
   }
   write(step);
 }
 
-Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
+Result<ItemsPage> PersonalLibrary::take_import(const PersonalChange& wanted,
                                                const LibraryCaller& caller,
                                                const PersonalStep& step) {
-  if (wanted.action == PersonalAction::import_watched) {
-    return import_watched(wanted, caller, step);
+  if (const auto* nfo = wanted.as<ImportNfoMarks>()) {
+    return import_nfo_marks(*nfo, wanted.id, caller, step);
   }
   auto budget = WorkBudget::unlimited();
   static_cast<void>(prepare_import(wanted, step.catalogue.store(), budget));
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
   auto imported = match_items(wanted, items, tracker_, *import_index_);
-  const auto file = file_instead(wanted, imported.ids, items);
+  const auto* playlist = wanted.as<ImportPlaylist>();
+  const auto file =
+      playlist != nullptr ? file_instead(*playlist, imported.ids, items) : std::nullopt;
   if (file) {
     imported.unmatched.items = {*file};
   }
-  const bool completes_copy = file && !file->title.empty() && wanted.offset != 0;
-  if (wanted.is_preview || (file && !completes_copy)) {
+  const bool completes_copy = file && !file->title.empty() && playlist->offset != 0;
+  if (wanted.is_preview() || (file && !completes_copy)) {
     return std::move(imported.unmatched);
   }
   if (!imported.found.empty()) {
@@ -363,7 +370,8 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
     relinker_.relink(caller.account, {imported.found}, relinking(step));
     write(step);
   }
-  const auto event = import_event(wanted, imported.ids, caller, view_for(caller, step.catalogue));
+  const auto event =
+      import_event(wanted, {imported.ids, caller, view_for(caller, step.catalogue), wanted.id});
   if (const auto recorded = event ? record(*event, items, step, imported.unknown) : Result<void>();
       !recorded) {
     return recorded.error();
@@ -374,14 +382,14 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
   return std::move(imported.unmatched);
 }
 
-Result<ItemsPage> PersonalLibrary::import_watched(const ChangePersonal& wanted,
-                                                  const LibraryCaller& caller,
-                                                  const PersonalStep& step) {
+Result<ItemsPage> PersonalLibrary::import_nfo_marks(const ImportNfoMarks& wanted,
+                                                    const ChangeId& id, const LibraryCaller& caller,
+                                                    const PersonalStep& step) {
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
   const auto& store = items.store();
   const PersonalChanged empty{caller.account, caller.now.time_since_epoch().count(),
-                              neutral_change(wanted.id)};
+                              neutral_change(id)};
   std::vector<PersonalChanged> events{empty};
   ItemsPage page;
   for (Slot slot = 0; slot < store.slot_count(); ++slot) {

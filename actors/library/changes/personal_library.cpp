@@ -19,21 +19,25 @@ namespace hearth::home {
 namespace {
 
 /// A player goes on saving its queue after a track was deleted. Readers do not see that entry.
-bool is_queue_of_files(const ChangePersonal& change, const LibraryView& view) {
+bool is_queue_of_files(const PersonalChange& change, const LibraryView& view) {
   const auto is_or_was_file = [&view](const ItemId& id) {
     const auto entry = view.look_up(id);
     return entry ? entry.value().item.kind != ItemKind::container
                  : entry.error().code == ErrorCode::item_gone;
   };
-  return change.action == PersonalAction::set_queue && change.items.size() <= playlist_items_max &&
-         std::ranges::all_of(change.items, is_or_was_file);
+  return change.is<SaveQueue>() && change.entries().size() <= playlist_items_max &&
+         std::ranges::all_of(change.entries(), is_or_was_file);
 }
 
-bool is_stale_edit(const ChangePersonal& change, const CatalogueIndex& index,
+bool is_stale_edit(const PersonalChange& change, const CatalogueIndex& index,
                    const LibraryView& view) {
-  const auto shown = change.revision == 0 ? ItemsPage{} : index.show({change.item}, view);
+  const auto* replace = change.as<ReplaceEntries>();
+  if (replace == nullptr || replace->revision == 0) {
+    return false;
+  }
+  const auto shown = index.show({replace->playlist}, view);
   return shown && !shown.value().items.empty() &&
-         revision_of(shown.value().items.front().context.playlist) != change.revision;
+         revision_of(shown.value().items.front().context.playlist) != replace->revision;
 }
 
 /// The slots in `missing` of the items that `event` marks or puts into a playlist, unless they are
@@ -46,8 +50,8 @@ std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStor
       slots.insert(missing.find(id));
     }
   };
-  if (event.change.action != PersonalAction::set_queue) {
-    std::ranges::for_each(event.change.items, add);
+  if (const auto change = from_wire(event.change); !change.is<SaveQueue>()) {
+    std::ranges::for_each(change.entries(), add);
   }
   std::ranges::for_each(event.imported, add, &MarkedItem::item);
   return {slots.begin(), slots.end()};
@@ -82,21 +86,21 @@ LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
   return view;
 }
 
-Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const LibraryCaller& caller,
+Result<ItemsPage> PersonalLibrary::change(const PersonalChange& wanted, const LibraryCaller& caller,
                                           const PersonalStep& step) {
-  if (is_import(wanted)) {
+  if (wanted.is_import()) {
     return take_import(wanted, caller, step);
   }
   const auto moved =
-      find_heirs(is_mark(wanted) ? std::vector{wanted.item} : wanted.items, caller, step);
+      find_heirs(wanted.is_mark() ? std::vector{wanted.target()} : wanted.entries(), caller, step);
   if (moved.empty()) {
     return make_change(wanted, caller, step);
   }
   const auto view = view_for(caller, step.catalogue);
-  if (is_mark(wanted)) {
-    const auto& succession = moved.at(wanted.item);
-    for (const auto& each : view.personal().has_applied(wanted)
-                                ? std::vector<ChangePersonal>()
+  if (wanted.is_mark()) {
+    const auto& succession = moved.at(wanted.target());
+    for (const auto& each : view.personal().has_applied(wanted.id)
+                                ? std::vector<PersonalChange>()
                                 : changes_for_heirs(wanted, succession)) {
       if (auto made = make_change(each, caller, step); !made) {
         return made;
@@ -146,56 +150,55 @@ Successions PersonalLibrary::find_heirs(std::vector<ItemId> ids, const LibraryCa
   return found;
 }
 
-Result<ItemsPage> PersonalLibrary::make_change(const ChangePersonal& wanted,
+Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
                                                const LibraryCaller& caller,
                                                const PersonalStep& step) {
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
-  if (const auto ref = is_mark(wanted) ? items.find(wanted.item) : std::nullopt;
-      ref && items.id(*ref) != wanted.item) {  // An album was named by its other id.
+  if (const auto ref = wanted.is_mark() ? items.find(wanted.target()) : std::nullopt;
+      ref && items.id(*ref) != wanted.target()) {  // An album was named by its other id.
     auto renamed = wanted;
-    renamed.item = items.id(*ref);
+    renamed.set_target(items.id(*ref));
     return make_change(renamed, caller, step);
   }
-  const bool drops_missing =
-      wanted.action == PersonalAction::unfavourite && items.find_missing(wanted.item);
-  if (!view.personal().has_applied(wanted)) {
-    if (is_mark(wanted) && view_with_id(wanted.item)) {
+  const bool drops_missing = wanted.is<RemoveFavourite>() && items.find_missing(wanted.target());
+  if (!view.personal().has_applied(wanted.id)) {
+    if (wanted.is_mark() && view_with_id(wanted.target())) {
       return Error{ErrorCode::value_invalid, "a view cannot be marked: give one of its items"};
     }
-    if (is_mark(wanted) && !drops_missing && !items.find(wanted.item)) {
-      return items.look_up(wanted.item).error();
+    if (wanted.is_mark() && !drops_missing && !items.find(wanted.target())) {
+      return items.look_up(wanted.target()).error();
     }
     if (is_stale_edit(wanted, step.index, view)) {
       return Error{ErrorCode::item_changed, "the playlist has changed"};
     }
-    auto files = expand_containers(items, wanted.items);
+    auto files = expand_containers(items, wanted.entries());
     if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
-      files = wanted.items;
+      files = wanted.entries();
     }
     if (!files) {
       return files.error();
     }
-    PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
-    event.change.items = std::move(files.value());
-    event.change.revision = 0;
+    PersonalChanged event{caller.account, caller.now.time_since_epoch().count()};
     ChangeOrder order(wanted, event, items);
     if (!order.admit()) {
       return step.index.show({subject_of(wanted)}, view);
     }
-    const auto completed = complete_record(event, order, bool(caller.family), items);
-    event.change.imported.clear();
+    auto change = wanted;
+    change.set_entries(std::move(files.value()));
+    const auto completed =
+        complete_record(std::move(change), event, order, bool(caller.family), items);
     if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
       return recorded.error();
     }
-    for (const auto& other : positions_in_other_versions(event.change, items)) {
-      static_cast<void>(record({event.account, event.at_ms, other}, items, step));
+    for (const auto& other : positions_in_other_versions(from_wire(event.change), items)) {
+      static_cast<void>(record({event.account, event.at_ms, to_wire(other)}, items, step));
     }
     if (const auto unhiding = unhiding_by(wanted, items)) {
       static_cast<void>(make_change(*unhiding, caller, step));
     }
   }
-  return wanted.action == PersonalAction::delete_playlist || drops_missing
+  return wanted.is<DeletePlaylist>() || drops_missing
              ? ItemsPage{}
              : step.index.show({subject_of(wanted)}, view_for(caller, step.catalogue));
 }
@@ -232,14 +235,14 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
 /// Applies the event, and tells all that follows from personal data which items it names.
 void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItems& items,
                                  const PersonalStep& step) {
-  const auto& change = event.change;
+  const auto change = from_wire(event.change);
   const auto& before = log_.of(event.account);
   std::vector<ItemId> marked;
   for (const auto& each : event.replaced.empty() ? event.imported : event.replaced) {
     marked.push_back(each.item);
   }
-  if (is_mark(change) && !change.item.is_zero()) {
-    marked.push_back(change.item);
+  if (change.is_mark() && !change.target().is_zero()) {
+    marked.push_back(change.target());
   }
   // Lists name a playlist by its position, which any change of playlists may shift.
   const auto is_playlist = [&items](const ItemId& id) {
@@ -248,13 +251,11 @@ void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItem
   const auto is_marked = [&before](const auto& each) {
     return before.marks().contains(each.first);
   };
-  const bool moves_marked_playlist =
-      std::ranges::any_of(marked, is_playlist) ||
-      (!is_mark(change) && change.action != PersonalAction::set_queue &&
-       std::ranges::any_of(before.playlists(), is_marked));
-  if (const auto edited = before.playlists().find(change.item);
-      edited != before.playlists().end() && (change.action == PersonalAction::replace_playlist ||
-                                             change.action == PersonalAction::delete_playlist)) {
+  const bool moves_marked_playlist = std::ranges::any_of(marked, is_playlist) ||
+                                     (!change.is_mark() && !change.is<SaveQueue>() &&
+                                      std::ranges::any_of(before.playlists(), is_marked));
+  if (const auto edited = before.playlists().find(change.target());
+      edited != before.playlists().end() && change.is<ReplaceEntries, DeletePlaylist>()) {
     relinker_.release(edited->second.items);
   }
   log_.add(event);
@@ -266,9 +267,9 @@ void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItem
     }
   }
   relinker_.watch(event.account, marked, items.store());
-  if (change.action != PersonalAction::set_queue) {
-    relinker_.watch(event.account, change.items, items.store());
-    undescribed_.insert(undescribed_.end(), change.items.begin(), change.items.end());
+  if (!change.is<SaveQueue>()) {
+    relinker_.watch(event.account, change.entries(), items.store());
+    undescribed_.insert(undescribed_.end(), change.entries().begin(), change.entries().end());
     WorkBudget budget;
     describe_listed(step, budget);
   }
@@ -376,24 +377,25 @@ bool PersonalLibrary::meet(const LibraryCaller& caller, const PersonalStep& step
   return is_done;
 }
 
-bool PersonalLibrary::prepare(const ChangePersonal& wanted, const LibraryCaller& caller,
+bool PersonalLibrary::prepare(const PersonalChange& wanted, const LibraryCaller& caller,
                               const PersonalStep& step, WorkBudget& budget) {
   const auto view = view_for(caller, step.catalogue);
   const auto is_ready = [&](const ItemId& id) {
     return step.index.prepare(id, view, budget) &&
            prepare_smart_playlists(step.index.items(view), id, budget);
   };
-  if (is_import(wanted)) {
+  if (wanted.is_import()) {
     return step.index.prepare_groups(view, budget) &&
            tracker_.recordings().catch_up(view.store(), budget) &&
            prepare_import(wanted, view.store(), budget);
   }
-  if (wanted.edit.rules) {  // The answer counts the songs of the new rules.
+  if (const auto* edit = wanted.edit(); edit != nullptr && edit->rules) {
+    // The answer counts the songs of the new rules.
     return step.index.prepare_groups(view, budget) &&
            SmartLists::of(step.index.items(view))
-               .advance(view, {subject_of(wanted), *wanted.edit.rules, caller.account}, budget);
+               .advance(view, {subject_of(wanted), *edit->rules, caller.account}, budget);
   }
-  return is_ready(wanted.item) && std::ranges::all_of(wanted.items, is_ready);
+  return is_ready(wanted.target()) && std::ranges::all_of(wanted.entries(), is_ready);
 }
 
 bool PersonalLibrary::warm(const PersonalStep& step, WorkBudget& budget) {

@@ -40,8 +40,8 @@ class PersonalLibrary {
                                      const CatalogueMachine& catalogue) const;
   [[nodiscard]] const CatalogueStore& known() const { return tracker_.known().store(); }
 
-  /// Errors: see `ChangePersonal`.
-  [[nodiscard]] Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,
+  /// Errors: see `PersonalChange`.
+  [[nodiscard]] Result<ItemsPage> change(const PersonalChange& wanted, const LibraryCaller& caller,
                                          const PersonalStep& step);
 
   /// Returns those of `ids` that are former ones, with the heirs that the caller sees. It records
@@ -80,22 +80,22 @@ class PersonalLibrary {
   /// Whether `change` has left work for `advance`.
   [[nodiscard]] bool has_backlog() const { return !undescribed_.empty() || relinker_.has_unused(); }
   /// What `change` would have to do at once.
-  [[nodiscard]] bool prepare(const ChangePersonal& wanted, const LibraryCaller& caller,
+  [[nodiscard]] bool prepare(const PersonalChange& wanted, const LibraryCaller& caller,
                              const PersonalStep& step, WorkBudget& budget);
   /// What the first new mark and the first deleted file would have to do.
   [[nodiscard]] bool warm(const PersonalStep& step, WorkBudget& budget);
 
  private:
-  [[nodiscard]] Result<ItemsPage> make_change(const ChangePersonal& wanted,
+  [[nodiscard]] Result<ItemsPage> make_change(const PersonalChange& wanted,
                                               const LibraryCaller& caller,
                                               const PersonalStep& step);
-  [[nodiscard]] Result<ItemsPage> take_import(const ChangePersonal& wanted,
+  [[nodiscard]] Result<ItemsPage> take_import(const PersonalChange& wanted,
                                               const LibraryCaller& caller,
                                               const PersonalStep& step);
-  [[nodiscard]] Result<ItemsPage> import_watched(const ChangePersonal& wanted,
-                                                 const LibraryCaller& caller,
-                                                 const PersonalStep& step);
-  [[nodiscard]] bool prepare_import(const ChangePersonal& wanted, const CatalogueStore& store,
+  [[nodiscard]] Result<ItemsPage> import_nfo_marks(const ImportNfoMarks& wanted, const ChangeId& id,
+                                                   const LibraryCaller& caller,
+                                                   const PersonalStep& step);
+  [[nodiscard]] bool prepare_import(const PersonalChange& wanted, const CatalogueStore& store,
                                     WorkBudget& budget);
   bool follow_playlist_files(const PersonalStep& step, WorkBudget& budget);
   [[nodiscard]] Result<void> record(const PersonalChanged& event, const LibraryItems& items,

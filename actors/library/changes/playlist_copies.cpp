@@ -39,8 +39,8 @@ PlaylistOrigin origin_of(const LibraryView& view, const Playlist& playlist) {
     return PlaylistOrigin::own;
   }
   for (const auto origin : {PlaylistOrigin::elsewhere, PlaylistOrigin::read_only}) {
-    if (playlist.id == subject_of({.action = PersonalAction::create_playlist,
-                                   .id = copy_change_id(view.account(), playlist, origin)})) {
+    if (playlist.id ==
+        subject_of({CreatePlaylist{}, copy_change_id(view.account(), playlist, origin)})) {
       return origin;
     }
   }

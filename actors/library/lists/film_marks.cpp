@@ -99,17 +99,19 @@ PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
 
 /// Turns a change of one item into the marks that it leaves.
 void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
-  const auto id = event.change.item;
+  const auto change = from_wire(event.change);
+  const auto id = change.target();
   PersonalData data(PersonalAccount{.marks = {{id, before}}});
-  data.apply(event.change, event.at_ms);
+  data.apply(change, event.at_ms);
   event.replaced = {{id, data.marks_of(id)}};
-  event.change = neutral_change(event.change.id);
+  event.change = neutral_change(change.id);
 }
 
 /// A shot is shown with the heart of any of its files, so removing that heart removes all.
 void unfavourite_shot(PersonalChanged& event, const LibraryItems& items) {
-  const auto photo = items.store().find(event.change.item);
-  if (event.change.action != PersonalAction::unfavourite || photo == no_slot) {
+  const auto change = from_wire(event.change);
+  const auto photo = items.store().find(change.target());
+  if (!change.is<RemoveFavourite>() || photo == no_slot) {
     return;
   }
   for (const auto other : PhotoShots(items.store()).others(items.store().at(photo))) {
@@ -164,9 +166,10 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
   };
   unfavourite_shot(event, items);
   // A position is saved every few seconds, and the latest one counts wherever it is.
-  if (event.replaced.empty() && event.change.action <= PersonalAction::count_play &&
-      !holders_of(event.change.item).empty()) {
-    state_as_marks(event, items.marks(items.find(event.change.item).value()));
+  if (const auto change = from_wire(event.change);
+      event.replaced.empty() && change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
+      !holders_of(change.target()).empty()) {
+    state_as_marks(event, items.marks(items.find(change.target()).value()));
   }
   std::map<ItemId, PersonalMarks> spread;
   for (auto [id, marks] : event.replaced) {

@@ -60,31 +60,28 @@ void PersonalBudget::recount(const AccountId& account, const PersonalData& data,
 }
 
 std::size_t added_bytes(const PersonalChanged& event, const PersonalData& data) {
-  const auto& change = event.change;
+  const auto change = from_wire(event.change);
   std::set<ItemId> marked;
   for (const auto& [item, marks] : event.replaced.empty() ? event.imported : event.replaced) {
     if (marks != PersonalMarks{}) {
       marked.insert(item);
     }
   }
-  if (is_mark(change) && change.action != PersonalAction::unfavourite) {
-    marked.insert(change.item);
+  if (change.is_mark() && !change.is<RemoveFavourite>()) {
+    marked.insert(change.target());
   }
   std::erase_if(marked, [&data](const ItemId& id) { return data.marks().contains(id); });
-  const auto bytes = marked.size() * budget_mark_bytes + change.edit.comment.value_or("").size() +
-                     change.edit.rules.value_or("").size();
-  const auto entries = change.items.size();
-  switch (change.action) {
-    case PersonalAction::create_playlist:
-      return bytes + budget_playlist_bytes + entries * budget_entry_bytes;
-    case PersonalAction::extend_playlist: return bytes + entries * budget_entry_bytes;
-    case PersonalAction::replace_playlist: {
-      const auto before = data.playlists().find(change.item);
-      const auto kept = before == data.playlists().end() ? 0 : before->second.items.size();
-      return bytes + (entries - std::min(entries, kept)) * budget_entry_bytes;
-    }
-    default: return bytes;
+  auto bytes = marked.size() * budget_mark_bytes;
+  if (const auto* edit = change.edit()) {
+    bytes += edit->comment.value_or("").size() + edit->rules.value_or("").size();
   }
+  auto entries = change.is<SaveQueue>() ? 0 : change.entries().size();
+  if (const auto before = data.playlists().find(change.target());
+      change.is<ReplaceEntries>() && before != data.playlists().end()) {
+    entries -= std::min(entries, before->second.items.size());
+  }
+  return bytes + (change.is<CreatePlaylist>() ? budget_playlist_bytes : 0) +
+         entries * budget_entry_bytes;
 }
 
 std::size_t description_bytes(const CatalogueStore& store, const std::vector<Slot>& slots) {

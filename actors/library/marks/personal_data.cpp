@@ -18,60 +18,28 @@ namespace hearth::home {
 
 namespace {
 
-enum class Target { marks, playlist, queue, several, languages };
-
-Target target_of(PersonalAction action) {
-  switch (action) {
-    case PersonalAction::favourite:
-    case PersonalAction::unfavourite:
-    case PersonalAction::count_play:
-    case PersonalAction::set_rating:
-    case PersonalAction::set_watched:
-    case PersonalAction::set_unwatched:
-    case PersonalAction::hide_series:
-    case PersonalAction::unhide_series:
-    case PersonalAction::set_position: return Target::marks;
-    case PersonalAction::create_playlist:
-    case PersonalAction::rename_playlist:
-    case PersonalAction::replace_playlist:
-    case PersonalAction::extend_playlist:
-    case PersonalAction::delete_playlist: return Target::playlist;
-    case PersonalAction::import_marks:
-    case PersonalAction::import_playlist:
-    case PersonalAction::import_watched:
-    case PersonalAction::import_queue: return Target::several;
-    case PersonalAction::set_languages: return Target::languages;
-    case PersonalAction::set_queue: break;
-  }
-  return Target::queue;
-}
-
-void edit_playlist(Playlist& playlist, const ChangePersonal& change, std::int64_t at_ms) {
-  const auto before = playlist;
-  if (change.action == PersonalAction::rename_playlist) {
-    playlist.name = trimmed_name(change.name);
-  } else if (change.action == PersonalAction::replace_playlist) {
-    replace_entries(playlist, change.items);
-  } else if (change.action == PersonalAction::extend_playlist) {
-    playlist.items.insert(playlist.items.end(), change.items.begin(), change.items.end());
-  }
-  playlist.comment = change.edit.comment.value_or(playlist.comment);
-  playlist.rules = change.edit.rules.value_or(playlist.rules);
-  playlist.is_shared = change.edit.sets_sharing ? change.edit.is_shared : playlist.is_shared;
-  // Apps compare these times in seconds, so each is in a later one, whatever the clock says.
-  const bool fills_copy = change.action == PersonalAction::extend_playlist && change.index != 0;
-  if (playlist != before && change.action != PersonalAction::create_playlist && !fills_copy) {
-    const auto last_s = std::max(before.changed_at_ms, before.created_at_ms) / 1000;
-    playlist.changed_at_ms = std::max(at_ms, (last_s + 1) * 1000);
-  }
-}
-
 bool replaces(const PersonalChanged& event) {
   return !event.replaced.empty() || event.sets_languages;
 }
 
 Error too_many_marks() {
   return {ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
+}
+
+Result<void> check_queue(const SaveQueue& queue) {
+  if (auto named = queue.app.empty() ? Result<void>() : check_new_name(queue.app); !named) {
+    return named;
+  }
+  if (queue.index != 0 && queue.index >= queue.items.size()) {
+    return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
+  }
+  return {};
+}
+
+void apply_edit(Playlist& playlist, const PlaylistEdit& edit) {
+  playlist.comment = edit.comment.value_or(playlist.comment);
+  playlist.rules = edit.rules.value_or(playlist.rules);
+  playlist.is_shared = edit.sets_sharing ? edit.is_shared : playlist.is_shared;
 }
 
 }  // namespace
@@ -93,25 +61,17 @@ void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t
   marks.play_count = static_cast<std::uint32_t>(std::min<std::uint64_t>(play_count, UINT32_MAX));
 }
 
-ItemId subject_of(const ChangePersonal& change) {
-  if (change.action == PersonalAction::create_playlist) {
+ItemId subject_of(const PersonalChange& change) {
+  if (change.is<CreatePlaylist>()) {
     constexpr std::string_view purpose = "hearth playlist 1";
     Bytes input(purpose.size() + ChangeId::size);
     std::ranges::copy(change.id.bytes, std::ranges::copy(purpose, input.begin()).out);
     return seal::digest_as<ItemId>(input);
   }
-  if (change.action == PersonalAction::set_languages) {
+  if (change.is<SetLanguages>()) {
     return view_id(View::films);
   }
-  return change.action == PersonalAction::set_queue ? view_id(View::queue) : change.item;
-}
-
-bool is_mark(const ChangePersonal& change) {
-  return target_of(change.action) == Target::marks;
-}
-
-bool is_import(const ChangePersonal& change) {
-  return target_of(change.action) == Target::several;
+  return change.is<SaveQueue>() ? view_id(View::queue) : change.target();
 }
 
 Result<void> check_rating(std::uint32_t stars) {
@@ -176,40 +136,36 @@ PersonalAccount PersonalData::snapshot(const AccountId& account) const {
   return stored;
 }
 
-bool PersonalData::has_applied(const ChangePersonal& change) const {
-  return std::ranges::find(recent_changes_, change.id) != recent_changes_.end() ||
-         stamps_.find(MarkAspect::play, ItemId{change.id.bytes}) != nullptr;
+bool PersonalData::has_applied(const ChangeId& id) const {
+  return std::ranges::find(recent_changes_, id) != recent_changes_.end() ||
+         stamps_.find(MarkAspect::play, ItemId{id.bytes}) != nullptr;
 }
 
-Result<void> PersonalData::check(const ChangePersonal& change) const {
+Result<void> PersonalData::check(const PersonalChange& change) const {
   if (change.id.is_zero()) {
     return Error{ErrorCode::value_invalid, "the change has no id"};
   }
-  if (change.items.size() > playlist_items_max) {
+  if (change.entries().size() > playlist_items_max) {
     return Error{ErrorCode::value_invalid, "a list holds at most 10000 items: give fewer"};
   }
-  if (!change.name.empty() || change.action == PersonalAction::create_playlist ||
-      change.action == PersonalAction::rename_playlist) {
-    if (auto named = check_new_name(change.name); !named) {
-      return named;
-    }
-  }
-  switch (target_of(change.action)) {
-    case Target::marks:
-      if (marks_.size() >= personal_items_max && !marks_.contains(change.item)) {
-        return too_many_marks();
-      }
-      break;
-    case Target::playlist: return check_playlist(change);
-    case Target::languages: return check_languages(change.languages);
-    case Target::queue:
-      if (change.index != 0 && change.index >= change.items.size()) {
-        return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
-      }
-      break;
-    case Target::several: return Error{ErrorCode::value_invalid, "an import is not stored as such"};
-  }
-  return {};
+  const Overloaded check_command{
+      [&](const MarkCommand auto& mark) -> Result<void> {
+        const bool has_room = marks_.size() < personal_items_max || marks_.contains(mark.item);
+        return has_room ? Result<void>() : too_many_marks();
+      },
+      [&](const OneOf<CreatePlaylist, EditPlaylist> auto& command) {
+        const auto named = check_new_name(command.name);
+        return named ? check_playlist(change) : named;
+      },
+      [&](const OneOf<ReplaceEntries, AppendEntries, DeletePlaylist> auto&) {
+        return check_playlist(change);
+      },
+      [](const SaveQueue& queue) { return check_queue(queue); },
+      [](const SetLanguages& command) { return check_languages(command.languages); },
+      [](const ImportCommand auto&) -> Result<void> {
+        return Error{ErrorCode::value_invalid, "an import is not stored as such"};
+      }};
+  return std::visit(check_command, change.command);
 }
 
 Result<void> PersonalData::check(const PersonalChanged& event) const {
@@ -219,12 +175,14 @@ Result<void> PersonalData::check(const PersonalChanged& event) const {
   if (marks_.size() + static_cast<std::size_t>(added) > personal_items_max) {
     return too_many_marks();
   }
-  return event.imported.empty() && !replaces(event) ? check(event.change) : Result<void>();
+  return event.imported.empty() && !replaces(event) ? check(from_wire(event.change))
+                                                    : Result<void>();
 }
 
-Result<void> PersonalData::check_playlist(const ChangePersonal& change) const {
+Result<void> PersonalData::check_playlist(const PersonalChange& change) const {
   const auto subject = subject_of(change);
-  const bool creates = change.action == PersonalAction::create_playlist;
+  const bool creates = change.is<CreatePlaylist>();
+  const auto edit = change.edit() != nullptr ? *change.edit() : PlaylistEdit{};
   if (creates && playlists_.size() >= playlists_max) {
     return Error{ErrorCode::value_invalid, "an account has at most 1000 playlists: delete one"};
   }
@@ -232,21 +190,20 @@ Result<void> PersonalData::check_playlist(const ChangePersonal& change) const {
     return Error{ErrorCode::item_unknown,
                  "your account has no playlist with this id; playlist files are edited on disk"};
   }
-  const bool is_smart =
-      creates ? change.edit.rules.has_value() : !playlists_.at(subject).rules.empty();
-  if (is_smart ? !change.items.empty() : change.edit.rules.has_value()) {
+  const bool is_smart = creates ? edit.rules.has_value() : !playlists_.at(subject).rules.empty();
+  if (is_smart ? !change.entries().empty() : edit.rules.has_value()) {
     return Error{ErrorCode::value_invalid,
                  "a playlist has either rules or entries of its own: create another one"};
   }
-  if (auto checked = check_edit(change.edit); !checked) {
+  if (auto checked = check_edit(edit); !checked) {
     return checked;
   }
-  auto own = change.items.size();
+  auto own = change.entries().size();
   std::size_t others = 0;
   for (const auto& [id, playlist] : playlists_) {
     if (id != subject) {
       others += playlist.items.size();
-    } else if (change.action == PersonalAction::extend_playlist) {
+    } else if (change.is<AppendEntries>()) {
       own += playlist.items.size();
     }
   }
@@ -264,63 +221,91 @@ void PersonalData::remember(const ChangeId& id) {
   recent_changes_.push_back(id);
 }
 
-/// A play that is reported late leaves alone what has been recorded since.
-void PersonalData::count_play(const ChangePersonal& change, std::int64_t at_ms) {
-  auto& marks = marks_[change.item];
-  ++marks.play_count;
-  if (change.at_ms == 0 || at_ms >= marks.played_at_ms) {
-    marks.position_ms = change.keeps_position ? marks.position_ms : 0;
-    marks.played_at_ms = at_ms;
-  }
-}
+/// Replay applies the command of one record to the item, playlist or queue `subject`.
+struct PersonalData::Replay {
+  PersonalData& data;
+  ItemId subject;
+  std::int64_t at_ms;
+  bool is_late;
 
-void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
+  void operator()(const AddFavourite& /*command*/) const {
+    if (auto& since = data.marks_[subject].favourite_at_ms; since == 0) {
+      since = std::max<std::int64_t>(at_ms, 1);
+    }
+  }
+  void operator()(const RemoveFavourite& /*command*/) const {
+    data.marks_[subject].favourite_at_ms = 0;
+  }
+  /// A play that is reported late leaves alone what has been recorded since.
+  void operator()(const CountPlay& play) const {
+    auto& marks = data.marks_[subject];
+    ++marks.play_count;
+    if (!is_late || at_ms >= marks.played_at_ms) {
+      marks.position_ms = play.keeps_position ? marks.position_ms : 0;
+      marks.played_at_ms = at_ms;
+    }
+  }
+  void operator()(const SetPosition& place) const {
+    data.marks_[subject].position_ms = place.position_ms;
+    data.marks_[subject].played_at_ms = at_ms;
+  }
+
+  void operator()(const CreatePlaylist& command) const {
+    const Playlist created{subject, trimmed_name(command.name), command.items, at_ms};
+    apply_edit(data.playlists_.try_emplace(subject, created).first->second, command.edit);
+  }
+  void operator()(const EditPlaylist& command) const {
+    auto edited = data.playlists_[subject];
+    edited.name = trimmed_name(command.name);
+    store(std::move(edited), command.edit);
+  }
+  void operator()(const ReplaceEntries& command) const {
+    auto edited = data.playlists_[subject];
+    replace_entries(edited, command.items);
+    store(std::move(edited), command.edit);
+  }
+  void operator()(const AppendEntries& command) const {
+    auto edited = data.playlists_[subject];
+    edited.items.insert(edited.items.end(), command.items.begin(), command.items.end());
+    store(std::move(edited), command.edit, command.origin == PlaylistOrigin::own);
+  }
+  void operator()(const DeletePlaylist& /*command*/) const {
+    data.playlists_.erase(subject);
+    data.marks_.erase(subject);
+  }
+  void operator()(const SaveQueue& queue) const {
+    data.queue_ = {queue.items, queue.index, queue.position_ms, at_ms, queue.app};
+  }
+
+  // No record has these. They are stored as what they leave: see change_records.cpp.
+  void operator()(const ImportCommand auto& /*command*/) const {}
+  void operator()(const OneOf<SetRating, SetWatched, SetUnwatched, RestoreProgress, HideSeries,
+                              UnhideSeries, SetLanguages> auto& /*command*/) const {}
+
+  void store(Playlist edited, const PlaylistEdit& edit, bool is_dated = true) const {
+    auto& stored = data.playlists_[subject];
+    apply_edit(edited, edit);
+    // Apps compare these times in seconds, so each is in a later one, whatever the clock says.
+    if (is_dated && edited != stored) {
+      const auto last_s = std::max(stored.changed_at_ms, stored.created_at_ms) / 1000;
+      edited.changed_at_ms = std::max(at_ms, (last_s + 1) * 1000);
+    }
+    stored = std::move(edited);
+  }
+};
+
+void PersonalData::apply(const PersonalChange& change, std::int64_t at_ms) {
   remember(change.id);
-  revision_ += change.action == PersonalAction::set_position ? 0 : 1;
+  revision_ += change.is<SetPosition>() ? 0U : 1U;
 
   const auto id = subject_of(change);
-  switch (change.action) {
-    case PersonalAction::favourite:
-      if (auto& since = marks_[id].favourite_at_ms; since == 0) {
-        since = std::max<std::int64_t>(at_ms, 1);
-      }
-      break;
-    case PersonalAction::unfavourite: marks_[id].favourite_at_ms = 0; break;
-    case PersonalAction::count_play: count_play(change, at_ms); break;
-    case PersonalAction::set_position:
-      marks_[id].position_ms = change.position_ms;
-      marks_[id].played_at_ms = at_ms;
-      break;
-    case PersonalAction::create_playlist:
-      playlists_.try_emplace(id, Playlist{id, trimmed_name(change.name), change.items, at_ms});
-      [[fallthrough]];
-    case PersonalAction::rename_playlist:
-    case PersonalAction::replace_playlist:
-    case PersonalAction::extend_playlist: edit_playlist(playlists_[id], change, at_ms); break;
-    case PersonalAction::delete_playlist:
-      playlists_.erase(id);
-      marks_.erase(id);
-      break;
-    case PersonalAction::set_queue:
-      queue_ = {change.items, change.index, change.position_ms, at_ms, change.name};
-      break;
-    case PersonalAction::import_marks:
-    case PersonalAction::import_playlist:
-    case PersonalAction::import_queue:
-    case PersonalAction::import_watched:
-    case PersonalAction::set_rating:
-    case PersonalAction::set_watched:
-    case PersonalAction::set_unwatched:
-    case PersonalAction::hide_series:
-    case PersonalAction::unhide_series:
-    case PersonalAction::set_languages: break;
-  }
+  std::visit(Replay{*this, id, at_ms, change.made_at_ms != 0}, change.command);
   if (const auto playlist = playlists_.find(id);
-      change.action != PersonalAction::set_queue && change.action != PersonalAction::set_position &&
+      !change.is<SaveQueue, SetPosition>() &&
       (playlist == playlists_.end() || playlist->second.rules.empty())) {
     taste_revision_ = revision_;
   }
-  if (is_mark(change) && marks_[id] == PersonalMarks{}) {
+  if (change.is_mark() && marks_[id] == PersonalMarks{}) {
     marks_.erase(id);
   }
 }
@@ -340,7 +325,7 @@ void PersonalData::apply(const PersonalChanged& event) {
     return;
   }
   if (event.imported.empty() && event.relinks.empty() && !replaces(event)) {
-    apply(event.change, event.at_ms);
+    apply(from_wire(event.change), event.at_ms);
     return;
   }
   taste_revision_ = ++revision_;

@@ -4,6 +4,7 @@
 #include "actors/library/marks/succession_table.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/personal_events.hpp"
+#include "messages/home/personal_wire.hpp"
 
 #include <cstdint>
 #include <map>
@@ -18,13 +19,13 @@ class PersonalData {
   PersonalData() = default;
   explicit PersonalData(PersonalAccount stored);
 
-  /// Whether `change` is one of the latest changes or plays that were applied.
-  [[nodiscard]] bool has_applied(const ChangePersonal& change) const;
+  /// Whether the change with this id is one of the latest changes or plays that were applied.
+  [[nodiscard]] bool has_applied(const ChangeId& id) const;
   /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
-  [[nodiscard]] Result<void> check(const ChangePersonal& change) const;
+  [[nodiscard]] Result<void> check(const PersonalChange& change) const;
   [[nodiscard]] Result<void> check(const PersonalChanged& event) const;
   /// Precondition: `check` has passed. Relinks need none.
-  void apply(const ChangePersonal& change, std::int64_t at_ms);
+  void apply(const PersonalChange& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
   /// The ids that have marks, or are in a playlist or a succession, sorted.
@@ -47,9 +48,10 @@ class PersonalData {
   [[nodiscard]] std::uint64_t taste_revision() const { return taste_revision_; }
 
  private:
-  [[nodiscard]] Result<void> check_playlist(const ChangePersonal& change) const;
+  struct Replay;
+
+  [[nodiscard]] Result<void> check_playlist(const PersonalChange& change) const;
   void remember(const ChangeId& id);
-  void count_play(const ChangePersonal& change, std::int64_t at_ms);
   void relink(const std::vector<Relink>& relinks);
 
   std::map<ItemId, PersonalMarks> marks_;
@@ -66,16 +68,13 @@ class PersonalData {
 
 /// The `change` of a record whose meaning is in its other fields. Every release can read it, and it
 /// does nothing, because it unmarks the id zero. `id` is that of the caller's change, if any.
-[[nodiscard]] inline ChangePersonal neutral_change(const ChangeId& id = {}) {
-  return {.action = PersonalAction::unfavourite, .id = id};
+[[nodiscard]] inline auto neutral_change(const ChangeId& id = {}) {
+  return to_wire(PersonalChange{RemoveFavourite{}, id});
 }
 
 /// The item, playlist or queue that `change` is about. A new playlist's id is a hash, so that a
 /// caller cannot choose the id of something else.
-[[nodiscard]] ItemId subject_of(const ChangePersonal& change);
-/// Whether `change` alters the marks of an item, and not a playlist or the queue.
-[[nodiscard]] bool is_mark(const ChangePersonal& change);
-[[nodiscard]] bool is_import(const ChangePersonal& change);
+[[nodiscard]] ItemId subject_of(const PersonalChange& change);
 
 /// The earlier favourite, the later position and the present rating count. The caller decides on
 /// the play count.

@@ -19,23 +19,53 @@ std::string source_of_peer(const std::string& peer) {
   return address ? address->source().address() : std::string();
 }
 
-/// The part of a credential that is no secret. It is empty for an API key.
-std::string public_part(const home::ManageAccess& question) {
-  return question.grant_kind == home::GrantKind::app_password ? question.name
-                                                              : to_text(question.grant);
+/// Credential is what a stranger's question shows, as far as the pacing of guesses cares.
+struct Credential {
+  std::string public_part = {};  ///< It is empty for an API key.
+  std::string secret = {};
+  bool is_reusable = false;  ///< It still holds after it has been shown.
+  bool is_salted = false;
+};
+
+Credential credential_in(const home::AccessQuestion& question) {
+  const Overloaded read{
+      [](const home::VerifyToken& token) {
+        const bool is_app = token.kind == home::GrantKind::app_password;
+        return Credential{is_app ? "" : to_text(token.grant), token.secret, true};
+      },
+      [](const home::VerifyPassword& password) {
+        return Credential{password.user, password.secret, true, !password.salt.empty()};
+      },
+      // Guesses are paced unless their secret was valid before, so each id is one of its own.
+      [](const home::VerifyItemId& id) {
+        return Credential{"", to_text(id.encrypted), true};
+      },
+      [](const home::PollApproval& poll) {
+        return Credential{to_text(poll.request), poll.secret, true};
+      },
+      [](const home::CollectApproval& collect) {
+        return Credential{collect.is_for_app ? "" : to_text(collect.request), collect.secret};
+      },
+      [](const home::RedeemInvitation& redeem) {
+        return Credential{to_text(redeem.invitation), redeem.secret};
+      },
+      [](const home::CheckGrant& check) { return Credential{to_text(check.grant)}; },
+      [](const auto& /*other*/) { return Credential{to_text(home::GrantId{})}; }};
+  return std::visit(read, question.command);
 }
 
 home::GrantId digest_of(const std::string& text) {
   return seal::digest_as<home::GrantId>(Bytes(text.begin(), text.end()));
 }
 
-home::GrantId credential_key(const home::ManageAccess& question) {
-  return digest_of("credential " + public_part(question) + ' ' + question.secret);
+home::GrantId credential_key(const home::AccessQuestion& question) {
+  const auto shown = credential_in(question);
+  return digest_of("credential " + shown.public_part + ' ' + shown.secret);
 }
 
 /// A Subsonic token differs with every request, so its holder is known by address and user.
-home::GrantId holder_key(const home::ManageAccess& question, const std::string& source) {
-  return digest_of("holder " + public_part(question) + ' ' + source);
+home::GrantId holder_key(const home::AccessQuestion& question, const std::string& source) {
+  return digest_of("holder " + credential_in(question).public_part + ' ' + source);
 }
 
 /// A friend's home sees a secret only if none of the account's own homes can have issued it.
@@ -52,15 +82,18 @@ std::vector<NodeId> issuers(const client::HomesView& view, const std::string& hi
 
 }  // namespace
 
-void CredentialCheck::ask(std::optional<home::ManageAccess> question, const http::Request& request,
+void CredentialCheck::ask(std::optional<home::AccessCommand> command, const http::Request& request,
                           media::Reply<Verified> reply) {
   const auto source = source_of_peer(request.peer);
+  std::optional<home::AccessQuestion> question;
+  if (command) {
+    if (auto* asking = std::get_if<home::RequestApproval>(&*command)) {
+      asking->source = source;
+    }
+    question = home::AccessQuestion{std::move(*command), request.is_lan};
+  }
   const bool is_known = question && (known_.contains(credential_key(*question)) ||
                                      known_.contains(holder_key(*question, source)));
-  if (question) {
-    question->source = source;
-    question->in_lan = request.is_lan;
-  }
   const auto delay = is_known ? Millis{0} : pacer_.delay_for(source, http::EventLoop::now());
   if (!delay) {
     reply(Error{ErrorCode::overloaded, "too many attempts from this address wait: try again"});
@@ -88,8 +121,8 @@ void CredentialCheck::find_homes(const AttemptPtr& attempt) {
     ask_next_home(attempt);
     return;
   }
-  source_.homes([this, attempt,
-                 hint = public_part(*attempt->question)](const Result<client::HomesView>& view) {
+  source_.homes([this, attempt, hint = credential_in(*attempt->question).public_part](
+                    const Result<client::HomesView>& view) {
     if (!view) {
       attempt->reply(view.error());
       return;
@@ -112,9 +145,9 @@ void CredentialCheck::ask_next_home(const AttemptPtr& attempt) {
   const auto& question = *attempt->question;
   source_.manage(id, question, [this, attempt, id, &question](const auto& shown) {
     if (shown) {
-      if (question.action == home::AccessAction::verify) {
-        remember(question.salt.empty() ? credential_key(question)
-                                       : holder_key(question, attempt->source));
+      if (const auto proof = credential_in(question); proof.is_reusable) {
+        remember(proof.is_salted ? holder_key(question, attempt->source)
+                                 : credential_key(question));
       }
       attempt->reply(Verified{id, shown.value()});
     } else if ((shown.error().code == ErrorCode::login_needed &&

@@ -30,15 +30,15 @@ class CredentialCheck {
   CredentialCheck(http::EventLoop& loop, media::MediaSource& source, bool is_home)
       : loop_(loop), source_(source), is_home_(is_home) {}
 
-  /// Asks `question` for the sender of `request`. No question stands for a malformed
-  /// credential. Errors: those of `ManageAccess`, `too_many_attempts` in place of `login_needed`
+  /// Asks `command` for the sender of `request`. No command stands for a malformed
+  /// credential. Errors: those of `AccessQuestion`, `too_many_attempts` in place of `login_needed`
   /// once the address has guessed too often, and `overloaded` while too many of its attempts wait.
-  void ask(std::optional<home::ManageAccess> question, const http::Request& request,
+  void ask(std::optional<home::AccessCommand> command, const http::Request& request,
            media::Reply<Verified> reply);
 
  private:
   struct Attempt {
-    std::optional<home::ManageAccess> question;
+    std::optional<home::AccessQuestion> question;
     std::string source;
     media::Reply<Verified> reply;
     std::vector<NodeId> homes = {};  ///< Those still to be asked, the next one last.

@@ -68,14 +68,12 @@ std::optional<http::Response> refusal_of_other_pages(const http::Request& reques
 }
 
 /// Returns nothing for credentials that no home would take.
-std::optional<home::ManageAccess> app_question(const subsonic::Credentials& given) {
-  home::ManageAccess question{
-      .action = home::AccessAction::verify,
-      .grant_kind = home::GrantKind::app_password,
-      .name = ascii_lower(given.user),
+std::optional<home::VerifyPassword> app_question(const subsonic::Credentials& given) {
+  home::VerifyPassword question{
+      .user = ascii_lower(given.user),
       .secret = std::string(http::trimmed(given.password + given.token + given.api_key)),
       .salt = given.token.empty() ? "" : given.salt};
-  for (const auto* text : {&question.name, &question.secret, &question.salt}) {
+  for (const auto* text : {&question.user, &question.secret, &question.salt}) {
     if (text->size() > limits::password_bytes_max || !is_utf8(*text) ||
         text->find('\0') != std::string::npos) {
       return std::nullopt;

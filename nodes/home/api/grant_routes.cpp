@@ -20,34 +20,9 @@ namespace hearth::gateway {
 
 namespace {
 
-using home::AccessAction;
+using home::AccessQuestion;
 using home::GrantKind;
 using Json = nlohmann::ordered_json;
-
-struct GrantRoute {
-  const char* method;
-  const char* path;  ///< Below /api/v1/homes/{home}/.
-  AccessAction action;
-  GrantKind kind;
-};
-
-constexpr std::array grant_routes{
-    GrantRoute{"GET", "logins", AccessAction::list, GrantKind::login},
-    GrantRoute{"POST", "logins/invitations", AccessAction::create, GrantKind::invitation},
-    GrantRoute{"POST", "logins/approve", AccessAction::approve, GrantKind::login},
-    GrantRoute{"DELETE", "logins/{id}", AccessAction::revoke, GrantKind::login},
-    GrantRoute{"GET", "links", AccessAction::list, GrantKind::link},
-    GrantRoute{"POST", "links", AccessAction::create, GrantKind::link},
-    GrantRoute{"DELETE", "links/{id}", AccessAction::revoke, GrantKind::link},
-    GrantRoute{"POST", "links/{id}/confirm", AccessAction::confirm, GrantKind::link},
-    GrantRoute{"GET", "app-passwords", AccessAction::list, GrantKind::app_password},
-    GrantRoute{"POST", "app-passwords", AccessAction::create, GrantKind::app_password},
-    GrantRoute{"DELETE", "app-passwords/{id}", AccessAction::revoke, GrantKind::app_password},
-    GrantRoute{"GET", "persons", AccessAction::list, GrantKind::person},
-    GrantRoute{"POST", "persons", AccessAction::create, GrantKind::person},
-    GrantRoute{"POST", "persons/erase", AccessAction::erase, GrantKind::person},
-    GrantRoute{"DELETE", "persons/{id}", AccessAction::revoke, GrantKind::person},
-};
 
 const char* noun_for(GrantKind kind) {
   return kind == GrantKind::link           ? "link"
@@ -57,11 +32,10 @@ const char* noun_for(GrantKind kind) {
 }
 
 /// A remote home sends error codes without their details.
-Error with_remedy(const Error& error, const GrantRoute& route) {
-  const auto kind = route.kind;
+Error with_remedy(const Error& error, const AccessQuestion& question, GrantKind kind) {
   switch (error.code) {
     case ErrorCode::not_found:
-      if (route.action == AccessAction::erase) {
+      if (question.is<home::ErasePerson>()) {
         return {error.code, "no person has this name, and no data is kept under it"};
       }
       return {error.code,
@@ -84,7 +58,7 @@ Error with_remedy(const Error& error, const GrantRoute& route) {
                  ? Error{error.code, "a link leads to a file, a folder, an album or a playlist"}
                  : error;
     case ErrorCode::disk_full:
-      return route.action == AccessAction::revoke
+      return question.is<home::RevokeGrant>()
                  ? Error{error.code, fmt::format("the home's disk is full, so this {} still has "
                                                  "access: free some space there and try again",
                                                  noun_for(kind))}
@@ -98,144 +72,182 @@ Error with_remedy(const Error& error, const GrantRoute& route) {
   }
 }
 
-Result<void> read_lifetime(const nlohmann::json& body, const char* what,
-                           home::ManageAccess& question) {
-  question.lifetime_s = body.value("expiresInS", 0U);
-  if (body.contains("expiresInS") && question.lifetime_s == 0) {
+/// What a route is asked.
+struct GrantRequest {
+  const http::Request& request;
+  GrantKind kind;
+  home::GrantId id;  ///< That of the path, or zero.
+};
+
+Result<std::uint32_t> read_lifetime(const nlohmann::json& body, const char* what) {
+  const std::uint32_t lifetime_s = body.value("expiresInS", 0U);
+  if (body.contains("expiresInS") && lifetime_s == 0) {
     return Error{
         ErrorCode::value_invalid,
         fmt::format("expiresInS must be at least 1: leave it out for {} that does not expire",
                     what)};
   }
-  return {};
-}
-
-Result<void> read_link(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"item", JsonMember::Type::text, true},
-                                        {"expiresInS", JsonMember::Type::number},
-                                        {"originals", JsonMember::Type::flag}});
-  const auto item = body ? item_of(body.value().value("item", "")) : body.error();
-  if (!item) {
-    return item.error();
-  }
-  question.item = item.value();
-  question.hides_originals = !body.value().value("originals", true);
-  return read_lifetime(body.value(), "a link", question);
+  return lifetime_s;
 }
 
 /// An empty name must not turn what was meant for a person into the owner's.
-Result<void> read_person(const nlohmann::json& body, const char* member,
-                         home::ManageAccess& question) {
-  question.person = trimmed_name(body.value(member, ""));
-  return body.contains(member) ? check_new_name(question.person) : Result<void>();
+Result<std::string> read_person(const nlohmann::json& body, const char* member) {
+  const auto person = trimmed_name(body.value(member, ""));
+  const auto named = body.contains(member) ? check_new_name(person) : Result<void>();
+  return named ? Result<std::string>(person) : named.error();
 }
 
-Result<void> read_code(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"code", JsonMember::Type::text, true},
-                                        {"person"},
-                                        {"expiresInS", JsonMember::Type::number}});
+Result<AccessQuestion> read_listing(const GrantRequest& asked) {
+  return AccessQuestion{home::ListGrants{asked.kind}};
+}
+
+Result<AccessQuestion> read_link(const GrantRequest& asked) {
+  const auto body = json_body(asked.request, {{"item", JsonMember::Type::text, true},
+                                              {"expiresInS", JsonMember::Type::number},
+                                              {"originals", JsonMember::Type::flag}});
+  const auto item = body ? item_of(body.value().value("item", "")) : body.error();
+  const auto lifetime_s = item ? read_lifetime(body.value(), "a link") : item.error();
+  if (!lifetime_s) {
+    return lifetime_s.error();
+  }
+  return AccessQuestion{
+      home::CreateLink{item.value(), lifetime_s.value(), !body.value().value("originals", true)}};
+}
+
+Result<AccessQuestion> read_code(const GrantRequest& asked) {
+  const auto body = json_body(asked.request, {{"code", JsonMember::Type::text, true},
+                                              {"person"},
+                                              {"expiresInS", JsonMember::Type::number}});
   if (!body) {
     return body.error();
   }
-  question.code = directory::read_pairing_code(body.value().value("code", "")).value_or("");
-  if (question.code.empty()) {
+  const auto code = directory::read_pairing_code(body.value().value("code", "")).value_or("");
+  if (code.empty()) {
     return Error{ErrorCode::value_invalid,
                  "a code has six letters and digits, and never 0, 1, I or O: look at it again"};
   }
-  const auto timed = read_lifetime(body.value(), "an app password", question);
-  return timed ? read_person(body.value(), "person", question) : timed;
+  const auto lifetime_s = read_lifetime(body.value(), "an app password");
+  const auto person = lifetime_s ? read_person(body.value(), "person") : lifetime_s.error();
+  if (!person) {
+    return person.error();
+  }
+  return AccessQuestion{home::ApproveCode{code, {person.value()}, lifetime_s.value()}};
 }
 
-Result<void> read_name(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"name", JsonMember::Type::text, true}, {"person"}});
+Result<AccessQuestion> read_app_password(const GrantRequest& asked) {
+  const auto body = json_body(asked.request, {{"name", JsonMember::Type::text, true}, {"person"}});
   if (!body) {
     return body.error();
   }
-  question.name = trimmed_name(body.value().value("name", ""));
-  const auto named = check_new_name(question.name);
-  return named ? read_person(body.value(), "person", question) : named;
+  const auto name = trimmed_name(body.value().value("name", ""));
+  const auto named = check_new_name(name);
+  const auto person = named ? read_person(body.value(), "person") : named.error();
+  if (!person) {
+    return person.error();
+  }
+  return AccessQuestion{home::CreateAppPassword{name, {person.value()}}};
 }
 
-Result<void> read_invitation(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"lan", JsonMember::Type::flag}, {"person"}});
+Result<AccessQuestion> read_invitation(const GrantRequest& asked) {
+  const auto body = json_body(asked.request, {{"lan", JsonMember::Type::flag}, {"person"}});
+  const auto person = body ? read_person(body.value(), "person") : body.error();
+  if (!person) {
+    return person.error();
+  }
+  return AccessQuestion{.command = home::CreateInvitation{{person.value()}},
+                        .in_lan = body.value().value("lan", false)};
+}
+
+Result<AccessQuestion> read_limits(const GrantRequest& asked) {
+  const auto body = json_body(asked.request, {{"name", JsonMember::Type::text, true},
+                                              {"folders", JsonMember::Type::texts},
+                                              {"everything", JsonMember::Type::flag}});
   if (!body) {
     return body.error();
   }
-  question.in_lan = body.value().value("lan", false);
-  return read_person(body.value(), "person", question);
-}
-
-Result<void> read_limits(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"name", JsonMember::Type::text, true},
-                                        {"folders", JsonMember::Type::texts},
-                                        {"everything", JsonMember::Type::flag}});
-  if (!body) {
-    return body.error();
-  }
+  std::vector<ItemId> folders;
   for (const auto& text : body.value().value("folders", std::vector<std::string>())) {
     const auto folder = item_of(text);
-    if (!folder || question.folders.size() == home::person_folders_max) {
+    if (!folder || folders.size() == home::person_folders_max) {
       return Error{ErrorCode::value_invalid, "folders takes the item ids of at most 64 folders"};
     }
-    question.folders.push_back(folder.value());
+    folders.push_back(folder.value());
   }
-  if (body.value().value("everything", question.folders.empty()) != question.folders.empty()) {
+  if (body.value().value("everything", folders.empty()) != folders.empty()) {
     return Error{ErrorCode::value_invalid, "give either some folders, or everything as true"};
   }
-  return read_person(body.value(), "name", question);
-}
-
-Result<void> read_erasure(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"name", JsonMember::Type::text, true}});
-  return body ? read_person(body.value(), "name", question) : body.error();
-}
-
-Result<void> read_revocation(const http::Request& request, home::ManageAccess& question) {
-  const auto query = http::Query::parse(request.query);
-  const auto flag = query ? query->find("withCreated").value_or("false") : "";
-  question.with_created = flag == "true";
-  return question.with_created || flag == "false"
-             ? Result<void>()
-             : Error{ErrorCode::value_invalid, "withCreated is true or false"};
-}
-
-Result<void> read_confirmation(const http::Request& request, home::ManageAccess& question) {
-  if (request.body.find("\"check\"") == std::string::npos) {
-    return {};  // Programs written for 0.6.0 may send any body.
+  const auto name = read_person(body.value(), "name");
+  if (!name) {
+    return name.error();
   }
-  const auto body = json_body(request, {{"check"}});
-  if (!body || !body.value().contains("check")) {
-    return body ? Result<void>() : body.error();
+  return AccessQuestion{home::SetPerson{name.value(), std::move(folders)}};
+}
+
+Result<AccessQuestion> read_erasure(const GrantRequest& asked) {
+  const auto body = json_body(asked.request, {{"name", JsonMember::Type::text, true}});
+  const auto name = body ? read_person(body.value(), "name") : body.error();
+  if (!name) {
+    return name.error();
+  }
+  return AccessQuestion{home::ErasePerson{name.value()}};
+}
+
+Result<AccessQuestion> read_revocation(const GrantRequest& asked) {
+  const auto query = http::Query::parse(asked.request.query);
+  const auto flag = query ? query->find("withCreated").value_or("false") : "";
+  if (flag != "true" && flag != "false") {
+    return Error{ErrorCode::value_invalid, "withCreated is true or false"};
+  }
+  return AccessQuestion{home::RevokeGrant{asked.kind, asked.id, flag == "true"}};
+}
+
+Result<AccessQuestion> read_confirmation(const GrantRequest& asked) {
+  home::ConfirmLink command{asked.id};
+  if (asked.request.body.find("\"check\"") == std::string::npos) {
+    return AccessQuestion{command};  // Programs written for 0.6.0 may send any body.
+  }
+  const auto body = json_body(asked.request, {{"check"}});
+  if (!body) {
+    return body.error();
   }
   const auto text = body.value().value("check", "");
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), question.digest, 16);
-  return read.ptr == text.data() + text.size() && question.digest != 0
-             ? Result<void>()
-             : Error{ErrorCode::value_invalid, "check takes the value that the listed link has"};
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), command.digest, 16);
+  if (body.value().contains("check") &&
+      (read.ptr != text.data() + text.size() || command.digest == 0)) {
+    return Error{ErrorCode::value_invalid, "check takes the value that the listed link has"};
+  }
+  return AccessQuestion{command};
 }
 
-Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Request& request,
-                                       const http::PathValues& values) {
-  home::ManageAccess question{.action = route.action, .grant_kind = route.kind};
-  Result<void> read;
-  if (values.contains("id")) {
-    question.grant = home::GrantId::parse(values.at("id")).value_or(home::GrantId{});
-    read = route.action == AccessAction::confirm ? read_confirmation(request, question)
-                                                 : read_revocation(request, question);
-  } else if (route.action == AccessAction::erase) {
-    read = read_erasure(request, question);
-  } else if (route.action == AccessAction::approve) {
-    read = read_code(request, question);
-  } else if (route.action == AccessAction::create && route.kind == GrantKind::link) {
-    read = read_link(request, question);
-  } else if (route.action == AccessAction::create && route.kind == GrantKind::app_password) {
-    read = read_name(request, question);
-  } else if (route.kind == GrantKind::invitation) {
-    read = read_invitation(request, question);
-  } else if (route.action == AccessAction::create) {
-    read = read_limits(request, question);
-  }
-  return read ? Result<home::ManageAccess>(std::move(question)) : read.error();
+struct GrantRoute {
+  const char* method;
+  const char* path;  ///< Below /api/v1/homes/{home}/.
+  GrantKind kind;
+  Result<AccessQuestion> (*read)(const GrantRequest&);
+};
+
+constexpr std::array grant_routes{
+    GrantRoute{"GET", "logins", GrantKind::login, read_listing},
+    GrantRoute{"POST", "logins/invitations", GrantKind::invitation, read_invitation},
+    GrantRoute{"POST", "logins/approve", GrantKind::login, read_code},
+    GrantRoute{"DELETE", "logins/{id}", GrantKind::login, read_revocation},
+    GrantRoute{"GET", "links", GrantKind::link, read_listing},
+    GrantRoute{"POST", "links", GrantKind::link, read_link},
+    GrantRoute{"DELETE", "links/{id}", GrantKind::link, read_revocation},
+    GrantRoute{"POST", "links/{id}/confirm", GrantKind::link, read_confirmation},
+    GrantRoute{"GET", "app-passwords", GrantKind::app_password, read_listing},
+    GrantRoute{"POST", "app-passwords", GrantKind::app_password, read_app_password},
+    GrantRoute{"DELETE", "app-passwords/{id}", GrantKind::app_password, read_revocation},
+    GrantRoute{"GET", "persons", GrantKind::person, read_listing},
+    GrantRoute{"POST", "persons", GrantKind::person, read_limits},
+    GrantRoute{"POST", "persons/erase", GrantKind::person, read_erasure},
+    GrantRoute{"DELETE", "persons/{id}", GrantKind::person, read_revocation},
+};
+
+Result<AccessQuestion> question_of(const GrantRoute& route, const http::Request& request,
+                                   const http::PathValues& values) {
+  const auto id = values.contains("id") ? home::GrantId::parse(values.at("id")) : std::nullopt;
+  return route.read({request, route.kind, id.value_or(home::GrantId{})});
 }
 
 Json ids_json(const std::vector<ItemId>& ids) {
@@ -249,6 +261,7 @@ Json ids_json(const std::vector<ItemId>& ids) {
 /// GrantWriter turns a home's answer into the response to one request.
 struct GrantWriter {
   GrantRoute route;
+  AccessQuestion question;
   MediaUrls urls;  ///< Its origin is the home's public URL, or else `lan_url`, if there is one.
   home::GrantId current;
   std::string lan_url;
@@ -308,7 +321,7 @@ struct GrantWriter {
     } else {
       json.update({{"name", grant.name}, {"user", home::user_of(grant.id)}});
     }
-    if (route.action == AccessAction::approve) {
+    if (question.is<home::ApproveCode>()) {
       json["isCurrent"] = false;  // The answer has the members of a login, also for an app.
     }
     if (grant.kind == GrantKind::app_password && !grant.secret.empty()) {
@@ -351,6 +364,10 @@ struct GrantWriter {
     return json;
   }
 
+  [[nodiscard]] http::Response response_to(const Error& error) const {
+    return http::problem_of(with_remedy(error, question, route.kind));
+  }
+
   http::Response response_to(const home::AccessShown& shown) {
     // The URL may come from a friend's home, and the app makes a hyperlink of it.
     const bool is_public = shown.public_url.starts_with("https://");
@@ -358,10 +375,10 @@ struct GrantWriter {
       lan_url = shown.public_url;
     }
     urls.origin = is_public ? shown.public_url : lan_url.empty() ? urls.origin : lan_url;
-    if (route.action == AccessAction::revoke || route.action == AccessAction::erase) {
+    if (question.is<home::RevokeGrant, home::ErasePerson>()) {
       return {.status = 204, .fields = {}, .body = {}};
     }
-    const bool is_list = route.action == AccessAction::list;
+    const bool is_list = question.is<home::ListGrants>();
     if (!is_list && shown.grants.size() != 1) {
       return http::problem_of({ErrorCode::message_malformed, "the home answered something else"});
     }
@@ -373,33 +390,30 @@ struct GrantWriter {
       json["lanUrl"] = lan_url;
     }
     auto response = ok(json);
-    response.status = is_list || route.action == AccessAction::confirm ? 200 : 201;
+    response.status = is_list || question.is<home::ConfirmLink>() ? 200 : 201;
     return response;
   }
 };
 
-void ask_for_grants(media::MediaSource& library, const NodeId& home,
-                    const home::ManageAccess& question, const GrantWriter& writer,
+void ask_for_grants(media::MediaSource& library, const NodeId& home, const GrantWriter& writer,
                     const http::ExchangePtr& exchange) {
   library.manage(
-      home, question, [exchange, own = writer](const Result<home::AccessShown>& shown) mutable {
-        exchange->respond(shown ? own.response_to(shown.value())
-                                : http::problem_of(with_remedy(shown.error(), own.route)));
+      home, writer.question,
+      [exchange, own = writer](const Result<home::AccessShown>& shown) mutable {
+        exchange->respond(shown ? own.response_to(shown.value()) : own.response_to(shown.error()));
       });
 }
 
 /// An invitation needs an address. The home is asked for its own first, because the invitation
 /// would also add its person and displace an older one.
-void invite_if_reachable(media::MediaSource& library, const NodeId& home,
-                         const home::ManageAccess& question, const GrantWriter& writer,
+void invite_if_reachable(media::MediaSource& library, const NodeId& home, const GrantWriter& writer,
                          const http::ExchangePtr& exchange) {
-  const auto invite = [&library, home, question, writer,
-                       exchange](const Result<home::AccessShown>& listed) {
+  const auto invite = [&library, home, writer, exchange](const Result<home::AccessShown>& listed) {
     if (!listed) {
-      exchange->respond(http::problem_of(with_remedy(listed.error(), writer.route)));
+      exchange->respond(writer.response_to(listed.error()));
     } else if (const auto& url = listed.value().public_url;
                url.starts_with("https://") || url.starts_with("http://")) {
-      ask_for_grants(library, home, question, writer, exchange);
+      ask_for_grants(library, home, writer, exchange);
     } else {
       exchange->respond(
           http::problem(409, "https_off",
@@ -408,7 +422,7 @@ void invite_if_reachable(media::MediaSource& library, const NodeId& home,
                         "the home with --lan auto for phones in its own network"));
     }
   };
-  library.manage(home, {.action = AccessAction::list, .grant_kind = GrantKind::login}, invite);
+  library.manage(home, {home::ListGrants{GrantKind::login}}, invite);
 }
 
 }  // namespace
@@ -438,12 +452,13 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
       const bool is_mdns = request.host.find(".local:") != std::string::npos;
       lan_url = request.is_lan && !is_mdns && !lan_url.empty() ? origin_of(request) : lan_url;
       const auto query = http::Query::parse(request.query);
-      const GrantWriter writer{route, urls_for(context, request, home.value()), current, lan_url,
-                               query ? query->find("like").value_or("") : ""};
+      const GrantWriter writer{
+          route,   question.value(), urls_for(context, request, home.value()),
+          current, lan_url,          query ? query->find("like").value_or("") : ""};
       if (route.kind == GrantKind::invitation && lan_url.empty()) {
-        invite_if_reachable(context.library, home.value(), question.value(), writer, exchange);
+        invite_if_reachable(context.library, home.value(), writer, exchange);
       } else {
-        ask_for_grants(context.library, home.value(), question.value(), writer, exchange);
+        ask_for_grants(context.library, home.value(), writer, exchange);
       }
     };
     router.add({route.method, std::string("/api/v1/homes/{home}/") + route.path}, handle);

@@ -281,9 +281,9 @@ home::Item read_item(MemberReader& in, std::int64_t now_ms) {
   return item;
 }
 
-home::Item read_listed_item(MemberReader& in, home::PersonalAction action, std::int64_t now_ms) {
+home::Item read_listed_item(MemberReader& in, bool has_marks, std::int64_t now_ms) {
   auto item = read_item(in, now_ms);
-  if (action != home::PersonalAction::import_marks) {
+  if (!has_marks) {
     if (item.context.marks != home::PersonalMarks{}) {
       in.note(R"(The marks of a list's entries were ignored: give them under "marks".)");
     }
@@ -313,31 +313,33 @@ std::size_t count_items(const FileJson& file) {
 }
 
 /// Divides the list `name` among as many copies of `change` as it takes.
-void add_changes(MemberReader& in, const char* name, home::ChangePersonal change,
-                 PersonalFile& file) {
+template <class Import>
+void add_changes(MemberReader& in, const char* name, Import change, PersonalFile& file) {
   const auto* list = in.list(name);
   const auto size = list == nullptr ? 0 : list->size();
   // The home knows the end of a playlist by a short part, which may be empty.
-  const bool is_playlist = change.action == home::PersonalAction::import_playlist;
+  constexpr bool is_playlist = std::is_same_v<Import, home::ImportPlaylist>;
   for (std::size_t first = 0; first == 0 || first < size || (first == size && is_playlist);
        first += home::imported_items_max) {
     if (first < size) {
       file.unread.push_back({file.changes.size(), list, first, in.place_of(name)});
     }
-    file.changes.push_back(change);
-    change.offset += home::imported_items_max;
+    file.changes.push_back({change});
+    if constexpr (requires { change.offset; }) {
+      change.offset += home::imported_items_max;
+    }
   }
 }
 
-home::ChangePersonal read_playlist_head(MemberReader& in, bool is_export) {
+home::ImportPlaylist read_playlist_head(MemberReader& in, bool is_export) {
   using home::PlaylistOrigin;
-  home::ChangePersonal change{home::PersonalAction::import_playlist};
+  home::ImportPlaylist change;
   const auto origin = in.flag("readonly") ? PlaylistOrigin::read_only : PlaylistOrigin::elsewhere;
-  change.index = static_cast<std::uint32_t>(is_export ? PlaylistOrigin::own : origin);
+  change.origin = is_export ? PlaylistOrigin::own : origin;
   in.text("name", change.name);
   in.expect(check_new_name(change.name).ok(), "name", "a name of 1 to 256 bytes");
-  in.time("createdAt", change.at_ms);
-  change.at_ms = std::max<std::int64_t>(change.at_ms, 0);
+  in.time("createdAt", change.created_at_ms);
+  change.created_at_ms = std::max<std::int64_t>(change.created_at_ms, 0);
   in.number("offset", change.offset);
   change.edit.sets_sharing = change.edit.is_shared = in.flag("shared");
   if (const auto* comment = in.find("comment");
@@ -429,26 +431,26 @@ Result<PersonalFile> read_personal_file(std::string_view text) {
   if (const auto* list = in.list("playlists")) {
     read_objects(*list, "/playlists", {0, list->size()}, findings, [&](MemberReader& playlist) {
       auto head = read_playlist_head(playlist, is_export);
-      playlists.emplace(head.name, head.at_ms);
+      playlists.emplace(head.name, head.created_at_ms);
       in.expect(playlists.size() <= home::playlists_max, "playlists", "a list of at most 1000");
       add_changes(playlist, "items", std::move(head), file);
     });
   }
-  add_changes(in, "marks", {home::PersonalAction::import_marks}, file);
+  add_changes(in, "marks", home::ImportMarks{}, file);
   in.object("queue", [&](MemberReader& queue) {
-    home::ChangePersonal change{home::PersonalAction::import_queue};
+    home::ImportQueue change;
     queue.number("index", change.index);
     queue.number("positionMs", change.position_ms);
-    queue.time("changedAt", change.at_ms);
+    queue.time("changedAt", change.changed_at_ms);
     queue.number("offset", change.offset);
     add_changes(queue, "items", std::move(change), file);
   });
   in.object("languages", [&file](MemberReader& languages) {
-    auto& change =
-        file.changes.emplace_back(home::ChangePersonal{home::PersonalAction::set_languages});
+    home::SetLanguages change;
     languages.text("sound", change.languages.sound);
     languages.text("subtitles", change.languages.subtitles);
     languages.expect(home::check_languages(change.languages).ok(), "", "languages such as en");
+    file.changes.push_back({std::move(change)});
   });
   in.note_unread();
   if (!findings.problem.empty()) {
@@ -464,13 +466,15 @@ Result<void> read_more_items(PersonalFile& file, WallTime now) {
   for (std::size_t count = 0; count < step_items && !file.unread.empty(); file.unread.pop_front()) {
     const auto& part = file.unread.front();
     auto& change = file.changes[part.change];
-    change.imported.reserve(std::min(part.list->size() - part.first, home::imported_items_max));
+    std::vector<home::Item> described;
+    described.reserve(std::min(part.list->size() - part.first, home::imported_items_max));
     read_objects(*part.list, part.place, {part.first, home::imported_items_max}, findings,
                  [&](MemberReader& each) {
-                   change.imported.push_back(
-                       read_listed_item(each, change.action, now.time_since_epoch().count()));
+                   described.push_back(read_listed_item(each, change.is<home::ImportMarks>(),
+                                                        now.time_since_epoch().count()));
                  });
-    count += change.imported.size();
+    count += described.size();
+    change.set_described(std::move(described));
   }
   file.notes = std::move(findings.notes);
   if (!findings.problem.empty()) {

@@ -2,7 +2,7 @@
 // The files in which people take their personal data with them: docs/dev/formats/personal.md.
 
 #include "messages/base/result.hpp"
-#include "messages/home/personal_messages.hpp"
+#include "messages/home/personal_commands.hpp"
 
 #include <deque>
 #include <memory>
@@ -32,7 +32,7 @@ struct PersonalFile {
     std::string place = {};
   };
 
-  std::vector<home::ChangePersonal> changes = {};  ///< Complete once nothing is `unread`.
+  std::vector<home::PersonalChange> changes = {};  ///< Complete once nothing is `unread`.
   std::set<std::string> notes = {};                ///< Sentences about what was ignored.
   std::deque<Unread> unread = {};
   std::shared_ptr<const nlohmann::ordered_json> json = {};  ///< It owns those arrays.

@@ -18,62 +18,10 @@ namespace hearth::gateway {
 
 namespace {
 
-using home::PersonalAction;
+using Body = nlohmann::json;
+using ReadCommand = Result<home::PersonalCommand>;
 
-struct PersonalRoute {
-  std::string method;
-  std::string path;  ///< Below /api/v1/homes/{home}/.
-  PersonalAction action;
-  std::vector<JsonMember> members;
-};
-
-std::vector<PersonalRoute> personal_routes() {
-  using Type = JsonMember::Type;
-  return {
-      {"PUT", "items/{item}/favourite", PersonalAction::favourite, {{"favouriteAt"}}},
-      {"DELETE", "items/{item}/favourite", PersonalAction::unfavourite, {}},
-      {"POST", "items/{item}/plays", PersonalAction::count_play, {{"playedAt", Type::text}}},
-      {"PUT", "items/{item}/rating", PersonalAction::set_rating, {{"rating", Type::number, true}}},
-      {"PUT", "items/{item}/watched", PersonalAction::set_watched, {}},
-      {"DELETE", "items/{item}/watched", PersonalAction::set_unwatched, {}},
-      {"PUT",
-       "items/{item}/progress",
-       PersonalAction::set_unwatched,
-       {{"files", Type::objects, true}}},
-      {"PUT", "items/{item}/hidden", PersonalAction::hide_series, {}},
-      {"DELETE", "items/{item}/hidden", PersonalAction::unhide_series, {}},
-      {"PUT", "languages", PersonalAction::set_languages, {{"sound"}, {"subtitles"}}},
-      {"PUT",
-       "items/{item}/position",
-       PersonalAction::set_position,
-       {{"positionMs", Type::number, true}}},
-      {"POST",
-       "playlists",
-       PersonalAction::create_playlist,
-       {{"name", Type::text, true},
-        {"items", Type::texts},
-        {"comment"},
-        {"shared", Type::flag},
-        {"rules", Type::object}}},
-      {"PATCH",
-       "playlists/{item}",
-       PersonalAction::rename_playlist,
-       {{"name"}, {"comment"}, {"shared", Type::flag}, {"rules", Type::object}}},
-      {"DELETE", "playlists/{item}", PersonalAction::delete_playlist, {}},
-      {"PUT",
-       "playlists/{item}/items",
-       PersonalAction::replace_playlist,
-       {{"items", Type::texts, true}, {"revision", Type::number}}},
-      {"POST",
-       "playlists/{item}/items",
-       PersonalAction::extend_playlist,
-       {{"items", Type::texts, true}}},
-      {"PUT",
-       "queue",
-       PersonalAction::set_queue,
-       {{"items", Type::texts, true}, {"index", Type::number}, {"positionMs", Type::number}}},
-  };
-}
+// A remote home sends error codes without their details, so what can be checked here is.
 
 /// Zero if `body` lacks the member.
 Result<std::int64_t> time_member(const nlohmann::json& body, const std::string& name) {
@@ -84,7 +32,8 @@ Result<std::int64_t> time_member(const nlohmann::json& body, const std::string& 
   return ms;
 }
 
-Result<std::vector<home::Item>> progress_in(const nlohmann::json& files) {
+ReadCommand read_progress(const ItemId& item, const Body& body) {
+  const auto& files = body["files"];
   using Type = JsonMember::Type;
   const std::vector<JsonMember> members{{"id", Type::text, true},
                                         {"playCount", Type::number},
@@ -93,7 +42,7 @@ Result<std::vector<home::Item>> progress_in(const nlohmann::json& files) {
   if (files.empty() || files.size() > home::imported_items_max) {
     return Error{ErrorCode::value_invalid, "files takes 1 to 200 entries: send more in parts"};
   }
-  std::vector<home::Item> stated;
+  home::RestoreProgress command{item};
   for (const auto& file : files) {
     const auto checked = check_members(file, members);
     const auto id = checked ? item_of(file.value("id", "")) : checked.error();
@@ -101,75 +50,168 @@ Result<std::vector<home::Item>> progress_in(const nlohmann::json& files) {
     if (!played_at_ms) {
       return played_at_ms.error();
     }
-    auto& item = stated.emplace_back();
-    item.id = id.value();
-    item.context.marks = {.play_count = file.value("playCount", 0U),
-                          .played_at_ms = played_at_ms.value(),
-                          .position_ms = file.value("positionMs", 0U)};
+    command.files.push_back({id.value(), file.value("playCount", 0U), played_at_ms.value(),
+                             file.value("positionMs", 0U)});
   }
-  return stated;
+  return {std::move(command)};
 }
 
-/// A remote home sends error codes without their details, so what can be checked here is.
-Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
-  home::ChangePersonal change;
-  change.with_missing = true;
-  change.name = body.value("name", "");
-  change.index = body.value("index", body.value("rating", 0U));
-  change.position_ms = body.value("positionMs", 0U);
-  change.revision = body.value("revision", 0U);
-  change.languages = {body.value("sound", ""), body.value("subtitles", "")};
-  const auto played_at_ms = time_member(body, "playedAt");
-  const auto favourite_at_ms = played_at_ms ? time_member(body, "favouriteAt") : played_at_ms;
-  if (!favourite_at_ms) {
-    return favourite_at_ms.error();
+template <class Command>
+ReadCommand without_body(const ItemId& item, const Body& /*body*/) {
+  return {Command{item}};
+}
+
+ReadCommand read_favourite(const ItemId& item, const Body& body) {
+  const auto since_ms = time_member(body, "favouriteAt");
+  if (!since_ms) {
+    return since_ms.error();
   }
-  change.at_ms = played_at_ms.value();
-  if (favourite_at_ms.value() != 0) {
-    change.imported.emplace_back().context.marks.favourite_at_ms = favourite_at_ms.value();
-  }
-  if (const auto rated = home::check_rating(body.value("rating", 0U)); !rated) {
-    return rated.error();
-  }
-  if (const auto spoken = home::check_languages(change.languages); !spoken) {
-    return spoken.error();
-  }
-  if (const auto named = check_new_name(change.name); !named && body.contains("name")) {
-    return named.error();
-  }
-  if (body.contains("files")) {
-    auto stated = progress_in(body["files"]);
-    if (!stated) {
-      return stated.error();
-    }
-    change.imported = std::move(stated.value());
-  }
-  change.edit.sets_sharing = body.contains("shared");
-  change.edit.is_shared = body.value("shared", false);
-  if (body.contains("comment")) {
-    change.edit.comment = body.value("comment", "");
-  }
-  if (body.contains("rules")) {
-    change.edit.rules = body["rules"].dump();
-  }
-  if (const auto edited = home::check_edit(change.edit); !edited) {
-    return edited.error();
-  }
+  return {home::AddFavourite{
+      item, since_ms.value() != 0 ? std::optional(since_ms.value()) : std::nullopt}};
+}
+
+ReadCommand read_rating(const ItemId& item, const Body& body) {
+  const home::SetRating command{item, body.value("rating", 0U)};
+  const auto checked = home::check_rating(command.stars);
+  return checked ? ReadCommand(command) : checked.error();
+}
+
+ReadCommand read_position(const ItemId& item, const Body& body) {
+  return {home::SetPosition{item, body.value("positionMs", 0U)}};
+}
+
+ReadCommand read_languages(const ItemId& /*item*/, const Body& body) {
+  const home::SetLanguages command{{body.value("sound", ""), body.value("subtitles", "")}};
+  const auto checked = home::check_languages(command.languages);
+  return checked ? ReadCommand(command) : checked.error();
+}
+
+Result<std::vector<ItemId>> entries_in(const Body& body) {
+  std::vector<ItemId> entries;
   for (const auto& text : body.value("items", std::vector<std::string>{})) {
     const auto item = item_of(text);
     if (!item) {
       return item.error();
     }
-    change.items.push_back(item.value());
+    entries.push_back(item.value());
   }
-  if (change.items.size() > home::playlist_items_max) {
+  if (entries.size() > home::playlist_items_max) {
     return Error{ErrorCode::value_invalid, "a list holds at most 10000 items: give fewer"};
   }
-  return change;
+  return entries;
+}
+
+Result<home::EditPlaylist> playlist_edit_in(const ItemId& playlist, const Body& body) {
+  home::EditPlaylist command{playlist, body.value("name", "")};
+  if (const auto named = check_new_name(command.name); !named && body.contains("name")) {
+    return named.error();
+  }
+  command.edit.sets_sharing = body.contains("shared");
+  command.edit.is_shared = body.value("shared", false);
+  if (body.contains("comment")) {
+    command.edit.comment = body.value("comment", "");
+  }
+  if (body.contains("rules")) {
+    command.edit.rules = body["rules"].dump();
+  }
+  if (const auto edited = home::check_edit(command.edit); !edited) {
+    return edited.error();
+  }
+  return command;
+}
+
+ReadCommand read_playlist_edit(const ItemId& playlist, const Body& body) {
+  const auto command = playlist_edit_in(playlist, body);
+  return command ? ReadCommand(command.value()) : command.error();
+}
+
+ReadCommand read_new_playlist(const ItemId& /*item*/, const Body& body) {
+  const auto head = playlist_edit_in({}, body);
+  const auto entries = head ? entries_in(body) : head.error();
+  if (!entries) {
+    return entries.error();
+  }
+  return {home::CreatePlaylist{head.value().name, entries.value(), head.value().edit}};
+}
+
+ReadCommand read_replacement(const ItemId& playlist, const Body& body) {
+  const auto entries = entries_in(body);
+  if (!entries) {
+    return entries.error();
+  }
+  return {home::ReplaceEntries{.playlist = playlist,
+                               .items = entries.value(),
+                               .with_missing = true,
+                               .revision = body.value("revision", 0U)}};
+}
+
+ReadCommand read_further_entries(const ItemId& playlist, const Body& body) {
+  const auto entries = entries_in(body);
+  return entries ? ReadCommand(home::AppendEntries{playlist, entries.value()}) : entries.error();
+}
+
+ReadCommand read_queue(const ItemId& /*item*/, const Body& body) {
+  const auto entries = entries_in(body);
+  if (!entries) {
+    return entries.error();
+  }
+  return {home::SaveQueue{entries.value(), body.value("index", 0U), body.value("positionMs", 0U)}};
+}
+
+struct PersonalRoute {
+  std::string method;
+  std::string path;  ///< Below /api/v1/homes/{home}/.
+  /// `item` is that of the path, or zero. The body has been checked against `members`.
+  ReadCommand (*read)(const ItemId& item, const Body& body);
+  std::vector<JsonMember> members;
+};
+
+std::vector<PersonalRoute> personal_routes() {
+  using Type = JsonMember::Type;
+  const JsonMember entries{"items", Type::texts, true};
+  const JsonMember shared{"shared", Type::flag};
+  const JsonMember rules{"rules", Type::object};
+  return {
+      {"PUT", "items/{item}/favourite", read_favourite, {{"favouriteAt"}}},
+      {"DELETE", "items/{item}/favourite", without_body<home::RemoveFavourite>, {}},
+      {"POST", "items/{item}/plays", without_body<home::CountPlay>, {{"playedAt", Type::text}}},
+      {"PUT", "items/{item}/rating", read_rating, {{"rating", Type::number, true}}},
+      {"PUT", "items/{item}/watched", without_body<home::SetWatched>, {}},
+      {"DELETE", "items/{item}/watched", without_body<home::SetUnwatched>, {}},
+      {"PUT", "items/{item}/progress", read_progress, {{"files", Type::objects, true}}},
+      {"PUT", "items/{item}/hidden", without_body<home::HideSeries>, {}},
+      {"DELETE", "items/{item}/hidden", without_body<home::UnhideSeries>, {}},
+      {"PUT", "languages", read_languages, {{"sound"}, {"subtitles"}}},
+      {"PUT", "items/{item}/position", read_position, {{"positionMs", Type::number, true}}},
+      {"POST",
+       "playlists",
+       read_new_playlist,
+       {{"name", Type::text, true}, {"items", Type::texts}, {"comment"}, shared, rules}},
+      {"PATCH", "playlists/{item}", read_playlist_edit, {{"name"}, {"comment"}, shared, rules}},
+      {"DELETE", "playlists/{item}", without_body<home::DeletePlaylist>, {}},
+      {"PUT", "playlists/{item}/items", read_replacement, {entries, {"revision", Type::number}}},
+      {"POST", "playlists/{item}/items", read_further_entries, {entries}},
+      {"PUT",
+       "queue",
+       read_queue,
+       {entries, {"index", Type::number}, {"positionMs", Type::number}}},
+  };
+}
+
+Result<home::PersonalChange> change_in(const http::Request& request, const PersonalRoute& route,
+                                       const ItemId& item) {
+  const auto body = json_body(request, route.members);
+  const auto played_at_ms = body ? time_member(body.value(), "playedAt") : body.error();
+  auto command = played_at_ms ? route.read(item, body.value()) : played_at_ms.error();
+  if (!command) {
+    return command.error();
+  }
+  return home::PersonalChange{.command = std::move(command.value()),
+                              .made_at_ms = played_at_ms.value()};
 }
 
 /// An app that sends a change again, or late, gives its id and age. An age needs no right clock.
-Result<home::ChangePersonal> with_id_and_time(home::ChangePersonal change,
+Result<home::PersonalChange> with_id_and_time(home::PersonalChange change,
                                               const http::Request& request, WallTime now) {
   const auto query = http::Query::parse(request.query);
   if (!query) {
@@ -186,15 +228,15 @@ Result<home::ChangePersonal> with_id_and_time(home::ChangePersonal change,
     return age_ms.error();
   }
   if (query->find("ageMs")) {
-    change.at_ms = std::max<std::int64_t>(now.time_since_epoch().count() - age_ms.value(), 1);
-    if (change.action == PersonalAction::count_play) {
-      change.index = static_cast<std::uint32_t>(home::PlayTime::counted);
+    change.made_at_ms = std::max<std::int64_t>(now.time_since_epoch().count() - age_ms.value(), 1);
+    if (auto* play = std::get_if<home::CountPlay>(&change.command)) {
+      play->time = home::PlayTime::counted;
     }
   }
   return change;
 }
 
-http::Response change_response(const Result<home::ItemsPage>& page, PersonalAction action,
+http::Response change_response(const Result<home::ItemsPage>& page, bool creates,
                                const MediaUrls& urls) {
   if (!page && page.error().code == ErrorCode::item_changed) {
     return http::problem(409, name_of(ErrorCode::item_changed),
@@ -207,7 +249,7 @@ http::Response change_response(const Result<home::ItemsPage>& page, PersonalActi
   response.status = 204;
   if (!page.value().items.empty()) {
     response = ok(item_json(page.value().items.front(), urls));
-    response.status = action == PersonalAction::create_playlist ? 201 : 200;
+    response.status = creates ? 201 : 200;
   }
   return response;
 }
@@ -216,23 +258,19 @@ void record_change(const ApiContext& context, const PersonalRoute& route,
                    const http::ExchangePtr& exchange, const http::PathValues& values) {
   const auto home = home_of(values);
   const auto item = values.contains("item") ? item_of(values.at("item")) : ItemId{};
-  const auto body = json_body(exchange->request(), route.members);
-  auto change = body ? change_in(body.value()) : body.error();
+  auto change = item ? change_in(exchange->request(), route, item.value()) : item.error();
   if (change) {
-    change.value().action = route.action;
     change = with_id_and_time(std::move(change.value()), exchange->request(), context.now());
   }
-  if (!home || !item || !change) {
-    exchange->respond(http::problem_of(!home   ? home.error()
-                                       : !item ? item.error()
-                                               : change.error()));
+  if (!home || !change) {
+    exchange->respond(http::problem_of(!home ? home.error() : change.error()));
     return;
   }
-  change.value().item = item.value();
+  const bool creates = change.value().is<home::CreatePlaylist>();
   const auto urls = urls_for(context, exchange->request(), home.value());
   context.library.record(home.value(), std::move(change.value()),
-                         [exchange, urls, action = route.action](const auto& page) {
-                           exchange->respond(change_response(page, action, urls));
+                         [exchange, urls, creates](const auto& page) {
+                           exchange->respond(change_response(page, creates, urls));
                          });
 }
 

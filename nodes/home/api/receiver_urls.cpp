@@ -76,11 +76,7 @@ void invite_to_wifi(const ApiContext& context, const NodeId& home,
         made ? ok({{"url", url + "/#/signin/" + home::token_of(made.value().grants.at(0))}})
              : http::problem_of(made.error()));
   };
-  context.library.manage(home,
-                         {.action = home::AccessAction::create,
-                          .grant_kind = home::GrantKind::invitation,
-                          .in_lan = true},
-                         answer);
+  context.library.manage(home, {.command = home::CreateInvitation{}, .in_lan = true}, answer);
 }
 
 }  // namespace
@@ -146,8 +142,7 @@ void serve_receiver(http::EventLoop& loop, const ApiContext& context,
                                                              held.value().grants.at(0));
     serve_media_request(loop, *source, asked, with_cors(source));
   };
-  context.library.manage(wanted->name.home, {.action = home::AccessAction::check, .grant = *login},
-                         serve);
+  context.library.manage(wanted->name.home, {home::CheckGrant{*login}}, serve);
 }
 
 }  // namespace hearth::gateway

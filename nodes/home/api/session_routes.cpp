@@ -93,12 +93,14 @@ void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
     return;
   }
   const bool is_invited = body.value().contains("invitation");
-  auto question =
+  const auto token =
       home::question_for(is_invited ? home::GrantKind::invitation : home::GrantKind::request,
                          body.value().value(is_invited ? "invitation" : "request", ""));
-  if (question) {
-    question->action = is_invited ? home::AccessAction::redeem : home::AccessAction::collect;
-    question->name = name.value();
+  std::optional<home::AccessCommand> question;
+  if (token && is_invited) {
+    question = home::RedeemInvitation{token->grant, token->secret, name.value()};
+  } else if (token) {
+    question = home::CollectApproval{token->grant, token->secret};
   }
   check.ask(std::move(question), exchange->request(),
             [exchange, describe](const Result<Verified>& verified) {
@@ -126,9 +128,7 @@ void request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
     response.status = 201;
     exchange->respond(std::move(response));
   };
-  check.ask(
-      home::ManageAccess{.action = home::AccessAction::request, .name = name.value(), .code = code},
-      exchange->request(), answer);
+  check.ask(home::RequestApproval{code, name.value()}, exchange->request(), answer);
 }
 
 /// A browser erases what it has kept only on this word. It may have lost its cookie by now, so it
@@ -141,8 +141,8 @@ void tell_revocation(CredentialCheck& check, const http::ExchangePtr& exchange) 
         http::problem_of({ErrorCode::value_invalid, R"(the body needs the id of a "login")"}));
     return;
   }
-  check.ask(home::ManageAccess{.action = home::AccessAction::check, .grant = *login},
-            exchange->request(), [exchange](const Result<Verified>& held) {
+  check.ask(home::CheckGrant{*login}, exchange->request(),
+            [exchange](const Result<Verified>& held) {
               if (held || held.error().code == ErrorCode::login_needed ||
                   held.error().code == ErrorCode::too_many_attempts) {
                 exchange->respond(ok({{"revoked", !held && home::is_revocation(held.error())}}));
@@ -179,8 +179,7 @@ void check_login_later(const std::shared_ptr<LoginWatch>& watch) {
   };
   watch->timer = watch->loop.after(LoginWatch::check_period, [watch, answer] {
     const auto running = std::move(watch->timer);
-    watch->library.manage(watch->home, {.action = home::AccessAction::check, .grant = watch->login},
-                          answer);
+    watch->library.manage(watch->home, {home::CheckGrant{watch->login}}, answer);
   });
 }
 
@@ -236,7 +235,7 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
   router.add({"DELETE", session_path}, [context, home, id = login.id](const auto& exchange,
                                                                       const auto& /*values*/) {
     context.library.manage(
-        home, {.action = home::AccessAction::revoke, .grant = id},
+        home, {home::RevokeGrant{home::GrantKind::login, id}},
         [exchange, home](const Result<home::AccessShown>& revoked) {
           exchange->respond(revoked ? with_cookie(no_content(), exchange->request(), home, "")
                                     : http::problem_of(revoked.error()));

@@ -102,13 +102,15 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     notes_ = std::move(file.notes);
     for (auto& change : file.changes) {
       // Languages are set, not imported, so they have no preview and no other person.
-      if (home::is_import(change) || (!is_preview && !person)) {
-        change.is_preview = is_preview;
+      if (change.is_import() || (!is_preview && !person)) {
+        std::visit(Overloaded{[&](home::ImportCommand auto& each) { each.is_preview = is_preview; },
+                              [](auto& /*other*/) {}},
+                   change.command);
         change.person = person.value_or("");
-        matched_ += change.imported.size();
-        tells_matched_ = is_preview || change.action == home::PersonalAction::import_watched;
-        if (change.action == home::PersonalAction::import_marks) {
-          marks_left_out_ += std::ranges::count_if(change.imported, has_no_marks);
+        matched_ += change.described().size();
+        tells_matched_ = is_preview || change.is<home::ImportNfoMarks>();
+        if (change.is<home::ImportMarks>()) {
+          marks_left_out_ += std::ranges::count_if(change.described(), has_no_marks);
         }
         changes_.push_back(std::move(change));
       } else if (person) {
@@ -246,8 +248,8 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     }
     constexpr std::size_t together_max = 16;
     const auto begins_playlist = [this](std::size_t at) {
-      return at < changes_.size() && changes_[at].offset == 0 &&
-             changes_[at].action == home::PersonalAction::import_playlist;
+      const auto* part = at < changes_.size() ? changes_[at].as<home::ImportPlaylist>() : nullptr;
+      return part != nullptr && part->offset == 0;
     };
     auto end = first + 1;
     while (end - first < together_max && begins_playlist(first) && begins_playlist(end)) {
@@ -267,7 +269,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   }
 
   void take_answers(std::size_t next) {
-    const auto action = changes_[next - 1].action;
+    const auto& answered = changes_[next - 1];  // It was moved from, but has kept its type.
     for (const auto& page : std::exchange(answers_, {})) {
       if (!page->ok()) {
         exchange_->respond(http::problem_of(with_personal_limits(page->error())));
@@ -275,18 +277,18 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
       }
       matched_ += page->value().total;
       for (const auto& item : page->value().items) {
-        report(item, action);
+        report(item, answered);
       }
     }
     import_change(next);
   }
 
-  void report(const Item& unmatched, home::PersonalAction action) {
+  void report(const Item& unmatched, const home::PersonalChange& answered) {
     if (unmatched.collection == home::Collection::view) {
       return;
     }
     if (unmatched.collection == home::Collection::playlist_file &&
-        action == home::PersonalAction::import_playlist) {
+        answered.is<home::ImportPlaylist>()) {
       matched_ -= unmatched.context.child_count;
       if (!unmatched.title.empty()) {
         ++playlists_left_out_;
@@ -302,8 +304,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     } else {
       json["candidates"] = unmatched.context.child_count;
       ambiguous_.push_back(std::move(json));
-      marks_left_out_ +=
-          action == home::PersonalAction::import_marks && !has_no_marks(unmatched) ? 1 : 0;
+      marks_left_out_ += answered.is<home::ImportMarks>() && !has_no_marks(unmatched) ? 1 : 0;
     }
   }
 
@@ -330,7 +331,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   std::string text_;
   std::vector<Item> playlists_;
   std::set<ItemId> written_;
-  std::vector<home::ChangePersonal> changes_;
+  std::vector<home::PersonalChange> changes_;
   std::vector<std::optional<Result<home::ItemsPage>>> answers_;  ///< To the changes under way.
   TransferJson missing_ = TransferJson::array();
   TransferJson ambiguous_ = TransferJson::array();
@@ -371,8 +372,7 @@ Result<void> start_import(Transfer& transfer, const http::Request& request,
 
 Result<void> start_nfo_import(Transfer& transfer, const http::Request& /*request*/,
                               const http::PathValues& /*values*/) {
-  return transfer.import_all(
-      {.changes = {home::ChangePersonal{home::PersonalAction::import_watched}}});
+  return transfer.import_all({.changes = {home::PersonalChange{home::ImportNfoMarks{}}}});
 }
 
 Result<void> start_m3u(Transfer& transfer, const http::Request& /*request*/,

@@ -306,9 +306,7 @@ void ContentDirectory::set_bookmark(const DeviceRequest& request, const SoapCall
   // Newer TVs count milliseconds, and one that its owner has renamed matches no such profile.
   constexpr std::uint64_t film_seconds_max = std::uint64_t{6} * 3600;
   const bool is_in_ms = request.profile.bookmarks_in_ms || *position > film_seconds_max;
-  record(request, call,
-         {.action = home::PersonalAction::set_position,
-          .position_ms = *position * (is_in_ms ? 1 : 1000)});
+  record(request, call, {home::SetPosition{.position_ms = *position * (is_in_ms ? 1 : 1000)}});
 }
 
 void ContentDirectory::update_object(const DeviceRequest& request, const SoapCall& call) {
@@ -321,7 +319,7 @@ void ContentDirectory::update_object(const DeviceRequest& request, const SoapCal
 }
 
 void ContentDirectory::record(const DeviceRequest& request, const SoapCall& call,
-                              const home::ChangePersonal& wanted) {
+                              const home::PersonalChange& wanted) {
   library_.homes().get(
       [this, exchange = request.exchange, call, wanted](const Result<Homes>& homes) {
         // Kodi ends the id with a slash.
@@ -333,7 +331,7 @@ void ContentDirectory::record(const DeviceRequest& request, const SoapCall& call
           return;
         }
         auto change = wanted;
-        change.item = id.value().path.empty() ? ItemId{} : id.value().item();
+        change.set_target(id.value().path.empty() ? ItemId{} : id.value().item());
         library_.source().record(
             id.value().home, change, [this, exchange, action = call.action](const auto& saved) {
               library_.cache().clear();

@@ -42,7 +42,7 @@ class ContentDirectory {
   using JobPtr = std::shared_ptr<Job>;
 
   void record(const DeviceRequest& request, const SoapCall& call,
-              const home::ChangePersonal& wanted);
+              const home::PersonalChange& wanted);
   void limit_silence(const JobPtr& job, Instant began);
   void run_query(const JobPtr& job, TreeQuery query);
   void search(const JobPtr& job, const Homes& homes);

@@ -15,22 +15,23 @@ std::string_view text_after(std::string_view tags, std::string_view start_tag) {
 
 }  // namespace
 
-std::optional<home::ChangePersonal> change_of_tags(std::string_view tags) {
-  using home::PersonalAction;
+std::optional<home::PersonalChange> change_of_tags(std::string_view tags) {
   const auto position = parse_play_time(text_after(tags, "<upnp:lastPlaybackPosition>"));
   // Kodi misnames the standard's playbackCount.
   const auto kodis_count = parse_number(text_after(tags, "<upnp:playCount>"));
   const auto count =
       kodis_count ? kodis_count : parse_number(text_after(tags, "<upnp:playbackCount>"));
   if (position && count.value_or(0) == 0) {
-    return home::ChangePersonal{.action = PersonalAction::set_position, .position_ms = *position};
+    return home::PersonalChange{home::SetPosition{.position_ms = *position}};
   }
   if (!count) {
     return std::nullopt;
   }
-  return home::ChangePersonal{position      ? PersonalAction::count_play
-                              : *count == 0 ? PersonalAction::set_unwatched
-                                            : PersonalAction::set_watched};
+  if (position) {
+    return home::PersonalChange{home::CountPlay{}};
+  }
+  return *count == 0 ? home::PersonalChange{home::SetUnwatched{}}
+                     : home::PersonalChange{home::SetWatched{}};
 }
 
 }  // namespace hearth::dlna

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/home/personal_messages.hpp"
+#include "messages/home/personal_commands.hpp"
 
 #include <optional>
 #include <string_view>
@@ -10,6 +10,6 @@ namespace hearth::dlna {
 /// What the NewTagValue of UpdateObject means for personal data, without the item. A position with
 /// a play count is the end of a film, and a play count alone is a watched mark. Nothing if it has
 /// neither.
-[[nodiscard]] std::optional<home::ChangePersonal> change_of_tags(std::string_view tags);
+[[nodiscard]] std::optional<home::PersonalChange> change_of_tags(std::string_view tags);
 
 }  // namespace hearth::dlna

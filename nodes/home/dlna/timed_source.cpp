@@ -46,7 +46,7 @@ void TimedSource::show(const NodeId& home, const ItemId& item, media::Reply<home
   source_.show(home, item, guard(std::move(reply)));
 }
 
-void TimedSource::record(const NodeId& home, home::ChangePersonal change,
+void TimedSource::record(const NodeId& home, home::PersonalChange change,
                          media::Reply<home::ItemsPage> reply) {
   source_.record(home, std::move(change), guard(std::move(reply)));
 }

@@ -23,7 +23,7 @@ class TimedSource {
   void ask(const NodeId& home, const home::LibraryQuestion& question,
            media::Reply<BorrowedPage> reply);
   void show(const NodeId& home, const ItemId& item, media::Reply<home::Item> reply);
-  void record(const NodeId& home, home::ChangePersonal change, media::Reply<home::ItemsPage> reply);
+  void record(const NodeId& home, home::PersonalChange change, media::Reply<home::ItemsPage> reply);
   /// Runs `task` after `delay`, and after the other work that the loop has ready.
   void defer(std::function<void()> task, Millis delay = {});
 

@@ -7,8 +7,6 @@
 namespace hearth::jellyfin {
 namespace {
 
-using home::PersonalAction;
-
 /// Apps report every few seconds, and each saved place is a write to the disk.
 constexpr Millis place_step{10'000};
 /// A player's last report is a little short of the end.
@@ -17,7 +15,7 @@ constexpr Millis end_slack{1000};
 enum class Report : std::uint8_t { start, progress, stop };
 
 /// What a report changes, by the rule that all players follow.
-std::optional<home::ChangePersonal> change_for(Call& call, const home::Item& item, Report report) {
+std::optional<home::PersonalChange> change_for(Call& call, const home::Item& item, Report report) {
   const std::pair session{call.in.text("PlaySessionId"), item.id};
   const Millis position(call.in.number("PositionTicks").value_or(0) / std::int64_t{ticks_per_ms});
   const Millis saved(item.context.marks.position_ms);
@@ -33,7 +31,7 @@ std::optional<home::ChangePersonal> change_for(Call& call, const home::Item& ite
                          position + end_slack >= Millis(item.duration_ms);
   const bool is_over = rule.is_played_at(position) || (has_ended && rule.counts_plays());
   if (is_over && std::exchange(call.app->counted, session) != session) {
-    return home::ChangePersonal{PersonalAction::count_play, item.id};
+    return home::PersonalChange{home::CountPlay{item.id}};
   }
   // A player may report its first moments before it has jumped to the saved place.
   const auto place = is_over ? Millis{0} : rule.place_at(position);
@@ -43,9 +41,8 @@ std::optional<home::ChangePersonal> change_for(Call& call, const home::Item& ite
   if (!rule.resume_from || !is_due || place == saved) {
     return std::nullopt;
   }
-  return home::ChangePersonal{.action = PersonalAction::set_position,
-                              .item = item.id,
-                              .position_ms = static_cast<std::uint64_t>(place.count())};
+  return home::PersonalChange{
+      home::SetPosition{item.id, static_cast<std::uint64_t>(place.count())}};
 }
 
 void record_report(const CallPtr& call, const home::Item& item, Report report) {
@@ -54,7 +51,7 @@ void record_report(const CallPtr& call, const home::Item& item, Report report) {
     call->send_text("");
     return;
   }
-  const bool counts = change->action == PersonalAction::count_play;
+  const bool counts = change->is<home::CountPlay>();
   call->app->source.record(call->server.home, *change,
                            [call, counts](const Result<home::ItemsPage>& saved) {
                              if (saved) {
@@ -84,9 +81,10 @@ void send_marks(const CallPtr& call) {
              [call](const home::Item& item) { call->send(user_data_dto(*call->app, item)); });
 }
 
-Handler mark(PersonalAction action) {
-  return [action](const CallPtr& call) {
-    call->app->source.record(call->server.home, {action, call->id("id")},
+template <class Command>
+Handler mark() {
+  return [](const CallPtr& call) {
+    call->app->source.record(call->server.home, {Command{call->id("id")}},
                              [call](const Result<home::ItemsPage>& saved) {
                                if (saved) {
                                  send_marks(call);
@@ -105,10 +103,10 @@ Routes progress_routes() {
       {"POST Sessions/Playing/Progress", take_report(Report::progress)},
       {"POST Sessions/Playing/Stopped", take_report(Report::stop)},
       {"GET UserItems/{id}/UserData", send_marks},
-      {"POST UserPlayedItems/{id}", mark(PersonalAction::set_watched)},
-      {"DELETE UserPlayedItems/{id}", mark(PersonalAction::set_unwatched)},
-      {"POST UserFavoriteItems/{id}", mark(PersonalAction::favourite)},
-      {"DELETE UserFavoriteItems/{id}", mark(PersonalAction::unfavourite)},
+      {"POST UserPlayedItems/{id}", mark<home::SetWatched>()},
+      {"DELETE UserPlayedItems/{id}", mark<home::SetUnwatched>()},
+      {"POST UserFavoriteItems/{id}", mark<home::AddFavourite>()},
+      {"DELETE UserFavoriteItems/{id}", mark<home::RemoveFavourite>()},
   };
 }
 

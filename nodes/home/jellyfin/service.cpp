@@ -167,7 +167,7 @@ class Service {
         call->fail(verified.error());
       }
     };
-    server_.check.ask(home::question_for_item(sealed_id), call->exchange->request(), go_on);
+    server_.check.ask(home::VerifyItemId{sealed_id}, call->exchange->request(), go_on);
   }
 
   void try_app(const Route& route, const CallPtr& call, const ItemId& sealed_id,

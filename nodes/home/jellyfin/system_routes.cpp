@@ -13,7 +13,6 @@
 namespace hearth::jellyfin {
 namespace {
 
-using home::AccessAction;
 using home::GrantKind;
 using Grants = std::vector<home::Grant>;
 
@@ -93,7 +92,7 @@ void send_user(const CallPtr& call) {
   call->send(user_dto(call->server, call->app->grant));
 }
 
-void ask_for_stranger(const CallPtr& call, std::optional<home::ManageAccess> question,
+void ask_for_stranger(const CallPtr& call, std::optional<home::AccessCommand> question,
                       const std::function<void(const Grants&)>& then) {
   if (call->refuses_parameters()) {
     return;
@@ -108,7 +107,7 @@ void ask_for_stranger(const CallPtr& call, std::optional<home::ManageAccess> que
   call->server.check.ask(std::move(question), call->exchange->request(), go_on);
 }
 
-void sign_in(const CallPtr& call, std::optional<home::ManageAccess> question) {
+void sign_in(const CallPtr& call, std::optional<home::AccessCommand> question) {
   ask_for_stranger(call, std::move(question), [call](const Grants& grants) {
     if (grants.empty()) {
       call->fail({ErrorCode::login_needed, ""});
@@ -126,16 +125,14 @@ void sign_in_by_name(const CallPtr& call) {
   const auto typed = [&call](const char* name) {
     return ascii_lower(http::trimmed(call->in.text(name).substr(0, limits::password_bytes_max)));
   };
-  sign_in(call, home::ManageAccess{.action = AccessAction::verify,
-                                   .grant_kind = GrantKind::app_password,
-                                   .name = typed("Username"),
-                                   .secret = typed("Pw")});
+  sign_in(call, home::VerifyPassword{typed("Username"), typed("Pw")});
 }
 
 /// Every answer repeats the code, so Quick Connect's secret is the code and the request's token.
-std::optional<home::ManageAccess> question_about_request(const Call& call) {
-  return home::question_for(GrantKind::request,
-                            call.in.text("Secret").erase(0, limits::pairing_code_size));
+std::optional<home::PollApproval> question_about_request(const Call& call) {
+  const auto token = home::question_for(GrantKind::request,
+                                        call.in.text("Secret").erase(0, limits::pairing_code_size));
+  return token ? std::optional(home::PollApproval{token->grant, token->secret}) : std::nullopt;
 }
 
 void send_request_state(Call& call, const std::string& secret, bool is_approved) {
@@ -151,10 +148,9 @@ void send_request_state(Call& call, const std::string& secret, bool is_approved)
 
 void request_code(const CallPtr& call) {
   const auto& device = call->in.client("device");
-  const home::ManageAccess question{.action = AccessAction::request,
-                                    .grant_kind = GrantKind::app_password,
-                                    .name = check_new_name(device) ? device : "TV",
-                                    .code = directory::draw_pairing_code()};
+  const home::RequestApproval question{.code = directory::draw_pairing_code(),
+                                       .name = check_new_name(device) ? device : "TV",
+                                       .is_for_app = true};
   ask_for_stranger(call, question, [call, code = question.code](const Grants& grants) {
     send_request_state(*call, code + home::token_of(grants.at(0)), false);
   });
@@ -167,18 +163,14 @@ void poll_code(const CallPtr& call) {
 }
 
 void sign_in_by_code(const CallPtr& call) {
-  auto question = question_about_request(*call);
-  if (question) {
-    question->action = AccessAction::collect;
-    question->grant_kind = GrantKind::app_password;
-  }
-  sign_in(call, std::move(question));
+  const auto poll = question_about_request(*call);
+  sign_in(call, poll ? std::optional(home::CollectApproval{poll->request, poll->secret, true})
+                     : std::nullopt);
 }
 
 void sign_out(const CallPtr& call) {
-  const home::ManageAccess question{.action = AccessAction::revoke,
-                                    .grant_kind = GrantKind::app_password,
-                                    .grant = call->app->grant.id};
+  const home::AccessQuestion question{
+      home::RevokeGrant{GrantKind::app_password, call->app->grant.id}};
   call->app->source.manage(call->server.home, question,
                            [call](const Result<home::AccessShown>& revoked) {
                              if (revoked) {

@@ -133,8 +133,7 @@ class GrantSource::Stream final : public MediaStream,
       check_later();
       return;
     }
-    source_.below_.manage(source_.home_,
-                          {.action = home::AccessAction::check, .grant = source_.grant_.id},
+    source_.below_.manage(source_.home_, {home::CheckGrant{source_.grant_.id}},
                           while_open([this](const Result<home::AccessShown>& held) {
                             if (!held && is_withdrawal(held.error())) {
                               on_failed(held.error());

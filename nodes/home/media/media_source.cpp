@@ -109,7 +109,7 @@ void MediaSource::show_to_play(const NodeId& home, const ItemId& item, Reply<hom
   }
 }
 
-void MediaSource::record(const NodeId& home, home::ChangePersonal change,
+void MediaSource::record(const NodeId& home, home::PersonalChange change,
                          Reply<home::ItemsPage> reply) {
   if (change.id.is_zero()) {
     change.id = seal::random_id<home::ChangeId>();
@@ -117,7 +117,7 @@ void MediaSource::record(const NodeId& home, home::ChangePersonal change,
   ask(home, std::move(change), expecting(std::move(reply)));
 }
 
-void MediaSource::manage(const NodeId& home, home::ManageAccess question,
+void MediaSource::manage(const NodeId& home, home::AccessQuestion question,
                          Reply<home::AccessShown> reply) {
   question.nonce = seal::random_id<home::ChangeId>();
   ask(home, std::move(question), expecting(std::move(reply)));

@@ -125,9 +125,9 @@ class MediaSource {
   void show_scan(const NodeId& home, Reply<home::ScanShown> reply);
 
   /// Gives the change an id unless it has one, and replies when it is durable.
-  void record(const NodeId& home, home::ChangePersonal change, Reply<home::ItemsPage> reply);
+  void record(const NodeId& home, home::PersonalChange change, Reply<home::ItemsPage> reply);
   /// Gives the question its nonce, and replies when what it changes is durable.
-  void manage(const NodeId& home, home::ManageAccess question, Reply<home::AccessShown> reply);
+  void manage(const NodeId& home, home::AccessQuestion question, Reply<home::AccessShown> reply);
 };
 
 }  // namespace hearth::media

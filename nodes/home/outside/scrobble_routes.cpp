@@ -55,7 +55,7 @@ void find_listener(const ScrobbleContext& context, const home::AccessCaller& cal
           reply(Error{ErrorCode::not_found, "there is no such person: see `hearth person ls`"});
         }
       };
-  context.library.manage(context.home, {.grant_kind = home::GrantKind::person}, find);
+  context.library.manage(context.home, {home::ListGrants{home::GrantKind::person}}, find);
 }
 
 void answer_change(const ScrobbleContext& context, const http::ExchangePtr& exchange,

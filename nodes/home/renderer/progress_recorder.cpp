@@ -19,8 +19,7 @@ bool is_unseen_item(const Error& error) {
 
 /// If the current entry is left out, the queue is saved at the start of the next, or else the
 /// first.
-home::ChangePersonal without_entries(const home::ChangePersonal& whole,
-                                     const std::set<ItemId>& left_out) {
+home::SaveQueue without_entries(const home::SaveQueue& whole, const std::set<ItemId>& left_out) {
   auto change = whole;
   change.items.clear();
   for (std::size_t at = 0; at < whole.items.size(); ++at) {
@@ -76,13 +75,12 @@ void ProgressRecorder::save_queue() {
   if (queue_.current().kind != home::ItemKind::audio) {
     return;  // A film keeps a place of its own, and the person's music outlasts it.
   }
-  home::ChangePersonal change{.action = home::PersonalAction::set_queue,
-                              .items = queue_.list().ids};
+  home::SaveQueue change{queue_.list().ids};
   if (queue_.state() != PlayState::finished) {
     change.index = static_cast<std::uint32_t>(queue_.list().index);
     change.position_ms = static_cast<std::uint64_t>(queue_.position().count());
   }
-  whole_queue_ = std::make_shared<home::ChangePersonal>(std::move(change));
+  whole_queue_ = std::make_shared<home::SaveQueue>(std::move(change));
   send_queue(/*may_sift=*/true);
 }
 
@@ -102,7 +100,7 @@ void ProgressRecorder::send_queue(bool may_sift) {
       note_outcome(saved);
     }
   };
-  source_.record(home_, change, take);
+  source_.record(home_, {change}, take);
 }
 
 /// The home refuses a whole queue for one entry outside the starter's folders. This asks about each
@@ -154,9 +152,7 @@ void ProgressRecorder::save_if_moved_by(Millis step) {
   saved_position_ = position;
   const auto place = rule.place_at(position);
   if (std::exchange(has_place_, place > Millis{0}) || has_place_) {
-    record({.action = home::PersonalAction::set_position,
-            .item = queue_.current().id,
-            .position_ms = static_cast<std::uint64_t>(place.count())});
+    record(home::SetPosition{queue_.current().id, static_cast<std::uint64_t>(place.count())});
   }
 }
 
@@ -170,14 +166,14 @@ void ProgressRecorder::finish_track() {
 void ProgressRecorder::count_play() {
   const bool had_place = std::exchange(has_place_, false);
   if (!std::exchange(is_counted_, true)) {
-    record({home::PersonalAction::count_play, queue_.current().id});
+    record(home::CountPlay{queue_.current().id});
   } else if (had_place) {
-    record({home::PersonalAction::set_position, queue_.current().id});
+    record(home::SetPosition{queue_.current().id});
   }
 }
 
-void ProgressRecorder::record(const home::ChangePersonal& change) {
-  source_.record(home_, change,
+void ProgressRecorder::record(const home::PersonalCommand& command) {
+  source_.record(home_, {command},
                  [this](const Result<home::ItemsPage>& saved) { note_outcome(saved); });
 }
 

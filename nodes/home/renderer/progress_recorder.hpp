@@ -40,7 +40,7 @@ class ProgressRecorder {
   void sift_queue(std::size_t index);
   void save_if_moved_by(Millis step);
   void count_play();
-  void record(const home::ChangePersonal& change);
+  void record(const home::PersonalCommand& command);
   void note_outcome(const Result<home::ItemsPage>& saved);
 
   media::MediaSource& source_;
@@ -48,8 +48,9 @@ class ProgressRecorder {
   const PlayQueue& queue_;
   /// Entries that other people have added, or that the starter does not see.
   std::set<ItemId> left_out_;
-  /// The last `set_queue`, with every entry. Replies about an earlier one find theirs expired.
-  std::shared_ptr<home::ChangePersonal> whole_queue_;
+  /// The last queue that was saved, with every entry. Replies about an earlier one find theirs
+  /// expired.
+  std::shared_ptr<home::SaveQueue> whole_queue_;
   Millis saved_position_{};
   bool has_place_ = false;
   bool is_counted_ = false;

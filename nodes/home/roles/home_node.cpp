@@ -158,18 +158,16 @@ class HomeNode::Impl {
   }
 
   std::optional<std::string> invite_first_phone() {
-    const auto logins = manage({.action = home::AccessAction::list});
+    const auto logins = manage({home::ListGrants{home::GrantKind::login}});
     if (!logins || std::ranges::any_of(logins.value().grants, &home::Grant::is_lan_only)) {
       return std::nullopt;
     }
-    const auto made = manage({.action = home::AccessAction::create,
-                              .grant_kind = home::GrantKind::invitation,
-                              .in_lan = true});
+    const auto made = manage({.command = home::CreateInvitation{}, .in_lan = true});
     return made ? std::optional(home::token_of(made.value().grants.at(0))) : std::nullopt;
   }
 
  private:
-  Result<home::AccessShown> manage(const home::ManageAccess& question) {
+  Result<home::AccessShown> manage(const home::AccessQuestion& question) {
     std::promise<Result<home::AccessShown>> shown;
     loop_.post([&] {
       source_->manage(address_.id, question,

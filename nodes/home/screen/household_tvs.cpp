@@ -11,13 +11,12 @@ namespace hearth::screen {
 
 namespace {
 
-using home::AccessAction;
 using home::GrantKind;
 using ShownGrants = Result<std::vector<home::Grant>>;
 
 /// Unlike `MediaSource::manage`, this keeps the question's nonce.
 void manage_as(ScreenService& screens, const home::GrantId& login,
-               const home::ManageAccess& question,
+               const home::AccessQuestion& question,
                const media::Reply<std::vector<home::Grant>>& reply) {
   const auto& context = screens.context();
   context.source.ask_as(login, context.home, question,
@@ -66,13 +65,11 @@ void add_household_tv(ScreenService& screens, const home::Grant& login, const Tv
     reply(stored ? Result<home::Grant>(stored.value().at(0)) : stored.error());
   };
   // With the browser's key as the nonce, two approvals of one code make one grant.
-  const home::ManageAccess create{.action = AccessAction::create,
-                                  .grant_kind = GrantKind::screen,
-                                  .name = wish.name,
-                                  .nonce = home::ChangeId{key.value().bytes},
-                                  .person = wish.person,
-                                  .folders = wish.folders.value_or(std::vector<ItemId>())};
-  manage_as(screens, login.id, {.action = AccessAction::list, .grant_kind = GrantKind::person},
+  const home::AccessQuestion create{
+      .command =
+          home::AddTv{wish.name, {wish.person, wish.folders.value_or(std::vector<ItemId>())}},
+      .nonce = home::ChangeId{key.value().bytes}};
+  manage_as(screens, login.id, {home::ListGrants{GrantKind::person}},
             [&screens, id = login.id, wish, create, on_stored](const ShownGrants& persons) {
               const auto checked =
                   persons ? check_tv_folders(wish, persons.value()) : persons.error();
@@ -86,13 +83,12 @@ void add_household_tv(ScreenService& screens, const home::Grant& login, const Tv
 
 void list_household_tvs(ScreenService& screens,
                         const media::Reply<std::vector<home::Grant>>& reply) {
-  manage_as(screens, {}, {.action = AccessAction::list, .grant_kind = GrantKind::screen}, reply);
+  manage_as(screens, {}, {home::ListGrants{GrantKind::screen}}, reply);
 }
 
 void remove_household_tv(ScreenService& screens, const home::Grant& login, const home::GrantId& id,
                          const media::Reply<home::Grant>& reply) {
-  manage_as(screens, login.id,
-            {.action = AccessAction::revoke, .grant_kind = GrantKind::screen, .grant = id},
+  manage_as(screens, login.id, {home::RevokeGrant{GrantKind::screen, id}},
             [&screens, id, reply](const ShownGrants& ended) {
               if (ended) {
                 screens.end(id);
@@ -101,40 +97,42 @@ void remove_household_tv(ScreenService& screens, const home::Grant& login, const
             });
 }
 
-void ask_about_viewers(ScreenService& screens, const home::Grant& login, const home::GrantId& tv,
-                       home::AccessAction action,
+void ask_about_viewers(ScreenService& screens, const home::Grant& login,
+                       const home::AccessCommand& command,
                        const media::Reply<std::vector<home::Grant>>& reply) {
-  if (tv.is_zero()) {
+  // On the wire, a question about the viewers of no TV would be one about the TVs themselves.
+  const Overloaded names_tv{
+      [](const OneOf<home::ListViewers, home::AddViewer, home::RemoveViewer> auto& each) {
+        return !each.tv.is_zero();
+      },
+      [](const auto& /*other*/) { return false; }};
+  if (!std::visit(names_tv, command)) {
     reply(Error{ErrorCode::not_found, "no TV of the household has this id"});
     return;
   }
   manage_as(screens, login.id,
-            {.action = action,
-             .grant_kind = GrantKind::screen,
-             .item = tv,
-             .nonce = home::ChangeId{key_of(draw_secret()).bytes}},
-            reply);
+            {.command = command, .nonce = home::ChangeId{key_of(draw_secret()).bytes}}, reply);
 }
 
 void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,
                           const media::Reply<std::string>& reply) {
-  auto proof = home::question_for(GrantKind::screen, token);
+  const auto proof = home::question_for(GrantKind::screen, token);
   if (!proof || from != home::Network::home) {
     reply(Error{ErrorCode::login_needed, ""});
     return;
   }
-  proof->in_lan = true;
-  manage_as(screens, {}, *proof, [&screens, known = proof->secret, reply](const ShownGrants& held) {
-    if (!held) {
-      reply(held.error());
-      return;
-    }
-    auto grant = held.value().at(0);
-    grant.secret = known;
-    const auto secret = draw_secret();
-    screens.sign_in(key_of(secret), grant, ScreenService::Token::is_known);
-    reply(secret);
-  });
+  manage_as(screens, {}, {.command = *proof, .in_lan = true},
+            [&screens, known = proof->secret, reply](const ShownGrants& held) {
+              if (!held) {
+                reply(held.error());
+                return;
+              }
+              auto grant = held.value().at(0);
+              grant.secret = known;
+              const auto secret = draw_secret();
+              screens.sign_in(key_of(secret), grant, ScreenService::Token::is_known);
+              reply(secret);
+            });
 }
 
 }  // namespace hearth::screen

@@ -17,7 +17,7 @@ struct TvWish {
   std::optional<std::vector<ItemId>> folders;
 };
 
-/// Errors: those of `ScreenPolicy::find_household_tv` and of `ManageAccess`, and `value_invalid`
+/// Errors: those of `ScreenPolicy::find_household_tv` and of `AccessQuestion`, and `value_invalid`
 /// if the folders are missing, or are not those that the person has.
 void add_household_tv(ScreenService& screens, const home::Grant& login, const TvWish& wish,
                       const media::Reply<home::Grant>& reply);
@@ -27,9 +27,9 @@ void list_household_tvs(ScreenService& screens,
 /// Errors: `not_found`, `not_allowed`.
 void remove_household_tv(ScreenService& screens, const home::Grant& login, const home::GrantId& id,
                          const media::Reply<home::Grant>& reply);
-/// See `home::manage_viewers`.
-void ask_about_viewers(ScreenService& screens, const home::Grant& login, const home::GrantId& tv,
-                       home::AccessAction action,
+/// `command` is `home::ListViewers`, `AddViewer` or `RemoveViewer`.
+void ask_about_viewers(ScreenService& screens, const home::Grant& login,
+                       const home::AccessCommand& command,
                        const media::Reply<std::vector<home::Grant>>& reply);
 /// Trades a TV's token for the secret of a screen. Error: `login_needed` if it does not hold.
 void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,

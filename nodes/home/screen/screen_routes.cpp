@@ -177,8 +177,9 @@ void end(ScreenService& screens, const home::Grant& login, const std::string& ty
   }
 }
 
+template <class Command>
 void answer_viewer(ScreenService& screens, const home::Grant& login, const std::string& typed,
-                   home::AccessAction action, const http::ExchangePtr& exchange) {
+                   const http::ExchangePtr& exchange) {
   const auto answer = [person = login.person,
                        exchange](const Result<std::vector<home::Grant>>& viewers) {
     if (!viewers) {
@@ -188,7 +189,7 @@ void answer_viewer(ScreenService& screens, const home::Grant& login, const std::
     const bool is_allowed = std::ranges::count(viewers.value(), person, &home::Grant::person) != 0;
     exchange->respond(gateway::ok({{"allowed", is_allowed}}));
   };
-  ask_about_viewers(screens, login, home::GrantId::parse(typed).value_or(home::GrantId{}), action,
+  ask_about_viewers(screens, login, Command{home::GrantId::parse(typed).value_or(home::GrantId{})},
                     answer);
 }
 
@@ -224,12 +225,12 @@ void add_screen_routes(http::Router& router, ScreenService& screens, const home:
              [&screens, login](const http::ExchangePtr& exchange, const http::PathValues& values) {
                end(screens, login, values.at("id"), exchange);
              });
-  for (const auto& route : {std::pair("GET", home::AccessAction::list),
-                            {"PUT", home::AccessAction::create},
-                            {"DELETE", home::AccessAction::revoke}}) {
+  for (const auto& route : {std::pair("GET", &answer_viewer<home::ListViewers>),
+                            {"PUT", &answer_viewer<home::AddViewer>},
+                            {"DELETE", &answer_viewer<home::RemoveViewer>}}) {
     router.add({route.first, "/api/v1/screens/{id}/viewer"},
                [&screens, login, route](const auto& exchange, const http::PathValues& values) {
-                 answer_viewer(screens, login, values.at("id"), route.second, exchange);
+                 route.second(screens, login, values.at("id"), exchange);
                });
   }
 }

@@ -41,7 +41,7 @@ class ScreenService::Running final : public renderer::ListenerSource,
            media::Reply<home::LibraryAnswer> reply) override {
     ListenerSource::ask(home, question,
                         [self = shared_from_this(), reply](const auto& answer) { reply(answer); });
-    const auto* change = std::get_if<home::ChangePersonal>(&question);
+    const auto* change = std::get_if<home::PersonalChange>(&question);
     if (change != nullptr && is_also_for_tv(*change)) {
       auto copy = *change;
       copy.id = {};
@@ -54,18 +54,18 @@ class ScreenService::Running final : public renderer::ListenerSource,
   /// The renderers' list has the player for as long as this is set.
   std::shared_ptr<renderer::Player> listed{&player, [](renderer::Player* /*not_owned*/) {}};
   /// Asks the home whether the screen's grant still holds. The local token needs none.
-  std::optional<home::ManageAccess> check;
+  std::optional<home::AccessQuestion> check;
   std::string new_token;
 
  private:
   /// The household's TV continues what a phone has played on it, so its own person gets the places,
   /// the queue and what was watched too, but no plays of songs. The home refuses a change that
   /// names anything outside that person's folders.
-  [[nodiscard]] bool is_also_for_tv(const home::ChangePersonal& change) const {
+  [[nodiscard]] bool is_also_for_tv(const home::PersonalChange& change) const {
     return own_login_.kind == home::GrantKind::screen &&
            listener().login.kind != home::GrantKind::screen &&
            name_key(listener().login.person) != name_key(own_login_.person) &&
-           (change.action != home::PersonalAction::count_play ||
+           (!change.is<home::CountPlay>() ||
             media::progress_rule(player.queue().current()).resume_from);
   }
 
@@ -89,7 +89,7 @@ Result<home::Screen> ScreenService::approve(const std::string& code, const std::
   if (screen) {
     auto& running = run(screen.value());
     if (!login.id.is_zero()) {
-      running.check = home::ManageAccess{.action = home::AccessAction::check, .grant = login.id};
+      running.check = home::AccessQuestion{home::CheckGrant{login.id}};
     }
   }
   return screen;
@@ -101,11 +101,8 @@ void ScreenService::sign_in(const home::ScreenKey& key, home::Grant grant, Token
   auto& running = run(policy().sign_in(key, grant, http::EventLoop::now()));
   running.new_token = token == Token::is_new ? text : "";
   // Unlike a check, this counts as a use, so a TV that is never switched off does not expire.
-  running.check = home::ManageAccess{.action = home::AccessAction::verify,
-                                     .grant_kind = home::GrantKind::screen,
-                                     .grant = grant.id,
-                                     .secret = secret,
-                                     .in_lan = true};
+  running.check = home::AccessQuestion{
+      .command = home::VerifyToken{home::GrantKind::screen, grant.id, secret}, .in_lan = true};
 }
 
 ScreenService::Running& ScreenService::run(const home::Screen& screen) {

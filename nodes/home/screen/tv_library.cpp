@@ -162,7 +162,7 @@ void handle_tv_library(ScreenService& screens, const home::Screen& tv,
     watched.login = *viewer;
     answer_tv(screens, watched, path, exchange);
   };
-  ask_about_viewers(screens, home::local_token(), tv.id, home::AccessAction::list, answer);
+  ask_about_viewers(screens, home::local_token(), home::ListViewers{tv.id}, answer);
 }
 
 }  // namespace hearth::screen

@@ -114,7 +114,7 @@ void Call::ask(const home::LibraryQuestion& question, OnPage on_page, IfMissing 
     }
   };
   auto& source = *caller_.source;
-  if (const auto* change = std::get_if<home::ChangePersonal>(&question)) {
+  if (const auto* change = std::get_if<home::PersonalChange>(&question)) {
     source.record(caller_.home, *change, [reply](const Result<home::ItemsPage>& page) {
       reply(page ? &page.value() : nullptr, page ? Error{} : page.error());
     });

@@ -16,8 +16,7 @@ namespace hearth::subsonic {
 
 namespace {
 
-using home::ChangePersonal;
-using home::PersonalAction;
+using home::PersonalChange;
 
 constexpr std::size_t player_name_bytes_max = 64;
 /// Each is a change of its own at the home, so other requests pass between them.
@@ -25,9 +24,10 @@ constexpr std::size_t marks_per_request_max = 10'000;
 /// A song counts as playing for so long after its end, to allow for pauses.
 constexpr std::int64_t playing_grace_ms = 600'000;
 
-void record_change(const CallPtr& call, const ChangePersonal& change) {
+void record_change(const CallPtr& call, const home::PersonalCommand& command) {
   if (call->check_parameters()) {
-    call->ask(change, [call](const home::ItemsPage& /*page*/) { call->succeed(); });
+    call->ask(PersonalChange{command},
+              [call](const home::ItemsPage& /*page*/) { call->succeed(); });
   }
 }
 
@@ -59,13 +59,14 @@ void ask_about_items(const CallPtr& call, std::vector<home::LibraryQuestion> que
 }
 
 /// Several items are looked up first, so that a request with one unknown id changes none.
-void set_stars(const CallPtr& call, PersonalAction action) {
+template <class Command>
+void set_stars(const CallPtr& call) {
   std::vector<home::LibraryQuestion> lookups;
   std::vector<home::LibraryQuestion> changes;
   for (const auto* name : {"id", "albumId", "artistId"}) {
     for (const auto& id : call->parameters().ids(name)) {
       lookups.emplace_back(home::ShowItem{.item = id, .follows_heirs = true});
-      changes.emplace_back(ChangePersonal{.action = action, .item = id, .keeps_position = true});
+      changes.emplace_back(PersonalChange{Command{id}});
     }
   }
   if (lookups.size() == 1) {
@@ -81,10 +82,10 @@ void set_stars(const CallPtr& call, PersonalAction action) {
 
 void set_rating(const CallPtr& call) {
   auto& parameters = call->parameters();
-  ChangePersonal change{PersonalAction::set_rating, parameters.id("id")};
+  home::SetRating change{parameters.id("id")};
   parameters.require("rating");
-  change.index = parameters.number("rating", 0);
-  if (change.index > home::rating_max) {
+  change.stars = parameters.number("rating", 0);
+  if (change.stars > home::rating_max) {
     parameters.reject(FailureCode::generic, "The rating must be 1 to 5, or 0 to remove it.");
   }
   record_change(call, change);
@@ -106,8 +107,8 @@ void count_plays(const CallPtr& call) {
   std::size_t given = 0;
   for (const auto& id : call->parameters().ids("id")) {
     // Apps send a scrobble when a listener leaves a book, and delete bookmarks themselves.
-    ChangePersonal play{.action = PersonalAction::count_play, .item = id, .keeps_position = true};
-    play.at_ms = given < times.size() ? play_time_ms(times[given]) : 0;
+    PersonalChange play{home::CountPlay{.item = id, .keeps_position = true}};
+    play.made_at_ms = given < times.size() ? play_time_ms(times[given]) : 0;
     ++given;
     if (!home::view_with_id(id)) {  // The home's refusal would end the batch half way.
       changes.emplace_back(std::move(play));
@@ -179,11 +180,11 @@ void get_bookmarks(const CallPtr& call) {
 
 void create_bookmark(const CallPtr& call) {
   auto& parameters = call->parameters();
-  ChangePersonal change{PersonalAction::set_position, parameters.id("id")};
+  home::SetPosition change{parameters.id("id")};
   parameters.require("position");
   // To the home, position 0 means that there is no bookmark.
   change.position_ms = std::max<std::uint64_t>(parameters.large_number("position"), 1);
-  change.keeps_position = true;
+  change.is_bookmark = true;
   record_change(call, change);
 }
 
@@ -192,9 +193,9 @@ enum class CurrentBy : std::uint8_t { id, index };
 
 void save_queue(const CallPtr& call, CurrentBy current_by) {
   auto& parameters = call->parameters();
-  ChangePersonal change{PersonalAction::set_queue, {}, {}, parameters.ids("id")};
+  home::SaveQueue change{parameters.ids("id")};
   if (const auto app = parameters.text("c"); check_new_name(app)) {
-    change.name = app;
+    change.app = app;
   }
   const auto& songs = change.items;
   if (!songs.empty()) {
@@ -264,15 +265,15 @@ void get_queue(const CallPtr& call, CurrentBy current_by) {
 }  // namespace
 
 void add_personal_methods(Methods& methods) {
-  methods["star"] = [](const CallPtr& call) { set_stars(call, PersonalAction::favourite); };
-  methods["unstar"] = [](const CallPtr& call) { set_stars(call, PersonalAction::unfavourite); };
+  methods["star"] = set_stars<home::AddFavourite>;
+  methods["unstar"] = set_stars<home::RemoveFavourite>;
   methods["setRating"] = set_rating;
   methods["scrobble"] = scrobble;
   methods["getNowPlaying"] = get_now_playing;
   methods["getBookmarks"] = get_bookmarks;
   methods["createBookmark"] = create_bookmark;
   methods["deleteBookmark"] = [](const CallPtr& call) {
-    record_change(call, {PersonalAction::set_position, call->parameters().id("id")});
+    record_change(call, home::SetPosition{call->parameters().id("id")});
   };
   methods["getPlayQueue"] = [](const CallPtr& call) { get_queue(call, CurrentBy::id); };
   methods["getPlayQueueByIndex"] = [](const CallPtr& call) { get_queue(call, CurrentBy::index); };

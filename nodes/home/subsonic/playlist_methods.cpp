@@ -16,9 +16,6 @@ namespace hearth::subsonic {
 
 namespace {
 
-using home::ChangePersonal;
-using home::PersonalAction;
-
 bool is_of_earlier_home(const home::Item& playlist) {
   return playlist.context.playlist.changed_at_ms == 0;
 }
@@ -117,8 +114,8 @@ std::string playlist_name(Parameters& parameters) {
 
 /// Makes `change`, and then renames the playlist unless `name` is empty or already its name. If
 /// the change's revision is stale, `again` is called instead.
-void change_playlist(const CallPtr& call, const ChangePersonal& change, const std::string& name,
-                     const Call::OnItem& done, const Done& again = {}) {
+void change_playlist(const CallPtr& call, const home::PersonalCommand& change,
+                     const std::string& name, const Call::OnItem& done, const Done& again = {}) {
   const auto on_changed = [call, name, done, again](const Result<home::ItemsPage>& page) {
     if (!page && page.error().code == ErrorCode::item_changed && again) {
       again();
@@ -128,10 +125,10 @@ void change_playlist(const CallPtr& call, const ChangePersonal& change, const st
                name.empty() || name == playlist.title) {
       done(playlist);
     } else {
-      change_playlist(call, {PersonalAction::rename_playlist, playlist.id, name}, {}, done);
+      change_playlist(call, home::EditPlaylist{playlist.id, name}, {}, done);
     }
   };
-  call->caller().source->record(call->caller().home, change, on_changed);
+  call->caller().source->record(call->caller().home, {change}, on_changed);
 }
 
 void get_playlists(const CallPtr& call) {
@@ -153,14 +150,13 @@ void create_playlist(const CallPtr& call) {
   if (parameters.has("playlistId")) {
     with_playlist(call, "playlistId", PlaylistUse::change_entries,
                   [call, name, songs, send](auto& known) {
-                    change_playlist(call, {PersonalAction::replace_playlist, known.id, {}, songs},
-                                    name, send);
+                    change_playlist(call, home::ReplaceEntries{known.id, songs}, name, send);
                   });
     return;
   }
   parameters.require("name");
   if (call->check_parameters()) {
-    change_playlist(call, {PersonalAction::create_playlist, {}, name, songs}, {}, send);
+    change_playlist(call, home::CreatePlaylist{name, songs}, {}, send);
   }
 }
 
@@ -208,11 +204,10 @@ void remove_entries(const CallPtr& call, const home::Item& playlist, const Playl
     kept->insert(kept->end(), update.added.begin(), update.added.end());
     change_playlist(
         call,
-        {.action = PersonalAction::replace_playlist,
-         .item = playlist.id,
-         .items = *kept,
-         .edit = update.edit,
-         .revision = home::revision_of(playlist.context.playlist)},
+        home::ReplaceEntries{.playlist = playlist.id,
+                             .items = *kept,
+                             .edit = update.edit,
+                             .revision = home::revision_of(playlist.context.playlist)},
         update.name, [call](const home::Item& /*playlist*/) { call->succeed(); }, again);
   });
 }
@@ -232,12 +227,8 @@ void update_playlist(const CallPtr& call) {
       update.edit = {};
     }
     if (update.removed.empty()) {
-      change_playlist(call,
-                      {.action = PersonalAction::extend_playlist,
-                       .item = known.id,
-                       .items = update.added,
-                       .edit = update.edit},
-                      update.name, [call](const home::Item& /*playlist*/) { call->succeed(); });
+      change_playlist(call, home::AppendEntries{known.id, update.added, update.edit}, update.name,
+                      [call](const home::Item& /*playlist*/) { call->succeed(); });
     } else {
       remove_entries(call, known, update);
     }
@@ -246,7 +237,7 @@ void update_playlist(const CallPtr& call) {
 
 void delete_playlist(const CallPtr& call) {
   with_playlist(call, "id", PlaylistUse::write, [call](const home::Item& playlist) {
-    call->ask(ChangePersonal{PersonalAction::delete_playlist, playlist.id},
+    call->ask(home::PersonalChange{home::DeletePlaylist{playlist.id}},
               [call](const home::ItemsPage& /*page*/) { call->succeed(); });
   });
 }

@@ -15,7 +15,6 @@ namespace hearth::subsonic {
 
 namespace {
 
-using home::AccessAction;
 using OnLinks = std::function<void(const home::AccessShown&)>;
 
 Failure unknown_share() {
@@ -23,11 +22,10 @@ Failure unknown_share() {
 }
 
 /// `made` is a playlist that was made only for this link, and is deleted if that is refused.
-void manage_links(const CallPtr& call, home::ManageAccess question, OnLinks done,
+void manage_links(const CallPtr& call, const home::AccessCommand& command, OnLinks done,
                   const ItemId& made = {}) {
-  question.grant_kind = home::GrantKind::link;
-  question.in_lan = call->exchange()->request().is_lan;
-  const auto reply = [call, action = question.action,
+  home::AccessQuestion question{command, call->exchange()->request().is_lan};
+  const auto reply = [call, is_list = question.is<home::ListGrants>(),
                       shown = std::move(done)](const Result<home::AccessShown>& links) {
     const auto code = links ? ErrorCode::none : links.error().code;
     if (code == ErrorCode::not_found) {
@@ -39,7 +37,7 @@ void manage_links(const CallPtr& call, home::ManageAccess question, OnLinks done
                          "A share leads to songs, a film, an album, a folder or a playlist."});
     } else if (!links) {
       call->fail(links.error());
-    } else if (action != AccessAction::list && links.value().grants.empty()) {
+    } else if (!is_list && links.value().grants.empty()) {
       call->fail(Error{ErrorCode::message_malformed, ""});
     } else {
       shown(links.value());
@@ -50,8 +48,7 @@ void manage_links(const CallPtr& call, home::ManageAccess question, OnLinks done
       reply(links);
       return;
     }
-    call->caller().source->record(call->caller().home,
-                                  {home::PersonalAction::delete_playlist, made},
+    call->caller().source->record(call->caller().home, {home::DeletePlaylist{made}},
                                   [reply, links](const auto& /*deleted*/) { reply(links); });
   };
   call->caller().source->manage(call->caller().home, std::move(question), undo_and_reply);
@@ -134,11 +131,10 @@ struct ShareTerms {
   std::string description;
   std::optional<std::int64_t> expires_at_ms = {};  ///< Zero: never.
 
-  /// The question that gives `link` these terms.
-  [[nodiscard]] home::ManageAccess applied_to(const home::Grant& link) const {
+  /// The command that gives `link` these terms.
+  [[nodiscard]] home::AmendLink applied_to(const home::Grant& link) const {
     return {
-        .action = AccessAction::amend,
-        .grant = link.id,
+        .link = link.id,
         .name = description,
         .lifetime_s = lifetime_s(link.created_at_ms, expires_at_ms.value_or(link.expires_at_ms))};
   }
@@ -175,8 +171,7 @@ void share_item(const CallPtr& call, const ItemId& item, const ShareTerms& terms
     std::make_shared<ShareAnswer>(call, links)->send();
   };
   // The link is never without its end, even if the second question is lost.
-  const home::ManageAccess creation{
-      .action = AccessAction::create,
+  const home::CreateLink creation{
       .item = item,
       .lifetime_s = ShareTerms::lifetime_s(unix_now_ms(), terms.expires_at_ms.value_or(0))};
   const auto amend = [call, terms, send](const home::AccessShown& created) {
@@ -203,7 +198,7 @@ void create_share(const CallPtr& call) {
     return;
   }
   const auto name = terms.description.empty() ? "Shared songs" : terms.description;
-  call->ask(home::ChangePersonal{home::PersonalAction::create_playlist, {}, name, items},
+  call->ask(home::PersonalChange{home::CreatePlaylist{name, items}},
             [call, terms](const home::ItemsPage& page) {
               const auto made = page.items.empty() ? ItemId{} : page.items.front().id;
               share_item(call, made, terms, made);
@@ -216,20 +211,22 @@ void update_share(const CallPtr& call) {
   if (!call->check_parameters()) {
     return;
   }
-  manage_links(call, {}, [call, id, terms](const home::AccessShown& links) {
-    if (const auto link = std::ranges::find(links.grants, id, &home::Grant::id);
-        link != links.grants.end()) {
-      manage_links(call, terms.applied_to(*link), [call](auto& /*links*/) { call->succeed(); });
-    } else {
-      call->fail(unknown_share());
-    }
-  });
+  manage_links(call, home::ListGrants{home::GrantKind::link},
+               [call, id, terms](const home::AccessShown& links) {
+                 if (const auto link = std::ranges::find(links.grants, id, &home::Grant::id);
+                     link != links.grants.end()) {
+                   manage_links(call, terms.applied_to(*link),
+                                [call](auto& /*links*/) { call->succeed(); });
+                 } else {
+                   call->fail(unknown_share());
+                 }
+               });
 }
 
 void delete_share(const CallPtr& call) {
   const auto id = call->parameters().id("id");
   if (call->check_parameters()) {
-    manage_links(call, {.action = AccessAction::revoke, .grant = id},
+    manage_links(call, home::RevokeGrant{home::GrantKind::link, id},
                  [call](auto& /*links*/) { call->succeed(); });
   }
 }
@@ -239,7 +236,7 @@ void get_shares(const CallPtr& call) {
     std::make_shared<ShareAnswer>(call, links)->send();
   };
   if (call->caller().may_share) {
-    manage_links(call, {}, send);
+    manage_links(call, home::ListGrants{home::GrantKind::link}, send);
   } else {
     send({});
   }

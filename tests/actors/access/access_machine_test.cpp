@@ -33,7 +33,7 @@ AccessCaller at_home() {
 
 class Access : public ::testing::Test {
  public:
-  Result<AccessShown> ask(ManageAccess question, const AccessCaller& caller = at_home()) {
+  Result<AccessShown> ask(AccessQuestion question, const AccessCaller& caller = at_home()) {
     if (question.nonce.is_zero()) {
       ++nonces;
       question.nonce = {
@@ -60,26 +60,37 @@ class Access : public ::testing::Test {
     ASSERT_TRUE(machine.recover(disk.log));
   }
 
-  static ManageAccess creation(GrantKind kind, std::uint32_t lifetime_s = 0) {
-    return {AccessAction::create, kind, {}, "Phone", ItemId{{9}}, lifetime_s};
+  static AccessQuestion creation(GrantKind kind, std::uint32_t lifetime_s = 0) {
+    if (kind == GrantKind::link) {
+      return {CreateLink{ItemId{{9}}, lifetime_s}};
+    }
+    return kind == GrantKind::invitation ? AccessQuestion{CreateInvitation{}}
+                                         : AccessQuestion{CreateAppPassword{"Phone"}};
   }
   Grant create(GrantKind kind, const AccessCaller& caller = at_home(),
                std::uint32_t lifetime_s = 0) {
     return ask(creation(kind, lifetime_s), caller).value().grants.at(0);
   }
-  static ManageAccess showing(const Grant& grant, AccessAction action = AccessAction::verify) {
-    const auto name = grant.kind == GrantKind::app_password ? user_of(grant.id) : "Phone";
-    return {action, grant.kind, grant.id, name, {}, 0, grant.secret};
+  static AccessQuestion showing(const Grant& grant) {
+    if (grant.kind == GrantKind::app_password) {
+      return {VerifyPassword{user_of(grant.id), grant.secret}};
+    }
+    return {VerifyToken{grant.kind, grant.id, grant.secret}};
   }
+  static AccessQuestion redeeming(const Grant& invitation) {
+    return {RedeemInvitation{invitation.id, invitation.secret, "Phone"}};
+  }
+  static AccessQuestion collecting(const Grant& it) { return {CollectApproval{it.id, it.secret}}; }
+  static AccessQuestion revoking(const Grant& grant) { return {RevokeGrant{grant.kind, grant.id}}; }
   Grant sign_in(const AccessCaller& caller = at_home()) {
     const auto invitation = create(GrantKind::invitation, caller);
-    return ask(showing(invitation, AccessAction::redeem)).value().grants.at(0);
+    return ask(redeeming(invitation)).value().grants.at(0);
   }
   Result<AccessShown> request(const std::string& code, const std::string& source) {
-    return ask({.action = AccessAction::request, .name = "Tablet", .code = code, .source = source});
+    return ask({RequestApproval{code, "Tablet", false, source}});
   }
   Result<AccessShown> approve(const std::string& code, const AccessCaller& caller = at_home()) {
-    return ask({.action = AccessAction::approve, .code = code}, caller);
+    return ask({ApproveCode{code}}, caller);
   }
 
   const seal::Identity self = hearth::testing::identity_of(1);
@@ -112,14 +123,14 @@ class Access : public ::testing::Test {
 TEST_F(Access, AnInvitationAdmitsOneBrowserWithinTenMinutes) {
   const auto first = create(GrantKind::invitation);
   const auto second = create(GrantKind::invitation);
-  EXPECT_EQ(code_of(ask(showing(first, AccessAction::redeem), laptop)), ErrorCode::not_allowed);
+  EXPECT_EQ(code_of(ask(redeeming(first), laptop)), ErrorCode::not_allowed);
   pass(10min - 1ms);
-  const auto login = ask(showing(first, AccessAction::redeem)).value().grants.at(0);
+  const auto login = ask(redeeming(first)).value().grants.at(0);
   restart();
   EXPECT_TRUE(ask(showing(login)));
-  EXPECT_EQ(code_of(ask(showing(first, AccessAction::redeem))), ErrorCode::login_needed);
+  EXPECT_EQ(code_of(ask(redeeming(first))), ErrorCode::login_needed);
   pass(1ms);
-  EXPECT_EQ(code_of(ask(showing(second, AccessAction::redeem))), ErrorCode::login_needed);
+  EXPECT_EQ(code_of(ask(redeeming(second))), ErrorCode::login_needed);
 }
 
 TEST_F(Access, ALinkOfAnEarlierVersionGetsItsContentsOnce) {
@@ -174,12 +185,12 @@ TEST_F(Access, ASecretOpensOnlyItsOwnGrantAndKindAndIsNeverWritten) {
       EXPECT_EQ(ask(showing(swapped)).ok(), &grant == &other);
     }
     EXPECT_EQ(written.find(grant.secret), std::string::npos);
-    const auto listed = ask({AccessAction::list, grant.kind}).value().grants.at(0);
+    const auto listed = ask({ListGrants{grant.kind}}).value().grants.at(0);
     EXPECT_EQ(listed.secret, grant.kind == GrantKind::link ? grant.secret : "");
   }
 }
 
-ManageAccess in_lan(ManageAccess question) {
+AccessQuestion in_lan(AccessQuestion question) {
   question.in_lan = true;
   return question;
 }
@@ -187,11 +198,11 @@ ManageAccess in_lan(ManageAccess question) {
 TEST_F(Access, ALoginMadeInTheLanAndAllThatItMakesHoldOnlyThere) {
   const auto public_link = create(GrantKind::link);
   const auto invitation = create(GrantKind::invitation);
-  const auto login = ask(in_lan(showing(invitation, AccessAction::redeem))).value().grants.at(0);
+  const auto login = ask(in_lan(redeeming(invitation))).value().grants.at(0);
   const auto phone = AccessCaller::of(login);
   const std::vector made{login, create(GrantKind::link, phone),
                          create(GrantKind::app_password, phone)};
-  const auto passed_on = showing(create(GrantKind::invitation, phone), AccessAction::redeem);
+  const auto passed_on = redeeming(create(GrantKind::invitation, phone));
   restart();
   for (const auto& grant : made) {
     EXPECT_EQ(code_of(ask(showing(grant))), ErrorCode::login_needed);
@@ -200,18 +211,18 @@ TEST_F(Access, ALoginMadeInTheLanAndAllThatItMakesHoldOnlyThere) {
   EXPECT_EQ(code_of(ask(passed_on)), ErrorCode::login_needed);
   EXPECT_TRUE(ask(in_lan(passed_on)).value().grants.at(0).is_lan_only);
   EXPECT_TRUE(ask(in_lan(showing(public_link))));
-  const auto listed = ask({AccessAction::list, GrantKind::link}, phone).value().grants;
+  const auto listed = ask({ListGrants{GrantKind::link}}, phone).value().grants;
   ASSERT_EQ(listed.size(), 1U);
   EXPECT_EQ(listed.front().id, made.at(1).id);
 }
 
 TEST_F(Access, ACodeGivesALoginForThePlaceWhereItIsShown) {
   const auto invitation = create(GrantKind::invitation);
-  const auto login = ask(in_lan(showing(invitation, AccessAction::redeem))).value().grants.at(0);
+  const auto login = ask(in_lan(redeeming(invitation))).value().grants.at(0);
   ASSERT_TRUE(request("AAAAAA", "192.0.2.1"));
   EXPECT_EQ(code_of(approve("AAAAAA", {.grant = login.id})), ErrorCode::not_allowed);
   EXPECT_FALSE(approve("AAAAAA").value().grants.at(0).is_lan_only);
-  ASSERT_TRUE(ask(in_lan({.action = AccessAction::request, .name = "TV", .code = "BBBBBB"})));
+  ASSERT_TRUE(ask(in_lan({RequestApproval{"BBBBBB", "TV"}})));
   EXPECT_TRUE(approve("BBBBBB").value().grants.at(0).is_lan_only);
 }
 
@@ -221,25 +232,25 @@ TEST_F(Access, ARetryCreatesOnceAndAReplayDoesNotReviveASecret) {
   const auto link = ask(question).value().grants.at(0);
   pass(1s);
   EXPECT_EQ(ask(question).value().grants.at(0), link);
-  ASSERT_TRUE(ask(showing(link, AccessAction::revoke)));
+  ASSERT_TRUE(ask(revoking(link)));
   ASSERT_TRUE(ask(question));
   EXPECT_EQ(code_of(ask(showing(link))), ErrorCode::login_needed);
 }
 
 TEST_F(Access, ACodeIsApprovedOnceAndCollectedOnlyByItsBrowser) {
   const auto waiting = request("ABCDEF", "a").value().grants.at(0);
-  EXPECT_TRUE(ask(showing(waiting, AccessAction::collect)).value().grants.empty());
+  EXPECT_TRUE(ask(collecting(waiting)).value().grants.empty());
   EXPECT_TRUE(written.empty());
   EXPECT_EQ(approve("ABCDEF", guest).value().grants.at(0).secret, "");
   EXPECT_EQ(code_of(approve("ABCDEF")), ErrorCode::pairing_unknown);
   auto forged = waiting;
   forged.secret = std::string(32, '0');
-  EXPECT_FALSE(ask(showing(forged, AccessAction::collect)));
-  const auto login = ask(showing(waiting, AccessAction::collect)).value().grants.at(0);
+  EXPECT_FALSE(ask(collecting(forged)));
+  const auto login = ask(collecting(waiting)).value().grants.at(0);
   EXPECT_EQ(login.account, guest.account);
   EXPECT_EQ(login.name, "Tablet");
   EXPECT_TRUE(ask(showing(login)));
-  EXPECT_FALSE(ask(showing(waiting, AccessAction::collect)));
+  EXPECT_FALSE(ask(collecting(waiting)));
 }
 
 TEST_F(Access, AFloodOfRequestsDisplacesOnlyItsOwn) {
@@ -262,7 +273,6 @@ TEST_F(Access, AnAccountThatGuessesCodesWaitsAndNoOtherDoes) {
 
 TEST_F(Access, AGuestMakesNoLinksAndAnAppMakesNoLogins) {
   EXPECT_EQ(code_of(ask(creation(GrantKind::link), guest)), ErrorCode::not_allowed);
-  EXPECT_EQ(code_of(ask(creation(GrantKind::login))), ErrorCode::not_allowed);
   const auto password = create(GrantKind::app_password);
   EXPECT_FALSE(ask(showing(password), guest));
   EXPECT_EQ(code_of(ask(creation(GrantKind::invitation), AccessCaller::of(password))),
@@ -275,20 +285,18 @@ TEST_F(Access, AnAppManagesLinksAndNothingElse) {
   const auto link = create(GrantKind::link, app);
   EXPECT_EQ(link.creators, std::vector{password.id});
   for (const auto kind : {GrantKind::login, GrantKind::app_password, GrantKind::person}) {
-    EXPECT_EQ(code_of(ask({AccessAction::list, kind}, app)), ErrorCode::not_allowed);
+    EXPECT_EQ(code_of(ask({ListGrants{kind}}, app)), ErrorCode::not_allowed);
   }
-  EXPECT_EQ(code_of(ask({AccessAction::revoke, GrantKind::link, password.id}, app)),
-            ErrorCode::not_found);
-  ManageAccess sweep{AccessAction::revoke, GrantKind::link, password.id};
-  sweep.with_created = true;
+  EXPECT_EQ(code_of(ask({RevokeGrant{GrantKind::link, password.id}}, app)), ErrorCode::not_found);
+  const AccessQuestion sweep{RevokeGrant{GrantKind::link, password.id, true}};
   EXPECT_EQ(code_of(ask(sweep, app)), ErrorCode::not_allowed);
-  EXPECT_EQ(ask({AccessAction::list, GrantKind::link}, app).value().grants, std::vector{link});
-  EXPECT_TRUE(ask({AccessAction::revoke, GrantKind::link, link.id}, app));
+  EXPECT_EQ(ask({ListGrants{GrantKind::link}}, app).value().grants, std::vector{link});
+  EXPECT_TRUE(ask({RevokeGrant{GrantKind::link, link.id}}, app));
 }
 
 TEST_F(Access, AnAmendedLinkKeepsItsSecretAndGetsANewNameAndEnd) {
   const auto link = create(GrantKind::link, at_home(), 10);
-  ManageAccess change{AccessAction::amend, GrantKind::link, link.id, "For Ben", {}, 60};
+  AccessQuestion change{AmendLink{link.id, "For Ben", 60}};
   EXPECT_EQ(code_of(ask(change, guest)), ErrorCode::not_found);
   ASSERT_TRUE(ask(change));
   EXPECT_EQ(written.find(link.secret), std::string::npos);
@@ -314,9 +322,8 @@ TEST_F(Access, ALoginEndsAfterHalfAYearWithoutUse) {
 }
 
 TEST_F(Access, TheHouseholdsTvOutlastsARestartInTheLanAndEndsWithoutUse) {
-  auto wish = creation(GrantKind::screen);
-  EXPECT_EQ(code_of(ask(wish)), ErrorCode::value_invalid) << "it would see all as the owner does";
-  wish.person = "Family";
+  EXPECT_EQ(code_of(ask({AddTv{"TV"}})), ErrorCode::value_invalid) << "it would see all";
+  const AccessQuestion wish{AddTv{"TV", {"Family"}}};
   EXPECT_EQ(code_of(ask(wish, guest)), ErrorCode::not_allowed);
   auto proof = showing(ask(wish).value().grants.at(0));
   restart();
@@ -329,10 +336,7 @@ TEST_F(Access, TheHouseholdsTvOutlastsARestartInTheLanAndEndsWithoutUse) {
 
 TEST_F(Access, TheRefusalOfATvNamesTheLimit) {
   auto add_tv = [this, number = 0]() mutable {
-    auto wish = creation(GrantKind::screen);
-    wish.name = "TV " + std::to_string(++number);
-    wish.person = "Family";
-    return ask(wish);
+    return ask({AddTv{"TV " + std::to_string(++number), {"Family"}}});
   };
   for (std::size_t count = 0; count < grants_max(GrantKind::screen); ++count) {
     ASSERT_TRUE(add_tv());
@@ -347,7 +351,7 @@ TEST_F(Access, AFullAccountIsRefusedUntilALinkExpires) {
     create(GrantKind::link, laptop);
   }
   EXPECT_EQ(code_of(ask(creation(GrantKind::link))), ErrorCode::limit_reached);
-  const auto all = ask({AccessAction::list, GrantKind::link}).value();
+  const auto all = ask({ListGrants{GrantKind::link}}).value();
   EXPECT_EQ(unpack<AccessShown>(pack({}, all)).value(), all);
   pass(60s);
   EXPECT_EQ(code_of(ask(showing(brief))), ErrorCode::item_gone);
@@ -370,7 +374,7 @@ TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
       }
     } else if (choice < 75) {
       const bool may = caller.account == grant.account && !ended.contains(grant.id);
-      ASSERT_EQ(ask(showing(grant, AccessAction::revoke), caller).ok(), may) << step;
+      ASSERT_EQ(ask(revoking(grant), caller).ok(), may) << step;
       ended.insert(may ? grant.id : GrantId{});
     } else if (choice < 77 && !caller.device.is_zero()) {
       standings[caller.device] = Standing::ended;
@@ -395,28 +399,25 @@ TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
 
 // The expected values were computed with Python's hmac and hashlib from docs/dev/formats/access.md.
 TEST_F(Access, APersonManagesNothingAndHoldsOnlyAtTheHome) {
-  auto wanted = creation(GrantKind::app_password);
-  wanted.person = " Ben ";
+  AccessQuestion wanted{CreateAppPassword{"Phone", {" Ben "}}};
   const auto password = ask(wanted, laptop).value().grants.at(0);
   EXPECT_EQ(code_of(ask(wanted, guest)), ErrorCode::not_allowed);
   EXPECT_EQ(code_of(ask(showing(password), laptop)), ErrorCode::login_needed);
-  wanted.grant_kind = GrantKind::invitation;
-  wanted.person = "BEN";
-  const auto login =
-      ask(showing(ask(wanted).value().grants.at(0), AccessAction::redeem)).value().grants.at(0);
+  wanted.command = CreateInvitation{{"BEN"}};
+  const auto login = ask(redeeming(ask(wanted).value().grants.at(0))).value().grants.at(0);
   restart();
   EXPECT_EQ(ask(showing(login)).value().grants.at(0).person, "Ben");
   const auto ben = AccessCaller::of(login);
   for (const auto& question :
-       {ManageAccess{}, creation(GrantKind::invitation), showing(password, AccessAction::revoke)}) {
+       {AccessQuestion{}, creation(GrantKind::invitation), revoking(password)}) {
     EXPECT_EQ(code_of(ask(question, ben)), ErrorCode::not_allowed);
   }
-  EXPECT_TRUE(ask(showing(login, AccessAction::revoke), ben));
-  const auto persons = ask({.grant_kind = GrantKind::person}).value().grants;
+  EXPECT_TRUE(ask(revoking(login), ben));
+  const auto persons = ask({ListGrants{GrantKind::person}}).value().grants;
   ASSERT_EQ(persons.size(), 1U);
   EXPECT_EQ(code_of(ask(showing(persons.front()))), ErrorCode::login_needed);
   EXPECT_TRUE(ask(showing(password)));
-  EXPECT_TRUE(ask(showing(persons.front(), AccessAction::revoke)));
+  EXPECT_TRUE(ask(revoking(persons.front())));
   EXPECT_EQ(code_of(ask(showing(password))), ErrorCode::login_needed);
 }
 
@@ -428,13 +429,12 @@ TEST_F(Access, WhatALoginCreatedCanBeEndedAlsoAfterThatLogin) {
   const auto link = create(GrantKind::link, AccessCaller::of(third));
   const auto open_code = create(GrantKind::invitation, AccessCaller::of(stolen));
   for (const auto& login : {second, stolen}) {
-    ASSERT_TRUE(ask(showing(login, AccessAction::revoke)));
+    ASSERT_TRUE(ask(revoking(login)));
   }
   restart();
-  EXPECT_FALSE(ask(showing(open_code, AccessAction::redeem)));
+  EXPECT_FALSE(ask(redeeming(open_code)));
   EXPECT_TRUE(ask(showing(link)));
-  auto thorough = showing(stolen, AccessAction::revoke);
-  thorough.with_created = true;
+  const AccessQuestion thorough{RevokeGrant{stolen.kind, stolen.id, true}};
   EXPECT_EQ(code_of(ask(thorough, guest)), ErrorCode::not_found);
   EXPECT_EQ(ask(thorough).value().grants.size(), 2U);
   EXPECT_FALSE(ask(showing(third)));
@@ -446,7 +446,7 @@ TEST_F(Access, AFullDiskRefusesChangesAndStillAdmits) {
   const auto login = sign_in();
   context.is_disk_full = true;
   const auto before = written;
-  EXPECT_EQ(code_of(ask(showing(login, AccessAction::revoke))), ErrorCode::disk_full);
+  EXPECT_EQ(code_of(ask(revoking(login))), ErrorCode::disk_full);
   EXPECT_TRUE(ask(showing(login)));
   EXPECT_EQ(written, before);
 }

@@ -1,5 +1,6 @@
 // What logins and links see of a home's library, and when they end.
 
+#include "messages/home/access_wire.hpp"
 #include "messages/home/views.hpp"
 #include "tests/actors/home/home_guests_fixture.hpp"
 
@@ -38,20 +39,19 @@ class HomeGrants : public HomeGuests {
   }
 
   ChangeId nonce() { return ChangeId{{1, ++nonces}}; }
-  Grant made(ManageAccess question, const GrantId& as = {}) {
-    question.nonce = nonce();
+  Grant made(const AccessCommand& command, const GrantId& as = {}) {
+    const AccessQuestion question{.command = command, .nonce = nonce()};
     return std::get<AccessShown>(local(question, as).value()).grants.at(0);
   }
   GrantId link_to(const ItemId& item, std::uint32_t lifetime_s = 0) {
-    return made({AccessAction::create, GrantKind::link, {}, {}, item, lifetime_s}).id;
+    return made(CreateLink{item, lifetime_s}).id;
   }
   GrantId redeem(const Grant& invitation) {
-    return made({AccessAction::redeem, {}, invitation.id, "Phone", {}, 0, invitation.secret}).id;
+    return made(RedeemInvitation{invitation.id, invitation.secret, "Phone"}).id;
   }
   GrantId login_from(const seal::Identity& device) {
     peer_up(device, Role::client, 30U + nonces, true);
-    const ManageAccess invite{
-        .action = AccessAction::create, .grant_kind = GrantKind::invitation, .nonce = nonce()};
+    const auto invite = to_wire(AccessQuestion{.command = CreateInvitation{}, .nonce = nonce()});
     return redeem(unpack<AccessShown>(ask(device, invite).value()).value().grants.at(0));
   }
 
@@ -85,7 +85,7 @@ TEST_F(HomeGrants, AShareOfEverythingDoesNotMakeAFriendsLoginTheOwner) {
 TEST_F(HomeGrants, AFriendsLoginHasTheFriendsPersonalData) {
   grant(folder("Films"));
   const auto login = login_from(guest_phone);
-  ASSERT_TRUE(local(ChangePersonal{.item = item_at("Films/b.mp3"), .id = nonce()}, login));
+  ASSERT_TRUE(local(PersonalChange{AddFavourite{item_at("Films/b.mp3")}, nonce()}, login));
   const BrowseItems favourites{view_id(View::favourites), {}, 10};
   EXPECT_EQ(titles(guest_phone, favourites), Titles{"b.mp3"});
   EXPECT_EQ(listed(favourites), Titles{});
@@ -97,8 +97,8 @@ TEST_F(HomeGrants, ARevokedDeviceTakesAlongAllThatDescendsFromIt) {
   pass();
   const auto kept = login_from(owner);
   const auto first = login_from(laptop);
-  const auto second = redeem(made({AccessAction::create, GrantKind::invitation}, first));
-  const auto link = made({AccessAction::create, GrantKind::link, {}, {}, item_at("Films")}, second);
+  const auto second = redeem(made(CreateInvitation{}, first));
+  const auto link = made(CreateLink{item_at("Films")}, second);
   EXPECT_TRUE(opens("Films/b.mp3", {}, {link.id}));
   book.revoke(laptop, owner);
   pass();
@@ -110,7 +110,7 @@ TEST_F(HomeGrants, ARevokedDeviceTakesAlongAllThatDescendsFromIt) {
 
 TEST_F(HomeGrants, TheOfflineGraceSuspendsADevicesLoginAndADeletedAccountEndsAll) {
   const auto by_device = login_from(owner);
-  const auto at_home = redeem(made({AccessAction::create, GrantKind::invitation}));
+  const auto at_home = redeem(made(CreateInvitation{}));
   bench.now += config.offline_grace;
   take(bench.step(TimerFired{1}));
   EXPECT_EQ(refusal(root, by_device), ErrorCode::home_offline);
@@ -123,7 +123,7 @@ TEST_F(HomeGrants, TheOfflineGraceSuspendsADevicesLoginAndADeletedAccountEndsAll
 }
 
 TEST_F(HomeGrants, AClosingThatCannotBeVerifiedSuspendsEveryGrantAndRemovesNone) {
-  const auto at_home = redeem(made({AccessAction::create, GrantKind::invitation}));
+  const auto at_home = redeem(made(CreateInvitation{}));
   const auto open = book;
   const auto unheard_of = identity_of(77);
   book.enrol(unheard_of, DeviceKind::manager, owner).close(unheard_of);
@@ -150,22 +150,16 @@ TEST_F(HomeGrants, ALinkToAFolderOpensWhatIsInItAndNamesNoParent) {
 
 TEST_F(HomeGrants, ALinkToAPlaylistFollowsItAndShowsNoPersonalData) {
   const auto track = item_at("Private/a.mp3");
-  ASSERT_TRUE(local(ChangePersonal{.item = track, .id = nonce()}));
-  const auto playlist =
-      items(ChangePersonal{PersonalAction::create_playlist, {}, "Mix", {track}, 0, 0, nonce()});
+  ASSERT_TRUE(local(PersonalChange{AddFavourite{track}, nonce()}));
+  const auto playlist = items(PersonalChange{CreatePlaylist{"Mix", {track}}, nonce()});
   const std::vector link{link_to(playlist.at(0).id)};
   const auto shown = items(BrowseItems{{}, {}, 10, {}, link}).at(0);
   EXPECT_EQ(shown.parent, playlist.at(0).id);
   EXPECT_EQ(shown.context.marks, PersonalMarks{});
   EXPECT_TRUE(opens("Private/a.mp3", {}, link));
   EXPECT_FALSE(opens("Films/b.mp3", {}, link));
-  ASSERT_TRUE(local(ChangePersonal{PersonalAction::replace_playlist,
-                                   shown.parent,
-                                   {},
-                                   {item_at("Films/b.mp3")},
-                                   0,
-                                   0,
-                                   nonce()}));
+  ASSERT_TRUE(
+      local(PersonalChange{ReplaceEntries{shown.parent, {item_at("Films/b.mp3")}}, nonce()}));
   EXPECT_FALSE(opens("Private/a.mp3", {}, link));
   EXPECT_TRUE(opens("Films/b.mp3", {}, link));
 }

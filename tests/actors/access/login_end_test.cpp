@@ -20,15 +20,14 @@ class LoginEnd : public ::testing::Test {
     EXPECT_TRUE(machine.recover(disk.log));
     return machine;
   }
-  Result<AccessShown> ask(AccessAction action) {
-    return restarted().answer({.action = action, .grant = login}, AccessCaller::of(local_token()),
-                              context, appends);
+  Result<AccessShown> ask(const AccessCommand& command) {
+    return restarted().answer({command}, AccessCaller::of(local_token()), context, appends);
   }
   bool is_revoked() {
     for (const auto& append : appends) {
       disk.write(append);
     }
-    return is_revocation(ask(AccessAction::check).error());
+    return is_revocation(ask(CheckGrant{login}).error());
   }
 
   const GrantId login{{1}};
@@ -42,7 +41,7 @@ class LoginEnd : public ::testing::Test {
 };
 
 TEST_F(LoginEnd, TheOwnersWordIsARevocation) {
-  ASSERT_TRUE(ask(AccessAction::revoke));
+  ASSERT_TRUE(ask(RevokeGrant{GrantKind::login, login}));
   EXPECT_TRUE(is_revoked());
 }
 

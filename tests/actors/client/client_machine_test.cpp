@@ -105,7 +105,7 @@ TEST_F(ClientMachineTest, AQuestionWaitsForTheSession) {
 
 TEST_F(ClientMachineTest, AHomeWithoutTheFeatureIsNotAskedAboutAccess) {
   open_session();
-  ask_ui(1, AskHome{attic.id, home::ManageAccess{}});
+  ask_ui(1, AskHome{attic.id, home::AccessQuestion{}});
   EXPECT_FALSE(asked(MessageKind::manage_access));
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(answer_to(1)->error().code, ErrorCode::home_outdated);

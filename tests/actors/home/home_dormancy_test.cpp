@@ -83,7 +83,7 @@ TEST_F(HomeDormancy, ServesByItsGraceWhenNoDirectoryAnswersInTime) {
 TEST_F(HomeDormancy, HoldsAQuestionAboutGrantsButNotTheOwnersBrowsing) {
   doze();
   EXPECT_EQ(bench.step(HomeExternal{LocalQuestion{1, BrowseItems{}}}).commands.size(), 1U);
-  auto effects = bench.step(HomeExternal{LocalQuestion{2, ManageAccess{}}});
+  auto effects = bench.step(HomeExternal{LocalQuestion{2, AccessQuestion{}}});
   EXPECT_TRUE(effects.commands.empty());
   take(std::move(effects));
   EXPECT_FALSE(idle.is_dormant);

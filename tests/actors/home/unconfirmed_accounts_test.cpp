@@ -1,5 +1,6 @@
 // A home whose history of an account may lack revocations, across restarts.
 
+#include "messages/home/access_wire.hpp"
 #include "tests/actors/home/home_guests_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -40,11 +41,8 @@ class Unconfirmed : public HomeGuests {
     return std::get<LocalAnswer>(effects.commands.back()).answer;
   }
   bool browses(const GrantId& as) { return local(BrowseItems{{}, {}, 10}, as).ok(); }
-  static ManageAccess password(std::uint8_t nonce) {
-    return {.action = AccessAction::create,
-            .grant_kind = GrantKind::app_password,
-            .name = "App",
-            .nonce = ChangeId{{nonce}}};
+  static AccessQuestion password(std::uint8_t nonce) {
+    return {.command = CreateAppPassword{"App"}, .nonce = ChangeId{{nonce}}};
   }
   GrantId password_made_at_home() {
     return std::get<AccessShown>(local(password(1)).value()).grants.at(0).id;
@@ -95,7 +93,8 @@ TEST_F(Unconfirmed, TheClosingOfAGuestsAccountOutlastsARestartAndSparesTheOwner)
 TEST_F(Unconfirmed, ARestoredHomeServesOnlyItsOwnGrantsUntilADirectoryAnswers) {
   const auto at_home = password_made_at_home();
   peer_up(owner, Role::client, 5, true);
-  const auto of_device = unpack<AccessShown>(ask(owner, password(2)).value()).value().grants.at(0);
+  const auto of_device =
+      unpack<AccessShown>(ask(owner, to_wire(password(2))).value()).value().grants.at(0);
   disk.write(await_directory_after_restore());
   for (int life = 0; life < 2; ++life) {
     restart();

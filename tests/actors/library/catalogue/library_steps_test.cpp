@@ -120,19 +120,12 @@ class HomeInSteps : public ::testing::Test {
     return std::get<Answer>(answers.at(id).value());
   }
   ChangeId nonce() { return {{1, ++nonces}}; }
-  ChangePersonal play(unsigned track) {
-    return {.action = PersonalAction::count_play, .item = track_id(track), .id = nonce()};
-  }
+  PersonalChange play(unsigned track) { return {CountPlay{track_id(track)}, nonce()}; }
   Grant app_of_limited_person() {
-    ManageAccess create{AccessAction::create, GrantKind::person};
-    create.person = create.name = "Ben";
-    create.folders = {testing::id_at("music")};
-    create.nonce = nonce();
-    ask<AccessShown>(create);
-    create.grant_kind = GrantKind::app_password;
-    create.folders = {};
-    create.nonce = nonce();
-    return ask<AccessShown>(create).grants.at(0);
+    ask<AccessShown>(AccessQuestion{SetPerson{"Ben", {testing::id_at("music")}}});
+    return ask<AccessShown>(
+               AccessQuestion{.command = CreateAppPassword{"Ben", {"Ben"}}, .nonce = nonce()})
+        .grants.at(0);
   }
 
   testing::StoredLibrary stored;
@@ -166,7 +159,7 @@ TEST_F(HomeInSteps, ASeekAndASongPassALongList) {
 TEST_F(HomeInSteps, ARevocationPassesAQuestionAndRefusesIt) {
   const auto app = app_of_limited_person();
   const auto list = send(frequent, app.id);
-  const auto revocation = send(ManageAccess{AccessAction::revoke, app.kind, app.id});
+  const auto revocation = send(AccessQuestion{RevokeGrant{app.kind, app.id}});
   EXPECT_TRUE(answers.at(revocation));
   EXPECT_FALSE(answers.contains(list));
   finish();
@@ -194,8 +187,8 @@ TEST_F(HomeInSteps, AfterAPlayEveryListIsAnsweredInOneStepWithExactCounts) {
 
 TEST_F(HomeInSteps, TheChangesOfOneAccountKeepTheirOrder) {
   const auto album = group_id(Collection::album, "7", "Artist 7");
-  send(ChangePersonal{.action = PersonalAction::set_queue, .items = {album}, .id = nonce()});
-  send(ChangePersonal{.action = PersonalAction::set_queue, .items = {track_id(1)}, .id = nonce()});
+  send(PersonalChange{SaveQueue{{album}}, nonce()});
+  send(PersonalChange{SaveQueue{{track_id(1)}}, nonce()});
   EXPECT_TRUE(answers.empty());
   finish();
   EXPECT_EQ(testing::titles_in(ask(BrowseItems{view_id(View::queue), "", 20})), "1");

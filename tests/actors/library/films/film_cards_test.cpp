@@ -55,8 +55,8 @@ class FilmCardsTest : public ::testing::Test, public testing::StoredLibrary {
   }
   Item show(const ItemId& id) { return index.show({id}, view()).value().items.at(0); }
   /// Without `spreads`, it is stored as an earlier release did.
-  void mark(const ChangePersonal& change, bool spreads = false) {
-    PersonalChanged event{{}, ++now_ms, change};
+  void mark(const PersonalChange& change, bool spreads = false) {
+    PersonalChanged event{{}, ++now_ms, to_wire(change)};
     if (spreads) {
       const auto seen = view();
       spread_marks(event, index.items(seen));
@@ -131,13 +131,13 @@ TEST_F(FilmCardsTest, AScopeOrALinkHasOnlyItsOwnVersions) {
 
 TEST_F(FilmCardsTest, AMarkOnOneVersionIsTheFilms) {
   add({small, large});
-  mark({.action = PersonalAction::favourite, .item = id_at(large)});
-  mark({.action = PersonalAction::set_position, .item = id_at(small), .position_ms = 10});
-  mark({.action = PersonalAction::set_position, .item = id_at(large), .position_ms = 5});
+  mark({AddFavourite{id_at(large)}});
+  mark({SetPosition{id_at(small), 10}});
+  mark({SetPosition{id_at(large), 5}});
   EXPECT_EQ(show(id_at(small)).context.marks.position_ms, 5U);
   EXPECT_EQ(list(View::resume) + list(View::favourites), "UpUp");
-  mark({.action = PersonalAction::unfavourite, .item = id_at(small)}, true);
-  mark({.action = PersonalAction::count_play, .item = id_at(small)}, true);
+  mark({RemoveFavourite{id_at(small)}}, true);
+  mark({CountPlay{id_at(small)}}, true);
   EXPECT_EQ(list(View::resume) + list(View::favourites), "");
   apply({ItemRemoved{id_at(small)}});
   EXPECT_EQ(show(id_at(large)).context.marks.play_count, 1U);
@@ -145,9 +145,7 @@ TEST_F(FilmCardsTest, AMarkOnOneVersionIsTheFilms) {
 
 TEST_F(FilmCardsTest, PartsAreOneTimeline) {
   add({"Day (2004)/CD2/b.avi", "Day (2004)/CD1/a.avi", "Day (2004)/Day (2004).mkv"});
-  mark({.action = PersonalAction::set_position,
-        .item = id_at("Day (2004)/CD2/b.avi"),
-        .position_ms = 7});
+  mark({SetPosition{id_at("Day (2004)/CD2/b.avi"), 7}});
   const auto whole = show(id_at("Day (2004)/CD1/a.avi"));
   EXPECT_EQ(list(View::films), "Day");
   EXPECT_EQ(whole.title, "Day");
@@ -179,7 +177,7 @@ TEST_F(FilmCardsTest, AnOlderGatewayGetsEveryPartOfASeason) {
 TEST_F(FilmCardsTest, AnOlderGatewayResumesInThePartThatHasThePosition) {
   add({"Day (2004) cd1.avi", "Day (2004) cd2.avi"});
   const auto first = id_at("Day (2004) cd1.avi");
-  mark({.action = PersonalAction::set_position, .item = first, .position_ms = hour_ms * 3 / 2});
+  mark({SetPosition{first, hour_ms * 3 / 2}});
   knows_cards = false;
   const auto begun = items(view_id(View::resume));
   ASSERT_EQ(begun.size(), 1U);
@@ -267,11 +265,11 @@ TEST_F(FilmCardsTest, AMergedSeriesKeepsItsIdAndItsMarks) {
   keep_former_series(before, after);
   put({file_at("TV/Tin/Tin S01E01.mkv"), after});
   const auto former = group_id(Collection::series, "Tin US", "0");
-  mark({.action = PersonalAction::favourite, .item = former});
+  mark({AddFavourite{former}});
   EXPECT_EQ(items(group_id(Collection::season, "Tin US", "0 1")).size(), 2U);
   EXPECT_EQ(list(View::favourites), "Tin");
   EXPECT_NE(LinkedItem(index, view(), former).scope_for(after.item.id), LibraryScope());
-  mark({.action = PersonalAction::unfavourite, .item = show(former).id}, true);
+  mark({RemoveFavourite{show(former).id}}, true);
   EXPECT_EQ(list(View::favourites), "");
 }
 

@@ -53,10 +53,12 @@ class FilmLibrary : public ::testing::Test, public testing::StoredLibrary {
   }
   Item show(const ItemId& id) { return index.show({id}, view()).value().items.at(0); }
   std::string title_of(const ItemId& id) { return id.is_zero() ? "" : show(id).title; }
-  void mark(PersonalAction action, const std::string& path, std::uint64_t position_ms = 0) {
-    personal.apply(
-        {{}, ++now_ms, {.action = action, .item = id_at(path), .position_ms = position_ms}});
-    index.forget_personal({});
+  template <class Command>
+  void mark(const std::string& path) {
+    personal.apply({Command{id_at(path)}}, ++now_ms);
+  }
+  void leave_at(const std::string& path, std::uint64_t position_ms) {
+    personal.apply({SetPosition{id_at(path), position_ms}}, ++now_ms);
   }
 
   const ItemId sea = group_id(Collection::series, "Sea", "2020");
@@ -226,13 +228,13 @@ TEST_F(FilmLibrary, TheNextEpisodeFollowsWhatWasWatched) {
            " " + title_of(film.progress.up_next) + " " + list(View::next_up);
   };
   EXPECT_EQ(progress(), "0/4 A ");
-  mark(PersonalAction::set_position, "Sea (2020)/Season 1/S01E10 B.mkv", 1000);
+  leave_at("Sea (2020)/Season 1/S01E10 B.mkv", 1000);
   EXPECT_EQ(progress(), "0/4 B ");
-  mark(PersonalAction::count_play, "Sea (2020)/Season 1/S01E10 B.mkv");
+  mark<CountPlay>("Sea (2020)/Season 1/S01E10 B.mkv");
   EXPECT_EQ(progress(), "1/4 C C");
-  mark(PersonalAction::count_play, "Sea (2020)/Season 2/S02E01 C.mkv");
+  mark<CountPlay>("Sea (2020)/Season 2/S02E01 C.mkv");
   EXPECT_EQ(progress(), "2/4 A ");
-  mark(PersonalAction::count_play, "Sea (2020)/Season 1/S01E02 A.mkv");
+  mark<CountPlay>("Sea (2020)/Season 1/S01E02 A.mkv");
   EXPECT_EQ(progress(), "3/4  ");
   add({"Sea (2020)/Season 3/S03E01 D.mkv"});
   EXPECT_EQ(progress(), "3/5 D D");
@@ -256,7 +258,7 @@ TEST_F(FilmLibrary, ASpecialIsWatchedWhereItsNfoFilePlacesIt) {
     run += title_of(id) + " ";
   }
   EXPECT_EQ(run, "A Within B After Before C ");
-  mark(PersonalAction::count_play, "Sea (2020)/Season 1/S01E10 B.mkv");
+  mark<CountPlay>("Sea (2020)/Season 1/S01E10 B.mkv");
   EXPECT_EQ(list(View::next_up), "After");
 }
 
@@ -277,7 +279,7 @@ TEST_F(FilmLibrary, ASharedSeasonTellsNothingOfTheFolderAbove) {
 TEST_F(FilmLibrary, ALinkHoldsItsEpisodesAndPostersButNoProgress) {
   add_series();
   const auto last = id_at("Sea (2020)/Season 1/S01E10 B.mkv");
-  mark(PersonalAction::count_play, "Sea (2020)/Season 1/S01E02 A.mkv");
+  mark<CountPlay>("Sea (2020)/Season 1/S01E02 A.mkv");
   const auto opens = [](const LinkedItem& link, const char* path) {
     return link.scope_for(id_at(path)) != LibraryScope();
   };

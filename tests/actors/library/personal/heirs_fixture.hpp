@@ -59,20 +59,24 @@ class HeirsTest : public ::testing::Test {
     follow({});
   }
 
-  ItemId change(ChangePersonal wanted) {
+  ItemId change(PersonalChange wanted) {
     wanted.id = {{1, ++changes_}};
     caller.now += Millis(1);
     static_cast<void>(view());
     return personal->change(wanted, caller, step()).value().items.at(0).id;
   }
-  void mark(PersonalAction action, const std::string& path, std::uint64_t minutes = 0) {
-    change({.action = action, .item = testing::id_at(path), .position_ms = minutes * minute_ms});
+  template <class Command>
+  void mark(const std::string& path) {
+    change({Command{testing::id_at(path)}});
+  }
+  void leave_at(const std::string& path, std::uint64_t minutes) {
+    change({SetPosition{testing::id_at(path), minutes * minute_ms}});
   }
   void make_playlist(const std::vector<std::string>& paths) {
-    ChangePersonal wanted{PersonalAction::create_playlist, {}, "List"};
+    CreatePlaylist wanted{"List"};
     std::ranges::transform(paths, std::back_inserter(wanted.items), testing::id_at);
     wanted.edit.sets_sharing = wanted.edit.is_shared = true;
-    playlist = change(wanted);
+    playlist = change({wanted});
   }
 
   /// The names of the playlist's files, with a question mark after a missing one.
@@ -99,7 +103,7 @@ class HeirsTest : public ::testing::Test {
   /// were, and the marks of the second.
   std::string replace(const CatalogueEntry& first, const CatalogueEntry& second) {
     add(first);
-    mark(PersonalAction::set_watched, first.path);
+    mark<SetWatched>(first.path);
     add(second);
     const auto cards = count_of(View::films) + count_of(View::episodes);
     remove(first.path);

@@ -19,9 +19,9 @@ TEST_F(HeirsTest, AnotherReleaseTakesOverWhetherItComesFirstOrLast) {
        "TV/Quay (2019)/Season 01/Quay (2019) - S01E01 - Tide [WEBDL-1080p][h264]-XYZ.mkv"}};
   for (const auto& files : works) {
     add(files[0]);
-    mark(PersonalAction::favourite, files[0]);
-    mark(PersonalAction::count_play, files[0]);
-    mark(PersonalAction::set_position, files[0], 5);
+    mark<AddFavourite>(files[0]);
+    mark<CountPlay>(files[0]);
+    leave_at(files[0], 5);
     make_playlist({files[0]});
     add(files[1], 70);
     remove(files[0]);
@@ -37,7 +37,7 @@ TEST_F(HeirsTest, AnotherReleaseTakesOverWhetherItComesFirstOrLast) {
 TEST_F(HeirsTest, APlayOfSeveralVersionsCountsOnceAndAnEntryKeepsItsCut) {
   add("Up (2009).mkv");
   add("Up (2009) - Final Cut.mkv");
-  mark(PersonalAction::count_play, "Up (2009).mkv");
+  mark<CountPlay>("Up (2009).mkv");
   make_playlist({"Up (2009) - Final Cut.mkv"});
   add("Up (2009) - Final Cut.mp4");
   remove("Up (2009) - Final Cut.mkv");
@@ -66,7 +66,7 @@ TEST_F(HeirsTest, AnEpisodeThatWasDescribedWithoutItsSeriesIsFoundByItsPath) {
   old.series = {};
   old.item.details.film.keys.is_complete = false;
   add(old);
-  mark(PersonalAction::set_watched, old.path);
+  mark<SetWatched>(old.path);
   remove(old.path);
   add("TV/Quay/Quay.S01E01.mkv");
   auto better = video("TV/Quay (2019)/Quay.S01E01.Tide.1080p.mkv");
@@ -77,8 +77,8 @@ TEST_F(HeirsTest, AnEpisodeThatWasDescribedWithoutItsSeriesIsFoundByItsPath) {
 
 TEST_F(HeirsTest, ADoubleEpisodeIsDividedAmongEpisodesThatComeOneByOne) {
   add("TV/Sea/S01E01-E02.mkv", 120);
-  mark(PersonalAction::favourite, "TV/Sea/S01E01-E02.mkv");
-  mark(PersonalAction::set_position, "TV/Sea/S01E01-E02.mkv", 70);
+  mark<AddFavourite>("TV/Sea/S01E01-E02.mkv");
+  leave_at("TV/Sea/S01E01-E02.mkv", 70);
   make_playlist({"TV/Sea/S01E01-E02.mkv"});
   remove("TV/Sea/S01E01-E02.mkv");
   add("TV/Sea/S01E01.mkv");
@@ -96,8 +96,8 @@ TEST_F(HeirsTest, MergedEpisodesAreWatchedOnlyAsFarAsTheyWere) {
     add(path);
   }
   make_playlist(singles);
-  change({PersonalAction::set_watched, playlist});
-  mark(PersonalAction::set_unwatched, singles[3]);
+  change({SetWatched{playlist}});
+  mark<SetUnwatched>(singles[3]);
   add("TV/Sea/S01E01-E02.mkv", 120);
   add("TV/Sea/S01E03-E04.mkv", 120);
   for (const auto at : {0U, 1U, 3U, 2U}) {
@@ -111,7 +111,7 @@ TEST_F(HeirsTest, PartsPassToAWholeFilmButNotToEachOther) {
   add("Day (2004) cd1.avi", 50);
   add("Day (2004) cd2.avi", 40);
   make_playlist({"Day (2004) cd1.avi", "Day (2004) cd2.avi"});
-  mark(PersonalAction::set_position, "Day (2004) cd2.avi", 7);
+  leave_at("Day (2004) cd2.avi", 7);
   remove("Day (2004) cd2.avi");
   EXPECT_EQ(entries(), "Day (2004) cd1.avi|Day (2004) cd2.avi?");
   remove("Day (2004) cd1.avi");
@@ -123,7 +123,7 @@ TEST_F(HeirsTest, ABookKeepsItsPlaceWhenItIsSplitAndMergedAgain) {
   auto whole = chapter("Tale.m4b", 0, 90);
   whole.item.details.chapters = {{0, "One"}, {20 * minute_ms, "Two"}};
   add(whole);
-  mark(PersonalAction::set_position, whole.path, 25);
+  leave_at(whole.path, 25);
   make_playlist({whole.path});
   remove(whole.path);
   add(chapter("1.mp3", 1, 20));
@@ -138,7 +138,7 @@ TEST_F(HeirsTest, ABookKeepsItsPlaceWhenItIsSplitAndMergedAgain) {
 TEST_F(HeirsTest, AChildInheritsOnlyAVersionInTheirFolders) {
   add("Kids/Fox (2015) - 720p.mkv");
   become_child();
-  mark(PersonalAction::favourite, "Kids/Fox (2015) - 720p.mkv");
+  mark<AddFavourite>("Kids/Fox (2015) - 720p.mkv");
   make_playlist({"Kids/Fox (2015) - 720p.mkv"});
   add("Films/Fox (2015) - 2160p.mkv");
   remove("Kids/Fox (2015) - 720p.mkv");
@@ -258,14 +258,14 @@ TEST_F(HeirsTest, EpisodeZeroComesFirstAndOneWithoutANumberLast) {
 TEST_F(HeirsTest, AFileReturnsThroughAChainOfHeirsWithWhatWasAddedMeanwhile) {
   const std::vector<std::string> files{"A/Up (2009).mkv", "B/Up (2009).mp4", "C/Up (2009).avi"};
   add(files[0]);
-  mark(PersonalAction::favourite, files[0]);
+  mark<AddFavourite>(files[0]);
   make_playlist({files[0]});
   for (const auto at : {1U, 2U}) {
     remove(files[at - 1]);
     add(files[at]);
-    mark(PersonalAction::count_play, files[0]);
+    mark<CountPlay>(files[0]);
   }
-  mark(PersonalAction::unfavourite, files[2]);
+  mark<RemoveFavourite>(files[2]);
   restart();
   add(files[0]);
   EXPECT_EQ(entries() + marks(files[0]), "Up (2009).mkv2@0");
@@ -278,7 +278,7 @@ TEST_F(HeirsTest, ALatePositionInADoubleEpisodeReachesItsHalvesAndReturnsWithIt)
   add("TV/Sea/S01E01.mkv");
   add("TV/Sea/S01E02.mkv");
   remove(both);
-  mark(PersonalAction::set_position, both, 70);
+  leave_at(both, 70);
   EXPECT_EQ(marks("TV/Sea/S01E01.mkv") + ' ' + marks("TV/Sea/S01E02.mkv"), "1@0 0@10");
   add(both, 120);
   EXPECT_EQ(entries() + marks(both), "S01E01-E02.mkv0@70");
@@ -287,11 +287,10 @@ TEST_F(HeirsTest, ALatePositionInADoubleEpisodeReachesItsHalvesAndReturnsWithIt)
 TEST_F(HeirsTest, ALateChangeGivesWayToOneThatTheFormerFileGotSince) {
   add("Up (2009).mkv");
   caller.now += Millis(1000);
-  mark(PersonalAction::favourite, "Up (2009).mkv");
+  mark<AddFavourite>("Up (2009).mkv");
   remove("Up (2009).mkv");
   add("Up (2009).mp4");
-  change(
-      {.action = PersonalAction::unfavourite, .item = testing::id_at("Up (2009).mkv"), .at_ms = 5});
+  change({.command = RemoveFavourite{testing::id_at("Up (2009).mkv")}, .made_at_ms = 5});
   EXPECT_EQ(marks("Up (2009).mp4"), "0@0*");
 }
 

@@ -38,9 +38,7 @@ class NamesakeAlbums : public HeirsTest {
     remove(path_of(year, 2));
   }
   void rate(std::uint32_t year, std::uint32_t stars) {
-    change({.action = PersonalAction::set_rating,
-            .item = shown(path_of(year, 2)).context.album,
-            .index = stars});
+    change({SetRating{shown(path_of(year, 2)).context.album, stars}});
   }
   /// The stars of each album, by its year.
   std::map<std::uint32_t, std::uint32_t> stars() {
@@ -144,7 +142,7 @@ class Lookalikes : public HeirsTest {
   /// Adds a favourite file that is the playlist's only entry.
   void choose(const CatalogueEntry& entry) {
     add(entry);
-    mark(PersonalAction::favourite, entry.path);
+    mark<AddFavourite>(entry.path);
     make_playlist({entry.path});
   }
   void overwrite(const std::string& path, std::uint64_t minutes) {
@@ -178,7 +176,7 @@ TEST_F(Lookalikes, AnEpisodeThatIsReplacedUnderAnotherTitleKeepsItsMarksButNoLin
 
 TEST_F(Lookalikes, AFilmWithoutItsAdvertsKeepsItsMarksButNoLink) {
   choose(video("Fox (2015).mkv", 130));
-  mark(PersonalAction::set_watched, "Fox (2015).mkv");
+  mark<SetWatched>("Fox (2015).mkv");
   overwrite("Fox (2015).mkv", 100);
   EXPECT_EQ(entries() + marks("Fox (2015).mkv"), "Fox (2015).mkv1@0*");
   EXPECT_EQ(linked_entries(), 0U);
@@ -226,7 +224,7 @@ TEST_F(Lookalikes, AnEditShowsTheHeartOfItsOriginalUntilThatIsRemoved) {
   add(photo("IMG_1-edited.jpg", 5));
   add(photo("IMG_2-edited.jpg", 6));
   EXPECT_EQ(marks("IMG_1-edited.jpg") + ' ' + marks("IMG_2-edited.jpg"), "0@0* 0@0");
-  mark(PersonalAction::unfavourite, "IMG_1-edited.jpg");
+  mark<RemoveFavourite>("IMG_1-edited.jpg");
   EXPECT_EQ(marks("IMG_1-edited.jpg") + ' ' + marks("IMG_1.jpg"), "0@0 0@0");
   EXPECT_EQ(count_of(View::favourites), 0U);
 }
@@ -250,7 +248,7 @@ TEST_F(Lookalikes, ATvResumesInItsOwnVersionOfTheCutThatWasBegun) {
     add(path);
   }
   add("Long/Fox (2015) - Final Cut.mkv", 90);
-  mark(PersonalAction::set_position, "4K/Fox (2015).mkv", 20);
+  leave_at("4K/Fox (2015).mkv", 20);
   caller.scope = LibraryScope({{testing::media_root, "HD"}});
   EXPECT_EQ(marks("HD/Fox (2015).mkv"), "0@20");
   EXPECT_EQ(count_of(View::resume), 1U);
@@ -263,12 +261,12 @@ TEST_F(Lookalikes, AnUnwatchedSeriesBeginsAnewAlthoughAWatchedEpisodeWasDeleted)
     for (const auto* name : {"S01E01.mkv", "S01E02.mkv", "S01E03.mkv"}) {
       add(series + name);
     }
-    mark(PersonalAction::set_watched, series + "S01E01.mkv");
-    mark(PersonalAction::set_watched, series + "S01E02.mkv");
+    mark<SetWatched>(series + "S01E01.mkv");
+    mark<SetWatched>(series + "S01E02.mkv");
     remove(series + "S01E02.mkv");
   }
   const auto quay = shown("TV/Quay/S01E01.mkv").context.film.series;
-  change({PersonalAction::set_unwatched, quay});
+  change({SetUnwatched{quay}});
   EXPECT_EQ(up_next_in(quay), "Episode 1");
   const auto next = listed(view_id(View::next_up));
   ASSERT_EQ(next.size(), 1U);
@@ -283,7 +281,7 @@ TEST_F(Lookalikes, SeasonFoldersOfTwoSeriesShareNoCardButVersionsInOneDo) {
   become_child();
   caller.scope = LibraryScope(
       {{testing::media_root, "Quay/Season 1"}, {testing::media_root, "Pier/Season 1"}});
-  mark(PersonalAction::set_watched, "Quay/Season 1/S01E01.mkv");
+  mark<SetWatched>("Quay/Season 1/S01E01.mkv");
   EXPECT_EQ(count_of(View::episodes), 2U);
   EXPECT_EQ(marks("Quay/Season 1/S01E01.mp4") + ' ' + marks("Pier/Season 1/S01E01.mkv"), "1@0 0@0");
 }
@@ -292,7 +290,7 @@ TEST_F(Lookalikes, OnlyAPositionBeyondTheEndOfAShorterCutMoves) {
   for (const auto& [film, stop, expected] :
        {std::tuple(std::string("Fox (2015)"), 50U, "0@35"), {"Up (2009)", 20U, "0@20"}}) {
     add(film + " - Final Cut.mkv");
-    mark(PersonalAction::set_position, film + " - Final Cut.mkv", stop);
+    leave_at(film + " - Final Cut.mkv", stop);
     exchange(film + " - Final Cut.mkv", video(film + ".mkv", 45));
     EXPECT_EQ(marks(film + ".mkv"), expected);
   }

@@ -79,7 +79,7 @@ class ChangingHome {
     write(effects);
     return answer ? Result<ItemsPage>(std::get<ItemsPage>(answer.value())) : answer.error();
   }
-  Result<ItemsPage> change(ChangePersonal wanted) {
+  Result<ItemsPage> change(PersonalChange wanted) {
     wanted.id = {
         {1, static_cast<std::uint8_t>(++changes_), static_cast<std::uint8_t>(changes_ >> 8U)}};
     return ask(wanted);
@@ -98,10 +98,7 @@ class ChangingHome {
     return text;
   }
   ItemId playlist_of_all() {
-    return change({PersonalAction::create_playlist, {}, "All", {view_id(View::tracks)}})
-        .value()
-        .items.at(0)
-        .id;
+    return change({CreatePlaylist{"All", {view_id(View::tracks)}}}).value().items.at(0).id;
   }
 
   std::map<std::string, ModelFile> disk;  ///< By "/a/name" or "/b/name".
@@ -216,9 +213,9 @@ void change_files_at_random(unsigned seed) {
   const auto playlist = home.playlist_of_all();
   const auto entries = home.list(playlist);
   for (const auto& entry : entries) {
-    static_cast<void>(home.change({PersonalAction::favourite, entry.id}));
+    static_cast<void>(home.change({AddFavourite{entry.id}}));
     for (auto plays = std::stoul(entry.details.genre); plays > 0; --plays) {
-      static_cast<void>(home.change({PersonalAction::count_play, entry.id}));
+      static_cast<void>(home.change({CountPlay{entry.id}}));
     }
   }
   std::vector<ModelFile> attic;
@@ -289,17 +286,19 @@ void expect_lists_of_marks(ChangingHome& home) {
 }
 
 void mark_something(ChangingHome& home, std::mt19937& chance) {
-  constexpr std::array actions{PersonalAction::favourite,  PersonalAction::unfavourite,
-                               PersonalAction::set_rating, PersonalAction::count_play,
-                               PersonalAction::count_play, PersonalAction::set_position};
-  const auto action = chance() % actions.size();
+  const auto action = chance() % 6;
   const auto all =
       home.list(view_id(action < 3 && chance() % 2 == 0 ? View::albums : View::tracks));
   if (!all.empty()) {
-    ASSERT_TRUE(home.change({.action = actions.at(action),
-                             .item = all[chance() % all.size()].id,
-                             .index = static_cast<std::uint32_t>(chance() % 6),
-                             .position_ms = 5}));
+    const auto id = all[chance() % all.size()].id;
+    const std::array<PersonalCommand, 6> commands{
+        AddFavourite{id},
+        RemoveFavourite{id},
+        SetRating{id, static_cast<std::uint32_t>(chance() % 6)},
+        CountPlay{id},
+        CountPlay{id},
+        SetPosition{id, 5}};
+    ASSERT_TRUE(home.change({commands.at(action)}));
   }
 }
 
@@ -354,16 +353,15 @@ TEST_F(PersonalFollowingTwo, OnlyAnEditThatSawAMissingEntryRemovesIt) {
   home.disk.erase("/a/1");
   home.scan();
   EXPECT_EQ(home.recordings(playlist, {}), "2 ");
-  ChangePersonal edit{
-      PersonalAction::replace_playlist, playlist, {}, {entries[1].id, entries[1].id}};
-  ASSERT_TRUE(home.change(edit));
+  ReplaceEntries edit{playlist, {entries[1].id, entries[1].id}};
+  ASSERT_TRUE(home.change({edit}));
   EXPECT_EQ(home.recordings(playlist), "1? 2 2 ");
   edit.with_missing = true;
   edit.items = {entries[1].id, entries[0].id};
-  ASSERT_TRUE(home.change(edit));
+  ASSERT_TRUE(home.change({edit}));
   EXPECT_EQ(home.recordings(playlist), "2 1? ");
   edit.items.pop_back();
-  ASSERT_TRUE(home.change(edit));
+  ASSERT_TRUE(home.change({edit}));
   EXPECT_EQ(home.recordings(playlist), "2 ");
 }
 
@@ -404,9 +402,8 @@ TEST_F(PersonalFollowingTwo, ACopyWithTheSameSoundMayHaveACorrectedArtistAndId) 
 }
 
 TEST_F(PersonalFollowingTwo, AFavouriteAlbumAndArtistFollowTheirRetaggedTracks) {
-  ASSERT_TRUE(
-      home.change({PersonalAction::favourite, group_id(Collection::album, "First", "Ann")}));
-  ASSERT_TRUE(home.change({PersonalAction::favourite, group_id(Collection::artist, "Ann")}));
+  ASSERT_TRUE(home.change({AddFavourite{group_id(Collection::album, "First", "Ann")}}));
+  ASSERT_TRUE(home.change({AddFavourite{group_id(Collection::artist, "Ann")}}));
   home.disk.erase("/a/1");
   home.scan();
   home.restart();
@@ -429,13 +426,13 @@ TEST_F(PersonalFollowingTwo, AFavouriteAlbumFollowsIntoTheAlbumThatItBecomesAPar
   add(1, "Bo");
   add(2, "Cy");
   const auto former = group_id(Collection::album, "Mix", "Cy");
-  ASSERT_TRUE(home.change({PersonalAction::favourite, former}));
+  ASSERT_TRUE(home.change({AddFavourite{former}}));
   add(3, "Di");
   const BrowseItems favourites{view_id(View::favourites), "", 9};
   const auto album = home.ask(favourites).value().items.at(0);
   EXPECT_EQ(album.artist, "Various Artists");
   EXPECT_NE(album.context.marks.favourite_at_ms, 0);
-  ASSERT_TRUE(home.change({PersonalAction::unfavourite, former}));
+  ASSERT_TRUE(home.change({RemoveFavourite{former}}));
   EXPECT_EQ(testing::titles_in(home.ask(favourites)), "");
 }
 
@@ -459,10 +456,7 @@ TEST_F(PersonalFollowingTwo, AnImportFindsItsFilesAtAnotherHomeAndCanBeRepeated)
   other.disk["/b/zwei"] = other.song(2, "two", "Ann", "First");
   other.scan();
   for (int round = 0; round < 2; ++round) {
-    EXPECT_EQ(
-        testing::titles_in(other.change(
-            {.action = PersonalAction::import_playlist, .name = "All", .imported = exported})),
-        "One");
+    EXPECT_EQ(testing::titles_in(other.change({ImportPlaylist{"All", exported}})), "One");
   }
   const auto playlists = other.list(view_id(View::playlists));
   ASSERT_EQ(playlists.size(), 1U);
@@ -479,8 +473,7 @@ TEST_F(PersonalFollowingTwo, AFullDiskRefusesChangesAndPutsScansOff) {
   const auto appends = home.appends;
   home.disk.erase("/a/1");
   home.scan();
-  EXPECT_EQ(home.change({PersonalAction::delete_playlist, playlist}).error().code,
-            ErrorCode::disk_full);
+  EXPECT_EQ(home.change({DeletePlaylist{playlist}}).error().code, ErrorCode::disk_full);
   EXPECT_EQ(home.recordings(playlist), "1 2 ");
   EXPECT_EQ(home.appends, appends);
   home.take(SetDiskFull{false});

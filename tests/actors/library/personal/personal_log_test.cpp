@@ -11,11 +11,9 @@
 namespace hearth::home {
 namespace {
 
-ChangePersonal numbered_change(PersonalAction action, unsigned number) {
-  ChangePersonal change{action, ItemId{{1}}, "Name"};
-  change.id =
-      ChangeId{{1, static_cast<std::uint8_t>(number), static_cast<std::uint8_t>(number >> 8U)}};
-  return change;
+PersonalChange numbered_change(const PersonalCommand& command, unsigned number) {
+  return {command,
+          {{1, static_cast<std::uint8_t>(number), static_cast<std::uint8_t>(number >> 8U)}}};
 }
 
 Result<storage::Append> record(PersonalLog& log, const PersonalChanged& event) {
@@ -29,11 +27,11 @@ Result<storage::Append> record(PersonalLog& log, const PersonalChanged& event) {
 TEST(PersonalLog, KeepsAccountsApartAndRecognisesARetry) {
   PersonalLog log;
   const AccountId guest{{7}};
-  const auto play = numbered_change(PersonalAction::count_play, 1);
-  ASSERT_TRUE(record(log, {guest, 5, play}));
-  EXPECT_TRUE(log.of(guest).has_applied(play));
-  EXPECT_EQ(log.of(guest).marks().at(play.item), (PersonalMarks{0, 1, 5, 0}));
-  EXPECT_FALSE(log.of({}).has_applied(play));
+  const auto play = numbered_change(CountPlay{ItemId{{1}}}, 1);
+  ASSERT_TRUE(record(log, {guest, 5, to_wire(play)}));
+  EXPECT_TRUE(log.of(guest).has_applied(play.id));
+  EXPECT_EQ(log.of(guest).marks().at(play.target()), (PersonalMarks{0, 1, 5, 0}));
+  EXPECT_FALSE(log.of({}).has_applied(play.id));
   EXPECT_TRUE(log.of({}).marks().empty());
 }
 
@@ -54,23 +52,21 @@ TEST(PersonalLog, ARelinkAddsPlaysAndAnImportDoesNot) {
 
 TEST(PersonalLog, AFullPlaylistRefusesMoreAndLosesNothing) {
   PersonalLog log;
-  auto create = numbered_change(PersonalAction::create_playlist, 1);
-  create.items.assign(playlist_items_max, ItemId{{2}});
-  ASSERT_TRUE(record(log, {{}, 1, create}));
-  auto extend = numbered_change(PersonalAction::extend_playlist, 2);
-  extend.item = subject_of(create);
-  extend.items = {ItemId{{3}}};
-  EXPECT_EQ(record(log, {{}, 2, extend}).error().code, ErrorCode::value_invalid);
-  EXPECT_EQ(log.of({}).playlists().at(extend.item).items, create.items);
+  const CreatePlaylist full{"Name", std::vector(playlist_items_max, ItemId{{2}})};
+  const auto create = numbered_change(full, 1);
+  ASSERT_TRUE(record(log, {{}, 1, to_wire(create)}));
+  const auto extend = numbered_change(AppendEntries{subject_of(create), {ItemId{{3}}}}, 2);
+  EXPECT_EQ(record(log, {{}, 2, to_wire(extend)}).error().code, ErrorCode::value_invalid);
+  EXPECT_EQ(log.of({}).playlists().at(extend.target()).items, full.items);
 }
 
 TEST(PersonalLog, AnErasureLeavesNoRecordOfTheData) {
   PersonalLog log;
   const AccountId person{{7}};
   for (const auto& account : {AccountId{}, person}) {
-    ASSERT_TRUE(record(log, {account, 5, numbered_change(PersonalAction::create_playlist, 1)}));
+    ASSERT_TRUE(record(log, {account, 5, to_wire(numbered_change(CreatePlaylist{"Name"}, 1))}));
   }
-  log.add({.account = person, .change = {PersonalAction::unfavourite}, .erases = true});
+  log.add({.account = person, .change = neutral_change(), .erases = true});
   const auto append = log.take_append();
   EXPECT_EQ(append.trim_below, 4U);
   const auto accounts = decode<PersonalSnapshot>(append.snapshot.value()).value().accounts;
@@ -92,14 +88,14 @@ TEST(PersonalBudget, DataThatWasStoredAboveItMayChangeButNotGrow) {
   }
   const PersonalData data(stored);
   PersonalBudget budget;
-  const auto allows = [&](const ChangePersonal& change) {
-    return budget.charge({}, added_bytes({.change = change}, data), data, known).ok();
+  const auto allows = [&](const PersonalChange& change) {
+    return budget.charge({}, added_bytes({.change = to_wire(change)}, data), data, known).ok();
   };
-  EXPECT_FALSE(allows({PersonalAction::favourite, ItemId{{1}}}));
-  EXPECT_FALSE(allows({PersonalAction::create_playlist, {}, "New"}));
-  EXPECT_TRUE(allows({PersonalAction::count_play, missing.item.id}));
-  EXPECT_TRUE(allows({PersonalAction::unfavourite, missing.item.id}));
-  EXPECT_TRUE(allows({PersonalAction::set_queue, {}, {}, {missing.item.id}}));
+  EXPECT_FALSE(allows({AddFavourite{ItemId{{1}}}}));
+  EXPECT_FALSE(allows({CreatePlaylist{"New"}}));
+  EXPECT_TRUE(allows({CountPlay{missing.item.id}}));
+  EXPECT_TRUE(allows({RemoveFavourite{missing.item.id}}));
+  EXPECT_TRUE(allows({SaveQueue{{missing.item.id}}}));
 }
 
 TEST(PersonalLog, TheLastSnapshotAndTheRecordsAfterItGiveTheSameState) {
@@ -108,20 +104,29 @@ TEST(PersonalLog, TheLastSnapshotAndTheRecordsAfterItGiveTheSameState) {
   PersonalData replayed;
   ItemId playlist;
   unsigned snapshots = 0;
-  for (unsigned number = 1; number < 1500; ++number) {
-    auto change = numbered_change(static_cast<PersonalAction>(random() % 10), number);
-    change.item = is_mark(change) ? ItemId{{1, static_cast<std::uint8_t>(random() % 9)}} : playlist;
-    change.items.assign(random() % 400, change.item);
-    change.position_ms = random() % 3;
-    playlist = change.action == PersonalAction::create_playlist ? subject_of(change) : playlist;
-    const auto append = record(log, {{}, number, change});
+  for (unsigned number = 1; number < 3000; ++number) {
+    const ItemId item{{1, static_cast<std::uint8_t>(random() % 9)}};
+    const std::vector items(random() % 400, item);
+    const std::vector<PersonalCommand> commands{AddFavourite{item},
+                                                RemoveFavourite{item},
+                                                CountPlay{item},
+                                                SetPosition{item, random() % 3},
+                                                CreatePlaylist{"Name", items},
+                                                EditPlaylist{playlist, "Other"},
+                                                ReplaceEntries{playlist, items},
+                                                AppendEntries{playlist, items},
+                                                DeletePlaylist{playlist},
+                                                SaveQueue{items}};
+    const auto change = numbered_change(commands.at(random() % commands.size()), number);
+    playlist = change.is<CreatePlaylist>() ? subject_of(change) : playlist;
+    const auto append = record(log, {{}, number, to_wire(change)});
     if (append && append.value().snapshot) {
       ++snapshots;
       replayed =
           PersonalData(decode<PersonalSnapshot>(*append.value().snapshot).value().accounts.at(0));
     } else if (append) {
       const auto event = decode<PersonalChanged>(append.value().records.at(0));
-      replayed.apply(event.value().change, event.value().at_ms);
+      replayed.apply(event.value());
     }
   }
   EXPECT_GT(snapshots, 0U);

@@ -41,20 +41,20 @@ class PersonalTaste : public ::testing::Test {
     }
     return answer ? Result<ItemsPage>(std::get<ItemsPage>(answer.value())) : answer.error();
   }
-  Result<ItemsPage> change(ChangePersonal wanted) {
+  Result<ItemsPage> change(PersonalChange wanted) {
     wanted.id.bytes[0] = ++changes;
     return ask(wanted);
   }
   /// Sends a change that `device` made `age` ago.
-  ChangePersonal send_late(std::uint8_t device, Millis age, ChangePersonal wanted) {
+  PersonalChange send_late(std::uint8_t device, Millis age, PersonalChange wanted) {
     wanted.id.bytes[1] = device;
     wanted.id.bytes.back() = ++changes;
-    wanted.at_ms = (caller.now - age).time_since_epoch().count();
+    wanted.made_at_ms = (caller.now - age).time_since_epoch().count();
     EXPECT_TRUE(ask(wanted));
     return wanted;
   }
   void rate(const ItemId& item, std::uint32_t stars) {
-    ASSERT_TRUE(change({.action = PersonalAction::set_rating, .item = item, .index = stars}));
+    ASSERT_TRUE(change({SetRating{item, stars}}));
   }
   ItemContext shown(const ItemId& item) { return ask(ShowItem{item}).value().items.at(0).context; }
   std::string list(View view, const ListOptions& options = {}) {
@@ -80,7 +80,7 @@ TEST_F(PersonalTaste, RatingsStartFromTheTagsAndBelongToOneAccount) {
   EXPECT_EQ(list(View::rated), "a");
   EXPECT_EQ(shown(id("c")).marks.rating, 0);
   EXPECT_EQ(list(View::rated, {.for_export = true}), "a|c");
-  EXPECT_FALSE(change({.action = PersonalAction::set_rating, .item = id("a"), .index = 261}));
+  EXPECT_FALSE(change({SetRating{id("a"), 261}}));
   EXPECT_EQ(list(View::history), "");
   caller.account.bytes[0] = 1;
   EXPECT_EQ(list(View::rated), "c");
@@ -89,27 +89,27 @@ TEST_F(PersonalTaste, RatingsStartFromTheTagsAndBelongToOneAccount) {
 TEST_F(PersonalTaste, AContainerIsMarkedAsWatchedAndBack) {
   const auto first = testing::id_at("show/1.mkv");
   const auto second = testing::id_at("show/2.mkv");
-  ASSERT_TRUE(change({PersonalAction::count_play, first}));
-  ASSERT_TRUE(change({PersonalAction::count_play, first}));
-  ASSERT_TRUE(change({.action = PersonalAction::set_position, .item = second, .position_ms = 9}));
-  ASSERT_TRUE(change({PersonalAction::set_watched, testing::id_at("show")}));
+  ASSERT_TRUE(change({CountPlay{first}}));
+  ASSERT_TRUE(change({CountPlay{first}}));
+  ASSERT_TRUE(change({SetPosition{second, 9}}));
+  ASSERT_TRUE(change({SetWatched{testing::id_at("show")}}));
   EXPECT_EQ(shown(first).marks.play_count, 2U);
   EXPECT_EQ(shown(second).marks.play_count, 1U);
   EXPECT_EQ(list(View::resume), "");
   rate(first, 4);
-  ASSERT_TRUE(change({PersonalAction::set_unwatched, testing::id_at("show")}));
+  ASSERT_TRUE(change({SetUnwatched{testing::id_at("show")}}));
   EXPECT_EQ(shown(first).marks, (PersonalMarks{.rating = 4, .is_rated = true}));
   EXPECT_EQ(list(View::history), "");
 }
 
 TEST_F(PersonalTaste, ALatePlayHasItsDateAndLeavesWhatCameAfterIt) {
-  ASSERT_TRUE(change({.action = PersonalAction::count_play, .item = id("a"), .at_ms = 500}));
+  ASSERT_TRUE(change({.command = CountPlay{id("a")}, .made_at_ms = 500}));
   EXPECT_EQ(shown(id("a")).marks, (PersonalMarks{0, 1, 500, 0}));
-  ASSERT_TRUE(change({.action = PersonalAction::set_position, .item = id("a"), .position_ms = 9}));
+  ASSERT_TRUE(change({SetPosition{id("a"), 9}}));
   const auto saved_at = caller.now.time_since_epoch().count();
-  ASSERT_TRUE(change({.action = PersonalAction::count_play, .item = id("a"), .at_ms = 600}));
+  ASSERT_TRUE(change({.command = CountPlay{id("a")}, .made_at_ms = 600}));
   EXPECT_EQ(shown(id("a")).marks, (PersonalMarks{0, 2, saved_at, 9}));
-  ASSERT_TRUE(change({.action = PersonalAction::count_play, .item = id("b"), .at_ms = INT64_MAX}));
+  ASSERT_TRUE(change({.command = CountPlay{id("b")}, .made_at_ms = INT64_MAX}));
   const auto now = caller.now.time_since_epoch().count();
   EXPECT_EQ(shown(id("b")).marks.played_at_ms, now);
 }
@@ -117,15 +117,15 @@ TEST_F(PersonalTaste, ALatePlayHasItsDateAndLeavesWhatCameAfterIt) {
 TEST_F(PersonalTaste, TheRecordsReplayAndHoldNoActionThatAReleaseRefuses) {
   const Languages languages{"deu", "en"};
   rate(id("a"), 2);
-  ASSERT_TRUE(change({PersonalAction::set_watched, id("a")}));
-  ASSERT_TRUE(change({.action = PersonalAction::set_languages, .languages = languages}));
+  ASSERT_TRUE(change({SetWatched{id("a")}}));
+  ASSERT_TRUE(change({SetLanguages{languages}}));
   EXPECT_EQ(shown(testing::id_at("show/1.mkv")).languages, languages);
   PersonalData replayed;
   for (const auto& record : records) {
     const auto event = decode<PersonalChanged>(record).value();
     EXPECT_LE(event.change.action, PersonalAction::set_queue);
     replayed.apply(event);
-    EXPECT_TRUE(replayed.has_applied(event.change));
+    EXPECT_TRUE(replayed.has_applied(event.change.id));
   }
   const auto snapshot = decode<PersonalSnapshot>(encode(PersonalSnapshot{{replayed.snapshot({})}}));
   const PersonalData restored(snapshot.value().accounts.at(0));
@@ -136,13 +136,13 @@ TEST_F(PersonalTaste, TheRecordsReplayAndHoldNoActionThatAReleaseRefuses) {
 TEST_F(PersonalTaste, ALateChangeGivesWayToALaterOneAndReplacesAnEarlierOne) {
   rate(id("a"), 2);
   caller.now += Millis(1000);
-  ASSERT_TRUE(change({PersonalAction::unfavourite, id("a")}));
-  ASSERT_TRUE(change({.action = PersonalAction::set_position, .item = id("a"), .position_ms = 7}));
+  ASSERT_TRUE(change({RemoveFavourite{id("a")}}));
+  ASSERT_TRUE(change({SetPosition{id("a"), 7}}));
   const Millis age(500);
-  send_late(1, age, {.action = PersonalAction::set_rating, .item = id("a"), .index = 5});
-  send_late(1, age, {PersonalAction::favourite, id("a")});
-  send_late(1, age, {.action = PersonalAction::set_position, .item = id("a"), .position_ms = 3});
-  send_late(1, age, {PersonalAction::set_watched, id("a")});
+  send_late(1, age, {SetRating{id("a"), 5}});
+  send_late(1, age, {AddFavourite{id("a")}});
+  send_late(1, age, {SetPosition{id("a"), 3}});
+  send_late(1, age, {SetWatched{id("a")}});
   const auto marks = shown(id("a")).marks;
   EXPECT_EQ(marks.rating, 5);
   EXPECT_EQ(marks.favourite_at_ms, 0);
@@ -151,21 +151,21 @@ TEST_F(PersonalTaste, ALateChangeGivesWayToALaterOneAndReplacesAnEarlierOne) {
 }
 
 TEST_F(PersonalTaste, ADeviceKeepsItsOwnOrderThoughItsClockGoesBack) {
-  send_late(1, Millis(10), {PersonalAction::favourite, id("a")});
-  send_late(1, Millis(90'000), {PersonalAction::unfavourite, id("a")});
+  send_late(1, Millis(10), {AddFavourite{id("a")}});
+  send_late(1, Millis(90'000), {RemoveFavourite{id("a")}});
   EXPECT_EQ(shown(id("a")).marks.favourite_at_ms, 0);
 }
 
 TEST_F(PersonalTaste, ALatePlayDoesNotUndoALaterUnwatchedMark) {
-  ASSERT_TRUE(change({PersonalAction::set_unwatched, id("a")}));
-  send_late(1, Millis(500), {PersonalAction::count_play, id("a")});
+  ASSERT_TRUE(change({SetUnwatched{id("a")}}));
+  send_late(1, Millis(500), {CountPlay{id("a")}});
   EXPECT_EQ(shown(id("a")).marks.play_count, 0U);
 }
 
 TEST_F(PersonalTaste, APlayIsRecognisedAfterManyOtherChangesAndInASnapshot) {
-  const auto play = send_late(1, Millis(500), {PersonalAction::count_play, id("a")});
+  const auto play = send_late(1, Millis(500), {CountPlay{id("a")}});
   for (std::size_t count = 0; count <= recent_changes_max; ++count) {
-    send_late(static_cast<std::uint8_t>(2 + count / 100), {}, {PersonalAction::favourite, id("b")});
+    send_late(static_cast<std::uint8_t>(2 + count / 100), {}, {AddFavourite{id("b")}});
   }
   ASSERT_TRUE(ask(play));
   EXPECT_EQ(shown(id("a")).marks.play_count, 1U);
@@ -174,7 +174,7 @@ TEST_F(PersonalTaste, APlayIsRecognisedAfterManyOtherChangesAndInASnapshot) {
     replayed.apply(decode<PersonalChanged>(record).value());
   }
   const auto snapshot = decode<PersonalSnapshot>(encode(PersonalSnapshot{{replayed.snapshot({})}}));
-  EXPECT_TRUE(PersonalData(snapshot.value().accounts.at(0)).has_applied(play));
+  EXPECT_TRUE(PersonalData(snapshot.value().accounts.at(0)).has_applied(play.id));
 }
 
 TEST(ChangeStamps, AboveTheLimitTheOlderHalfIsForgotten) {
@@ -192,7 +192,7 @@ TEST(ChangeStamps, AboveTheLimitTheOlderHalfIsForgotten) {
 }
 
 TEST_F(PersonalTaste, TopSongsAreTheMostPlayedAndThenTheBestRated) {
-  ASSERT_TRUE(change({PersonalAction::count_play, id("b")}));
+  ASSERT_TRUE(change({CountPlay{id("b")}}));
   rate(id("a"), 4);
   EXPECT_EQ(list(View::top, {.like = group_id(Collection::artist, "X")}), "b|a|d");
   EXPECT_EQ(list(View::top, {.like = group_id(Collection::genre, "Rock")}), "b|a|c|d");
@@ -201,7 +201,7 @@ TEST_F(PersonalTaste, TopSongsAreTheMostPlayedAndThenTheBestRated) {
 TEST_F(PersonalTaste, AMixHasKinOfTheScopeAndNoBooks) {
   EXPECT_EQ(mix_sorted(id("a")), "b|c|d");
   EXPECT_EQ(mix_sorted(id("jazz")), "a|b|c|d");
-  ASSERT_TRUE(change({PersonalAction::create_playlist, {}, "Both", {id("jazz"), id("b")}}));
+  ASSERT_TRUE(change({CreatePlaylist{"Both", {id("jazz"), id("b")}}}));
   EXPECT_EQ(mix_sorted(id("jazz")), "b");
   rate(id("c"), 1);
   EXPECT_EQ(mix_sorted({}), "a|b|d|jazz");

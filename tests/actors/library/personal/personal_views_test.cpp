@@ -28,11 +28,11 @@ class PersonalViews : public ::testing::Test {
     const auto answer = library.answer(question, caller, effects);
     return answer ? Result<ItemsPage>(std::get<ItemsPage>(answer.value())) : answer.error();
   }
-  Result<ItemsPage> try_change(ChangePersonal wanted) {
+  Result<ItemsPage> try_change(PersonalChange wanted) {
     wanted.id.bytes[0] = ++changes;
     return ask(wanted);
   }
-  Item change(const ChangePersonal& wanted) { return try_change(wanted).value().items.at(0); }
+  Item change(const PersonalChange& wanted) { return try_change(wanted).value().items.at(0); }
   std::string list(View view) { return titles_in(ask(BrowseItems{view_id(view), "", 500})); }
 
   testing::StoredLibrary stored;
@@ -49,10 +49,7 @@ TEST_F(PersonalViews, AnAudiobookOfSeveralFilesIsContinuedInOnePlace) {
               track_at("book/2.mp3", {"X", "Book", 2, {.is_audiobook = true}})});
   ASSERT_TRUE(library.recover(stored.disk.log));
   const auto stop_in = [this](const ItemId& file, bool is_bookmark) {
-    return change({.action = PersonalAction::set_position,
-                   .item = file,
-                   .position_ms = 5000,
-                   .keeps_position = is_bookmark});
+    return change({SetPosition{file, 5000, is_bookmark}});
   };
   stop_in(a, false);
   stop_in(id_at("book/1.mp3"), false);
@@ -63,17 +60,14 @@ TEST_F(PersonalViews, AnAudiobookOfSeveralFilesIsContinuedInOnePlace) {
 }
 
 TEST_F(PersonalViews, APlaylistExpandsContainersAndPagesThroughRepeats) {
-  const auto made = change({PersonalAction::create_playlist,
-                            {},
-                            "Mine",
-                            {b, id_at("open"), group_id(Collection::artist, "X")}});
+  const auto made =
+      change({CreatePlaylist{"Mine", {b, id_at("open"), group_id(Collection::artist, "X")}}});
   EXPECT_EQ(made.context.child_count, 5U);
   const auto first = ask(BrowseItems{made.id, "", 1});
   EXPECT_EQ(titles_in(ask(BrowseItems{made.id, first.value().next, 9})), "b|a|c|b");
   EXPECT_EQ(titles_in(ask(SearchItems{"mine", "", 9, view_id(View::playlists)})), "Mine");
-  EXPECT_EQ(
-      try_change({PersonalAction::set_queue, {}, "", std::vector(2001, made.id)}).error().code,
-      ErrorCode::value_invalid);
+  EXPECT_EQ(try_change({SaveQueue{std::vector(2001, made.id)}}).error().code,
+            ErrorCode::value_invalid);
   caller.account.bytes[0] = 1;
   EXPECT_EQ(list(View::playlists), "");
   EXPECT_EQ(ask(ShowItem{made.id}).error().code, ErrorCode::item_unknown);
@@ -82,26 +76,24 @@ TEST_F(PersonalViews, APlaylistExpandsContainersAndPagesThroughRepeats) {
 TEST_F(PersonalViews, MarksOrderTheirViews) {
   for (const auto& id :
        {a, group_id(Collection::album, "Solo", "X"), group_id(Collection::artist, "Y")}) {
-    change({PersonalAction::favourite, id});
+    change({AddFavourite{id}});
   }
   for (const auto& id : {a, a, b}) {
-    change({PersonalAction::count_play, id});
+    change({CountPlay{id}});
   }
   EXPECT_EQ(list(View::resume), "");
-  EXPECT_EQ(change({PersonalAction::set_position, c, "", {}, 0, 70}).context.marks.position_ms,
-            70U);
+  EXPECT_EQ(change({SetPosition{c, 70}}).context.marks.position_ms, 70U);
   EXPECT_EQ(list(View::resume), "c");
   EXPECT_EQ(list(View::favourites), "Y|Solo|a");
   EXPECT_EQ(list(View::history), "c|b|a");
   EXPECT_EQ(list(View::most_played), "a|b");
   caller.scope = LibraryScope({{media_root, "open"}});
   EXPECT_EQ(list(View::favourites), "Y|a");
-  EXPECT_EQ(try_change({PersonalAction::set_queue, {}, "", {id_at("closed")}}).error().code,
-            ErrorCode::item_unknown);
+  EXPECT_EQ(try_change({SaveQueue{{id_at("closed")}}}).error().code, ErrorCode::item_unknown);
 }
 
 TEST_F(PersonalViews, TheQueueIndexCountsOnlyVisibleEntries) {
-  const auto queue = change({PersonalAction::set_queue, {}, "", {c, a, c, b}, 3, 500});
+  const auto queue = change({SaveQueue{{c, a, c, b}, 3, 500}});
   EXPECT_EQ(queue.context.queue_index, 3U);
   EXPECT_EQ(queue.context.marks.played_at_ms, 1);
   const auto open = ask(ShowItem{queue.id, {id_at("open")}}).value().items.at(0).context;
@@ -113,7 +105,7 @@ TEST_F(PersonalViews, TheQueueIndexCountsOnlyVisibleEntries) {
 }
 
 TEST_F(PersonalViews, WithinNarrowsListsAndStreamsAndNeverWidens) {
-  change({PersonalAction::create_playlist, {}, "Private", {c}});
+  change({CreatePlaylist{"Private", {c}}});
   EXPECT_EQ(titles_in(ask(BrowseItems{view_id(View::playlists), "", 9, {}, {id_at("open")}})), "");
   const auto streams = [this](const ItemId& item, const ItemId& folder) {
     StreamRequest request;

@@ -234,12 +234,12 @@ TEST_F(SubsonicService, TheArtistsAreReadAgainOnlyAfterAChangeThatShowsInThem) {
   const auto artists = [this] { return get("getArtists")["artists"]["index"][0]["artist"]; };
   const auto first = artists();
   EXPECT_EQ(source_->items_read, 3U);  // The view, and its members.
-  source_->personal.apply({home::PersonalAction::count_play, testing::id_at("a.mp3")}, 1);
-  source_->personal.apply({home::PersonalAction::favourite, testing::id_at("a.mp3")}, 2);
+  source_->personal.apply({home::CountPlay{testing::id_at("a.mp3")}}, 1);
+  source_->personal.apply({home::AddFavourite{testing::id_at("a.mp3")}}, 2);
   EXPECT_EQ(artists(), first);
   EXPECT_EQ(source_->items_read, 1U);
   const auto al = home::group_id(home::Collection::artist, "Al");
-  source_->personal.apply({home::PersonalAction::favourite, al}, 3);
+  source_->personal.apply({home::AddFavourite{al}}, 3);
   EXPECT_TRUE(artists()[0].contains("starred"));
   source_->library.put({testing::track_at("c.mp3", {"Ava"})});
   EXPECT_EQ(artists().size(), 3U);
