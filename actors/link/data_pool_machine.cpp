@@ -33,11 +33,6 @@ PoolCounts DataPoolMachine::counts() const {
   return counts;
 }
 
-std::size_t DataPoolMachine::parked_at(const DataPlace& place) const {
-  const auto site = sites_.find(id_of(place));
-  return site == sites_.end() ? 0 : site->second.parked.size();
-}
-
 // ---- jobs ----
 
 PoolEffects DataPoolMachine::want(ParkingWish wish, Instant now) {

@@ -116,7 +116,6 @@ class DataPoolMachine {
   [[nodiscard]] std::optional<Instant> next_tick() const;
 
   [[nodiscard]] PoolCounts counts() const;
-  [[nodiscard]] std::size_t parked_at(const DataPlace& place) const;
 
  private:
   enum class State : std::uint8_t { dialling, shaking, parked, asking, watched };

@@ -26,6 +26,11 @@ struct DiskState {
   friend bool operator==(const DiskState&, const DiskState&) = default;
 };
 
+/// Whether a `DiskState::key` comes from an inode, so that no other file has it.
+[[nodiscard]] constexpr bool is_inode_key(std::uint64_t key) {
+  return key % 2 == 1;
+}
+
 /// An item as the home remembers it: what clients see, and where the bytes are.
 struct CatalogueEntry {
   Item item;

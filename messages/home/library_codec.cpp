@@ -244,4 +244,38 @@ Rendition Codec<Rendition>::read(Wire::Reader from, FieldReader& in) {
   };
 }
 
+void Codec<ListOptions>::write(Wire::Builder to, const ListOptions& from) {
+  to.setOffset(from.offset);
+  write_list(to.initSort(count_of(from.sort)), from.sort);
+  to.setCounts(from.counts);
+  to.setWithMissing(from.with_missing);
+  to.setForExport(from.for_export);
+  to.setRanks(from.ranks);
+  const auto like = like_of(from);
+  to.setLike(data_or_none(like));
+  to.setSeed(from.seed);
+  to.setOnlyFilters(from.only_filters);
+  if (from.filter != FilmFilter{}) {
+    Codec<FilmFilter>::write(to.initFilter(), from.filter);
+  }
+  to.setShuffles(from.shuffles);
+}
+
+ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
+  ListOptions options{
+      .offset = from.getOffset(),
+      .sort = in.list<SortKey>(from.getSort(), sort_keys_max, "sort"),
+      .counts = from.getCounts(),
+      .with_missing = from.getWithMissing(),
+      .for_export = from.getForExport(),
+      .ranks = from.getRanks(),
+      .seed = from.getSeed(),
+      .only_filters = from.getOnlyFilters(),
+      .filter = Codec<FilmFilter>::read(from.getFilter(), in),
+      .shuffles = from.getShuffles(),
+  };
+  set_like(options, in.id_or_zero<ItemId>(from.getLike(), "like"));
+  return options;
+}
+
 }  // namespace hearth

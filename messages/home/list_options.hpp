@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/base/ids.hpp"
+#include "messages/home/views.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -59,8 +60,13 @@ struct ListOptions {
   /// A search without `sort` gives its best matches first, and forgives a typo if nothing matches.
   /// An older home ignores this.
   bool ranks = false;
-  ItemId like = {};        ///< What the views `mix` and `top` are about. Zero: the whole library.
-  std::uint32_t seed = 0;  ///< Each one draws another `mix`.
+  /// What the view is about: the model of a `mix`, the item whose `top` songs or `extras` are
+  /// wanted, or the genre of `tracks` and `songs`. Zero: the whole library.
+  ItemId subject = {};
+  // At most one of `subject` and these two is set, because they travel in one field: see `like_of`.
+  bool only_music = false;          ///< A view leaves out films, photos and photo albums.
+  bool only_photo_folders = false;  ///< The view `photos` lists the folders that have any.
+  std::uint32_t seed = 0;           ///< Each one draws another `mix`.
   /// `within` only filters the list: its albums have the ids that they have in the caller's whole
   /// scope. An older home ignores this, and has no ids that depend on the scope.
   bool only_filters = false;
@@ -68,5 +74,21 @@ struct ListOptions {
   bool shuffles = false;   ///< The order is drawn from `seed`. An older home ignores this.
   friend bool operator==(const ListOptions&, const ListOptions&) = default;
 };
+
+/// The value of `like` on the wire and in the JSON API. The two flags take the form of ids of
+/// views, which older homes ignore.
+[[nodiscard]] inline ItemId like_of(const ListOptions& options) {
+  if (options.only_music) {
+    return view_id(View::songs);
+  }
+  return options.only_photo_folders ? view_id(View::photos) : options.subject;
+}
+
+/// The reverse of `like_of`.
+inline void set_like(ListOptions& options, const ItemId& like) {
+  options.only_music = like == view_id(View::songs);
+  options.only_photo_folders = like == view_id(View::photos);
+  options.subject = options.only_music || options.only_photo_folders ? ItemId{} : like;
+}
 
 }  // namespace hearth::home

@@ -359,17 +359,17 @@ struct FilmFilter {
   nameBelow @6 :Text $Codec.max("limits::name_bytes_max");
 }
 
-struct ListOptions {
+struct ListOptions $Codec.handWritten {
   offset @0 :UInt32;
-  sort @1 :List(SortKey) $Codec.max("home::sort_keys_max");
+  sort @1 :List(SortKey);
   counts @2 :Bool;
   withMissing @3 :Bool;
   forExport @4 :Bool;
   ranks @5 :Bool;
-  like @6 :Data $Codec.idOrEmpty("ItemId");
+  like @6 :Data;  # An id, or empty. See `like_of`.
   seed @7 :UInt32;
   onlyFilters @8 :Bool;
-  filter @9 :FilmFilter $Codec.omitEmpty;
+  filter @9 :FilmFilter;
   shuffles @10 :Bool;
 }
 

@@ -283,7 +283,8 @@ TEST(Golden, FilmsAndMusicHaveTheBytesTheyAlwaysHad) {
   expect_golden("film_page", page);
   EXPECT_LE(encode(page).size(), encode(home::ItemsPage{}).size() + encoded_bytes_max(item));
 
-  const home::ListOptions options{.ranks = true, .like = id(8), .seed = 30, .only_filters = true};
+  const home::ListOptions options{
+      .ranks = true, .subject = id(8), .seed = 30, .only_filters = true};
   expect_golden("mix_browse", home::BrowseItems{item.id, "", 2, options, {}});
   auto request = usual<home::StreamRequest>();
   request.rendition = {.format = home::RenditionFormat::hls_fragment,

@@ -68,7 +68,7 @@ bool widen_to_replaced(const ScanWalked& walked, const CatalogueStore& store, Sc
   bool is_wider = false;
   for (const auto& id : walked.replaced) {
     const auto slot = store.find(id);
-    if (slot != no_slot && store.at(slot).is_folder() && store.at(slot).disk.key % 2 == 1 &&
+    if (slot != no_slot && store.at(slot).is_folder() && is_inode_key(store.at(slot).disk.key) &&
         store.text(store.at(slot).folder) == scope.folder && !scope.contains(store.path(slot))) {
       scope.add(store.path(slot));
       is_wider = true;

@@ -54,7 +54,7 @@ bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
   if (!found.is_folder || listed.disk.key == 0) {
     return false;
   }
-  const bool has_inode = listed.disk.key % 2 == 1 || found.disk.key % 2 == 1;
+  const bool has_inode = is_inode_key(listed.disk.key) || is_inode_key(found.disk.key);
   std::size_t files = 0;
   std::size_t kept = 0;
   for (auto below = store.children(store.parent_within(listed.id)); !below.empty();) {
@@ -130,7 +130,7 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
     // A folder's substitute key changes with its content, and a backup of it has the former one.
     if (const auto slot = store.find(id);
         slot != no_slot &&
-        (store.at(slot).disk.key % 2 == 1 || !keeps_its_children(id, changed, store))) {
+        (is_inode_key(store.at(slot).disk.key) || !keeps_its_children(id, changed, store))) {
       own.replaced.emplace_back(id, store.at(slot).disk.key);
     }
   }
@@ -279,7 +279,7 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
   }
   // A share must never follow a guess.
   const bool is_guess =
-      file.is_folder && best.is_tied && !best.likeness.place && file.disk.key % 2 == 0;
+      file.is_folder && best.is_tied && !best.likeness.place && !is_inode_key(file.disk.key);
   const auto id = best.id.is_zero() || is_guess ? unused_id(file, salt_, store) : best.id;
   if (occupant != no_slot && store.at(occupant).id != id) {
     write(ItemRemoved{store.at(occupant).id});
@@ -330,7 +330,7 @@ Slot MoveTracker::find_copy(Slot original, const TraceIndex& copies,
     if (copy == no_slot || !is_newer(store.at(copy), entry)) {
       return;
     }
-    if ((like.key && trace.key % 2 == 1) ||
+    if ((like.key && is_inode_key(trace.key)) ||
         (like.content && !has_moved && (like.name || store.at(copy).mtime_ns == entry.mtime_ns))) {
       best.take(item.item, like);
     }

@@ -72,6 +72,15 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
 /// Divides the marks of an heir into its own, which it returns, and those of the `former` item. A
 /// choice that was made meanwhile holds for both. The plays of a song go with the former item
 /// alone.
+///
+/// For example, a film is replaced by two parts, and the second begins at 50:00. The film had two
+/// stars, which the parts inherit. Its owner gives the second part four stars, and stops it at
+/// 10:00. Then the whole film comes back. Both it and that part keep four stars, because the rating
+/// differs from what the succession left. The part keeps its place, and the film gets 60:00.
+/// Had nothing changed, the part would have returned to `own_marks`, and the film to its own.
+///
+/// A song with three plays is replaced by a copy that had one, so the copy has four. After two more
+/// plays the song comes back. It gets five, and the copy is left with its one.
 PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const PersonalData& data,
                            PersonalMarks& former) {
   const auto then = marks_after(succession, heir);

@@ -45,13 +45,32 @@ std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryIt
   return holders;
 }
 
+/// Witness is the file by which a container is followed.
+struct Witness {
+  ItemId file = {};
+  std::uint32_t position = 0;      ///< Of the container among the `holders_of` that file.
+  std::uint32_t replacements = 0;  ///< How often an heir has taken the place of the file.
+};
+
+// A container's description is stored in the form of a file's, so these two borrow its fields.
+
+Witness witness_of(const StoredEntry& described) {
+  return {described.parent, described.track, described.disc};
+}
+
+void set_witness(CatalogueEntry& description, const Witness& witness) {
+  description.item.parent = witness.file;
+  description.item.track = witness.position;
+  description.item.details.disc = witness.replacements;
+}
+
 }  // namespace
 
 void choose_witness(Ref container, const LibraryItems& items, KnownItems& known) {
   const auto& store = items.store();
   auto entry = container.is_entry() ? store.entry(container.slot()) : CatalogueEntry();
   entry.item = items.item(container);
-  entry.item.parent = {};
+  set_witness(entry, {});
   if (!items.view().scope().is_all()) {
     entry.item.details.year = 0;  // All accounts share this, and others may have a namesake here.
   }
@@ -59,8 +78,7 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
   for (const auto& file : files ? files.value() : std::vector<ItemId>()) {
     const auto holders = holders_of(store.find(file), entry.item.collection, items);
     if (const auto at = std::ranges::find(holders, entry.item.id); at != holders.end()) {
-      entry.item.parent = file;
-      entry.item.track = static_cast<std::uint32_t>(at - holders.begin());
+      set_witness(entry, {file, static_cast<std::uint32_t>(at - holders.begin())});
       if (known.store().find(file) == no_slot) {
         known.put(store.entry(store.find(file)));
       }
@@ -73,25 +91,28 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
 void relink_witness(const Relink& relink, KnownItems& known) {
   for (const auto slot : known.store().children(relink.from)) {
     auto entry = known.store().entry(slot);
-    entry.item.parent = relink.to;
-    entry.item.details.disc += relink.kind == RelinkKind::renamed ? 0 : 1;
+    auto witness = witness_of(known.store().at(slot));
+    witness.file = relink.to;
+    witness.replacements += relink.kind == RelinkKind::renamed ? 0 : 1;
+    set_witness(entry, witness);
     known.put(std::move(entry));
   }
 }
 
 ItemId holder_of_witness(const StoredEntry& described, const LibraryItems& items) {
-  const auto witness = items.find(described.parent);
-  const auto holders = witness && witness->is_entry()
-                           ? holders_of(witness->slot(), described.collection, items)
+  const auto witness = witness_of(described);
+  const auto file = items.find(witness.file);
+  const auto holders = file && file->is_entry()
+                           ? holders_of(file->slot(), described.collection, items)
                            : std::vector<ItemId>();
-  return described.track < holders.size() ? holders[described.track] : ItemId{};
+  return witness.position < holders.size() ? holders[witness.position] : ItemId{};
 }
 
 ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, KnownItems& known) {
   const auto& store = items.store();
   const auto& described = known.store();
   const auto& before = described.at(described.find(id));
-  const auto witness = described.find(before.parent);
+  const auto witness = described.find(witness_of(before).file);
   const auto album = items.groups().find(id);
   if (witness == no_slot || album == no_slot || items.groups().at(album).id != id ||
       items.groups().at(album).year == before.year) {
@@ -130,7 +151,8 @@ ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, Kn
 bool has_returned(const StoredEntry& described, const LibraryItems& items) {
   const auto ref = items.find(described.id);
   return ref && items.id(*ref) == described.id &&
-         (described.disc != 0 || holder_of_witness(described, items) == described.id);
+         (witness_of(described).replacements != 0 ||
+          holder_of_witness(described, items) == described.id);
 }
 
 }  // namespace hearth::home

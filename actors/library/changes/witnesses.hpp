@@ -1,8 +1,6 @@
 #pragma once
 // An album, artist, genre, month, series, season or folder is followed by one of its files, its
-// witness. In its description, `Item::parent` is the witness, `Item::track` says which of the
-// witness's artists, genres or folders it is, and `disc` how often an heir has replaced the
-// witness.
+// witness. That file is the `parent` in the container's description.
 
 #include "actors/library/lists/library_items.hpp"
 #include "actors/library/marks/known_items.hpp"

@@ -54,7 +54,7 @@ Likeness likeness_of(const ItemTrace& one, const ItemTrace& other) {
   }
   const bool is_same_content = one.content == other.content;
   const auto names = one.name ^ other.name;
-  return {one.key != 0 && one.key == other.key && (one.key % 2 == 1 || is_same_content),
+  return {one.key != 0 && one.key == other.key && (is_inode_key(one.key) || is_same_content),
           one.content != 0 && is_same_content, one.place == other.place,
           (names & own_name_bits) == 0, (names & ~own_name_bits) == 0};
 }

@@ -135,10 +135,12 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
                       options.offset,
                       query.limit,
                       options.counts};
-  if (const auto like = options.like.is_zero() ? parent : items.look_up(options.like); !like) {
-    return like.error();
+  if (const auto ref = options.subject.is_zero() ? parent : items.look_up(options.subject); !ref) {
+    return ref.error();
   }
-  request.choice.like = options.like;
+  request.choice.subject = options.subject;
+  request.choice.only_music = options.only_music;
+  request.choice.only_photo_folders = options.only_photo_folders;
   request.choice.seed = options.seed;
   request.choice.filter = options.filter;
   request.choice.shuffles = options.shuffles;
@@ -396,7 +398,8 @@ bool CatalogueIndex::prepare(const BrowseItems& query, const LibraryView& view,
                              WorkBudget& budget) const {
   const auto narrowed = view.within(query.within);
   if ((query.options.only_filters && !prepare(query.parent, view, budget)) ||
-      !prepare(query.options.like, narrowed, budget) || !prepare(query.parent, narrowed, budget)) {
+      !prepare(query.options.subject, narrowed, budget) ||
+      !prepare(query.parent, narrowed, budget)) {
     return false;
   }
   const LibraryItems items(narrowed, index_of(narrowed));

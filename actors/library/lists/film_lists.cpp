@@ -128,13 +128,13 @@ ListSource videos_source(const LibraryItems& items, VideoRole role) {
   return source;
 }
 
-ListSource extras_source(const LibraryItems& items, const ItemId& like) {
+ListSource extras_source(const LibraryItems& items, const ItemId& film) {
   auto all = videos_source(items, VideoRole::extra);
-  if (like.is_zero()) {
+  if (film.is_zero()) {
     return all;
   }
-  const auto candidates = [&items, like, all] {
-    const auto subject = items.find(like);
+  const auto candidates = [&items, film, all] {
+    const auto subject = items.find(film);
     if (!subject) {
       return Refs();
     }

@@ -8,8 +8,8 @@ namespace hearth::home {
 
 /// The videos with one role: films by title, episodes by series, and clips the newest first.
 [[nodiscard]] ListSource videos_source(const LibraryItems& items, VideoRole role);
-/// The extras of a film, an episode's season, a season or a series. A zero `like` gives all.
-[[nodiscard]] ListSource extras_source(const LibraryItems& items, const ItemId& like);
+/// The extras of a film, an episode's season, a season or a series. A zero `film` gives all.
+[[nodiscard]] ListSource extras_source(const LibraryItems& items, const ItemId& film);
 /// The next episode of each series whose last played episode is finished, the last played first.
 [[nodiscard]] ListSource next_up_source(const LibraryItems& items);
 /// The seasons of a series, or the episodes of a season.

@@ -238,22 +238,22 @@ ListSource view_source(const LibraryItems& items, View view, const ListChoice& c
     case View::audiobooks: return albums_view_source(items, view);
     case View::genres: return groups_source(items, Collection::genre);
     case View::tracks:
-    case View::songs: return tracks_source(items, view == View::tracks, choice.like);
+    case View::songs: return tracks_source(items, view == View::tracks, choice.subject);
     case View::recent: return recent_source(items);
     case View::photos:
-      return choice.like == view_id(view) ? photo_folders_source(items, choice.container)
-                                          : kind_source(items, ItemKind::image);
+      return choice.only_photo_folders ? photo_folders_source(items, choice.container)
+                                       : kind_source(items, ItemKind::image);
     case View::films: return videos_source(items, VideoRole::film);
     case View::series: return groups_source(items, Collection::series);
     case View::episodes: return videos_source(items, VideoRole::episode);
     case View::clips: return videos_source(items, VideoRole::clip);
-    case View::extras: return extras_source(items, choice.like);
+    case View::extras: return extras_source(items, choice.subject);
     case View::next_up: return next_up_source(items);
     case View::months: return groups_source(items, Collection::month);
     case View::playlists: return playlists_source(items, choice.missing);
     case View::queue: return sequence_source(items, items.view().personal().queue().items);
-    case View::mix: return mix_source(items, choice.like, choice.seed);
-    case View::top: return top_source(items, choice.like);
+    case View::mix: return mix_source(items, choice.subject, choice.seed);
+    case View::top: return top_source(items, choice.subject);
     default: return marked_source(items, view, choice.missing);
   }
 }
@@ -379,7 +379,9 @@ ListCache& cache_for(const LibraryItems& items, const ListChoice& choice) {
   if (is_marked_view(static_cast<View>(choice.container.slot()))) {
     return missing_in(items, choice) == Missing::hidden ? lists.marked : lists.with_missing;
   }
-  return is_personal(choice.container) || !choice.like.is_zero() ? lists.containers : lists.views;
+  const bool is_narrowed =
+      !choice.subject.is_zero() || choice.only_music || choice.only_photo_folders;
+  return is_personal(choice.container) || is_narrowed ? lists.containers : lists.views;
 }
 
 }  // namespace
@@ -430,9 +432,10 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
     list.name = list.by_track ? "by track " : "by name ";
   }
   list.name.append(to_text(id)).append(sort_name(choice.sort));
-  if (id == view_id(View::mix) || !choice.like.is_zero()) {
-    list.name.append(to_text(choice.like)).append(std::to_string(choice.seed));
+  if (id == view_id(View::mix) || !choice.subject.is_zero()) {
+    list.name.append(to_text(choice.subject)).append(std::to_string(choice.seed));
   }
+  list.name.append(choice.only_photo_folders ? " folders" : "");
   list.name.append(playlist_stamp(items, container, choice.missing));
   list.is_sequence = !list.source.key;
   if (!choice.sort.empty()) {

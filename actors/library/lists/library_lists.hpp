@@ -24,7 +24,10 @@ struct ListChoice {
   /// For a folder: whether it is in track order. Without a value, its content decides.
   std::optional<bool> by_track = {};
   Missing missing = Missing::hidden;
-  ItemId like = {};  ///< As in `ListOptions`.
+  // The rest is as in `ListOptions`.
+  ItemId subject = {};
+  bool only_music = false;
+  bool only_photo_folders = false;
   std::uint32_t seed = 0;
   FilmFilter filter = {};
   bool shuffles = false;

@@ -52,13 +52,13 @@ bool is_photo_album(const LibraryItems& items, Ref ref) {
 
 bool asks_for_music(const ListChoice& choice) {
   const auto view = static_cast<View>(choice.container.slot());
-  return choice.like == view_id(View::songs) && choice.container.table() == Ref::Table::views &&
+  return choice.only_music && choice.container.table() == Ref::Table::views &&
          choice.container != Ref::root() && view != View::mix && view != View::top;
 }
 
 OpenList open_music_list(const LibraryItems& items, const ListChoice& choice) {
   auto unfiltered = choice;
-  unfiltered.like = {};
+  unfiltered.only_music = false;
   const auto whole = open_list(items, unfiltered);
   auto list = whole;
   list.source.contains = {};

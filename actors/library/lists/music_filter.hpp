@@ -8,7 +8,7 @@ namespace hearth::home {
 /// Whether `ref` is a person's playlist that has photos or clips, and nothing else.
 [[nodiscard]] bool is_photo_album(const LibraryItems& items, Ref ref);
 
-/// A view that is `like` the view of all songs has only music.
+/// Whether `only_music` is set, and narrows this list. Mixes and top songs have nothing else.
 [[nodiscard]] bool asks_for_music(const ListChoice& choice);
 
 /// The music among the members of the chosen list, in the same order.

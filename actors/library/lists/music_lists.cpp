@@ -45,7 +45,7 @@ ListSource albums_view_source(const LibraryItems& items, View view) {
   return sorted_groups(items, accepts, view == View::recent_albums);
 }
 
-ListSource tracks_source(const LibraryItems& items, bool with_audiobooks, const ItemId& like) {
+ListSource tracks_source(const LibraryItems& items, bool with_audiobooks, const ItemId& genre_id) {
   const auto& store = items.store();
   auto source = items.index().entries(store, [&store, with_audiobooks](Slot slot) {
     const auto& entry = store.at(slot);
@@ -54,7 +54,7 @@ ListSource tracks_source(const LibraryItems& items, bool with_audiobooks, const 
   source.key = [&store](Ref ref) {
     return ListKey().text(sort_title_of(store, ref.slot())).then(store.at(ref.slot()).id);
   };
-  if (const auto* genre = genre_with_id(items, like)) {
+  if (const auto* genre = genre_with_id(items, genre_id)) {
     source.candidates = [&items, genre] {
       Refs tracks;
       for (const auto& [album, link] : genre->albums) {

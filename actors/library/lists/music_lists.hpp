@@ -13,9 +13,9 @@ namespace hearth::home {
 [[nodiscard]] ListSource artists_source(const LibraryItems& items, std::uint32_t roles);
 /// `view` is `albums`, `recent_albums` or `audiobooks`.
 [[nodiscard]] ListSource albums_view_source(const LibraryItems& items, View view);
-/// If `like` is a genre, only its tracks.
+/// If `genre_id` is that of a genre, only its tracks.
 [[nodiscard]] ListSource tracks_source(const LibraryItems& items, bool with_audiobooks,
-                                       const ItemId& like);
+                                       const ItemId& genre_id);
 /// The artist's own albums and appearances come before its other credits. Each are in the order of
 /// their first release.
 [[nodiscard]] ListSource artist_albums_source(const LibraryItems& items,

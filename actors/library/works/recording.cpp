@@ -91,7 +91,7 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
   if (have_same_bytes(lost, found)) {
     return Evidence::bytes;
   }
-  if (lost.disk_key % 2 == 1 && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
+  if (is_inode_key(lost.disk_key) && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
     return Evidence::file;
   }
   if (lost.has_card && found.has_card) {  // Only `weigh` says whether they are one film.

@@ -85,11 +85,6 @@ class DataPool::Impl {
     return machine_.counts();
   }
 
-  [[nodiscard]] std::size_t parked_at(const link::DataPlace& place) const {
-    const std::lock_guard lock(mutex_);
-    return machine_.parked_at(place);
-  }
-
  private:
   struct Socket {
     UniqueFd fd;  ///< None while it is dialled.
@@ -305,10 +300,6 @@ void DataPool::stop() {
 
 link::PoolCounts DataPool::counts() const {
   return impl_->counts();
-}
-
-std::size_t DataPool::parked_at(const link::DataPlace& place) const {
-  return impl_->parked_at(place);
 }
 
 void show_parking(Metrics& metrics, const link::PoolCounts& counts) {

@@ -51,7 +51,6 @@ class DataPool final {
   void stop();
 
   [[nodiscard]] link::PoolCounts counts() const;
-  [[nodiscard]] std::size_t parked_at(const link::DataPlace& place) const;
 
  private:
   class Impl;

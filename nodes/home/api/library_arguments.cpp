@@ -45,7 +45,7 @@ Result<ItemId> container_of(const http::Query& query, const http::PathValues& va
   return !view.empty() ? view_named(view) : parent.empty() ? ItemId{} : item_of(parent);
 }
 
-/// The flags travel as ids of views in `like`, which older homes ignore.
+/// Each of the flags is another way to write one value of `like`: see `home::like_of`.
 Result<ItemId> like_in(const http::Query& query) {
   auto like = query.find("like") ? item_of(*query.find("like")) : ItemId{};
   for (const auto& [name, view] :
@@ -99,7 +99,7 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
   }
   const bool counts = given.query.find("offset").has_value();
   home::ListOptions options{offset.value(), sort.value(), counts, true};
-  options.like = like.value();
+  home::set_like(options, like.value());
   options.seed = seed.value();
   options.filter = filter.value();
   return home::BrowseItems{parent.value(), given.cursor, given.limit, std::move(options)};

@@ -171,16 +171,16 @@ media::CodecLimits& limits_for(media::DeviceAbilities& device, const std::string
 }
 
 /// Conditions can say more than `CodecLimits`, such as "not HLG if it is wider than 1,920". So they
-/// are evaluated here, and the planner gets the verdict in place of the picture's codec profile.
-void judge_picture(const DeviceProfile& profile, home::Item& film, media::DeviceAbilities& device) {
+/// are evaluated here, and the planner gets the verdict.
+void judge_picture(const DeviceProfile& profile, const home::Item& film,
+                   media::DeviceAbilities& device) {
   const auto conditions = conditions_for(profile, film, "video", film.details.video_codec);
   auto& own = limits_for(device, film.details.video_codec);
   const auto facts = facts_of(film);
-  own.profiles = {"decoded"};
-  film.details.picture.profile = "decoded";
+  auto& is_decoded = device.picture_verdicts[film.id] = true;
   for (const auto& each : conditions) {
     if (holds(each, facts) == false) {
-      film.details.picture.profile = "refused";
+      is_decoded = false;
     } else if (each.property == "videocodectag" && each.comparison != "notequals") {
       own.tags = each.values;
     }
@@ -231,7 +231,8 @@ void add_streams(const DeviceProfile& profile, media::DeviceAbilities& device) {
 }
 
 /// Adds what the profile says about one file.
-void add_file(const DeviceProfile& profile, home::Item& item, media::DeviceAbilities& device) {
+void add_file(const DeviceProfile& profile, const home::Item& item,
+              media::DeviceAbilities& device) {
   const bool is_film = item.kind == home::ItemKind::video;
   const Words container{item.details.container};
   for (const auto& file : profile.files) {
@@ -248,10 +249,10 @@ void add_file(const DeviceProfile& profile, home::Item& item, media::DeviceAbili
   }
 }
 
-media::DeviceAbilities abilities_for(const DeviceProfile& profile, home::Item& item) {
+media::DeviceAbilities abilities_for(const DeviceProfile& profile, const home::Item& item) {
   media::DeviceAbilities device{.film_target = home::RenditionFormat::hls_segment};
   add_streams(profile, device);
-  for (auto& version : item.versions) {
+  for (const auto& version : item.versions) {
     add_file(profile, version, device);
   }
   add_file(profile, item, device);
@@ -294,12 +295,12 @@ Result<DeviceProfile> read_profile(const Json& json) {
   return in.error ? Result<DeviceProfile>(*in.error) : std::move(profile);
 }
 
-ItemId version_for(const DeviceProfile& profile, home::Item film) {
+ItemId version_for(const DeviceProfile& profile, const home::Item& film) {
   const auto device = abilities_for(profile, film);
   return media::choose_version(film, device, {.bitrate_max_kbps = profile.bitrate_max_kbps}).id;
 }
 
-media::PlaybackPlan plan_for(const DeviceProfile& profile, home::Item item,
+media::PlaybackPlan plan_for(const DeviceProfile& profile, const home::Item& item,
                              media::PlaybackChoices choices) {
   const std::uint32_t least_kbps = item.kind == home::ItemKind::video ? 100 : 32;
   const auto h264_max_kbps =

@@ -47,8 +47,8 @@ struct DeviceProfile {
 [[nodiscard]] Result<DeviceProfile> read_profile(const Json& json);
 
 /// The version of `film` that suits the app best.
-[[nodiscard]] ItemId version_for(const DeviceProfile& profile, home::Item film);
-[[nodiscard]] media::PlaybackPlan plan_for(const DeviceProfile& profile, home::Item item,
+[[nodiscard]] ItemId version_for(const DeviceProfile& profile, const home::Item& film);
+[[nodiscard]] media::PlaybackPlan plan_for(const DeviceProfile& profile, const home::Item& item,
                                            media::PlaybackChoices choices);
 
 // Jellyfin's names for the properties of a file.

@@ -267,7 +267,8 @@ class ItemQuery : public std::enable_shared_from_this<ItemQuery> {
     const auto& source = sources_.front();
     home::ListOptions options{.counts = true,
                               .ranks = true,
-                              .like = source.like,
+                              .subject = source.subject,
+                              .only_music = source.only_music,
                               .seed = seed_,
                               .filter = source.depth == 0 ? filter_.native : home::FilmFilter{},
                               .shuffles = is_native_ && shuffles_};

@@ -17,7 +17,8 @@ struct Source {
   unsigned depth = 0;
   /// The type of all those items in lower case, or nothing if they differ.
   std::string_view type = {};
-  ItemId like = {};  ///< As in `home::ListOptions`.
+  ItemId subject = {};      ///< As in `home::ListOptions`.
+  bool only_music = false;  ///< Likewise.
 };
 
 using Sources = std::vector<Source>;

@@ -36,9 +36,9 @@ constexpr std::array type_lists{
     TypeList{"playlist", View::playlists, View::playlists},
 };
 
-/// The `like` that leaves photo albums out of the playlists.
-ItemId without_photos(View view) {
-  return view == View::playlists ? view_id(View::songs) : ItemId{};
+/// Photo albums are left out of the playlists.
+bool without_photos(View view) {
+  return view == View::playlists;
 }
 
 /// Whether the request is for more than the children of its parent.
@@ -60,7 +60,7 @@ Sources sources_in(Parameters& in, const Library* library) {
     // Apps look for playlists in the library of music too.
     if (is_wanted &&
         (library == nullptr || library->view == list.library || types == Words{"playlist"})) {
-      sources.push_back({view_id(list.view), list.depth, list.type, without_photos(list.view)});
+      sources.push_back({view_id(list.view), list.depth, list.type, {}, without_photos(list.view)});
       found_types.append(list.type).append(",");
     }
   }
@@ -105,7 +105,10 @@ void send_libraries(const CallPtr& call, std::size_t next = 0, const Json& found
   // A page beyond the end counts the list without describing an item.
   const auto view = libraries.at(next).view;
   const home::BrowseItems count{
-      view_id(view), "", 1, {.offset = INT32_MAX, .counts = true, .like = without_photos(view)}};
+      view_id(view),
+      "",
+      1,
+      {.offset = INT32_MAX, .counts = true, .only_music = without_photos(view)}};
   call->ask(count, [call, next, all = found](const home::ItemsPage& page) mutable {
     if (page.total != 0) {
       all.emplace_back(library_dto(*call->app, libraries.at(next)))["ChildCount"] = page.total;
@@ -244,7 +247,7 @@ void send_item(const CallPtr& call) {
       call->send(json);
       return;
     }
-    call->ask(home::BrowseItems{view_id(View::extras), "", 1, {.counts = true, .like = item.id}},
+    call->ask(home::BrowseItems{view_id(View::extras), "", 1, {.counts = true, .subject = item.id}},
               [call, json](const home::ItemsPage& extras) mutable {
                 json["SpecialFeatureCount"] = extras.total;
                 call->send(json);

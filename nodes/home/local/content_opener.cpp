@@ -123,7 +123,6 @@ class ContentOpener::Impl {
     });
   }
 
-  [[nodiscard]] std::size_t transcodes_running() const { return transcoder_.jobs_running(); }
   [[nodiscard]] const std::shared_ptr<StreamUse>& use() const { return use_; }
 
  private:
@@ -170,10 +169,6 @@ ContentOpener::ContentOpener(const ProbeOptions& probe, const ContentOptions& op
     : impl_(std::make_unique<Impl>(probe, options)) {}
 
 ContentOpener::~ContentOpener() = default;
-
-std::size_t ContentOpener::transcodes_running() const {
-  return impl_->transcodes_running();
-}
 
 bool ContentOpener::has_streamed() {
   return impl_->use()->take();

@@ -33,9 +33,6 @@ class ContentOpener final {
   /// Whether sound or a film has been open at any time since the last call.
   [[nodiscard]] bool has_streamed();
 
-  /// The number of FFmpeg processes.
-  [[nodiscard]] std::size_t transcodes_running() const;
-
  private:
   class Impl;
   std::unique_ptr<Impl> impl_;

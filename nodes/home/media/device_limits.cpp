@@ -77,6 +77,10 @@ std::string picture_fault(const home::Item& film, const DeviceAbilities& device)
   if (!is_within(details.bit_depth, limits.bit_depth_max)) {
     return beyond(fmt::format("with {} bits", details.bit_depth));
   }
+  if (const auto verdict = device.picture_verdicts.find(film.id);
+      verdict != device.picture_verdicts.end() && !verdict->second) {
+    return beyond("as this film has it");
+  }
   if (!list_accepts(limits.profiles, details.picture.profile)) {
     return beyond(fmt::format("in the profile \"{}\"", details.picture.profile));
   }

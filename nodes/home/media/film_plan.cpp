@@ -148,7 +148,8 @@ class FilmPlanner {
     }
     const auto limits = limits_of(device_, codec, film_.kind);
     const bool is_unusual = details_.bit_depth > 8 || details_.picture.profile.starts_with("high ");
-    if (codec == "h264" && is_unusual && limits.profiles.empty()) {
+    if (codec == "h264" && is_unusual && limits.profiles.empty() &&
+        !device_.picture_verdicts.contains(film_.id)) {
       return "Few players decode this profile of H.264.";
     }
     // Browsers skip a copy's still picture or stall at it, in MPEG-TS and in fragmented MP4.

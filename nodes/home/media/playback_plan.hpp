@@ -5,6 +5,7 @@
 #include "messages/home/rendition.hpp"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -65,6 +66,9 @@ struct DeviceAbilities {
   bool chooses_tracks = true;
   /// It fails when it seeks in an open GOP of H.264, so it gets such a picture copied into HLS.
   bool needs_closed_gops = false;
+  /// Whether it decodes the picture of the file with this id, if it has judged that itself. Such a
+  /// verdict takes the place of `CodecLimits::profiles`.
+  std::map<ItemId, bool> picture_verdicts = {};
 };
 
 /// What happens to one stream, from the least work to the most.

@@ -204,7 +204,7 @@ class Walk {
     // Substitute keys are even, and change with a folder's content.
     folder.is_replaced = (parent != nullptr && parent->is_replaced) ||
                          (known != nullptr && known->disk.key != folder.disk.key &&
-                          (known->disk.key % 2 == 1 || folder.disk.key % 2 == 1));
+                          (is_inode_key(known->disk.key) || is_inode_key(folder.disk.key)));
     folder.is_unchanged = known != nullptr && known->disk == folder.disk;
     has_content_ = has_content_ || (parent != nullptr && folder.is_unchanged);
     return folder;

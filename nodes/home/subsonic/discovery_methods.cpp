@@ -28,7 +28,7 @@ bool is_any_item(const home::Item& /*item*/) {
 }
 
 Listing songs_like(home::View view, const ItemId& like, std::uint32_t seed = 0) {
-  return {.parent = home::view_id(view), .like = like, .seed = seed};
+  return {.parent = home::view_id(view), .subject = like, .seed = seed};
 }
 
 void send_related_songs(const CallPtr& call, std::string_view name, const Listing& listing) {

@@ -20,7 +20,7 @@ home::LibraryQuestion question_for(const Call& call, const Listing& listing, Spa
                                   .sort = listing.sort,
                                   .counts = true,
                                   .ranks = !listing.query.empty() && listing.sort.empty(),
-                                  .like = listing.like,
+                                  .subject = listing.subject,
                                   .seed = listing.seed,
                                   .only_filters = !call.music_folder().is_zero()};
   const auto& folder = call.music_folder();

@@ -24,7 +24,7 @@ struct Listing {
   std::vector<home::SortKey> sort = {};
   std::string query = {};  ///< If not empty, only the matches are listed.
   std::uint32_t entries_max = answer_entries_max;
-  ItemId like = {};  ///< As in `home::ListOptions`.
+  ItemId subject = {};  ///< As in `home::ListOptions`.
   std::uint32_t seed = 0;
   /// If it is set, it is called instead of anything else when the home is too old for this view.
   std::function<void()> without_view = {};

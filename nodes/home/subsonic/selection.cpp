@@ -151,8 +151,9 @@ void find_runs(const CallPtr& call, Listing listing, KeyOf key_of,
     search->keys[0] = search->key_of(page.items.front());
     probe(search, {{page.total - 1, 1}});
   };
-  call->ask(page_question(*call, search->listing, {0, 1}), begin,
-            search->listing.like.is_zero() ? Call::IfMissing::fail : Call::IfMissing::empty_page);
+  call->ask(
+      page_question(*call, search->listing, {0, 1}), begin,
+      search->listing.subject.is_zero() ? Call::IfMissing::fail : Call::IfMissing::empty_page);
 }
 
 Listing tracks_by_genre() {
@@ -162,7 +163,7 @@ Listing tracks_by_genre() {
 Listing tracks_for(const Filter& filter) {
   Listing listing{home::view_id(home::View::tracks)};
   if (!filter.genre.empty()) {
-    listing.like = home::group_id(home::Collection::genre, filter.genre);
+    listing.subject = home::group_id(home::Collection::genre, filter.genre);
     listing.sort = tracks_by_genre().sort;
   } else if (filter.years != YearRange{}) {
     listing.sort = {{home::SortField::date}};

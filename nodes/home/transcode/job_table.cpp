@@ -248,13 +248,9 @@ void JobTable::start(Job& job) {
   job.start(
       options_, [this] { give_turns(); },
       [this] {
-        --processes_;
         start_waiting_jobs();
         give_turns();
       });
-  if (job.is_running()) {
-    ++processes_;
-  }
 }
 
 void JobTable::give_turns() {

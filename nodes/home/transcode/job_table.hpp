@@ -27,7 +27,6 @@ class JobTable {
   [[nodiscard]] std::uint64_t open(Request request);
   void read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done);
   void close(std::uint64_t id, bool lingers);
-  [[nodiscard]] std::size_t processes() const { return processes_; }
 
  private:
   struct Entry {
@@ -59,7 +58,6 @@ class JobTable {
   boost::asio::steady_timer turn_timer_{io_};
   Entries entries_;  ///< By the id of their output, which is the order of arrival.
   std::atomic<std::uint64_t> last_id_ = 0;
-  std::atomic<std::size_t> processes_ = 0;
   std::thread thread_;
 };
 

@@ -37,8 +37,4 @@ std::unique_ptr<Output> Transcoder::open(Request request) {
   return std::make_unique<Output>(table_, table_->open(std::move(request)));
 }
 
-std::size_t Transcoder::jobs_running() const {
-  return table_->processes();
-}
-
 }  // namespace hearth::transcode

@@ -89,9 +89,6 @@ class Transcoder {
   /// From any thread. The first `read` reports a refusal, so send no header before it returns.
   [[nodiscard]] std::unique_ptr<Output> open(Request request);
 
-  /// The number of FFmpeg processes. From any thread.
-  [[nodiscard]] std::size_t jobs_running() const;
-
  private:
   std::shared_ptr<JobTable> table_;
 };

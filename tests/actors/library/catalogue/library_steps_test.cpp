@@ -197,7 +197,7 @@ TEST_F(HomeInSteps, TheChangesOfOneAccountKeepTheirOrder) {
 TEST_F(HomeInSteps, MixesOfALargeGenreAreFullAndReachAllItsSongs) {
   std::set<std::string> drawn;
   for (std::uint32_t seed = 0; seed < 6; ++seed) {
-    const ListOptions options{.counts = true, .like = track_id(30), .seed = seed};
+    const ListOptions options{.counts = true, .subject = track_id(30), .seed = seed};
     const auto mix = ask(BrowseItems{view_id(View::mix), "", 200, options});
     EXPECT_EQ(mix.total, 500U);
     for (const auto& song : mix.items) {
@@ -211,7 +211,7 @@ TEST_F(HomeInSteps, MixesOfALargeGenreAreFullAndReachAllItsSongs) {
 TEST_F(HomeInSteps, AGenreCountsAndListsItsTracks) {
   const auto ska = group_id(Collection::genre, "Ska");
   EXPECT_EQ(ask(ShowItem{ska}).items.at(0).details.tag("tracktotal"), "24");
-  EXPECT_EQ(ask(BrowseItems{view_id(View::tracks), "", 1, {.counts = true, .like = ska}}).total,
+  EXPECT_EQ(ask(BrowseItems{view_id(View::tracks), "", 1, {.counts = true, .subject = ska}}).total,
             24U);
 }
 

@@ -113,7 +113,7 @@ TEST_F(FilmCardsTest, NumberedFilmsOfOneTitleAreNoVersions) {
 
 TEST_F(FilmCardsTest, ACardHasTheExtrasOfAllItsVersions) {
   add({small, large, "UHD/Extras/Kites.mkv"});
-  const BrowseItems extras{view_id(View::extras), "", 9, {.like = id_at(small)}};
+  const BrowseItems extras{view_id(View::extras), "", 9, {.subject = id_at(small)}};
   EXPECT_EQ(testing::titles_in(index.browse(extras, view())), "Kites");
 }
 

@@ -49,7 +49,7 @@ class FilmLibrary : public ::testing::Test, public testing::StoredLibrary {
     return titles_in(index.browse({parent, "", 500, options}, view()));
   }
   std::string list(View which, const ItemId& like = {}) {
-    return list(view_id(which), {.like = like});
+    return list(view_id(which), {.subject = like});
   }
   Item show(const ItemId& id) { return index.show({id}, view()).value().items.at(0); }
   std::string title_of(const ItemId& id) { return id.is_zero() ? "" : show(id).title; }

@@ -61,7 +61,7 @@ class PersonalTaste : public ::testing::Test {
     return testing::titles_in(ask(BrowseItems{view_id(view), "", 500, options}));
   }
   std::string mix_sorted(const ItemId& like) {
-    return list(View::mix, {.sort = {{SortField::title}}, .like = like});
+    return list(View::mix, {.sort = {{SortField::title}}, .subject = like});
   }
 
   testing::StoredLibrary stored;
@@ -194,8 +194,8 @@ TEST(ChangeStamps, AboveTheLimitTheOlderHalfIsForgotten) {
 TEST_F(PersonalTaste, TopSongsAreTheMostPlayedAndThenTheBestRated) {
   ASSERT_TRUE(change({CountPlay{id("b")}}));
   rate(id("a"), 4);
-  EXPECT_EQ(list(View::top, {.like = group_id(Collection::artist, "X")}), "b|a|d");
-  EXPECT_EQ(list(View::top, {.like = group_id(Collection::genre, "Rock")}), "b|a|c|d");
+  EXPECT_EQ(list(View::top, {.subject = group_id(Collection::artist, "X")}), "b|a|d");
+  EXPECT_EQ(list(View::top, {.subject = group_id(Collection::genre, "Rock")}), "b|a|c|d");
 }
 
 TEST_F(PersonalTaste, AMixHasKinOfTheScopeAndNoBooks) {
@@ -208,7 +208,7 @@ TEST_F(PersonalTaste, AMixHasKinOfTheScopeAndNoBooks) {
   caller = {LibraryScope({{testing::media_root, "open"}}), AccountId{{1}}};
   EXPECT_EQ(mix_sorted(id("a")), "b|c");
   EXPECT_FALSE(
-      ask(BrowseItems{view_id(View::mix), "", 9, {.like = testing::id_at("closed/d.mp3")}}));
+      ask(BrowseItems{view_id(View::mix), "", 9, {.subject = testing::id_at("closed/d.mp3")}}));
 }
 
 TEST_F(PersonalTaste, ASeedFixesTheMixAndTheWeightsDecideWhoLeads) {
@@ -216,7 +216,7 @@ TEST_F(PersonalTaste, ASeedFixesTheMixAndTheWeightsDecideWhoLeads) {
   EXPECT_EQ(list(View::mix, {.seed = 7}), list(View::mix, {.seed = 7}));
   std::map<char, int> leads;
   for (std::uint32_t seed = 0; seed < 1300; ++seed) {
-    ++leads[list(View::mix, {.like = id("a"), .seed = seed}).at(0)];
+    ++leads[list(View::mix, {.subject = id("a"), .seed = seed}).at(0)];
   }
   // The weights are 6 times 3 for b, 2 for c and 6 for d.
   EXPECT_NEAR(leads['b'], 900, 60);
