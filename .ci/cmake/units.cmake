@@ -21,7 +21,7 @@ hearth_unity(process CAF LAYERS node_link node_process node_dialler node_edge no
 hearth_unity(scan LAYERS node_scan)
 hearth_unity(prober LAYERS node_prober)
 hearth_unity(media LAYERS node_media node_transcode)
-hearth_unity(api LAYERS node_api account_text)
+hearth_unity(api LAYERS node_api node_auth account_text)
 hearth_unity(fronts LAYERS node_subsonic node_gateway node_https node_page)
 hearth_unity(jellyfin LAYERS node_jellyfin)
 hearth_unity(dlna LAYERS node_dlna node_lan)

@@ -117,7 +117,7 @@ hearth_test(nodes_network
   LINKS hearth::node_network)
 
 foreach(folder IN ITEMS
-    common/store home/api home/https home/reach home/setup home/subsonic cluster/events
+    common/store home/auth home/https home/reach home/setup home/subsonic cluster/events
     drills/stress)
   add_subdirectory(${folder})
 endforeach()

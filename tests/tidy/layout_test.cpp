@@ -31,7 +31,7 @@ const std::map<std::string, int> row_of{
     {"home/transcode", 1}, {"home/api", 2}, {"home/visit", 3}, {"home/renderer", 3},
     {"home/https", 3}, {"home/lan", 3}, {"home/setup", 3}, {"home/local", 4},
     {"home/gateway", 4}, {"home/screen", 4}, {"home/backup", 0}, {"home/roles", 5},
-    {"home/outside", 4}, {"home/jellyfin", 3}, {"home/embed", 6},
+    {"home/outside", 4}, {"home/jellyfin", 3}, {"home/embed", 6}, {"home/auth", 1},
 
     {"cluster/admin", 0}, {"cluster/events", 0}, {"cluster/fleet", 0}, {"cluster/relay", 0},
     {"cluster/site", 0}, {"cluster/edge", 1}, {"cluster/publish", 1}, {"cluster/query", 1},

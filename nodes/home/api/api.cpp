@@ -5,7 +5,7 @@
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
-#include "nodes/home/api/digests/digest_route.hpp"
+#include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/embedded_files.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"

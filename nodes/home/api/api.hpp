@@ -2,7 +2,7 @@
 // The routes of /api/v1. What they say is in openapi.json; a test keeps the two alike.
 
 #include "nodes/common/http/router.hpp"
-#include "nodes/home/api/capability.hpp"
+#include "nodes/home/auth/capability.hpp"
 #include "nodes/home/media/media_source.hpp"
 
 #include <functional>

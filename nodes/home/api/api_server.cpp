@@ -4,7 +4,6 @@
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/home/api/access.hpp"
 #include "nodes/home/api/account_routes.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/audience.hpp"
@@ -14,6 +13,7 @@
 #include "nodes/home/api/page/manual.hpp"
 #include "nodes/home/api/page_routes.hpp"
 #include "nodes/home/api/session_routes.hpp"
+#include "nodes/home/auth/access.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/http/server.hpp"
 #include "nodes/home/api/account_port.hpp"
-#include "nodes/home/api/capability.hpp"
+#include "nodes/home/auth/capability.hpp"
 #include "nodes/home/media/media_source.hpp"
 
 #include <cstdint>

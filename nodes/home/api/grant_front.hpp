@@ -1,8 +1,8 @@
 #pragma once
 
 #include "nodes/home/api/api.hpp"
-#include "nodes/home/api/credential_check.hpp"
 #include "nodes/home/api/grant_api.hpp"
+#include "nodes/home/auth/credential_check.hpp"
 
 #include <map>
 #include <memory>

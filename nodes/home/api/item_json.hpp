@@ -4,7 +4,7 @@
 #include "actors/client/client_ports.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/home/views.hpp"
-#include "nodes/home/api/capability.hpp"
+#include "nodes/home/auth/capability.hpp"
 
 #include <array>
 #include <cstdint>

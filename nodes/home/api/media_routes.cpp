@@ -4,7 +4,7 @@
 #include "nodes/common/http/conditions.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/api.hpp"
-#include "nodes/home/api/digests/digest_route.hpp"
+#include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/hls_routes.hpp"
 #include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/rendition_query.hpp"

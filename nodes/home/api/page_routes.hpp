@@ -2,7 +2,7 @@
 // The web app: its files, and the login that opens it.
 
 #include "nodes/common/http/router.hpp"
-#include "nodes/home/api/access.hpp"
+#include "nodes/home/auth/access.hpp"
 
 #include <string_view>
 

@@ -7,7 +7,7 @@
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/audience.hpp"
-#include "nodes/home/api/digests/digest_route.hpp"
+#include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 

@@ -1,9 +1,9 @@
 #pragma once
 // /api/v1/session: who is signed in, signing in and signing out.
 
-#include "nodes/home/api/access.hpp"
 #include "nodes/home/api/api.hpp"
-#include "nodes/home/api/credential_check.hpp"
+#include "nodes/home/auth/access.hpp"
+#include "nodes/home/auth/credential_check.hpp"
 
 #include <functional>
 #include <optional>

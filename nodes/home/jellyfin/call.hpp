@@ -3,7 +3,7 @@
 #include "actors/access/credentials.hpp"
 #include "messages/seal/aes_block.hpp"
 #include "nodes/common/http/exchange.hpp"
-#include "nodes/home/api/credential_check.hpp"
+#include "nodes/home/auth/credential_check.hpp"
 #include "nodes/home/jellyfin/parameters.hpp"
 #include "nodes/home/media/grant_source.hpp"
 

@@ -2,7 +2,7 @@
 // What the routes of an output say about it. Each caller is told what their own scope allows.
 
 #include "nodes/common/http/exchange.hpp"
-#include "nodes/home/api/capability.hpp"
+#include "nodes/home/auth/capability.hpp"
 #include "nodes/home/renderer/player.hpp"
 
 #include <functional>

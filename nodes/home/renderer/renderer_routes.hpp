@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/http/router.hpp"
-#include "nodes/home/api/capability.hpp"
+#include "nodes/home/auth/capability.hpp"
 #include "nodes/home/renderer/renderer_service.hpp"
 
 namespace hearth::renderer {

@@ -1,4 +1,4 @@
-#include "nodes/home/api/digests/digest_route.hpp"
+#include "nodes/home/api/digest_route.hpp"
 
 #include "messages/seal/digest.hpp"
 #include "nodes/common/http/problem.hpp"

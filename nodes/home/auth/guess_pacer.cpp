@@ -1,4 +1,4 @@
-#include "nodes/home/api/guess_pacer.hpp"
+#include "nodes/home/auth/guess_pacer.hpp"
 
 #include <algorithm>
 

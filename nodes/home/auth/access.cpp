@@ -1,4 +1,4 @@
-#include "nodes/home/api/access.hpp"
+#include "nodes/home/auth/access.hpp"
 
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"

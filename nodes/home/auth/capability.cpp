@@ -1,4 +1,4 @@
-#include "nodes/home/api/capability.hpp"
+#include "nodes/home/auth/capability.hpp"
 
 #include "messages/base/little_endian.hpp"
 #include "messages/seal/digest.hpp"

@@ -2,7 +2,7 @@
 
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/message.hpp"
-#include "nodes/home/api/guess_pacer.hpp"
+#include "nodes/home/auth/guess_pacer.hpp"
 #include "nodes/home/media/media_source.hpp"
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "nodes/home/api/credential_check.hpp"
+#include "nodes/home/auth/credential_check.hpp"
 
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
