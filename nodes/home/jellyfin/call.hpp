@@ -6,6 +6,7 @@
 #include "nodes/home/auth/credential_check.hpp"
 #include "nodes/home/jellyfin/parameters.hpp"
 #include "nodes/home/media/grant_source.hpp"
+#include "nodes/home/media/play_progress.hpp"
 
 #include <memory>
 
@@ -39,8 +40,7 @@ class App {
   const std::string& server_id;
   const home::Grant grant;
   media::GrantSource source;
-  /// The play session and the item that were last counted as played.
-  std::pair<std::string, ItemId> counted;
+  media::ReportedPlays plays;
   /// The genres of films that it was shown. The library knows them only by name.
   std::map<ItemId, std::string> genres;
 

@@ -2,67 +2,63 @@
 
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
-#include "nodes/home/media/progress_rule.hpp"
 
 namespace hearth::jellyfin {
 namespace {
 
-/// Apps report every few seconds, and each saved place is a write to the disk.
-constexpr Millis place_step{10'000};
 /// A player's last report is a little short of the end.
 constexpr Millis end_slack{1000};
 
 enum class Report : std::uint8_t { start, progress, stop };
 
-/// What a report changes, by the rule that all players follow.
-std::optional<home::PersonalChange> change_for(Call& call, const home::Item& item, Report report) {
-  const std::pair session{call.in.text("PlaySessionId"), item.id};
+/// Several devices may share one app password. Some apps name no session.
+std::string player_in(Call& call) {
+  const auto session = call.in.text("PlaySessionId");
+  return session.empty() ? "device " + call.in.client("deviceid") : "session " + session;
+}
+
+std::optional<home::PersonalCommand> change_for(Call& call, const home::Item& item, Report report) {
+  using media::PlayMoment;
   const Millis position(call.in.number("PositionTicks").value_or(0) / std::int64_t{ticks_per_ms});
-  const Millis saved(item.context.marks.position_ms);
-  const auto rule = media::progress_rule(item);
-  if (report == Report::start && session.first.empty()) {
-    call.app
-        ->counted = {};  // Without sessions, only this tells a repeated song from its first play.
+  if (report == Report::start && call.in.text("PlaySessionId").empty()) {
+    // Without sessions, only this tells a repeated song from its first play.
+    call.app->plays.forget(player_in(call));
   }
   if (report == Report::start || position <= Millis{0} || call.in.flag("Failed") == true) {
     return std::nullopt;
   }
-  const bool has_ended = report == Report::stop && item.duration_ms != 0 &&
-                         position + end_slack >= Millis(item.duration_ms);
-  const bool is_over = rule.is_played_at(position) || (has_ended && rule.counts_plays());
-  if (is_over && std::exchange(call.app->counted, session) != session) {
-    return home::PersonalChange{home::CountPlay{item.id}};
+  auto moment = PlayMoment::halted;
+  if (report == Report::progress) {
+    // A player may report its first moments before it has jumped to the saved place.
+    if (position < media::progress_rule(item).resume_from.value_or(Millis{0})) {
+      return std::nullopt;
+    }
+    moment = call.in.flag("IsPaused") == true ? PlayMoment::halted : PlayMoment::playing;
+  } else if (item.duration_ms != 0 && position + end_slack >= Millis(item.duration_ms)) {
+    moment = PlayMoment::ended;
   }
-  // A player may report its first moments before it has jumped to the saved place.
-  const auto place = is_over ? Millis{0} : rule.place_at(position);
-  const bool is_due = report == Report::stop ||
-                      (place != Millis{0} && (call.in.flag("IsPaused") == true ||
-                                              std::chrono::abs(place - saved) >= place_step));
-  if (!rule.resume_from || !is_due || place == saved) {
-    return std::nullopt;
-  }
-  return home::PersonalChange{
-      home::SetPosition{item.id, static_cast<std::uint64_t>(place.count())}};
+  return call.in.error() ? std::nullopt
+                         : call.app->plays.report(player_in(call), item, position, moment);
 }
 
 void record_report(const CallPtr& call, const home::Item& item, Report report) {
-  const auto change = change_for(*call, item, report);
-  if (!change || call->in.error()) {
+  const auto command = change_for(*call, item, report);
+  if (!command) {
     call->send_text("");
     return;
   }
-  const bool counts = change->is<home::CountPlay>();
-  call->app->source.record(call->server.home, *change,
-                           [call, counts](const Result<home::ItemsPage>& saved) {
-                             if (saved) {
-                               call->send_text("");
-                               return;
-                             }
-                             if (counts) {
-                               call->app->counted = {};  // The next report tries again.
-                             }
-                             call->fail(saved.error());
-                           });
+  const bool counts = std::holds_alternative<home::CountPlay>(*command);
+  const auto answer = [call, counts](const Result<home::ItemsPage>& saved) {
+    if (saved) {
+      call->send_text("");
+      return;
+    }
+    if (counts) {
+      call->app->plays.forget(player_in(*call));  // The next report tries again.
+    }
+    call->fail(saved.error());
+  };
+  call->app->source.record(call->server.home, {*command}, answer);
 }
 
 Handler take_report(Report report) {

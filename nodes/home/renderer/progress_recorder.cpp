@@ -1,17 +1,13 @@
 #include "nodes/home/renderer/progress_recorder.hpp"
 
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/home/media/progress_rule.hpp"
 
-#include <chrono>
 #include <cstdint>
 #include <utility>
 
 namespace hearth::renderer {
 
 namespace {
-
-constexpr Millis position_step{10'000};
 
 bool is_unseen_item(const Error& error) {
   return error.code == ErrorCode::item_unknown || error.code == ErrorCode::item_gone;
@@ -63,12 +59,12 @@ void ProgressRecorder::note_edit(const TrackList& edited, bool is_by_starter) {
 void ProgressRecorder::begin_track() {
   const auto& track = queue_.current();
   const auto& marks = track.context.marks;
-  saved_position_ = queue_.position();
-  has_place_ = marks.position_ms != 0;
   // A track that moves here from a phone late in its course has been counted there.
   const auto since_played = wall_now() - WallTime(Millis(marks.played_at_ms));
-  is_counted_ = media::progress_rule(track).is_played_at(saved_position_) &&
-                marks.play_count != 0 && !has_place_ && since_played < Millis(track.duration_ms);
+  const bool is_counted = media::progress_rule(track).is_played_at(queue_.position()) &&
+                          marks.play_count != 0 && marks.position_ms == 0 &&
+                          since_played < Millis(track.duration_ms);
+  progress_ = {track, queue_.position(), is_counted};
 }
 
 void ProgressRecorder::save_queue() {
@@ -129,52 +125,25 @@ void ProgressRecorder::sift_queue(std::size_t index) {
 }
 
 void ProgressRecorder::save_position() {
-  save_if_moved_by(Millis{1});
+  record(media::PlayMoment::halted);
 }
 
 void ProgressRecorder::save_position_if_due() {
-  save_if_moved_by(position_step);
-}
-
-void ProgressRecorder::save_if_moved_by(Millis step) {
-  const auto rule = media::progress_rule(queue_.current());
-  const auto position = queue_.position();
-  if (queue_.state() == PlayState::starting) {
-    return;  // A track that does not play must not lose its place, or count.
-  }
-  if (rule.is_played_at(position)) {
-    count_play();
-    return;
-  }
-  if (!rule.resume_from || std::chrono::abs(position - saved_position_) < step) {
-    return;
-  }
-  saved_position_ = position;
-  const auto place = rule.place_at(position);
-  if (std::exchange(has_place_, place > Millis{0}) || has_place_) {
-    record(home::SetPosition{queue_.current().id, static_cast<std::uint64_t>(place.count())});
-  }
+  record(media::PlayMoment::playing);
 }
 
 void ProgressRecorder::finish_track() {
-  if (media::progress_rule(queue_.current()).counts_plays()) {
-    count_play();
-  }
+  record(media::PlayMoment::ended);
 }
 
-/// A play clears the place. Somebody who goes back from the credits has a place to clear again.
-void ProgressRecorder::count_play() {
-  const bool had_place = std::exchange(has_place_, false);
-  if (!std::exchange(is_counted_, true)) {
-    record(home::CountPlay{queue_.current().id});
-  } else if (had_place) {
-    record(home::SetPosition{queue_.current().id});
+void ProgressRecorder::record(media::PlayMoment moment) {
+  if (queue_.state() == PlayState::starting && moment != media::PlayMoment::ended) {
+    return;  // A track that does not play must not lose its place, or count.
   }
-}
-
-void ProgressRecorder::record(const home::PersonalCommand& command) {
-  source_.record(home_, {command},
-                 [this](const Result<home::ItemsPage>& saved) { note_outcome(saved); });
+  if (const auto command = progress_.advance(queue_.current(), queue_.position(), moment)) {
+    source_.record(home_, {*command},
+                   [this](const Result<home::ItemsPage>& saved) { note_outcome(saved); });
+  }
 }
 
 void ProgressRecorder::note_outcome(const Result<home::ItemsPage>& saved) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/play_progress.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 
 #include <cstddef>
@@ -10,7 +11,7 @@
 
 namespace hearth::renderer {
 
-/// ProgressRecorder saves a queue at the home, and the places and plays that `media::progress_rule`
+/// ProgressRecorder saves a queue at the home, and the places and plays that `media::PlayProgress`
 /// asks for. Playing never waits for it. It must live for as long as the loop runs.
 class ProgressRecorder {
  public:
@@ -38,9 +39,7 @@ class ProgressRecorder {
  private:
   void send_queue(bool may_sift);
   void sift_queue(std::size_t index);
-  void save_if_moved_by(Millis step);
-  void count_play();
-  void record(const home::PersonalCommand& command);
+  void record(media::PlayMoment moment);
   void note_outcome(const Result<home::ItemsPage>& saved);
 
   media::MediaSource& source_;
@@ -51,9 +50,7 @@ class ProgressRecorder {
   /// The last queue that was saved, with every entry. Replies about an earlier one find theirs
   /// expired.
   std::shared_ptr<home::SaveQueue> whole_queue_;
-  Millis saved_position_{};
-  bool has_place_ = false;
-  bool is_counted_ = false;
+  media::PlayProgress progress_;
   std::string problem_;
 };
 
