@@ -12,6 +12,7 @@ hearth_test(messages
     messages/seal_password_test.cpp messages/shared_vector_test.cpp
     support/golden_file.cpp messages/export_header_test.cpp messages/names_test.cpp
     messages/seal_ticket_test.cpp messages/wire_codec_test.cpp messages/seal_amendment_test.cpp
+    messages/access_wire_test.cpp messages/personal_wire_test.cpp
   LINKS hearth::messages hearth_schema nlohmann_json::nlohmann_json)
 # wire_codec_test looks behind the layer's border, at templates that the others must only call.
 hearth_alone(wire_codec_test.cpp)

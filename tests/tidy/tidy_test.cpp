@@ -50,6 +50,9 @@ const Confinement places[] = {
     {R"(#include\s*[<"](capnp|kj)/|#include.*\.capnp\.h)",
      R"(^messages/[a-z_]+/[a-z_]*codec[a-z_]*\.|^messages/envelope/|^tests/(messages|fuzz)/)",
      "the wire format stops at the codecs"},
+    {R"(\b(PersonalAction|AccessAction|ChangePersonal|ManageAccess)\b)",
+     R"(^messages/home/|^tests/(messages|support)/|/personal_taste_test\.cpp$)",
+     "their fields have several meanings: build a command, and let to_wire translate it"},
     {R"(#include\s*[<"]sodium)",
      R"(^messages/seal/|^sim/world/(entropy|light_seal)|^tests/messages/seal)",
      "one place for cryptography; the simulator swaps its random source and its arithmetic"},
@@ -211,6 +214,7 @@ TEST(Tidy, NobodyDoesWhatTheStyleForbids) {
 TEST(Tidy, EveryRuleRefusesAnExample) {
   const auto examples = {"#include <rocksdb/db.h>",
                          "#include \"a.capnp.h\"",
+                         "home::ChangePersonal change;",
                          "#include <sodium.h>",
                          "t = time(nullptr);",
                          "x = rand();",
