@@ -50,9 +50,10 @@ hearth_test(nodes_transcode
     nodes/home/media/playback_plan_test.cpp nodes/common/sandbox/sandbox_test.cpp
     nodes/home/transcode/turns_test.cpp nodes/home/media/archive_test.cpp
     nodes/home/scan/cue_text_test.cpp nodes/home/media/lyrics_test.cpp
-    nodes/home/media/chapter_rule_test.cpp
+    nodes/home/media/chapter_rule_test.cpp nodes/home/media/play_progress_test.cpp
     nodes/home/transcode/transcoder_test.cpp nodes/common/sandbox/program_run_test.cpp
-  LINKS hearth::node_sandbox hearth::node_scan hearth::node_transcode)
+  LINKS hearth::node_sandbox hearth::node_scan hearth::node_transcode
+    nlohmann_json::nlohmann_json)
 target_compile_definitions(nodes_transcode_tests PRIVATE
   "HEARTH_SANDBOX=\"$<TARGET_FILE:hearth-sandbox>\"")
 

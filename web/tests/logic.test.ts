@@ -17,6 +17,7 @@ import {
 } from "../src/ui/windowing";
 import { zoomed } from "../src/items/zoom";
 import { untouchedEpisodesMax } from "../src/play_rules/evening";
+import { advance, progressFrom, type Moment } from "../src/play_rules/progress";
 import { nextPlace, previousPlace } from "../src/play_rules/steps";
 import { noFailures, recovery, type Cause } from "../src/play_rules/recovery";
 import { loudnessFactor } from "../src/play_rules/loudness";
@@ -319,5 +320,25 @@ for (const [name, failures, hasFallback, expected] of recoveries) {
       return next.step === "reload" ? next.delayMs : next.step;
     });
     assert.equal(steps.join(" "), expected);
+  });
+}
+
+const progressTable = JSON.parse(readFileSync("../tests/data/play_progress.json", "utf8")) as {
+  items: Record<string, Item>;
+  playbacks: {
+    name: string;
+    item: string;
+    placeS: number;
+    fromS: number;
+    steps: [number, Moment, "play" | number | null][];
+  }[];
+};
+
+for (const row of progressTable.playbacks) {
+  test(`progress: ${row.name}`, () => {
+    const item = { ...progressTable.items[row.item], positionMs: row.placeS * 1000 };
+    const progress = progressFrom(item, row.fromS);
+    for (const [seconds, moment, recorded] of row.steps)
+      assert.equal(advance(progress, item, seconds, moment) ?? null, recorded, `at ${seconds} s`);
   });
 }

@@ -305,6 +305,11 @@ class JellyfinTest(TvSite):
             ("/Stopped", 300), ("/Stopped", 300, "b"))],
             [(100, 0), (0, 1), (0, 1), (200, 1), (0, 1), (0, 2)])
 
+    def test_two_sessions_that_report_in_turn_count_one_play_each(self):
+        for kind, seconds in (("/Progress", 280), ("/Progress", 290), ("/Stopped", 295)):
+            for name in ("Fog", "Pilot"):
+                self.assertEqual(self.report(name, kind, seconds, session=name), (0, 1))
+
     def test_malformed_parameters_and_profiles_get_400(self):
         for name, value in (("limit", -1), ("startIndex", "x"), ("isPlayed", "maybe"),
                             ("parentId", "12"), ("limit", "1e99")):

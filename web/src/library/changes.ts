@@ -9,6 +9,7 @@ import { revision } from "../state/session";
 import { keptChildren, markKept, withMarks } from "../store/keeps";
 import { lateDeliveries, record } from "./outbox";
 import { t } from "../words/words";
+import { advance, type Moment, type Progress } from "../play_rules/progress";
 
 /** The marks set on this page. They are newer than those of items fetched before. */
 const marks = signal<Record<string, boolean>>({});
@@ -87,20 +88,17 @@ export function rereadWhenSaved(): void {
   void lastSaved.then(() => (revision.value += 1));
 }
 
-/** Whether playing up to `seconds` counts as a play. The home sets the threshold. */
-export function isPlayedAt({ playedFromMs = Infinity }: Item, seconds: number): boolean {
-  return seconds * 1000 >= playedFromMs;
-}
-
-/** The place to continue from after a stop at `seconds`, or 0. The home sets the threshold. */
-export function placeAt(item: Item, seconds: number): number {
-  const isBegun = seconds * 1000 >= (item.resumeFromMs ?? Infinity);
-  return isBegun && !isPlayedAt(item, seconds) ? seconds : 0;
+/** Records what `advance` decides for a playback that is at `seconds`, and returns that. */
+export function recordProgress(progress: Progress, item: Item, seconds: number, moment: Moment) {
+  const change = advance(progress, item, seconds, moment);
+  if (change === "play") countPlay(item);
+  else if (change !== undefined) savePosition(item, change);
+  return change;
 }
 
 // These two run in the background during playback, which reports a lost connection itself.
 
-export function countPlay(item: Item): void {
+function countPlay(item: Item): void {
   if (linkSecret) return;
   lastSaved = record(item, ["POST", "plays"], undefined, false).catch(() => {});
   const playCount = (withMarks(item).playCount ?? 0) + 1;

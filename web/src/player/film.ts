@@ -5,7 +5,8 @@ import type Hls from "hls.js";
 import { ApiError, filmUrl, subtitlesUrl, urlOf } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
-import { countPlay, isPlayedAt, placeAt, rereadWhenSaved, savePosition } from "../library/changes";
+import { recordProgress, rereadWhenSaved } from "../library/changes";
+import { progressFrom, type Moment, type Progress } from "../play_rules/progress";
 import { messageOf, noFailures, recovery, type Cause } from "../play_rules/recovery";
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
@@ -93,9 +94,7 @@ export class Film {
   private source = "";
   /** Rises when the browser fails with what it claimed to play. */
   private atLeast: PlaybackRequest["atLeast"];
-  private savedAt: number;
-  private hasPlace: boolean;
-  private isCounted: boolean;
+  private readonly progress: Progress;
   private loadedAt = 0;
   private failures = noFailures;
   /** How often the home has been asked in vain. */
@@ -117,10 +116,7 @@ export class Film {
       video.addEventListener(name, handle, { signal });
     this.playing = item;
     this.choices.value = { quality: "auto", version: chosenVersions.peek()[item.id] };
-    this.savedAt = position;
-    this.hasPlace = !!item.positionMs;
-    // Whoever has played it so far has counted it.
-    this.isCounted = isPlayedAt(item, position);
+    this.progress = progressFrom(item, position);
     on("loadedmetadata", () => !this.hls && this.position && (video.currentTime = this.position));
     on("timeupdate", () => this.onTime());
     on("play", () => (this.shouldPlay = true));
@@ -174,7 +170,7 @@ export class Film {
   finish(): void {
     video.pause();
     this.position = this.duration;
-    this.save();
+    this.save("ended");
     this.listeners.abort();
   }
 
@@ -332,7 +328,7 @@ export class Film {
     const isBlind =
       !!this.status.peek().plan?.picture && video.videoWidth === 0 && !document.hidden;
     if (isBlind && this.position > this.loadedAt + 1) this.onFailure("format");
-    if (Math.abs(this.position - this.savedAt) >= 10) this.save();
+    this.save("playing");
   }
 
   private onPause(): void {
@@ -376,18 +372,10 @@ export class Film {
     this.play();
   }
 
-  private save(): void {
-    const { playing: item, position } = this;
-    if (!this.keepsPlace || Math.abs(position - this.savedAt) < 1) return;
-    this.savedAt = position;
-    const place = placeAt(item, position);
-    if (isPlayedAt(item, position) && !this.isCounted) {
-      this.isCounted = true;
-      countPlay(item); // This clears the position.
-    } else if (place > 0 || this.hasPlace) {
-      savePosition(item, place);
-    }
-    this.hasPlace = place > 0;
+  private save(moment: Moment = "halted"): void {
+    // An element lands a little beside the place that it was sent to.
+    if (moment === "ended" || Math.abs(this.position - this.progress.savedAt) >= 1)
+      recordProgress(this.progress, this.playing, this.position, moment);
   }
 
   /** hls.js has timeouts of its own. */

@@ -4,7 +4,8 @@
 import { batch, computed, effect, signal } from "@preact/signals";
 import { ApiError, isOffline } from "../requests/client";
 import type { Item } from "../api/types";
-import { countPlay, isPlayedAt, placeAt, savePosition } from "../library/changes";
+import { recordProgress } from "../library/changes";
+import { isPlayedAt, progressFrom, type Moment } from "../play_rules/progress";
 import { complain, tell } from "../state/notices";
 import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
 import { copyOf, openCopy } from "../store/copies";
@@ -60,12 +61,12 @@ const events: DeckEvents = {
     if (deck.state !== "playing" || !deck.item) return;
     failuresInRow = 0;
     hasSwapped = false;
-    if (isPlayedAt(deck.item, deck.position)) count(deck.item);
+    if (isPlayedAt(deck.item, deck.position)) note(deck.item, "playing");
     preloadNext();
   },
   ended(deck) {
     if (deck !== active || !deck.item) return;
-    count(deck.item);
+    note(deck.item, "ended");
     const index = following(queue.value, repeat.value);
     const sleepsNow = sleepsAtEnd.value;
     if (sleepsNow) sleep.value = undefined;
@@ -75,7 +76,7 @@ const events: DeckEvents = {
   },
   advanced() {
     const left = current.peek();
-    if (left) count(left);
+    if (left) note(left, "ended");
     const index = queue.value.entries.findIndex((entry) => entry === joined);
     isCounted = false;
     joined = undefined;
@@ -138,11 +139,13 @@ function adjust(): void {
   if (audio.playbackRate !== rate) audio.playbackRate = audio.defaultPlaybackRate = rate;
 }
 
-function count(item: Item): void {
+/** It compares with the item's own place, so that a start at a chapter is saved too. */
+function note(item: Item, moment: Moment): void {
   if (isCounted) return;
-  countPlay(item);
-  item.positionMs = undefined;
-  isCounted = true;
+  const progress = { ...progressFrom(item, startOf(item)), isCounted };
+  const change = recordProgress(progress, item, active.position, moment);
+  isCounted = change === "play";
+  if (change !== undefined) item.positionMs = change === "play" ? undefined : change * 1000;
 }
 
 /** An iPhone's lock screen follows the element that was loaded last, unless that is muted. */
@@ -212,11 +215,7 @@ function preloadNext(): void {
 
 export function savePlace(): void {
   const item = current.peek();
-  if (item?.resumeFromMs === undefined || isCounted || active.position < 1) return;
-  const place = placeAt(item, active.position);
-  // Saving the same place again would date it anew, and so undo a later one of another device.
-  if (place * 1000 !== (item.positionMs ?? 0)) savePosition(item, place);
-  item.positionMs = place * 1000;
+  if (item?.resumeFromMs !== undefined && active.position >= 1) note(item, "halted");
 }
 
 /** Takes `next` as the queue, paused at `seconds` of its current entry. */

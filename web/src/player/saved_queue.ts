@@ -10,7 +10,7 @@ import { fetchAll, homePath } from "../requests/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
 import { homeId, isSignedIn } from "../state/session";
-import { placeAt } from "../library/changes";
+import { placeAt } from "../play_rules/progress";
 import { reconnections, shareChanges } from "../store/database";
 import { keepsLoaded, withMarks } from "../store/keeps";
 import { markQueueSaved, readQueue, storeQueue } from "../store/queue";
