@@ -84,17 +84,17 @@ Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelo
 }
 
 std::uint64_t feature_needed(const LibraryQuestion& question) {
-  constexpr std::uint64_t none = 0;
   return std::visit(
-      Overloaded{[](const BrowseItems& browse) { return listing_feature(browse); },
-                 [](const SearchItems& search) { return search_feature(search); },
-                 [](const ShowItem& show) {
-                   const bool is_plain = !view_with_id(show.item) && show.within.empty();
-                   return is_plain ? 0 : link::feature_views;
-                 },
-                 [](const PersonalChange& change) { return feature_needed(change); },
-                 [](const AccessQuestion& access) { return feature_needed(access); },
-                 [](const OneOf<StartRescan, ShowScan, FindFolder> auto&) { return none; }},
+      Overloaded{
+          [](const BrowseItems& browse) { return listing_feature(browse); },
+          [](const SearchItems& search) { return search_feature(search); },
+          [](const ShowItem& show) {
+            const bool is_plain = !view_with_id(show.item) && show.within.empty();
+            return is_plain ? 0 : link::feature_views;
+          },
+          [](const PersonalChange& change) { return feature_needed(change); },
+          [](const AccessQuestion& access) { return feature_needed(access); },
+          [](const OneOf<StartRescan, ShowScan, FindFolder> auto&) { return std::uint64_t{0}; }},
       question);
 }
 

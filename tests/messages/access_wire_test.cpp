@@ -98,7 +98,9 @@ ManageAccess without_strays(const ManageAccess& wire) {
             .item = wire.item,
             .nonce = wire.nonce};
   }
-  const auto is = [&](std::set<AccessAction> actions) { return actions.contains(wire.action); };
+  const auto is = [&](const std::set<AccessAction>& actions) {
+    return actions.contains(wire.action);
+  };
   const auto creates = [&](GrantKind kind) { return is({create}) && wire.grant_kind == kind; };
   const auto keep = [&](auto field, bool is_read) {
     kept.*field = is_read ? wire.*field : kept.*field;

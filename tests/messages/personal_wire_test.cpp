@@ -118,7 +118,9 @@ std::vector<Item> undo_in(const ChangePersonal& wire) {
 ChangePersonal without_strays(const ChangePersonal& wire) {
   ChangePersonal kept{.action = wire.action, .id = wire.id, .at_ms = wire.at_ms};
   kept.person = wire.person;
-  const auto is = [&](std::set<PersonalAction> actions) { return actions.contains(wire.action); };
+  const auto is = [&](const std::set<PersonalAction>& actions) {
+    return actions.contains(wire.action);
+  };
   const auto keep = [&](auto field, bool is_read) {
     kept.*field = is_read ? wire.*field : kept.*field;
   };

@@ -56,9 +56,11 @@ class FilmLibrary : public ::testing::Test, public testing::StoredLibrary {
   template <class Command>
   void mark(const std::string& path) {
     personal.apply({Command{id_at(path)}}, ++now_ms);
+    index.forget_personal({});
   }
   void leave_at(const std::string& path, std::uint64_t position_ms) {
     personal.apply({SetPosition{id_at(path), position_ms}}, ++now_ms);
+    index.forget_personal({});
   }
 
   const ItemId sea = group_id(Collection::series, "Sea", "2020");
