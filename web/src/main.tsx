@@ -126,6 +126,7 @@ const loadOfflineParts = () =>
     import("./pages/watch"),
     import("./items/keep_dialog"),
     import("./items/dialogs"),
+    import("./player_controls/full_player"),
   ]);
 
 effect(() => void (usesStore.value && !linkSecret && import("./keeping/main").catch(() => {})));
