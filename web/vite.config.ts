@@ -1,5 +1,6 @@
 import { defineConfig } from "vite";
 import { embed } from "./tools/embed";
+import { icons } from "./tools/icons";
 import { licences } from "./tools/licences";
 import { tvPage } from "./tools/tv";
 import { catalogues } from "./tools/words";
@@ -11,6 +12,7 @@ const headers = { Authorization: `Bearer ${process.env.HEARTH_TOKEN ?? ""}`, Ori
 
 export default defineConfig({
   plugins: [
+    icons(),
     licences(),
     catalogues(),
     tvPage(),
