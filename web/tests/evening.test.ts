@@ -60,6 +60,15 @@ test("a film's page has its credits, and films are narrowed", async () => {
   await lists("Snow");
 });
 
+test("a rating has the decimal sign of the person's language", async () => {
+  const german = await open("about:blank", phone, true, "de-DE");
+  await german.context().addCookies(await page.context().cookies());
+  await german.goto(address);
+  await find(german, "Salt");
+  await says(german, "IMDb 7,8/10");
+  await german.context().close();
+});
+
 test("an intro is skipped, and a double tap at a side jumps", async () => {
   await find(page, "Tides");
   await link("Play S1 E1").click();

@@ -1,6 +1,7 @@
 // The start screen, undo, books and photo albums, and the recorded layout of the main screens.
 
 import assert from "node:assert/strict";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import type { Homes, Item, Page as Listed } from "../src/api/types";
 import {
@@ -28,6 +29,7 @@ const page = await Tour.install(await open("about:blank", upright));
 await page.goto(site.login);
 await button(page, "Sign in").click();
 await page.getByRole("navigation", { name: "Main" }).waitFor();
+const tv = await open("about:blank");
 const main = page.getByRole("main");
 const tour = new Tour(page, { kinds: new Map() });
 const home = `homes/${(await ask<Homes>(page, "homes")).homes[0]?.id}`;
@@ -296,6 +298,46 @@ test("a day becomes an album, which is among the photos and not among the playli
   await says(page, "There is no playlist yet.");
 });
 
+const showsTiles = (numbers: string) =>
+  until(`the tiles are ${numbers}`, async () => {
+    const tiles = await main.locator(".tile").evaluateAll((all) => all.map((one) => one.ariaLabel));
+    return tiles.map((name) => name?.slice(-1) ?? "?").join("") === numbers;
+  });
+const beach = async () => (await view("playlists")).find(({ title }) => title === "Beach");
+const openBeach = async () => visit(`#/item/${(await beach())?.id}`);
+const dialog = page.getByRole("dialog").last();
+
+test("an album is in order of time, also with a cover and further photos", async () => {
+  await openBeach();
+  await showsTiles("123");
+  await button(main, "IMG_2").click();
+  await button(dialog, "More for IMG_2").click();
+  await button(dialog, "Use as cover").click();
+  await showsTiles("213");
+  const cover = (await view("photos")).find(({ title }) => title === "IMG_2");
+  assert.ok((await beach())?.thumbnailUrl?.includes(cover?.id ?? "none"));
+  const labels = ["Select", "IMG_6", "IMG_5", "IMG_3", "Add to album", "Beach"];
+  const shown = await tour.follow({ hash: "#/photos", labels });
+  assert.match(shown?.notices.join() ?? "", /1 photo was in the album already/);
+  await openBeach();
+  await showsTiles("21356");
+});
+
+test("an album is ordered by hand, and by time again", async () => {
+  await button(main, "Select").click();
+  for (const name of ["IMG_3", "IMG_6"]) await main.getByRole("checkbox", { name }).click();
+  await button(main, "Move").click();
+  await button(dialog, "Before IMG_1").waitFor();
+  await inspect(page, "photo-move");
+  await button(dialog, "Before IMG_1").click();
+  await showsTiles("23615");
+  await button(main, "More for Beach").click();
+  const undo = await offerOfUndo(() => button(dialog, "Sort by time").click());
+  await showsTiles("12356");
+  await undo();
+  await showsTiles("23615");
+});
+
 test("a photo's caption is its day, or else its folder", async () => {
   await visit("#/");
   await button(main, /IMG_7.*2 May 2021/).waitFor();
@@ -311,22 +353,99 @@ test("the Photos tab leads to folders and favourites", async () => {
   await button(main, "IMG_7").waitFor();
 });
 
+async function rescan(): Promise<void> {
+  await ask(page, `${home}/rescan`, "POST");
+  // The app would ask by itself within 15 s.
+  await page.evaluate(() => {
+    const timer = setInterval(() => document.dispatchEvent(new Event("visibilitychange")), 300);
+    addEventListener("hashchange", () => clearInterval(timer));
+  });
+}
+
+test("a selection stays when a newer photo arrives", async () => {
+  await tour.follow({ hash: "#/photos", labels: ["Select", "IMG_7", "IMG_5", "IMG_1"] });
+  const scan = readFileSync(`${site.media}/Shoebox/Scan.jpg`);
+  writeFileSync(`${site.media}/Shoebox/IMG_20220101.jpg`, Buffer.concat([scan, Buffer.alloc(8)]));
+  await rescan();
+  await main.getByRole("checkbox", { name: "IMG_20220101", checked: false }).waitFor();
+  for (const name of ["IMG_7", "IMG_5", "IMG_1"])
+    await main.getByRole("checkbox", { name, checked: true }).waitFor();
+  await says(page, "3 selected");
+});
+
+test("an album with a deleted photo stays a grid", async () => {
+  await openBeach();
+  rmSync(`${site.media}/Portugal/IMG_6.jpg`);
+  await rescan();
+  await showsTiles("23?15");
+  await inspect(page, "photo-missing");
+  await button(main, "More for IMG_6").click();
+  await button(dialog, "Remove from album").click();
+  await showsTiles("2315");
+});
+
+test("the button of an artist who is playing pauses", async () => {
+  const [ann] = await view("artists?music=true");
+  await tour.follow({ hash: `#/item/${ann?.id}`, labels: ["Play"] });
+  await button(main, "Pause: Ann").click();
+  await button(main, "Play").waitFor();
+});
+
+test("a song that a playlist has already is added with a word", async () => {
+  const list = await ask<Item>(page, `${home}/playlists`, "POST", {
+    name: "Car",
+    items: [idOf("Anchor")],
+  });
+  for (const [title, again] of [
+    ["Buoy", ""],
+    ["Anchor", " 1 track is now in it more than once."],
+  ]) {
+    const labels = [`More for ${title}`, "Add to playlist", "Car"];
+    const shown = await tour.follow({ hash: pageOf("Harbour"), labels });
+    assert.equal(shown?.notices.join().replace(/\s*Undo$/, ""), `Added to “Car”.${again}`);
+  }
+  await ask(page, `${home}/playlists/${list.id}`, "DELETE");
+});
+
+test("a year in a rule can be typed in Arabic digits", async () => {
+  await tour.follow({ hash: "#/playlists", labels: ["New playlist"] });
+  await dialog.getByLabel(/^Smart playlist/).check();
+  await dialog.getByLabel("Field").selectOption("year");
+  await dialog.getByLabel("Value").pressSequentially("٢٠١٠");
+  assert.equal(await dialog.getByLabel("Value").inputValue(), "2010");
+  await page.keyboard.press("Escape");
+});
+
+test("a film that is sent again from an older page keeps the TV's later place", async () => {
+  await tv.goto(new URL("/tv", site.login).href);
+  await tv.locator("#code").waitFor();
+  await tv.keyboard.press("Enter");
+  await page.setViewportSize(desktop);
+  await visit(pageOf("Salt"));
+  await button(main, "More for Salt").click();
+  await button(dialog, "Play on …").click();
+  await button(page, "Add a screen").click();
+  await page.getByLabel("Code").fill(await tv.innerText("#code"));
+  await page.getByRole("textbox", { name: "Name" }).fill("Den");
+  await button(page, "Add the screen").click();
+  await plays(tv, 120, "#media");
+  await page.getByRole("slider", { name: "Position" }).fill("400");
+  const { source } = await plays(tv, 400, "#media");
+  await tour.press("Pause");
+  await main.getByRole("link", { name: /^Resume at/ }).click();
+  assert.equal((await plays(tv, 401, "#media")).source, source, "it goes on without a new start");
+  await go(page, `#/watch/${idOf("Salt")}?from=130`);
+  await plays(page, 130, "video");
+  await button(main, "Play on …").dispatchEvent("click");
+  await button(dialog, "Den").click();
+  await until("it is sent", async () => (await playback(tv, "#media")).source !== source);
+  assert.ok((await plays(tv, 120, "#media")).time > 390);
+});
+
 longTest(
   "a film that was started over on a TV returns to the place that it had there",
   async () => {
-    const tv = await open(new URL("/tv", site.login).href);
-    await tv.locator("#code").waitFor();
-    await tv.keyboard.press("Enter");
-    await page.setViewportSize(desktop);
     await visit(pageOf("Salt"));
-    await button(main, "More for Salt").click();
-    await button(page.getByRole("dialog"), "Play on …").click();
-    await button(page, "Add a screen").click();
-    await page.getByLabel("Code").fill(await tv.innerText("#code"));
-    await button(page, "Add the screen").click();
-    await plays(tv, 120, "#media");
-    await page.getByRole("slider", { name: "Position" }).fill("400");
-    await plays(tv, 400, "#media");
     const undo = await offerOfUndo(() => main.getByRole("link", { name: "Start over" }).click());
     await until("it starts over", async () => (await playback(tv, "#media")).time < 120);
     await undo();

@@ -67,6 +67,25 @@ test("the queue and the songs ahead outlast a second tab and a reload in a tunne
   }
 });
 
+test("the song that has just played is still there in a tunnel", async () => {
+  await tap(page, "Pause");
+  await switchLine(phone, "open");
+  // Keeping something sweeps the store.
+  await keepWhole(page, await named("Salt"));
+  await until(
+    "an earlier song has left",
+    async () => !(await copyNamed((await named("Portal")).id)),
+  );
+  await switchLine(phone, "flight");
+  await button(page, /^Open the player/).click();
+  await page.getByRole("dialog").getByRole("slider", { name: "Position" }).fill("0");
+  await button(page.getByRole("dialog"), "Previous").click();
+  await button(page, "Close the player").click();
+  await hears(page, "Dark");
+  await tap(page, "Next");
+  await hears(page, "Day");
+});
+
 test("only the deck that plays is unmuted, so that an iPhone's lock screen follows it", async () => {
   const decks = await page
     .locator("body > audio")
@@ -112,6 +131,9 @@ test("a book resumes in the file and at the place that were reached on a dead li
   await play(page, await named("Leg1"));
   await seek(page, 60);
   await tap(page, "Pause");
+  await button(page, /^Open the player/).click();
+  await page.getByRole("dialog").getByText("29 min left").waitFor();
+  await button(page, "Close the player").click();
   await until("the home has that place", async () => (await api("queue")).index === 0);
   await setLine(phone, "dead");
   await button(page, /^Open the player/).click();

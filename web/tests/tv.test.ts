@@ -181,7 +181,10 @@ test("the focus follows a film that moves to the front", async () => {
   hearth("play", "Anchor", "--on", "Den");
   hearth("renderer", "seek", "0:40", "--on", "Den");
   await plays(tv, 39, "#media");
-  await stop();
+  await press("Up");
+  await shows("#menu .focused", "Stop");
+  assert.equal(await button(tv, "Next").count(), 0, "a lone film has no next one");
+  await press("OK");
   await shows(".page .rows > :first-child .wide:first-child", "Anchor");
   await shows(".focused", "Ferry");
 });
@@ -225,6 +228,15 @@ test("a search finds a folder", async () => {
   await find("Search", "A");
   for (const letter of "TRIP") await button(tv, letter).dispatchEvent("click");
   await shows('.rows > :has(h2:text-is("Folders"))', "Trip");
+});
+
+test("a keyboard types into the search", async () => {
+  for (let letters = 4; letters > 0; letters -= 1) await tv.keyboard.press("Backspace");
+  await tv.keyboard.type("the ferry");
+  await shows(".hero h1", "the ferry");
+  for (let letters = 9; letters > 0; letters -= 1) await tv.keyboard.press("Backspace");
+  await tv.keyboard.type("ferry");
+  await shows('.rows > :has(h2:text-is("Films"))', "Ferry");
 });
 
 test("an idle TV dims, and a key wakes it", async () => {

@@ -51,7 +51,7 @@ class EverydayTest(unittest.TestCase):
         home = self.enterContext(Home(work, "--lan", "lo", "--name", "Attic"))
         wait_for("a song", lambda: home.run("library", "search", "Fern")["items"], pause=0.5)
         wait_for("the scan", lambda: home.run("homes")["homes"][0]["scan"]["state"] == "idle")
-        run_steps("everyday", login=home.run("login", "invite")["url"])
+        run_steps("everyday", login=home.run("login", "invite")["url"], media=work / "Media")
 
         # The steps have left two photo albums, which no music app lists.
         self.assertEqual(len(home.run("library", "ls", "--view", "playlists")["items"]), 2)

@@ -20,7 +20,8 @@ def make_library(media):
         for number, title in enumerate(titles, 1):
             make(media / f"{album}/{number}.mp3", [f"sine=f={number}{len(album)}0:r=8000:d=40"],
                  f"-b:a 8k -metadata title={title} -metadata album={album} "
-                 f"-metadata artist=Cleo{album} -metadata track={number}")
+                 f"-metadata artist=Cleo{album} -metadata track={number} "
+                 f"-metadata genre={'Shanty' if album == 'Tides' else 'Blues'}")
     make(media / "Tides/cover.jpg", ["color=red:s=16x16"], "-frames 1")
     (media / "Tides/1.lrc").write_text("[00:00.00]Out it goes\n")
     # Its picture is remuxed, and has frames that are decoded out of order.
@@ -104,6 +105,14 @@ class KeptPageTest(unittest.TestCase):
         make_books(self.media)
         make(self.media / "Apple/Core.m4a", ["sine=r=44100:d=30"], "-c:a alac -metadata title=Core")
         self.run_in_browser("kept_playing")
+
+    def test_lists_without_the_home_and_hindered_downloads(self):
+        for number in (1, 2):
+            make(self.media / f"Series/Shore/Shore S01E0{number}.mkv",
+                 [f"color=red:s=64x36:r=2:d=3{number}", f"anullsrc=r=32000:cl=mono:d=3{number}"],
+                 "-map 0 -map 1 -map 1 -c:v libx264 -g 4 -c:a ac3 -b:a 32k "
+                 "-metadata:s:a:0 language=eng -metadata:s:a:1 language=fra")
+        self.run_in_browser("kept_lists")
 
     def test_two_phones_follow_the_model(self):
         self.run_in_browser("kept_model")

@@ -12,6 +12,7 @@ from web.page_test import login_link, run_steps
 class LogicTest(unittest.TestCase):
     def test_queue_windowing_and_routes(self):
         run_steps("logic")
+        run_steps("lists")
 
     def test_the_page_of_a_screen_suits_old_browsers(self):
         run_steps("old_browsers")

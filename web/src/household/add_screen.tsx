@@ -9,6 +9,7 @@ import { Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { Loaded } from "../ui/states";
 import { FolderChoice } from "./folder_choice";
 import { fetchPersons, nameKey } from "./person_choice";
+import { latinDigits } from "../text/typed";
 import { plural, t } from "../words/words";
 
 const lengths = [4, 1, 12, 24].map((hours): [string, string] => [
@@ -88,7 +89,7 @@ export function AddScreen({ code, onAdded }: AddProps) {
     const terms = isHousehold
       ? { household: true, ...viewer.wish }
       : { expiresInS: Number(length) };
-    const body = { code: read("code"), name: read("name"), ...terms };
+    const body = { code: latinDigits(read("code")), name: read("name"), ...terms };
     await onAdded(await send<Screen>("POST", "/screens", body));
   };
   const where = signedIn()?.login

@@ -25,16 +25,17 @@ import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
+import { byTime } from "../library/album_order";
 import { changePlaylist } from "../library/changes";
 import { mayAskHome, searchContents } from "../library/contents";
 import { fetchLinked } from "../library/links";
 import { ownPlaylist } from "../library/playlist_edits";
-import { addEntries } from "./playlist_actions";
+import { addEntries, addPhotos } from "./playlist_actions";
 import { plural, t } from "../words/words";
 
 interface PlaylistsProps {
   home: string;
-  items: string[];
+  items: Item[];
   isAlbum: boolean;
   close: () => void;
 }
@@ -48,20 +49,30 @@ function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
     ]),
   );
   const create = async (name: string) => {
-    await changePlaylist(home, "POST", "", { name, items });
+    await changePlaylist(home, "POST", "", { name, items: items.map(({ id }) => id) });
     close();
     tell(t("Added to “{name}”.", { name }));
   };
   const add = async (playlist: Item, hasLink: boolean) => {
-    const undo = await addEntries(playlist, items);
+    const { known, undo } = await (isAlbum ? addPhotos : addEntries)(playlist, items);
     const name = playlist.title;
+    const added = hasLink
+      ? t("Added to “{name}”, which is shared by a link.", { name })
+      : t("Added to “{name}”.", { name });
+    const again = isAlbum
+      ? plural(
+          known,
+          "{n} photo was in the album already.",
+          "{n} photos were in the album already.",
+        )
+      : plural(
+          known,
+          "{n} track is now in it more than once.",
+          "{n} tracks are now in it more than once.",
+        );
     close();
-    tell(
-      hasLink
-        ? t("Added to “{name}”, which is shared by a link.", { name })
-        : t("Added to “{name}”.", { name }),
-    );
-    offerUndo(undo);
+    tell([undo && added, known && again].filter(Boolean).join(" "));
+    if (undo) offerUndo(undo);
   };
   return (
     <Dialog title={isAlbum ? t("Add to album") : t("Add to playlist")}>
@@ -98,8 +109,9 @@ function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
 const isPhoto = ({ kind, role }: Item) => kind === "image" || role === "clip";
 
 export function addToPlaylist(first: Item, others: Item[] = []): void {
-  const items = [first, ...others].filter(({ home }) => home === first.home).map(({ id }) => id);
-  const isAlbum = [first, ...others].every(isPhoto);
+  const chosen = [first, ...others].filter(({ home }) => home === first.home);
+  const isAlbum = chosen.every(isPhoto);
+  const items = isAlbum ? byTime(chosen) : chosen;
   void openDialog((close) => (
     <Playlists isAlbum={isAlbum} home={first.home} items={items} close={close} />
   ));
@@ -233,11 +245,8 @@ function nameOfPhotos(photos: Item[]): string {
   return [...new Set([days[0], days.pop()])].join(" – ") || t("Photos");
 }
 
-const byTime = (photos: Item[]) =>
-  [...photos].sort((one, other) => (one.takenAt ?? "").localeCompare(other.takenAt ?? ""));
-
 export function sharePhotos(chosen: Item[]): void {
-  const photos = byTime(chosen);
+  const photos = byTime(chosen.filter(({ missing }) => !missing));
   const [first, second] = photos;
   if (!first) return;
   const item = second ? { ...first, title: nameOfPhotos(photos) } : first;
@@ -449,6 +458,7 @@ export async function exportM3u({ home, id }: Item): Promise<void> {
   saveText(`${name}.m3u8`, "application/vnd.apple.mpegurl", m3u);
 }
 
+export { chooseCover, movePhotos, sortAlbum } from "./album_actions";
 export { playOn } from "../player/chooser";
 export { deletePlaylist, removeEntries, renamePlaylist } from "./playlist_actions";
 export { editPlaylist } from "./playlist_dialog";

@@ -159,6 +159,7 @@ interface TileProps {
   item: Item;
   list: Sequence;
   index: number;
+  within?: Item;
 }
 
 export const Tile = (props: TileProps) => (
@@ -167,7 +168,16 @@ export const Tile = (props: TileProps) => (
   </EditableRow>
 );
 
-function TileOpener({ item, list, index }: TileProps) {
+function TileOpener({ item, list, index, within }: TileProps) {
+  const playlist = ownPlaylist(within);
+  if (item.missing) {
+    return (
+      <div class="tile missing">
+        <Words title={item.title} about={t("Missing")} />
+        <MoreButton item={item} place={playlist && { playlist, index, isLast: false }} />
+      </div>
+    );
+  }
   const cover = <Cover item={item} size={320} />;
   const label = item.kind === "image" ? item.title : `${item.title}, ${about(item)}`;
   if (item.kind === "container" || isFeature(item)) {
@@ -182,7 +192,7 @@ function TileOpener({ item, list, index }: TileProps) {
   const name = time ? `${item.title}, ${t("Clip")}, ${time}` : label;
   // The viewer would play a clip on this device.
   const open = attempt(async () =>
-    time && isRemote.value ? playOne(item) : openViewer(list, index),
+    time && isRemote.value ? playOne(item) : openViewer(list, index, false, playlist),
   );
   return (
     <button type="button" class="tile" aria-label={name} onClick={open}>
@@ -204,6 +214,11 @@ export const layouts = {
 export type Layout = keyof typeof layouts;
 
 export const nothingKept = t("Nothing of this kind is kept on this device.");
+
+/** While the home is out of reach, an empty list says nothing about the library. */
+export function EmptyList({ icon, children }: { icon: string; children: ComponentChildren }) {
+  return <Empty icon={icon}>{isOffline.value ? nothingKept : children}</Empty>;
+}
 
 interface ItemsProps {
   list: PagedList;
@@ -236,7 +251,7 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
     <>
       {error !== undefined && <Failure error={error} retry={() => list.refresh()} />}
       {total === undefined && error === undefined && <Loading />}
-      {total === 0 && <Empty icon={emptyIcon}>{isOffline.value ? nothingKept : emptyText}</Empty>}
+      {total === 0 && <EmptyList icon={emptyIcon}>{emptyText}</EmptyList>}
       {layout === "rows" && cells ? (
         <TrackEditor key={JSON.stringify(list.listing)} list={list} within={within}>
           {cells}

@@ -18,6 +18,7 @@ import {
   mdiExport,
   mdiHeart,
   mdiHeartOutline,
+  mdiImageFrame,
   mdiInfinity,
   mdiInformationOutline,
   mdiLinkVariant,
@@ -26,6 +27,7 @@ import {
   mdiPlaylistPlay,
   mdiPlaylistPlus,
   mdiPlaylistRemove,
+  mdiSortClockAscendingOutline,
   mdiStarOutline,
   mdiTelevisionClassic,
   mdiTrayPlus,
@@ -38,7 +40,8 @@ import { enqueue, playMix, playOne } from "../player/commands";
 import { offerUndo, tell } from "../state/notices";
 import { go, route } from "../state/router";
 import { canPlayOn, hrefOf } from "../state/session";
-import { keepOf, keptItems } from "../store/keeps";
+import { keepOf } from "../store/keeps";
+import { keptItem } from "../store/kept_library";
 import { Button } from "../ui/controls";
 import { closeDialogs, openMenu, type Choice } from "../ui/dialog";
 import {
@@ -80,6 +83,13 @@ export interface Place {
 function entryChoices(item: Item, { playlist, index, isLast }: Place): (Choice | false)[] {
   const moveTo = (to: number) => () => moveEntry(playlist, index, to);
   const remove = async () => (await dialogs()).removeEntries(playlist, [item], [index]);
+  if (playlist.photoAlbum) {
+    const use = async () => (await dialogs()).chooseCover(playlist, item);
+    return [
+      index > 0 && !item.missing && { text: t("Use as cover"), icon: mdiImageFrame, run: use },
+      { text: t("Remove from album"), icon: mdiPlaylistRemove, run: remove },
+    ];
+  }
   return [
     index > 0 && { text: t("Move up"), icon: mdiArrowUp, run: moveTo(index - 1) },
     !isLast && { text: t("Move down"), icon: mdiArrowDown, run: moveTo(index + 1) },
@@ -87,9 +97,14 @@ function entryChoices(item: Item, { playlist, index, isLast }: Place): (Choice |
   ];
 }
 
-function playlistChoices(playlist: Item): Choice[] {
+function playlistChoices(playlist: Item): (Choice | false)[] {
   const open = (name: DialogName) => async () => (await dialogs())[name](playlist);
   return [
+    !!playlist.photoAlbum && {
+      text: t("Sort by time"),
+      icon: mdiSortClockAscendingOutline,
+      run: open("sortAlbum"),
+    },
     { text: t("Rename"), icon: mdiPencilOutline, run: open("renamePlaylist") },
     { text: t("Edit"), icon: mdiPencilOutline, run: open("editPlaylist") },
     { text: t("Delete"), icon: mdiDeleteOutline, run: open("deletePlaylist") },
@@ -174,7 +189,7 @@ function goToChoices(item: Item): (Choice | false)[] {
       closeDialogs();
       go(hrefOf({ home: item.home, id }));
     };
-    return (!isOffline.value || keptItems.value.has(id)) && { text, icon, run };
+    return (!isOffline.value || !!keptItem(id)) && { text, icon, run };
   };
   return [
     goTo(item.seriesId, t("Go to series"), mdiTelevisionClassic),
@@ -199,6 +214,7 @@ type DialogName =
   | "showCredits"
   | "showDetails"
   | "showShotFiles"
+  | "sortAlbum"
   | `${"rename" | "edit" | "delete"}Playlist`;
 
 function openItemMenu(

@@ -1,6 +1,7 @@
 // Opens the photo viewer, which loads on first use.
 
 import { signal } from "@preact/signals";
+import type { Item } from "../api/types";
 import type { Sequence } from "../library/paged_list";
 import { unlockVideo } from "../player/film_element";
 import { complain } from "../state/notices";
@@ -14,7 +15,7 @@ export function lastSeenIn(list: Sequence): { index: number } | undefined {
   return lastSeen.value?.list === list ? lastSeen.value : undefined;
 }
 
-async function open(list: Sequence, first: number, isShow: boolean): Promise<void> {
+async function open(list: Sequence, first: number, isShow: boolean, album?: Item): Promise<void> {
   const seen = { list, index: first };
   unlockVideo();
   const { Viewer } = await import("./viewer").catch(notFetched);
@@ -23,6 +24,7 @@ async function open(list: Sequence, first: number, isShow: boolean): Promise<voi
       list={list}
       first={first}
       isShow={isShow}
+      album={album}
       onTurn={(index) => void (seen.index = index)}
       close={close}
     />
@@ -30,6 +32,7 @@ async function open(list: Sequence, first: number, isShow: boolean): Promise<voi
   if (seen.index >= 0) lastSeen.value = seen;
 }
 
-export function openViewer(list: Sequence, first: number, isShow = false): void {
-  open(list, first, isShow).catch(complain);
+/** `album` is the person's own album, if `list` shows one. */
+export function openViewer(list: Sequence, first: number, isShow = false, album?: Item): void {
+  open(list, first, isShow, album).catch(complain);
 }

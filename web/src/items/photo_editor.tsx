@@ -2,6 +2,7 @@
 
 import {
   mdiDownload,
+  mdiImageMove,
   mdiLinkVariant,
   mdiPlayBoxMultiple,
   mdiPlaylistPlus,
@@ -16,7 +17,7 @@ import { homeId } from "../state/session";
 import { RowEditor, type RowEditorProps } from "../ui/row_editor";
 import { mayShare } from "../library/links";
 import { dialogs } from "./menu";
-import { actionOn, addToPlaylist } from "./track_editor";
+import { action, addToPlaylist } from "./track_editor";
 import { t } from "../words/words";
 
 interface PhotoEditorProps extends Pick<RowEditorProps, "widen" | "children"> {
@@ -25,7 +26,6 @@ interface PhotoEditorProps extends Pick<RowEditorProps, "widen" | "children"> {
 }
 
 export function PhotoEditor({ list, within, ...rest }: PhotoEditorProps) {
-  const action = actionOn(list);
   const album = ownPlaylist(within);
   const actions = [
     mayShare(homeId.value) &&
@@ -36,6 +36,8 @@ export function PhotoEditor({ list, within, ...rest }: PhotoEditorProps) {
     action(t("Slide show"), mdiPlayBoxMultiple, (items) => playSlides(sequenceOf(items), 0)),
     action(t("Download"), mdiDownload, async (items) => (await dialogs()).downloadPhotos(items)),
     album &&
+      action(t("Move"), mdiImageMove, async (items) => (await dialogs()).movePhotos(album, items)),
+    album &&
       action(t("Remove"), mdiPlaylistRemove, async (items, at) =>
         (await dialogs()).removeEntries(album, items, at),
       ),
@@ -44,6 +46,7 @@ export function PhotoEditor({ list, within, ...rest }: PhotoEditorProps) {
     <RowEditor
       total={list.total ?? 0}
       itemAt={(index) => list.at(index)}
+      pick={(indices) => list.pick(indices)}
       actions={actions}
       {...rest}
     />

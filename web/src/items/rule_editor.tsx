@@ -4,6 +4,7 @@
 import { mdiClose, mdiPlus } from "@mdi/js";
 import type { SmartRules } from "../api/types";
 import { Button, Field, Select } from "../ui/controls";
+import { latinDigits } from "../text/typed";
 import { t } from "../words/words";
 
 type Kind = "text" | "number" | "date" | "flag" | "playlist";
@@ -88,6 +89,15 @@ interface EditorProps<Value> {
   onChange: (rule: Value) => void;
 }
 
+/** A field for numbers silently drops the digits of other scripts. */
+function typeLatinDigits(event: InputEvent): void {
+  const typed = event.data ?? "";
+  const latin = latinDigits(typed).replace("\u066b", ".");
+  if (latin === typed) return;
+  event.preventDefault();
+  document.execCommand("insertText", false, latin);
+}
+
 function Condition({ rule, onChange }: EditorProps<Rule>) {
   const [operator, operand] = firstOf(rule);
   const [stated, value] = firstOf(operand);
@@ -134,6 +144,7 @@ function Condition({ rule, onChange }: EditorProps<Rule>) {
               aria-label={at === 0 ? t("Value") : t("Upper value")}
               type={type}
               step="any"
+              onBeforeInput={type === "number" ? typeLatinDigits : undefined}
               value={String((one as string | number | null) ?? "")}
               required={one !== ""}
               onInput={(event) => take(event.currentTarget.value, at)}
@@ -225,6 +236,7 @@ export function RuleEditor({ rule, onChange }: EditorProps<SmartRules>) {
       <Field
         label={t("At most so many songs")}
         type="number"
+        onBeforeInput={typeLatinDigits}
         min={1}
         max={10_000}
         value={rule.limit ?? ""}

@@ -16,7 +16,7 @@ import { RowEditor, type RowAction } from "../ui/row_editor";
 import { removeFavourites } from "../library/changes";
 import { isPlayable, knownContents, mayAskHome, searchContents } from "../library/contents";
 import { dialogs } from "./menu";
-import type { PagedList, Sequence } from "../library/paged_list";
+import type { PagedList } from "../library/paged_list";
 import { moveEntry, ownPlaylist } from "../library/playlist_edits";
 import { t } from "../words/words";
 
@@ -47,16 +47,13 @@ export async function addToPlaylist(items: Item[]): Promise<void> {
   (await dialogs()).addToPlaylist(first, others);
 }
 
-export const actionOn =
-  (list: Sequence) =>
-  (text: string, icon: string, use: (items: Item[], at: number[]) => unknown) => ({
-    text,
-    icon,
-    run: async (indices: number[]) => use(await list.pick(indices), indices),
-  });
+export const action = (text: string, icon: string, run: RowAction<Item>["run"]) => ({
+  text,
+  icon,
+  run,
+});
 
-function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
-  const action = actionOn(list);
+function actionsOf(list: PagedList, playlist?: Item): RowAction<Item>[] {
   const queueAt = (place: "next" | "last") => async (items: Item[]) =>
     enqueue(await tracksAmong(items), place);
   const hasMusic = list.firstPage().some(({ kind }) => kind === "audio");
@@ -87,6 +84,7 @@ export function TrackEditor({ list, within, shown, children }: TrackEditorProps)
     <RowEditor
       total={shown ?? list.total ?? 0}
       itemAt={(index) => list.at(index)}
+      pick={(indices) => list.pick(indices)}
       actions={actionsOf(list, playlist)}
       onMove={playlist && ((from, to) => moveEntry(playlist, from, to))}
     >

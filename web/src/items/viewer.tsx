@@ -153,6 +153,8 @@ interface ViewerProps {
   list: Sequence;
   first: number;
   isShow: boolean;
+  /** The person's own album, if `list` shows one. */
+  album?: Item;
   onTurn: (index: number) => void;
   close: () => void;
 }
@@ -225,6 +227,16 @@ function usePlace({ list, first, onTurn, close }: ViewerProps) {
   return { index, total, item, step };
 }
 
+function PhotoButtons({ list, album, item, index }: ViewerProps & { item: Item; index: number }) {
+  const place = album && { playlist: album, index, isLast: index + 1 === list.total };
+  return (
+    <>
+      <FavouriteButton item={item} />
+      <MoreButton item={item} place={place} play={() => playListed(list, index, item)} />
+    </>
+  );
+}
+
 export function Viewer(props: ViewerProps) {
   const { list, close } = props;
   const { index, total, item, step } = usePlace(props);
@@ -273,8 +285,7 @@ export function Viewer(props: ViewerProps) {
             onClick={toggle}
           />
         )}
-        {item && <FavouriteButton item={item} />}
-        {item && <MoreButton item={item} play={() => playListed(list, index, item)} />}
+        {item && <PhotoButtons {...props} item={item} index={index} />}
       </div>
       <div class="slide" {...handlers}>
         {item && <Slide key={`${index} ${item.id}`} item={item} zoom={zoom} show={show} />}

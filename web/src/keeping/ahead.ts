@@ -48,3 +48,7 @@ export const aheadJobs = computed(() => {
   void seeks.value;
   return jobsAhead(queue.value, position.peek());
 });
+
+/** The song that Previous leads to. It is not fetched, but stays if it is here. */
+export const songBehind = ({ entries, index }: Queue<Item>): Item[] =>
+  entries.slice(Math.max(0, index - 1), index).map(({ item }) => item);

@@ -3,7 +3,7 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import { stored } from "../browser/storage";
-import { keepScreenOn } from "../browser/wake_lock";
+import { keepScreenOn, type ScreenLock } from "../browser/wake_lock";
 import { current, isPlaying, state } from "../player/player";
 import { ApiError, isOffline, messageOf } from "../requests/client";
 import { fetchItem } from "../requests/library";
@@ -60,12 +60,13 @@ export const holdReason = computed(() => {
     : undefined;
 });
 
-const mayHoldScreen = signal("wakeLock" in navigator);
-export const screenAdvice = computed(() =>
-  mayHoldScreen.value
-    ? undefined
-    : t("Keep the screen on during the download. This browser cannot do that for you."),
-);
+const screenLock = signal<ScreenLock>("wakeLock" in navigator ? "held" : "refused");
+const screenAdvices = {
+  held: undefined,
+  awaitsTap: t("Tap anywhere, so that the screen stays on during the download."),
+  refused: t("Keep the screen on during the download. This browser cannot do that for you."),
+};
+export const screenAdvice = computed(() => screenAdvices[screenLock.value]);
 
 const pause = (ms: number) => new Promise((go) => setTimeout(go, ms));
 
@@ -225,7 +226,5 @@ effect(() => void (nextJob.value && work()));
 
 // A phone suspends a silent page whose screen has locked.
 export const isDownloading = computed(() => !!nextKeptJob.value);
-effect(() =>
-  isDownloading.value ? keepScreenOn((isHeld) => (mayHoldScreen.value = isHeld)) : undefined,
-);
+effect(() => (isDownloading.value ? keepScreenOn((now) => (screenLock.value = now)) : undefined));
 current.subscribe(() => (isAheadFull.value = false));

@@ -7,11 +7,12 @@ import { due as dueChanges, outbox } from "../library/outbox";
 import { subtitleNames } from "../player/film_copy";
 import { withIndex } from "../player/film_index";
 import { followHeirs } from "../player/saved_queue";
+import { fetchAll } from "../requests/library";
 import { isUnreached } from "../requests/offline";
 import { tell } from "../state/notices";
 import { homes, revision } from "../state/session";
 import { allCopies, amendCopy, namesOf, partialCopy, pictureKey, wholeCopy } from "../store/copies";
-import type { Keep } from "../store/database";
+import { remember, type Keep } from "../store/database";
 import {
   forgetMarks,
   isKeptFile,
@@ -19,8 +20,10 @@ import {
   keepOf,
   keeps,
   keepsLoaded,
+  keptItems,
   putKeep,
 } from "../store/keeps";
+import { genreNames, genres } from "../store/kept_library";
 import { successorOf, Survey, type Description } from "./descriptions";
 import { refreshExtras, tryAgain } from "./downloads";
 import { extrasOf } from "./forms";
@@ -43,6 +46,7 @@ export async function keep(description: Description, quality: string): Promise<v
   const number = Math.max(0, ...keeps.peek().map((one) => one.number)) + 1;
   await putKeep(description.item.id, { ...description, quality, number }, true);
   tryAgain();
+  learnGenres().catch(() => {});
   await dropUnused();
 }
 
@@ -140,6 +144,22 @@ async function checkHome(id: string, due: Keep[]): Promise<boolean> {
   return isComplete;
 }
 
+/** Names that the home has been asked about since the page was loaded. */
+const askedGenres = new Set<string>();
+
+/** Fetches the ids of the genres when a kept song has a new one. */
+async function learnGenres(): Promise<void> {
+  const known = new Set(genres.peek().map(({ home, title }) => home + title.toLowerCase()));
+  const songs = [...keptItems.peek().values()].filter(({ kind }) => kind === "audio");
+  const names = new Set(songs.flatMap((song) => genreNames(song).map((name) => song.home + name)));
+  if ([...names].every((name) => known.has(name) || askedGenres.has(name))) return;
+  const ask = (home: string) => fetchAll({ home, view: "genres", isFresh: true });
+  const all = await Promise.all([...new Set(songs.map(({ home }) => home))].map(ask));
+  names.forEach((name) => askedGenres.add(name));
+  genres.value = all.flat().filter(({ home, title }) => names.has(home + title.toLowerCase()));
+  await remember("genres", genres.peek());
+}
+
 async function checkDue(): Promise<void> {
   const isFull = Math.abs(Date.now() - checkedAt) > freshMs;
   if (isFull) checkedAt = Date.now();
@@ -154,6 +174,7 @@ async function checkDue(): Promise<void> {
     ).catch(() => false);
     if (isFull && !isDone) checkedAt = -Infinity;
   }
+  await learnGenres().catch(() => {});
   if (isFull) await refreshExtras();
   await dropUnused();
 }

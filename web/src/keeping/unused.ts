@@ -4,12 +4,12 @@ import { computed, effect } from "@preact/signals";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
 import { film } from "../player/media_session";
-import { current, isPlaying } from "../player/player";
+import { current, isPlaying, queue } from "../player/player";
 import { allCopies, dropCopy, isNeededAs, namesOf, pictureKey } from "../store/copies";
 import { isClosed } from "../store/database";
 import { keepsAreKnown, keptItems } from "../store/keeps";
 import { readQueue } from "../store/queue";
-import { aheadJobs, jobsAhead } from "./ahead";
+import { aheadJobs, jobsAhead, songBehind } from "./ahead";
 
 interface Use {
   names: string[];
@@ -32,7 +32,7 @@ function tellUse(): void {
   const playing = (isPlaying.value ? ahead.slice(0, 2).concat(current.value ?? []) : []).concat(
     film.value ?? [],
   );
-  const names = namesFor(ahead.concat(playing, current.value ?? []));
+  const names = namesFor(ahead.concat(playing, current.value ?? [], songBehind(queue.value)));
   const use: Use = { names, playing: playing.map(({ id }) => id), at: Date.now() };
   stored.setEntry("ahead", tab, names.length > 0 && !isClosed.value ? use : undefined);
 }
@@ -50,7 +50,8 @@ export async function dropUnused(): Promise<void> {
     if (Math.abs(Date.now() - at) > useLifeMs) stored.setEntry("ahead", name);
   const uses = Object.values(stored.table<Use>("ahead"));
   const next = last ? jobsAhead(last.queue, last.place.seconds).map(({ item }) => item) : [];
-  const queued = new Set([...namesFor(next), ...uses.flatMap(({ names }) => names)]);
+  const near = next.concat(last ? songBehind(last.queue) : []);
+  const queued = new Set([...namesFor(near), ...uses.flatMap(({ names }) => names)]);
   const isUsed = (name: string) => queued.has(name) || keptNames.peek().has(name);
   for (const key of keys) {
     const copy = allCopies().get(key);

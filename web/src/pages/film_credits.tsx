@@ -7,7 +7,7 @@ import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { homeId } from "../state/session";
 import { Button } from "../ui/controls";
-import { t } from "../words/words";
+import { locale, t } from "../words/words";
 import "../styles/evening.css";
 
 const firstCast = 6;
@@ -26,8 +26,11 @@ const sources: Record<string, string> = {
 /* eslint-enable hearth/texts */
 
 function ratingsOf({ ratings = [] }: Item): string {
+  const number = (value = 0) => value.toLocaleString(locale);
   return ratings
-    .map(({ source = "", value, max }) => `${sources[source] ?? source} ${value}/${max}`.trim())
+    .map(({ source = "", value, max }) =>
+      `${sources[source] ?? source} ${number(value)}/${number(max)}`.trim(),
+    )
     .join(", ");
 }
 

@@ -13,6 +13,7 @@ import { Button, Field, Form } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
 import { Loaded } from "../ui/states";
+import { latinDigits } from "../text/typed";
 import { isolated, t } from "../words/words";
 
 const matchPath = (home: string, id: string) => `${homePath(home)}/items/${id}/match`;
@@ -71,7 +72,7 @@ function Picker({ home, match, change }: PickerProps) {
   );
   return (
     <Dialog title={t("Pick a match")}>
-      <Form submit={t("Search")} onSubmit={(read) => setWords(read("words"))}>
+      <Form submit={t("Search")} onSubmit={(read) => setWords(latinDigits(read("words")))}>
         <Field
           label={t("Title")}
           hint={t("An IMDb id or the address of a page at TMDB works too.")}

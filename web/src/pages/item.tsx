@@ -144,10 +144,12 @@ function Hero({ item, contents, children }: HeroProps) {
 
 function layoutOf(item: Item, children: Item[]): Layout {
   if (item.collection === "artist" || item.collection === "genre") return "cards";
-  if (item.collection === "month" || (item.photoAlbum && !item.missingCount)) return "tiles";
+  if (item.collection === "month" || item.photoAlbum) return "tiles";
   const isVisual = ({ kind }: Item) => kind === "image" || kind === "video";
   const isAlbumOfPhotos = children.every(isVisual) && children.some(({ kind }) => kind === "image");
-  return isAlbumOfPhotos && item.collection !== "playlist" ? "tiles" : "rows";
+  // The home cannot tell an album from a playlist once all of its photos are missing.
+  const mayBeAlbum = item.collection !== "playlist" || !item.childCount;
+  return isAlbumOfPhotos && mayBeAlbum ? "tiles" : "rows";
 }
 
 function Container({ item }: { item: Item }) {

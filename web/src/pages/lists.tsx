@@ -39,15 +39,19 @@ import { locale, rich, t, tAs } from "../words/words";
 
 const FilmFilters = lazy(async () => (await import("./film_filters")).FilmFilters);
 
-/** Whether the player is within this album or playlist, and has not merely met one of its songs. */
-function isInPlayer(list: PagedList, { collection, id }: Item): boolean {
+/** Whether the player is within this container, and has not merely met one of its songs. */
+function isInPlayer(list: PagedList, { id }: Item): boolean {
   const now = player.current.value;
-  const tracks = list.firstPage().filter(isPlayable);
-  if (!now || !/^(album|playlist)/.test(collection ?? "")) return false;
+  if (!now) return false;
   if (now.audiobook) return now.albumId === id;
-  const queued = new Set(player.queue.value.entries.map(({ item }) => item.id));
-  const isOwn = now.albumId === id || tracks.some((one) => one.id === now.id);
-  return isOwn && tracks.every((one) => queued.has(one.id));
+  // An artist or a genre lists albums, and a folder may list other folders.
+  const placesOf = (track: Item) => [track.id, track.albumId, track.parent];
+  const isMusic = (one: Item) =>
+    (one.kind === "audio" || one.kind === "container") && !one.audiobook;
+  const parts = list.firstPage().filter(isPlayable).filter(isMusic);
+  const queued = new Set(player.queue.value.entries.flatMap(({ item }) => placesOf(item)));
+  const isOwn = now.albumId === id || parts.some((one) => placesOf(now).includes(one.id));
+  return isOwn && parts.every((one) => queued.has(one.id));
 }
 
 interface PlayButtonsProps {

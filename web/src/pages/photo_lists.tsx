@@ -3,7 +3,7 @@
 import { mdiHeart, mdiImage } from "@mdi/js";
 import type { Item } from "../api/types";
 import { Cover } from "../items/cover";
-import { Items, layouts, Tile, Words } from "../items/items";
+import { EmptyList, Items, layouts, Tile, Words } from "../items/items";
 import { PhotoEditor } from "../items/photo_editor";
 import { useLinked } from "../library/links";
 import { sequenceOf, useList, type Sequence } from "../library/paged_list";
@@ -11,7 +11,7 @@ import { useFresh } from "../library/use_fresh";
 import { fetchAll, fetchPhotoAlbums } from "../requests/library";
 import { homeId, hrefOf } from "../state/session";
 import { about, facts } from "../text/format";
-import { Empty, Loaded } from "../ui/states";
+import { Loaded } from "../ui/states";
 import { Virtual } from "../ui/virtual";
 import { t } from "../words/words";
 
@@ -40,9 +40,9 @@ function Cards({ items }: { items: Item[] }) {
 function Albums() {
   const albums = useFresh(() => fetchPhotoAlbums(homeId.value), homeId.value);
   const none = (
-    <Empty icon={mdiImage}>
+    <EmptyList icon={mdiImage}>
       {t("There is no album yet. Select some photos, and choose “Add to album”.")}
-    </Empty>
+    </EmptyList>
   );
   return <Loaded of={albums}>{(all) => (all[0] ? <Cards items={all} /> : none)}</Loaded>;
 }
@@ -51,9 +51,9 @@ function Folders() {
   const list = useList({ home: homeId.value, view: "photos", filter: { folders: "true" } });
   // An older home answers with the photos themselves. Those at the library's top have no folder.
   return list.at(0)?.kind === "image" || list.total === 0 ? (
-    <Empty icon={mdiImage}>
+    <EmptyList icon={mdiImage}>
       <a href="#/folders">{t("All folders")}</a>
-    </Empty>
+    </EmptyList>
   ) : (
     <Items list={list} layout="cards" emptyIcon={mdiImage} emptyText="" />
   );
@@ -66,7 +66,9 @@ function Tiles({ list }: { list: Sequence }) {
   };
   if (!list.total)
     return (
-      <Empty icon={mdiHeart}>{t("Mark a photo with the heart, and it will appear here.")}</Empty>
+      <EmptyList icon={mdiHeart}>
+        {t("Mark a photo with the heart, and it will appear here.")}
+      </EmptyList>
     );
   return (
     <PhotoEditor list={list}>

@@ -6,7 +6,7 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
 import { useLoad } from "../ui/use_load";
-import { layouts, Tile } from "../items/items";
+import { EmptyList, layouts, Tile } from "../items/items";
 import { dialogs } from "../items/menu";
 import { useFollowing } from "../library/following";
 import { PagedList, type Sequence } from "../library/paged_list";
@@ -15,7 +15,7 @@ import "../items/viewer"; // A tap on a photo then waits for no download.
 import { playSlides } from "../player/commands";
 import { canPlayOn, homeId, revision } from "../state/session";
 import { Button, Select } from "../ui/controls";
-import { Empty, Failure, Heading, Loaded } from "../ui/states";
+import { Failure, Heading, Loaded } from "../ui/states";
 import { Virtual, type VirtualHandle } from "../ui/virtual";
 import { HowToAdd } from "./lists";
 import { PhotoEditor } from "../items/photo_editor";
@@ -171,9 +171,9 @@ function TimelineScreen() {
           all.length > 0 ? (
             <Months months={all} />
           ) : (
-            <Empty icon={mdiImage}>
+            <EmptyList icon={mdiImage}>
               {t("No photo has been found in the home's media folders.")} <HowToAdd />
-            </Empty>
+            </EmptyList>
           )
         }
       </Loaded>

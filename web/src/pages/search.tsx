@@ -9,11 +9,14 @@ import { FirstRows, Items, Shelf, type Layout } from "../items/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { replace, route } from "../state/router";
 import { homeId, hrefOf } from "../state/session";
+import { keeps } from "../store/keeps";
 import { Icon, verbatim } from "../ui/controls";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
 import { locale, t } from "../words/words";
 
 const pauseInTypingMs = 200;
+/** By then the lists show what is kept, which need not wait for the verdict on a dead line. */
+const keptAfterMs = 700;
 
 const nothingFor = (words: string) =>
   isOffline.value
@@ -79,14 +82,15 @@ function Results({ words }: { words: string }) {
   const months = useMonths(words);
   const failed = found.find(({ list }) => list.error && !lacksView(list.error))?.list;
   const retry = () => found.forEach(({ list }) => list.refresh());
+  const isLate = useLoad(() => new Promise((go) => setTimeout(go, keptAfterMs, true)), words).value;
+  const isWaiting = !months || found.some(({ list }) => list.total === undefined && !list.error);
   // Groups that came one by one would move under the finger.
-  if (!months || found.some(({ list }) => list.total === undefined && !list.error))
-    return <Loading />;
+  if (isWaiting && !(isLate && keeps.value[0])) return <Loading />;
   const shown = found.filter(({ best }) => best).sort((a, b) => +b.isExact - +a.isExact);
   return (
     <div class="found">
       {failed && <Failure error={failed.error} retry={retry} />}
-      {!failed && shown.length + months.length === 0 && (
+      {!failed && !isWaiting && shown.length + months.length === 0 && (
         <Empty icon={mdiMagnify}>{nothingFor(words)}</Empty>
       )}
       {shown.map(({ name, title, layout, list, only }) => {
@@ -97,9 +101,10 @@ function Results({ words }: { words: string }) {
           <Shelf key={name} title={title} list={list} more={more} />
         );
       })}
-      {months.map((month) => (
+      {months?.map((month) => (
         <MonthShelf key={month.id} month={month} />
       ))}
+      {isWaiting && <Loading />}
     </div>
   );
 }

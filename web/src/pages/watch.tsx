@@ -33,6 +33,7 @@ import { video } from "../player/film_element";
 import { QualityMenu, TrackMenu } from "../player_controls/film_menus";
 import { SkipButton, UpNext } from "../player_controls/film_offers";
 import { SleepButton } from "../player_controls/output_controls";
+import { remote } from "../player/output";
 import { local } from "../player/player";
 import { Trouble, useFilm } from "../player/film_stage";
 import { back, isRevisited, replace, route } from "../state/router";
@@ -171,14 +172,25 @@ function Controls({ film, next }: { film: Film; next?: Item }) {
   );
 }
 
+/** A TV may have gone further than this page: in what it holds now, or since the page paused. */
+async function latestPlace(film: Film, item: Item, wasPaused: boolean): Promise<number> {
+  const [onTv = 0, saved] = await Promise.all([
+    remote.peek()?.placeIn(item),
+    wasPaused ? fetchItem(item.home, item.id, true) : item,
+  ]);
+  const savedMs = saved.positionMs === item.positionMs ? 0 : (saved.positionMs ?? 0);
+  return Math.max(film.position, onTv, savedMs / 1000);
+}
+
 /** The film goes on at the same place on a TV, with the tracks that the person has chosen. */
 async function moveToTv(film: Film, item: Item): Promise<void> {
   const { sound, subtitle, forcedOnly } = film.choices.peek();
   const wasPaused = video.paused;
   video.pause();
   try {
+    const seconds = await latestPlace(film, item, wasPaused);
     await playRemotely(item, {
-      positionMs: Math.round(Math.max(0, Math.min(film.position, film.duration - 1)) * 1000),
+      positionMs: Math.round(Math.max(0, Math.min(seconds, film.duration - 1)) * 1000),
       sound: sound === undefined ? undefined : `${sound + 1}`,
       subtitles: forcedOnly ? "off" : subtitle === undefined ? undefined : `${subtitle + 1}`,
     });

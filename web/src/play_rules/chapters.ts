@@ -1,4 +1,5 @@
 import type { Item } from "../api/types";
+import type { Queue } from "./queue";
 import { t } from "../words/words";
 
 export interface Chapter {
@@ -35,4 +36,12 @@ export function bookProgress(files: Item[]): { positionMs: number; durationMs: n
     durationMs += file.durationMs ?? 0;
   }
   return { positionMs, durationMs };
+}
+
+/** How long the files of the current book last that follow the current one in the queue. */
+export function laterPartsMs({ entries, index }: Queue<Item>): number {
+  const book = entries[index]?.item.albumId;
+  return entries
+    .slice(index + 1)
+    .reduce((ms, { item }) => ms + ((book && item.albumId === book && item.durationMs) || 0), 0);
 }

@@ -96,7 +96,12 @@ async function playFrom(listing: Listing, index: number, item: Item): Promise<vo
 /** Has the chosen TV or speaker play an item. `more` goes into the body of the home's route. */
 export async function playRemotely({ home, id }: Pick<Item, "home" | "id">, more?: object) {
   wish += 1;
-  await undoably(() => player.remote.value?.play({ home, item: id, ...more }));
+  const remote = player.remote.value;
+  await undoably(async () => {
+    const goesOn = more && "resume" in more && (await remote?.placeIn({ id })) !== undefined;
+    if (!goesOn) await remote?.play({ home, item: id, ...more });
+    else if (!player.isPlaying.peek()) remote?.resume();
+  });
 }
 
 /** Plays the music in and below a list. `first` is its first entry, if that is known. */

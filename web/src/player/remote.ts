@@ -90,6 +90,15 @@ export class Remote implements Output {
     this.position.value = Math.min(seconds + elapsed, this.duration.peek() || Infinity);
   }
 
+  /** Its place in this film, in seconds, if it holds that. The saved place lags behind. */
+  async placeIn(film: Pick<Item, "id" | "cardId">): Promise<number | undefined> {
+    await this.known();
+    const { item, state = "" } = this.playback.peek() ?? {};
+    const isSame = item?.kind === "video" && (item.cardId ?? item.id) === (film.cardId ?? film.id);
+    this.tick();
+    return isSame && /^(playing|paused)$/.test(state) ? this.position.peek() : undefined;
+  }
+
   /** `wish` is the body of the home's route. It settles when the output sounds. */
   async play(wish: object, next?: Queue<Item>, seconds = 0): Promise<void> {
     const body = { repeat: this.repeat.peek(), ...wish };

@@ -7,6 +7,7 @@ import { Words } from "../items/items";
 import { bookSpeed } from "../state/preferences";
 import { Button, Select } from "../ui/controls";
 import { rows, Virtual } from "../ui/virtual";
+import { laterPartsMs } from "../play_rules/chapters";
 import * as player from "../player/output";
 import { plural, t } from "../words/words";
 
@@ -16,7 +17,8 @@ const speeds = [0.75, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5].map((speed): [string, str
 ]);
 
 export function Speed(): JSX.Element {
-  const leftS = (player.duration.value - player.position.value) / player.speed.value;
+  const laterS = laterPartsMs(player.queue.value) / 1000;
+  const leftS = (player.duration.value - player.position.value + laterS) / player.speed.value;
   return (
     <div class="now-more">
       {!player.isRemote.value && (

@@ -3,7 +3,7 @@
 import { mdiMinus, mdiPlus } from "@mdi/js";
 import { Fragment, type ComponentChildren } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
-import { send } from "../requests/client";
+import { isOffline, send } from "../requests/client";
 import { homePath, linkSecret } from "../requests/library";
 import type { Item, Languages, SubtitleStyle } from "../api/types";
 import { soundName, subtitleName, subtitlesOf, type TrackName } from "../text/film_format";
@@ -25,19 +25,33 @@ interface OptionsProps {
   names: TrackName[];
   chosen: number | undefined;
   onChoose: (at: number) => void;
+  /** Whether only the home has this option, and cannot give it now. */
+  isAbsent?: (at: number) => boolean;
 }
 
-function Options({ legend, names, chosen, onChoose }: OptionsProps) {
+/** A kept film has one version, one quality and one sound track, and its subtitles as text. */
+const isCutOff = ({ playing }: Film) => isOffline.value || playing.available === false;
+
+function Options({ legend, names, chosen, onChoose, isAbsent }: OptionsProps) {
   const group = useId();
+  const isOff = (at: number) => at !== chosen && isAbsent?.(at);
   return (
     <fieldset class="options">
       <legend>{legend}</legend>
       {names.map(([name, detail], at) => (
         <label key={at} class="check">
-          <input type="radio" name={group} checked={at === chosen} onChange={() => onChoose(at)} />
+          <input
+            type="radio"
+            name={group}
+            checked={at === chosen}
+            disabled={isOff(at)}
+            onChange={() => onChoose(at)}
+          />
           <span class="words">
             <span>{name}</span>
-            {detail && <span class="about">{detail}</span>}
+            {(detail || isOff(at)) && (
+              <span class="about">{isOff(at) ? t("Not on this device") : detail}</span>
+            )}
           </span>
         </label>
       ))}
@@ -107,11 +121,13 @@ interface TracksProps {
   subtitle: number;
   onSound: (at: number) => void;
   onSubtitle: (at: number) => void;
+  /** Set if the home cannot be asked: the tracks that this device has, beside text subtitles. */
+  here?: { sound?: number; subtitle: number };
   /** The style of subtitles that are text, where it can be changed. */
   children?: ComponentChildren;
 }
 
-function Tracks({ item, sound, subtitle, onSound, onSubtitle, children }: TracksProps) {
+function Tracks({ item, sound, subtitle, onSound, onSubtitle, here, children }: TracksProps) {
   const [sounds, subtitles] = [item.sounds ?? [], subtitlesOf(item)];
   const chooseSound = (at: number) => {
     const { languageTag, commentary } = sounds[at] ?? {};
@@ -136,6 +152,7 @@ function Tracks({ item, sound, subtitle, onSound, onSubtitle, children }: Tracks
           names={sounds.map(soundName)}
           chosen={sound}
           onChoose={chooseSound}
+          isAbsent={(at) => !!here && at !== here.sound}
         />
       )}
       {subtitles.length > 0 ? (
@@ -144,6 +161,9 @@ function Tracks({ item, sound, subtitle, onSound, onSubtitle, children }: Tracks
           names={[off, ...subtitles.map(subtitleName)]}
           chosen={subtitle + 1}
           onChoose={(at) => chooseSubtitle(at - 1)}
+          isAbsent={(at) =>
+            !!here && at > (item.subtitles?.length ?? 0) && at - 1 !== here.subtitle
+          }
         />
       ) : (
         <p class="about">{t("This film has no subtitles.")}</p>
@@ -160,7 +180,8 @@ export function TrackMenu({ film, item }: { film: Film; item: Item }) {
   return (
     <Tracks
       item={item}
-      sound={choices.sound ?? plan?.sound?.track}
+      here={isCutOff(film) ? { sound: plan?.sound?.track, subtitle: planned } : undefined}
+      sound={(isCutOff(film) ? undefined : choices.sound) ?? plan?.sound?.track}
       subtitle={choices.subtitle ?? (isOff ? -1 : planned)}
       onSound={(sound) => film.play({ sound })}
       onSubtitle={(at) => film.play({ subtitle: at < 0 ? undefined : at, forcedOnly: at < 0 })}
@@ -249,6 +270,7 @@ function Versions({ film }: { film: Film }) {
       names={offered.map((each) => (each ? versionName(each) : automatic))}
       chosen={offered.findIndex((each) => each?.id === chosen)}
       onChoose={(at) => choose(offered[at]?.id)}
+      isAbsent={() => isCutOff(film)}
     />
   );
 }
@@ -291,6 +313,7 @@ export function QualityMenu({ film }: { film: Film }) {
         names={qualities.map(([key, name]) => [name, key === "auto" ? now : describe(key)])}
         chosen={qualities.findIndex(([key]) => key === film.choices.value.quality)}
         onChoose={(at) => film.play({ quality: qualities[at]?.[0] })}
+        isAbsent={() => isCutOff(film)}
       />
       <Select label={t("Speed")} options={speeds} value={speed} onChange={changeSpeed} />
     </Dialog>

@@ -83,7 +83,7 @@ function EndlessButton(): JSX.Element {
 
 /** `listed` are the entries that the selection's indices count. */
 function actionsOn(listed: Entries): RowAction[] {
-  const on = (run: (some: Entries) => unknown) => (indices: number[]) =>
+  const on = (run: (some: Entries) => unknown) => (_: unknown, indices: number[]) =>
     run(indices.flatMap((index) => listed[index] ?? []));
   const save = { text: t("Add to playlist"), icon: mdiPlaylistPlus, run: on(addToPlaylist) };
   return [

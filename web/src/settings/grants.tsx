@@ -18,6 +18,7 @@ import { useLan } from "./lan";
 import { Copyable } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { useForWhom } from "../household/person_choice";
+import { latinDigits } from "../text/typed";
 import { t } from "../words/words";
 
 function RevokeButton(props: { name: string; path: string; effect: string; onDone: () => void }) {
@@ -244,7 +245,7 @@ export function TvAppsPage() {
         {field}
         <Form
           submit={t("Approve")}
-          onSubmit={(read, form) => approve(read("code"), read("days"), form)}
+          onSubmit={(read, form) => approve(latinDigits(read("code")), read("days"), form)}
         >
           <Field label={t("Code on the TV")} name="code" required {...verbatim} />
           <Select label={t("Expires")} name="days" options={lifetimes} />

@@ -20,6 +20,7 @@ import { NeedsServer } from "./join";
 import { AddressChange, LanSwitch, useLan, VpnSwitches } from "./lan";
 import { useForWhom } from "../household/person_choice";
 import { revokeLogin } from "./revoke_login";
+import { latinDigits } from "../text/typed";
 import { rich, t } from "../words/words";
 
 const loginsPath = () => `${homePath(homeId.value)}/logins`;
@@ -295,7 +296,10 @@ export function PhonePage() {
         <Panel title={t("Sign in a phone")}>
           {field}
           <Invitations {...logins.value} person={person} vpnUrl={vpnUrl} />
-          <Form submit={t("Approve")} onSubmit={(read, form) => approve(read("code"), form)}>
+          <Form
+            submit={t("Approve")}
+            onSubmit={(read, form) => approve(latinDigits(read("code")), form)}
+          >
             <Field
               label={t("Or enter the code that a browser shows")}
               name="code"

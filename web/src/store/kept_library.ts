@@ -1,8 +1,10 @@
 // Answers the library's questions from what is kept, while the home cannot.
 
-import { computed } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
+import { folded } from "../text/typed";
 import { copyOf } from "./copies";
+import { recalled, remembered } from "./database";
 import { keeps, keptChildren, keptFiles, keptItems, withMarks } from "./keeps";
 
 export interface Question {
@@ -36,74 +38,118 @@ const views: Record<string, (item: Item) => unknown> = {
 const byLastPlay = (one: Item, other: Item) =>
   Date.parse(other.playedAt ?? "1970") - Date.parse(one.playedAt ?? "1970");
 
-const folded = (text: string) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
+/** As at the home: the episode after the one that was watched last, or else the first new one. */
+function progressIn(episodes: Item[]): { last?: Item; next?: Item; unwatchedCount: number } {
+  const all = episodes.map(withMarks);
+  const regular = all.filter(({ season }) => season !== 0);
+  const [last] = regular.filter(({ playCount }) => playCount).sort(byLastPlay);
+  const unwatched = all.filter(({ playCount }) => !playCount);
+  const next =
+    (last && regular[regular.indexOf(last) + 1]) ??
+    unwatched.find(({ season }) => season !== 0) ??
+    unwatched[0];
+  return { last, next, unwatchedCount: unwatched.length };
+}
 
 function shown(item: Item): Item {
   if (!item.episodeCount) return withMarks(item);
-  const unwatched = keptFiles(item).filter((episode) => !withMarks(episode).playCount);
-  const next = unwatched.find(({ season }) => season !== 0) ?? unwatched[0];
-  return { ...withMarks(item), unwatchedCount: unwatched.length, nextId: next?.id };
+  const { next, unwatchedCount } = progressIn(keptFiles(item));
+  return { ...withMarks(item), unwatchedCount, nextId: next?.id };
 }
 
-/** The role of the artists that each of these views lists. */
-const artistViews: Record<string, string> = {
+/** Where no watched episode of a series is kept, the home's last list says what is next. */
+function nextUp(home: string): Item[] {
+  const episodes = [...keptItems.peek().values()]
+    .filter((item) => item.role === "episode" && item.home === home)
+    .sort((a, b) => (a.season ?? 0) - (b.season ?? 0) || (a.episode ?? 0) - (b.episode ?? 0));
+  const listed = (remembered.get(JSON.stringify({ home, view: "next-up" })) ?? []) as Item[];
+  return [...new Set(episodes.map(({ seriesId }) => seriesId ?? ""))]
+    .filter((series) => !keptItems.peek().get(series)?.hiddenFromNextUp)
+    .map((series) => episodes.filter(({ seriesId }) => seriesId === series))
+    .flatMap((own) => {
+      const { last, next } = progressIn(own);
+      const due = last ? next : own.find(({ id }) => listed.some((one) => one.id === id));
+      return due && due.season !== 0 ? { due, last: last ?? due } : [];
+    })
+    .sort((one, other) => byLastPlay(one.last, other.last))
+    .map(({ due }) => withMarks(due));
+}
+
+/** The role of the groups that each of these views lists. */
+const groupViews: Record<string, string> = {
   "album-artists": "albumartist",
   artists: "artist",
   composers: "composer",
+  genres: "genre",
 };
 
-/** The artists of the kept songs, each with their kept albums and their other kept songs. */
-const artists = computed(() => {
+/** Songs name their genres without an id, so keeping/main.ts stores the home's list of them. */
+export const genres = signal<Item[]>([]);
+void recalled.then(() => (genres.value = (remembered.get("genres") ?? []) as Item[]));
+
+export const genreNames = ({ genre }: Item): string[] => genre?.toLowerCase().split(", ") ?? [];
+
+/** The albums, artists and genres of the kept songs, each with what is kept of it. */
+const groups = computed(() => {
   const found = new Map<string, { item: Item; roles: Set<string>; works: Set<Item> }>();
-  for (const song of keptItems.value.values()) {
-    for (const { id, name, role } of (isAudio(song) && !song.audiobook && song.artists) || []) {
-      if (!id) continue;
-      const item: Item = {
-        home: song.home,
-        id,
-        title: name,
-        kind: "container",
-        collection: "artist",
-      };
-      const artist = found.get(id) ?? { item, roles: new Set(), works: new Set() };
-      artist.roles.add(role);
-      artist.works.add(keptItems.value.get(song.albumId ?? "") ?? song);
-      found.set(id, artist);
-    }
+  const add = (item: Item, role: string, work: Item) => {
+    const group = found.get(item.id) ?? { item: { ...item }, roles: new Set(), works: new Set() };
+    group.roles.add(role);
+    group.item.childCount = group.works.add(work).size;
+    found.set(item.id, group);
+    return group.item;
+  };
+  const genreNamed = new Map(genres.value.map((one) => [one.home + one.title.toLowerCase(), one]));
+  const songs = [...keptItems.value.values()]
+    .filter((item) => isAudio(item) && !item.audiobook && !item.missing)
+    .sort((a, b) => (a.disc ?? 1) - (b.disc ?? 1) || (a.track ?? 0) - (b.track ?? 0));
+  for (const song of songs) {
+    const { home, albumId = "", albumArtist, year } = song;
+    const group = (collection: Item["collection"], id: string, title = ""): Item => ({
+      ...{ home, id, title, collection },
+      kind: "container",
+    });
+    const album = { ...group("album", albumId, song.albumTitle ?? song.album), year };
+    const work =
+      keptItems.value.get(albumId) ??
+      (albumId ? add({ ...album, artist: albumArtist ?? song.artist }, "album", song) : song);
+    for (const { id, name, role } of song.artists ?? [])
+      if (id) add(group("artist", id, name), role, work);
+    for (const genre of genreNames(song).flatMap((name) => genreNamed.get(home + name) ?? []))
+      add(genre, "genre", work);
   }
   return found;
 });
 
-/** Like `keptFiles`, but also for an artist of whom only some songs are kept. */
+/** Like `keptFiles`, but also for an album, an artist or a genre of which some songs are kept. */
 export function filesHere(item: Item): Item[] {
-  const artist =
-    item.collection === "artist" && !keptChildren(item.id) && artists.value.get(item.id);
-  return artist ? [...artist.works].flatMap(keptFiles) : keptFiles(item);
+  const group = item.kind === "container" && !keptChildren(item.id) && groups.value.get(item.id);
+  return group ? [...group.works].flatMap(filesHere) : keptFiles(item);
 }
 
 export function keptItem(id: string): Item | undefined {
-  const item = keptItems.peek().get(id) ?? (id ? artists.peek().get(id)?.item : undefined);
+  const item = keptItems.peek().get(id) ?? (id ? groups.peek().get(id)?.item : undefined);
   return item && shown(item);
 }
 
 /** The view "kept", and the root folder, list what the person has chosen. */
 export function keptList({ home, view, parent, words }: Question): Item[] | undefined {
   if (parent) {
-    const entries = keptChildren(parent) ?? artists.peek().get(parent)?.works;
+    const entries = keptChildren(parent) ?? groups.peek().get(parent)?.works;
     return entries && [...entries].map(shown);
   }
   if (view === "queue" || view === "mix") return undefined;
+  if (view === "next-up") return nextUp(home);
   const isChosen = !words && (!view || view === "kept");
-  const role = artistViews[view ?? ""];
+  const role = groupViews[view ?? ""];
   const isListed = isChosen || !view || role ? () => true : views[view];
   if (!isListed) return [];
-  const roots = role
-    ? [...artists.peek().values()].filter(({ roles }) => roles.has(role))
-    : keeps.peek();
-  const all = isChosen || role ? roots.map(({ item }) => item) : [...keptItems.peek().values()];
+  const grouped = [...groups.peek().values()].filter(({ roles }) => roles.has(role ?? "album"));
+  const roots = (isChosen ? keeps.peek() : grouped).map(({ item }) => item);
+  const all = isChosen || role ? roots : [...keptItems.peek().values(), ...roots];
   const wanted = folded(words ?? "").split(/\s+/);
   const fits = (item: Item) => {
-    const text = folded([item.title, item.artist, item.album, item.series].join(" "));
+    const text = folded([item.title, item.artist, item.album, item.series, item.year].join(" "));
     return wanted.every((word) => text.includes(word));
   };
   // As at the home, only a search finds audiobooks among the music.

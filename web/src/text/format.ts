@@ -1,4 +1,5 @@
 import type { Home, Item } from "../api/types";
+import { folded } from "./typed";
 import { homeWords, isolated, locale, plural, t } from "../words/words";
 
 export function clock(seconds: number): string {
@@ -75,12 +76,7 @@ export function monthName(title: string, language = locale): string {
 
 /** Whether each word begins the month's name, in English or the app's language, or is its year. */
 export function namesMonth(words: string, month: string): boolean {
-  const split = (text: string) =>
-    text
-      .normalize("NFD")
-      .replace(/\p{M}/gu, "")
-      .toLowerCase()
-      .match(/\p{L}+|\d+/gu) ?? [];
+  const split = (text: string) => folded(text).match(/\p{L}+|\d+/gu) ?? [];
   const own = split(`${monthName(month)} ${monthName(month, "en")} ${month}`);
   const fits = (word: string) =>
     own.some((one) =>

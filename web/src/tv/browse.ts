@@ -1,7 +1,6 @@
 // The library of the household's TV: a second script of /tv, which only such a TV loads. The
 // arrow keys and OK reach everything, because many browsers keep the Back key for themselves.
 
-import type { Item } from "../api/types";
 import { homeWords, t } from "../words/words";
 import { Hero } from "./hero";
 import { menuFor } from "./menu";
@@ -54,8 +53,6 @@ class TvLibrary implements Library {
   private track: Track | null | undefined;
   /** OK was pressed, so the next song that begins is shown. */
   private isStarting = false;
-  /** The title of the film that was last started here. The orders do not tell a queue's length. */
-  private film: string | undefined;
   /** Rises with every load, so that a late answer to an earlier one is dropped. */
   private round = 0;
 
@@ -64,7 +61,7 @@ class TvLibrary implements Library {
     this.menuBox.setAttribute("aria-label", t("Menu"));
     this.places = placesOf({
       get: (verb) => read(fetch(screen.path(this.viewers.named(verb)))),
-      play: (wish, file) => this.play(wish, file),
+      play: (wish) => this.play(wish),
       open: (page) => {
         this.isOnTabs = false;
         this.open([...this.stack, { page }]);
@@ -102,7 +99,7 @@ class TvLibrary implements Library {
     this.setOpen(!track || staysOpen);
   }
 
-  onKey(code: number, heldMs = 0): boolean {
+  onKey(code: number, heldMs = 0, key = ""): boolean {
     const move = moves[code];
     const isBack = backKeys.indexOf(code) >= 0;
     if (this.track === undefined) return false;
@@ -112,12 +109,12 @@ class TvLibrary implements Library {
       else if (isBack || (move && !this.menu.move(...move) && move[0])) this.showMenu();
       this.menu?.show(true);
     } else if (!this.root.hidden) {
+      if (this.rows?.type?.(key)) return true;
       if (code === okKey) (this.isOnTabs ? this.tabs : this.rows)?.cell?.run();
       else if (isBack) this.back();
       else if (move) this.move(...move, heldMs);
     } else if (this.track && move?.[0]) {
-      const isAlone = this.track.kind === "video" && this.track.title === this.film;
-      this.showMenu(menuFor(this.track, isAlone, this.screen, () => this.setOpen(true)));
+      this.showMenu(menuFor(this.track, this.screen, () => this.setOpen(true)));
     } else if (this.track && isBack) {
       if (this.track.kind === "audio") this.setOpen(true);
       else if (!this.screen.decline()) this.screen.ask({ key: "stop" });
@@ -244,8 +241,7 @@ class TvLibrary implements Library {
     );
   }
 
-  private play(wish: PlayWish, file?: Item): void {
-    this.film = file?.role === "film" ? file.title : undefined;
+  private play(wish: PlayWish): void {
     this.isStarting = true;
     read(post(this.screen.path(this.viewers.named("play")), wish)).catch(({ message }: Error) => {
       this.isStarting = false;

@@ -170,8 +170,8 @@ async function followOrders(): Promise<void> {
 }
 
 /** The media keys of TVs have only numbers: those of HbbTV, webOS and Tizen. */
-function onKey(code: number, heldMs = 0): boolean {
-  if (deck.state !== "blocked" && library?.onKey(code, heldMs)) return true;
+function onKey(code: number, heldMs = 0, key?: string): boolean {
+  if (deck.state !== "blocked" && library?.onKey(code, heldMs, key)) return true;
   if (code === 13 ? answerOffer(deck, true, ask) : backKeys.indexOf(code) >= 0 && decline())
     return true;
   const { kind, clip, durationMs = 0 } = deck.track ?? {};
@@ -206,7 +206,8 @@ async function run(): Promise<void> {
 addEventListener("keydown", (event) => {
   deck.problem = "";
   if (!event.repeat) pressedAt = event.timeStamp;
-  if (onKey(event.keyCode, event.timeStamp - pressedAt)) event.preventDefault();
+  const key = event.ctrlKey || event.metaKey ? "" : event.key;
+  if (onKey(event.keyCode, event.timeStamp - pressedAt, key)) event.preventDefault();
 });
 for (const id of ["stage", "notice"]) part(id).onclick = () => onKey(13);
 setInterval(() => {

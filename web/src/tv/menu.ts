@@ -56,18 +56,21 @@ function styleCells(screen: Screen): Cell[] {
   return [size, move(t("Earlier"), -delayStepMs), move(t("Later"), delayStepMs), delay];
 }
 
-export function menuFor(track: Track, isAlone: boolean, screen: Screen, browse: () => void): Rows {
+export function menuFor(track: Track, screen: Screen, browse: () => void): Rows {
   const { ask } = screen;
   const rows = new Rows(false);
   const { soundTracks = [], soundNumber, subtitleTracks = [], subtitleNumber = 0 } = track;
-  const turns = [
-    pill(t("Previous"), () => ask({ key: "previous" })),
-    pill(t("Next"), () => ask({ key: "next" })),
-  ];
+  // An episode may have a successor that does not start by itself, and a book has chapters.
+  const hasNext =
+    screen.now().orders?.continues ||
+    track.episode ||
+    (track.kind === "audio" && track.chapters?.[1]);
+  const isAlone = !hasNext && track.kind === "video" && !track.clip;
   rows.add([
     ...(track.kind === "audio" ? [pill(t("Library"), browse)] : []),
     pill(t("Stop"), () => ask({ key: "stop" })),
-    ...(isAlone ? [] : turns),
+    ...(isAlone ? [] : [pill(t("Previous"), () => ask({ key: "previous" }))]),
+    ...(hasNext ? [pill(t("Next"), () => ask({ key: "next" }))] : []),
   ]);
   if (subtitleTracks.length > 0) {
     const choice = (name: string, at: number) =>

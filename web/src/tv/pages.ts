@@ -23,8 +23,7 @@ export interface PlayWish {
 
 export interface Actions {
   get<T>(verb: string): Promise<T>;
-  /** `file` is given if `wish` names one. */
-  play(wish: PlayWish, file?: Item): void;
+  play(wish: PlayWish): void;
   open(page: Page): void;
   back(): void;
   /** Makes the open page anew. */
@@ -159,7 +158,7 @@ export class Pages {
     return async (rows) => {
       const item = await this.item(id);
       const { positionMs = 0 } = item;
-      const play = (wish: PlayWish) => this.actions.play({ item: id, ...wish }, item);
+      const play = (wish: PlayWish) => this.actions.play({ item: id, ...wish });
       const goOn = (ms: number, wish: PlayWish) =>
         pill(t("Continue at {place}", { place: clock(ms / 1000) }), () => play(wish));
       const again = pill(positionMs ? t("Play from the beginning") : t("Play"), () => {
@@ -224,7 +223,7 @@ export class Pages {
     if (item.kind === "container") this.actions.open(this.container(item.id));
     else if (item.role === "film" || (isFeature && item.positionMs))
       this.actions.open(this.film(item.id));
-    else if (isFeature) this.actions.play({ item: item.id }, item);
+    else if (isFeature) this.actions.play({ item: item.id });
     else if (parent) this.actions.play({ item: parent.id, from: item.id });
     else if (item.audiobook) this.actions.play({ item: item.id, resume: true });
     else this.actions.play({ items, index: items.indexOf(item.id) });

@@ -70,7 +70,7 @@ function startPage(pages: Pages, actions: Actions): Page {
     const due = begun.concat(upNext.filter(({ id }) => !begun.some((item) => item.id === id)));
     if (song) due.splice(begun.filter((one) => one.playedAt! > song.playedAt!).length, 0, song);
     const resume = (item: Item) =>
-      actions.play({ item: item === song ? queueId : item.id, resume: true }, item);
+      actions.play({ item: item === song ? queueId : item.id, resume: true });
     // The focus stays with a series when its next episode takes the place of the last.
     const cells = due.map((item) =>
       Object.assign(
@@ -141,6 +141,12 @@ function searchPage(pages: Pages, actions: Actions): Page {
   const type = (letter: string) => write(words + letter);
   return async (rows) => {
     const typed = words;
+    rows.type = (key) => {
+      const erases = key === "Backspace" && !!words;
+      if (erases) write(words.slice(0, -1));
+      else if (key.length === 1) type(key);
+      return erases || key.length === 1;
+    };
     const letters = onFocus(keys(alphabet(), type), show);
     rows.add(letters.splice(0, Math.ceil(letters.length / 2)), { isOfGrid: true });
     rows.add(letters, { isOfGrid: true });

@@ -78,7 +78,7 @@ export interface Screen {
 
 export interface Library {
   /** Returns whether it has used the key. `heldMs` is zero for a new press. */
-  onKey(code: number, heldMs: number): boolean;
+  onKey(code: number, heldMs: number, key?: string): boolean;
   /** Call it with what the screen plays, after each of the home's orders. */
   follow(track: Track | null): void;
   /** The screen has ended, or the home has restarted. */

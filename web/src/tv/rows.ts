@@ -48,6 +48,8 @@ export class Rows {
   readonly element = make("div", "rows");
   /** Adds further rows, if there are any. */
   more?: () => Promise<void>;
+  /** Takes a key of a keyboard, by its name, and returns whether it has used that. */
+  type?: (key: string) => boolean;
   private readonly rows: Row[] = [];
   private at = 0;
   private near: Cell[] = [];

@@ -12,21 +12,21 @@ import { useContext, useId, useLayoutEffect, useRef, useState } from "preact/hoo
 import { complain } from "../state/notices";
 import { Button, Icon } from "./controls";
 import { dragRow, type Drag } from "./row_drag";
+import { followed, type Picked, type Row, type Rows } from "./selection";
 import { plural, t } from "../words/words";
 
-export interface RowAction {
+export interface RowAction<T extends Row = Row> {
   text: string;
   icon: string;
-  /** Gets the selected rows in ascending order. The selection ends when it has succeeded. */
-  run: (indices: number[]) => unknown;
+  /** Gets the selected rows in the list's order. The selection ends when it has succeeded. */
+  run(items: T[], indices: number[]): unknown;
 }
 
-export interface RowEditorProps {
-  total: number;
-  /** Gives nothing for a row that has not been fetched. */
-  itemAt: (index: number) => { id: string; title: string } | undefined;
+export interface RowEditorProps<T extends Row = Row> extends Rows<T> {
+  /** Fetches the rows at `indices`, which ascend. Without it, `itemAt` has all rows. */
+  pick?: (indices: number[]) => Promise<T[]>;
   /** Without any, rows cannot be selected. */
-  actions: RowAction[];
+  actions: RowAction<T>[];
   /** A button that adds related rows to the selected ones. */
   widen?: { text: string; run: (indices: number[]) => Promise<number[]> };
   /** Gives the row at `from` the index `to`. Without it, rows cannot be moved. */
@@ -37,25 +37,27 @@ export interface RowEditorProps {
 /** The most rows that a selection holds. */
 const selectedMax = 2000;
 
-/** A row leaves the selection when another item takes its place, so no action hits a wrong one. */
-function useSelection({ total, itemAt }: RowEditorProps) {
-  const [ids, setIds] = useState<Map<number, string | undefined>>();
+/** It holds the items themselves, so no action hits another one that has taken a row's place. */
+function useSelection(rows: RowEditorProps) {
+  const { total, itemAt, pick } = rows;
+  const [held, setHeld] = useState<Picked<Row>[]>();
   const anchor = useRef<number>();
-  const kept = [...(ids ?? [])].filter(
-    ([index, id]) => index < total && (!id || id === (itemAt(index)?.id ?? id)),
-  );
-  const selected = ids && new Map(kept);
-  const setEach = (indices: number[], isOn: boolean) => {
-    const next = new Map(kept);
-    for (const index of indices) {
-      if (isOn) next.set(index, itemAt(index)?.id);
-      else next.delete(index);
-      if (next.size > selectedMax)
-        return complain(
-          t("At most {number} rows can be selected at once.", { number: selectedMax }),
-        );
-    }
-    setIds(next);
+  const picks = followed(held ?? [], rows);
+  const isShown = ({ item, index }: Picked<Row>) => itemAt(index)?.id === item.id;
+  const selected = held && new Set(picks.filter(isShown).map(({ index }) => index));
+  const setEach = async (indices: number[], isOn: boolean) => {
+    const touched = new Set(indices);
+    // The index of a row that has not been found again may by now be another row's.
+    const others = picks.filter((one) => !touched.has(one.index) || !isShown(one));
+    const wanted = isOn ? indices : [];
+    const tooMany = t("At most {number} rows can be selected at once.", { number: selectedMax });
+    if (wanted.length > selectedMax) return complain(tooMany);
+    const items = pick && !wanted.every(itemAt) ? await pick(wanted) : wanted.map(itemAt);
+    const added = items.flatMap((item, at) => (item ? { item, index: wanted[at]!, total } : []));
+    const ids = new Set(added.map(({ item }) => item.id));
+    const rest = others.filter((one) => isShown(one) || !ids.has(one.item.id));
+    if (rest.length + added.length > selectedMax) return complain(tooMany);
+    setHeld([...rest, ...added].sort((one, other) => one.index - other.index));
   };
   const set = (first: number, last: number, isOn: boolean) =>
     setEach(
@@ -65,13 +67,13 @@ function useSelection({ total, itemAt }: RowEditorProps) {
   const toggle = (index: number, isRange: boolean) => {
     const other = (isRange ? anchor.current : undefined) ?? index;
     anchor.current = index;
-    set(Math.min(index, other), Math.max(index, other), !selected?.has(index));
+    set(Math.min(index, other), Math.max(index, other), !selected?.has(index)).catch(complain);
   };
   const turn = (isOn: boolean) => {
     anchor.current = undefined;
-    setIds(isOn ? new Map() : undefined);
+    setHeld(isOn ? [] : undefined);
   };
-  return { selected, set, setEach, toggle, turn };
+  return { picks, selected, set, setEach, toggle, turn };
 }
 
 type Selection = ReturnType<typeof useSelection>;
@@ -96,10 +98,13 @@ const EditorContext = createContext<Editor | undefined>(undefined);
 
 function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
   const { selection, total, actions, widen } = editor;
-  const indices = [...(selection.selected?.keys() ?? [])].sort((a, b) => a - b);
+  const indices = selection.picks.map(({ index }) => index);
   const isAll = indices.length === total;
   const run = (action: RowAction) => async () => {
-    await action.run(indices);
+    await action.run(
+      selection.picks.map(({ item }) => item),
+      indices,
+    );
     end();
   };
   return (
@@ -117,7 +122,7 @@ function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
         </Button>
       )}
       {!widen && total <= selectedMax && (
-        <Button onClick={() => selection.set(0, total - 1, !isAll)}>
+        <Button onClick={() => (isAll ? selection.turn(true) : selection.set(0, total - 1, true))}>
           {isAll ? t("Select none") : t("Select all")}
         </Button>
       )}
@@ -137,7 +142,7 @@ function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
   );
 }
 
-export function RowEditor(props: RowEditorProps) {
+export function RowEditor<T extends Row>(props: RowEditorProps<T>) {
   const { total, itemAt, actions, onMove, children } = props;
   const element = useRef<HTMLDivElement>(null);
   const focus = useRef<Focus>();
