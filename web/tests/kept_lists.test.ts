@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keep, lists } from "./away_phone";
+import { choose, keep, lists } from "./away_phone";
 import { button, go, heading, plays, says, site, until } from "./browser";
 import {
   api,
@@ -65,7 +65,7 @@ test("the lists of photos do not claim that the library has none", async () => {
 
 test("the episode after one that was watched offline is offered", async () => {
   await go(page, `#/item/${series.id}`);
-  await button(main, `Watched: ${first.title}`).click();
+  await choose(page, first.title, "Mark as watched");
   await main.getByRole("link", { name: "Play S1 E2" }).waitFor();
   await go(page, "#/");
   await main.locator(".continue").getByText("S1 E2").waitFor();

@@ -38,23 +38,22 @@ const views: Record<string, (item: Item) => unknown> = {
 const byLastPlay = (one: Item, other: Item) =>
   Date.parse(other.playedAt ?? "1970") - Date.parse(one.playedAt ?? "1970");
 
-/** As at the home: the episode after the one that was watched last, or else the first new one. */
-function progressIn(episodes: Item[]): { last?: Item; next?: Item; unwatchedCount: number } {
-  const all = episodes.map(withMarks);
-  const regular = all.filter(({ season }) => season !== 0);
-  const [last] = regular.filter(({ playCount }) => playCount).sort(byLastPlay);
-  const unwatched = all.filter(({ playCount }) => !playCount);
-  const next =
-    (last && regular[regular.indexOf(last) + 1]) ??
-    unwatched.find(({ season }) => season !== 0) ??
-    unwatched[0];
-  return { last, next, unwatchedCount: unwatched.length };
+/** The episode that was watched last, and as at the home the one after it. */
+function progressIn(episodes: Item[]): { last?: Item; next?: Item } {
+  const regular = episodes.map(withMarks).filter(({ season }) => season !== 0);
+  const watched = regular.filter(({ playCount }) => playCount);
+  const [last] = watched.reverse().sort(byLastPlay);
+  // An episode that was ticked on this device has no time yet.
+  const later = last ? regular.slice(regular.indexOf(last) + 1) : [];
+  return { last, next: later.find(({ playCount, playedAt }) => !playCount || playedAt) };
 }
 
 function shown(item: Item): Item {
   if (!item.episodeCount) return withMarks(item);
-  const { next, unwatchedCount } = progressIn(keptFiles(item));
-  return { ...withMarks(item), unwatchedCount, nextId: next?.id };
+  const unwatched = keptFiles(item).filter((episode) => !withMarks(episode).playCount);
+  const first = unwatched.find(({ season }) => season !== 0) ?? unwatched[0];
+  const { next = first } = progressIn(keptFiles(item));
+  return { ...withMarks(item), unwatchedCount: unwatched.length, nextId: next?.id };
 }
 
 /** Where no watched episode of a series is kept, the home's last list says what is next. */
@@ -69,7 +68,7 @@ function nextUp(home: string): Item[] {
     .flatMap((own) => {
       const { last, next } = progressIn(own);
       const due = last ? next : own.find(({ id }) => listed.some((one) => one.id === id));
-      return due && due.season !== 0 ? { due, last: last ?? due } : [];
+      return due ? { due, last: last ?? due } : [];
     })
     .sort((one, other) => byLastPlay(one.last, other.last))
     .map(({ due }) => withMarks(due));
