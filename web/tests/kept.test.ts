@@ -127,8 +127,9 @@ test("on a dead line, kept albums and their artists show before the line is give
   await go(page, "#/artists");
   await page.getByRole("link", { name: "CleoTides" }).click();
   await heading(page, "CleoTides");
+  // The queue is this artist's, so their button goes on with it.
   await button(page.locator("main"), "Play").click();
-  await hears(page, "Ebb");
+  await hears(page, "Flow");
   await tap(page, "Pause");
 });
 
