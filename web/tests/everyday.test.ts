@@ -407,6 +407,11 @@ test("a song that a playlist has already is added with a word", async () => {
   await ask(page, `${home}/playlists/${list.id}`, "DELETE");
 });
 
+test("a year that is typed in Arabic digits finds its film", async () => {
+  await go(page, `#/search?q=${encodeURIComponent("٢٠١٠")}`);
+  await main.getByRole("link", { name: /Salt/ }).first().waitFor();
+});
+
 test("a year in a rule can be typed in Arabic digits", async () => {
   await tour.follow({ hash: "#/playlists", labels: ["New playlist"] });
   await dialog.getByLabel(/^Smart playlist/).check();

@@ -15,11 +15,35 @@
 #include <optional>
 #include <set>
 #include <tuple>
+#include <unicode/uchar.h>
+#include <unicode/utf8.h>
 #include <utility>
 
 namespace hearth::home {
 
 namespace {
+
+/// Also turns the digits of every script into 0 to 9. `fold_letters` must not, because the ids of
+/// films and series are made from what it returns.
+std::string fold_for_search(std::string_view text) {
+  auto folded = fold_letters(text);
+  auto* bytes = reinterpret_cast<std::uint8_t*>(folded.data());
+  std::size_t written = 0;
+  for (std::size_t at = 0; at < folded.size();) {
+    auto start = at;
+    UChar32 point = 0;
+    U8_NEXT(bytes, at, folded.size(), point);
+    if (point >= 0x80 && u_isdigit(point) != 0) {
+      bytes[written++] = static_cast<std::uint8_t>('0' + u_charDigitValue(point));
+      continue;
+    }
+    while (start < at) {
+      bytes[written++] = bytes[start++];
+    }
+  }
+  folded.resize(written);
+  return folded;
+}
 
 /// Of a folded text. '&' counts as the word "and".
 bool is_punctuation(char c) {
@@ -186,7 +210,7 @@ void clear_all_but(const std::vector<Slot>& slots, std::vector<std::uint8_t>& fl
 
 std::pair<std::size_t, std::size_t> SearchText::place(std::string_view field) {
   const auto begin = letters_.size();
-  separate_punctuation(fold_letters(field), letters_, punctuation_);
+  separate_punctuation(fold_for_search(field), letters_, punctuation_);
   // A title is usually a part of the file name, and the album artist is usually the artist.
   const std::string_view all = letters_;
   const auto size = all.size() - begin;
@@ -210,7 +234,7 @@ void SearchText::add_title(std::string_view title) {
 }
 
 void SearchText::add_file_name(std::string_view name) {
-  const auto folded = fold_letters(name);
+  const auto folded = fold_for_search(name);
   const auto stem = name_stem(folded);
   separate_punctuation(stem, letters_, punctuation_);
   letters_ += as_whole_word(std::string_view(folded).substr(stem.size()));
@@ -229,7 +253,7 @@ Result<SearchQuery> SearchQuery::parse(std::string_view query) {
   if (!is_utf8(query)) {
     return Error{ErrorCode::value_invalid, "the query is not UTF-8"};
   }
-  auto words = words_of(fold_letters(query));
+  auto words = words_of(fold_for_search(query));
   if (words.empty()) {
     return Error{ErrorCode::value_invalid, "the query has no word"};
   }

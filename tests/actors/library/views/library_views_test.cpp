@@ -142,6 +142,7 @@ TEST_F(LibraryViews, SearchForgivesWhatPeopleTypeDifferently) {
                                                         {"Ænima", "aenima"},
                                                         {"Işık İz", "isik iz"},
                                                         {"ＡＢＣ１", "abc1"},
+                                                        {"Ü 1984", "ü ١٩٨٤", "u ۱۹۸۴", "u १९८४"},
                                                         {"ガール", "がーる", "ｶﾞｰﾙ"},
                                                         {"AC/DC", "acdc"},
                                                         {"R.E.M.", "rem"},
