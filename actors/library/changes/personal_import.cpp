@@ -281,6 +281,14 @@ ItemId group_from_elsewhere(const Item& item, const LibraryItems& items, ImportI
   return ref ? items.id(*ref) : named;
 }
 
+/// The series of the episode that `series` came with, or zero.
+ItemId series_of_episode(const Item& series, const LibraryItems& items, ImportIndex& index) {
+  const auto file = index.find(series.versions[0], items).file;
+  return file == no_slot || film_facts(items.store().at(file)).role != VideoRole::episode
+             ? ItemId{}
+             : series_of(items.store(), items.view().scope(), items.store().at(file)).id();
+}
+
 ImportedItems match_items(const PersonalChange& wanted, const LibraryItems& items,
                           RecordingTracker& tracker, ImportIndex& index) {
   ImportedItems imported{std::vector<ItemId>(wanted.described().size())};
@@ -298,6 +306,8 @@ ImportedItems match_items(const PersonalChange& wanted, const LibraryItems& item
     if (id.is_zero() && item.collection >= Collection::artist &&
         item.collection <= Collection::genre) {
       id = group_from_elsewhere(item, items, index);
+    } else if (item.collection == Collection::series && !item.versions.empty()) {
+      id = series_of_episode(item, items, index);
     }
     if (item.collection != Collection::playlist && !items.find(id)) {
       imported.unmatched.items.push_back(item);

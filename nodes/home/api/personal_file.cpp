@@ -287,9 +287,10 @@ home::Item read_listed_item(MemberReader& in, bool has_marks, std::int64_t now_m
     if (item.context.marks != home::PersonalMarks{}) {
       in.note(R"(The marks of a list's entries were ignored: give them under "marks".)");
     }
-  } else if (item.collection == home::Collection::album) {
-    in.object("song",
-              [&](MemberReader& song) { item.versions.push_back(read_item(song, now_ms)); });
+  } else if (const bool is_album = item.collection == home::Collection::album;
+             is_album || item.collection == home::Collection::series) {
+    in.object(is_album ? "song" : "episode",
+              [&](MemberReader& file) { item.versions.push_back(read_item(file, now_ms)); });
   }
   return item;
 }
