@@ -31,6 +31,7 @@ hearth_unity(home COLD CAF LAYERS home_roles node_account node_settings node_bac
 hearth_unity(outside COLD LAYERS node_outside)
 hearth_unity(acme COLD LAYERS node_acme)
 hearth_unity(import COLD LAYERS node_import)
+hearth_unity(databases COLD LAYERS node_database_reader)
 hearth_unity(embed COLD CAF LAYERS node_embed)
 hearth_unity(commands COLD CAF LAYERS
   node_cluster cluster_roles node_fleet node_publish node_query node_site

@@ -143,9 +143,9 @@ void add_import_command(CLI::App& group, Invocation& invocation) {
       wish.server = std::exchange(wish.file, {});
     }
     if (wish.file.empty() && wish.server.empty() && !wish.reads_nfo) {
-      return Error{ErrorCode::value_invalid, "give a file, a server's URL with --user, or --nfo"};
+      return missing_import_source();
     }
-    if (wish.server.empty() != wish.user.empty()) {
+    if (wish.file.empty() && wish.server.empty() != wish.user.empty()) {
       return Error{ErrorCode::value_invalid, "give a server's URL and --user together"};
     }
     if (!wish.server.empty()) {
@@ -162,8 +162,8 @@ void add_import_command(CLI::App& group, Invocation& invocation) {
       group, invocation, {"import", "Add history and playlists from elsewhere, and remove nothing"},
       run);
   auto* source = command->add_option(
-      "file", given->file, "An export, a script's JSON, Library.xml, or a Subsonic server's URL");
-  command->add_option("--user", given->user, "The user name at that server");
+      "file", given->file, "JSON, Library.xml, a Plex or Jellyfin database, or a Subsonic URL");
+  command->add_option("--user", given->user, "The user name at that server or in that database");
   command->add_option("--password-file", *password_file, "File with its password, or - for stdin");
   command->add_flag("--nfo", given->reads_nfo, "Take the watched marks and positions of NFO files")
       ->excludes(source);

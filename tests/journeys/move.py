@@ -16,6 +16,7 @@ from access.family_site import make_song, titles
 from cluster import wait_for
 from library.personal.itunes_library import library_xml, location
 from machine import step
+from move_databases import leave_database
 from move_outside import use_outside_services
 from move_servers import leave_navidrome_and_jellyfin
 from servers.serve_test import Machine
@@ -175,6 +176,9 @@ def main(work):
         household.pc.stop()
     with step("Navidrome's playlists arrive once, and so do Jellyfin's favourites"):
         leave_navidrome_and_jellyfin(work)
+    for server in ("Plex", "Jellyfin"):
+        with step(f"Ann and Ben come from the database of a running {server}, twice"):
+            leave_database(work, server)
 
 
 if __name__ == "__main__":

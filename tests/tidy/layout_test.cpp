@@ -25,7 +25,7 @@ const std::map<std::string, int> row_of{
 
     {"common/http", 0}, {"common/support", 1}, {"common/link", 2}, {"common/sandbox", 2},
     {"common/store", 2}, {"common/process", 3}, {"common/client", 3}, {"common/account", 4},
-    {"common/settings", 5}, {"common/import", 2}, {"common/acme", 3},
+    {"common/settings", 5}, {"common/import", 3}, {"common/acme", 3},
 
     {"home/media", 0}, {"home/scan", 0}, {"home/reach", 0}, {"home/subsonic", 1}, {"home/dlna", 1},
     {"home/transcode", 1}, {"home/api", 2}, {"home/visit", 3}, {"home/renderer", 3},

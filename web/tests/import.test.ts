@@ -104,3 +104,27 @@ test("the rules of a smart playlist are edited", async () => {
   await shows(["Anchor & Rope"]);
   await says(page, "Family · Smart · 1 track");
 });
+
+test("the suggested database is read, and its users are matched to people", async () => {
+  await go(page, "#/settings/data");
+  await button(page, "From Plex or Jellyfin").click();
+  const path = page.getByLabel("The database, or its folder");
+  await until("a database is suggested", async () => (await path.inputValue()).endsWith(".db"));
+  await inspect(page, "import-database");
+  await path.fill(site.data);
+  await button(page, "Read the database").click();
+  await says(page, "is no database of Plex or Jellyfin");
+  await path.fill("~/.local/share/jellyfin");
+  await button(page, "Read the database").click();
+  await says(page, "each user of Jellyfin");
+  await inspect(page, "import-users");
+  await button(page, "Show the preview").click();
+  await says(page, /ann · This would import 2 playlists and 6 favourite or played items\./);
+  await says(page, /ben · This would import 1 playlist and 3 .* for Ben/);
+  await says(page, 'The playlist "Fresh" is left out');
+  await inspect(page, "import-database-preview");
+  await button(page, "Import now").click();
+  await says(page, /ben · Imported 1 playlist and 3 .* for Ben/);
+  await go(page, "#/playlists");
+  await shows(["Best", "Old", "R&B", "Sunday", "Sunday (2)", "Wrong"]);
+});

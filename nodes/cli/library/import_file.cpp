@@ -3,10 +3,14 @@
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/home/personal_events.hpp"
+#include "nodes/common/import/database_export.hpp"
 #include "nodes/common/import/itunes_library.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "storage/input/bounded_json.hpp"
 
+#include <cstdlib>
+#include <filesystem>
 #include <fmt/format.h>
 #include <utility>
 
@@ -44,6 +48,20 @@ struct ImportMembers {
   std::string_view queue = "null";
   std::string_view languages = "null";
 };
+
+std::string_view member_text(std::string_view object, std::string_view name) {
+  for (JsonChildren members(object); const auto member = members.next();) {
+    if (member->name == name) {
+      return member->value;
+    }
+  }
+  return "null";
+}
+
+std::string string_in(std::string_view value) {
+  const auto json = input::json_or_null<Json>(value);
+  return json.is_string() ? json.get<std::string>() : "";
+}
 
 std::size_t count_children(std::string_view text) {
   std::size_t count = 0;
@@ -189,11 +207,44 @@ Result<std::string> read_import_file(const std::string& file) {
     return Error{
         ErrorCode::value_invalid,
         fmt::format("{} {}: correct it, or give a file that `hearth personal export` wrote, or the "
-                    "Library.xml of iTunes or Apple Music",
+                    "Library.xml of iTunes or Apple Music, or the database of Plex or Jellyfin",
                     file, checked.error().detail)};
   }
   const bool is_list_of_marks = text[text.find_first_not_of(" \t\r\n")] == '[';
   return is_list_of_marks ? R"({"marks":)" + text + '}' : std::move(text);
+}
+
+Result<std::string> read_import_database(const std::string& path, const std::string& user,
+                                         std::vector<std::string>& notes) {
+  std::error_code unresolved;
+  const auto real = std::filesystem::canonical(path, unresolved);
+  // The copy may take gigabytes, and /tmp is often in memory.
+  const char* scratch = std::getenv("TMPDIR");
+  const auto exported = moving::export_database(unresolved ? std::filesystem::path(path) : real,
+                                                scratch != nullptr ? scratch : "/var/tmp");
+  if (!exported) {
+    return exported.error();
+  }
+  std::vector<std::string> names;
+  std::string_view chosen;
+  for (JsonChildren all(member_text(exported.value(), "users")); const auto each = all.next();) {
+    const auto name = string_in(member_text(each->value, "name"));
+    if (name == user || user.empty()) {
+      chosen = each->value;
+    }
+    names.push_back(printable(name));
+  }
+  if (chosen.empty() || (user.empty() && names.size() > 1)) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("{} has the history of {}: name one of them with --user, and whose it "
+                             "becomes with --person",
+                             path, fmt::join(names, ", "))};
+  }
+  for (JsonChildren all(member_text(chosen, "notes")); const auto note = all.next();) {
+    notes.push_back(string_in(note->value));
+  }
+  return fmt::format(R"({{"playlists":{},"marks":{}}})", member_text(chosen, "playlists"),
+                     member_text(chosen, "marks"));
 }
 
 Result<ImportCounts> send_in_pieces(std::string_view text,

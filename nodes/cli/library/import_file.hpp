@@ -9,6 +9,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -22,6 +23,12 @@ struct ImportCounts {
 /// Library.xml of iTunes is converted.
 /// Errors: those of `read_file`, and `value_invalid`.
 [[nodiscard]] Result<std::string> read_import_file(const std::string& file);
+
+/// Returns such a text for `user` from the database of Plex or Jellyfin at `path`, and adds to
+/// `notes`. `user` may be empty if there is only one. Errors: those of `export_database`.
+[[nodiscard]] Result<std::string> read_import_database(const std::string& path,
+                                                       const std::string& user,
+                                                       std::vector<std::string>& notes);
 
 /// Calls `send` with pieces of such a `text` that fit a request, playlists first. Errors: the first
 /// one of `send`, and `value_invalid` for more items than a home keeps or for one huge item.

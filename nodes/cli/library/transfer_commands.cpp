@@ -5,11 +5,13 @@
 #include "nodes/cli/library/import_file.hpp"
 #include "nodes/cli/library/output_file.hpp"
 #include "nodes/common/client/outside_client.hpp"
+#include "nodes/common/import/database_export.hpp"
 #include "nodes/common/import/subsonic_export.hpp"
 #include "nodes/common/support/text/terminal.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
@@ -192,6 +194,18 @@ Result<std::string> read_server(const ImportWish& wish, std::vector<std::string>
   return file.dump();
 }
 
+Result<std::string> read_source(const ImportWish& wish, std::vector<std::string>& notes) {
+  if (wish.reads_nfo) {
+    return std::string();
+  }
+  if (wish.file.empty()) {
+    return read_server(wish, notes);
+  }
+  return !wish.user.empty() || moving::may_be_database(wish.file)
+             ? read_import_database(wish.file, wish.user, notes)
+             : read_import_file(wish.file);
+}
+
 std::string import_query(const ImportWish& wish, bool is_preview) {
   return fmt::format("?preview={}{}{}", is_preview,
                      wish.person.empty() ? "" : "&person=", percent_encoded(wish.person));
@@ -254,6 +268,15 @@ Result<void> export_personal(const ApiClient& api, const LibraryOptions& options
   return written;
 }
 
+Error missing_import_source() {
+  std::string detail = "give a file, a server's URL with --user, or --nfo";
+  const char* home = std::getenv("HOME");
+  for (const auto& found : moving::usual_databases(home != nullptr ? home : "/")) {
+    detail += fmt::format(R"(. There is a database at "{}")", found.native());
+  }
+  return {ErrorCode::value_invalid, detail};
+}
+
 Result<void> import_personal(const ApiClient& api, const LibraryOptions& options,
                              const ImportWish& wish) {
   const auto path = personal_path(api, options);
@@ -264,9 +287,7 @@ Result<void> import_personal(const ApiClient& api, const LibraryOptions& options
     return checked;
   }
   ImportReport report;
-  const auto text = wish.reads_nfo      ? Result<std::string>(std::string())
-                    : wish.file.empty() ? read_server(wish, report.notes)
-                                        : read_import_file(wish.file);
+  const auto text = read_source(wish, report.notes);
   if (!text) {
     return text.error();
   }

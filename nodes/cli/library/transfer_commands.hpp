@@ -17,12 +17,15 @@ namespace hearth::cli {
 struct ImportWish {
   std::string file;
   std::string server;  ///< The URL of a Subsonic server.
-  std::string user;
+  std::string user;    ///< At that server, or in the database that `file` is.
   std::string password;
   bool reads_nfo = false;
   std::string person;  ///< Empty: the caller.
   bool is_preview = false;
 };
+
+/// Says what to give, and names the databases of Plex and Jellyfin on this computer.
+[[nodiscard]] Error missing_import_source();
 
 [[nodiscard]] Result<void> import_personal(const ApiClient& api, const LibraryOptions& options,
                                            const ImportWish& wish);

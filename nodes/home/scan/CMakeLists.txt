@@ -61,5 +61,5 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     PkgConfig::LIBXML2 nlohmann_json::nlohmann_json
     ${LIBRAW_LINK_LIBRARIES})  # Its imported target would add -fopenmp.
 add_executable(hearth-prober prober_main.cpp)
-target_link_libraries(hearth-prober PRIVATE hearth::node_prober)
+target_link_libraries(hearth-prober PRIVATE hearth::node_database_reader hearth::node_prober)
 set_target_properties(hearth-prober PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")

@@ -1,10 +1,17 @@
 // hearth-prober: opens untrusted media for a home. It is started by the home, with the socket as
-// its standard input; it takes no options and no signals.
+// its standard input, and takes no signals. `hearth-prober database` reads another server's
+// database for an import instead.
 
+#include "nodes/common/import/database_reader.hpp"
 #include "nodes/home/scan/probe_child.hpp"
 
+#include <cstdlib>
+#include <string_view>
 #include <unistd.h>
 
-int main() {
+int main(int argc, char** argv) {
+  if (argc == 2 && std::string_view(argv[1]) == "database") {
+    std::_Exit(hearth::moving::run_database_reader());
+  }
   return hearth::home::run_probe_worker(STDIN_FILENO);
 }

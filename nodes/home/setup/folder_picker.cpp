@@ -404,6 +404,28 @@ Result<fs::path> folder_to_add(const std::string& typed, const Folders& roots,
   return folder;
 }
 
+Result<fs::path> path_below_roots(const std::string& typed, const Folders& roots,
+                                  const OwnFolders& own) {
+  const auto path = best_reading(typed, user_places().home, &roots);
+  if (!path) {
+    return path.error();
+  }
+  const auto real = real_path(path.value());
+  // A symlink is left if its target is missing, which the answer must not tell.
+  bool has_link = false;
+  std::error_code ignored;
+  for (auto part = real; part.has_relative_path(); part = part.parent_path()) {
+    has_link = has_link || fs::is_symlink(part, ignored);
+  }
+  if (has_link || !is_below_real_roots(real, roots)) {
+    return outside_roots();
+  }
+  if (is_within(real, real_path(own.data)) || is_within(real, real_path(own.backups))) {
+    return check_media_folder(real, own).error();
+  }
+  return real;
+}
+
 Result<fs::path> folder_to_remove(const std::string& text, const Folders& roots,
                                   const Folders& served) {
   const auto folder = std::ranges::find(served, text, folder_text);

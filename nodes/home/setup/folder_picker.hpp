@@ -106,6 +106,12 @@ struct OwnFolders {
                                                           const OwnFolders& own,
                                                           const Folders& served);
 
+/// The path of `typed` without symlinks, for a file or folder that need not exist. Errors: also
+/// `value_invalid`, as for one in `own`.
+[[nodiscard]] Result<std::filesystem::path> path_below_roots(const std::string& typed,
+                                                             const Folders& roots,
+                                                             const OwnFolders& own);
+
 /// The one of `served` whose `folder_text` is `text`. Errors: also `not_found`.
 [[nodiscard]] Result<std::filesystem::path> folder_to_remove(const std::string& text,
                                                              const Folders& roots,

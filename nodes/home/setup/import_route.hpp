@@ -1,9 +1,11 @@
 #pragma once
 
 #include "nodes/common/support/program/worker_queue.hpp"
+#include "nodes/home/setup/disk_reader.hpp"
 #include "nodes/home/setup/manage_routes.hpp"
 
 #include <memory>
+#include <mutex>
 
 namespace hearth::setup {
 
@@ -21,6 +23,27 @@ class ImportRoute {
   http::EventLoop& loop_;
   AskOutside ask_;
   std::unique_ptr<WorkerQueue<Job>> worker_;  ///< Made for the first request.
+};
+
+/// DatabaseRoutes reads the database of Plex or Jellyfin for the app, which then imports each
+/// user's part like a file. The home keeps nothing.
+class DatabaseRoutes {
+ public:
+  DatabaseRoutes(http::EventLoop& loop, const HomeSetup& setup);
+
+  void suggest(const http::ExchangePtr& exchange);
+  /// For the home's own computer.
+  void read_anywhere(const http::ExchangePtr& exchange) { read(exchange, false); }
+  /// For a login, which reaches only the places from which it may add media folders.
+  void read_below_roots(const http::ExchangePtr& exchange) { read(exchange, true); }
+
+ private:
+  void read(const http::ExchangePtr& exchange, bool is_rooted);
+
+  const HomeSetup& setup_;
+  DiskReader disk_;
+  /// One copy at a time takes room on the disk. A read may outlive this object.
+  std::shared_ptr<std::mutex> turn_ = std::make_shared<std::mutex>();
 };
 
 }  // namespace hearth::setup

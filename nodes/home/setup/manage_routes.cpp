@@ -122,13 +122,15 @@ struct ManageRoutes {
         health(home, setup, upkeep),
         folders(home.loop, setup),
         backups(home, setup),
-        imports(home) {}
+        imports(home),
+        databases(home.loop, setup) {}
 
   dlna::PermanentServer& dlna;
   HealthRoutes health;
   RootedFolderRoutes folders;
   BackupRoutes backups;
   ImportRoute imports;
+  DatabaseRoutes databases;
 };
 
 void add_manage_routes(http::Router& router, const std::shared_ptr<ManageRoutes>& routes) {
@@ -152,6 +154,9 @@ void add_manage_routes(http::Router& router, const std::shared_ptr<ManageRoutes>
   add("GET", "/restore", &ManageRoutes::backups, &BackupRoutes::show_restore);
   add("POST", "/restore", &ManageRoutes::backups, &BackupRoutes::restore);
   add("POST", "/subsonic-export", &ManageRoutes::imports, &ImportRoute::read_server);
+  add("GET", "/local-databases", &ManageRoutes::databases, &DatabaseRoutes::suggest);
+  add("POST", "/local-database-export", &ManageRoutes::databases, &DatabaseRoutes::read_anywhere);
+  add("POST", "/database-export", &ManageRoutes::databases, &DatabaseRoutes::read_below_roots);
   router.add({"GET", "/api/v1/manage/dlna"},
              [routes](const auto& exchange, const auto& /*values*/) {
                exchange->respond(dlna_response(routes->dlna));

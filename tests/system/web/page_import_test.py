@@ -7,6 +7,7 @@ import tempfile
 import unittest
 
 from library.personal.itunes_library import library_xml, location
+from library.personal.server_databases import write_jellyfin
 from outputs import upnp
 from outputs.dlna_site import Home, scanned_server, titles, write_track
 from web.page_test import run_steps
@@ -28,6 +29,7 @@ class PageImportTest(unittest.TestCase):
              {"Name": "Tide", "Album": "Live", "Rating": 100, "Rating Computed": True},
              {"Name": "Gone", "Artist": "Dee", "Play Count": 1}],
             [{"Name": "R&B", "Playlist Items": [2, 0]}]))
+        write_jellyfin(work / ".local/share/jellyfin/data", work / "Media").close()
         home = self.enterContext(Home(work, "--dlna", "lo"))
         server = scanned_server(3)
         home.run("person", "add", "Ben")

@@ -1,4 +1,4 @@
-// Brings in history and playlists: from a file, a Subsonic server or the library's NFO files.
+// Brings in history and playlists: from a file, another server or the library's NFO files.
 
 import { mdiEyeCheckOutline, mdiImport, mdiServerNetwork } from "@mdi/js";
 import { useState } from "preact/hooks";
@@ -6,6 +6,7 @@ import { answer, messageOf, request, send, withQuery } from "../requests/client"
 import { homePath } from "../requests/library";
 import type { ImportedFile, ImportedItem, PersonalImport, SubsonicExport } from "../api/types";
 import { facts } from "../text/format";
+import { DatabaseButton, type Match } from "./database";
 import { readItunesLibrary } from "./itunes";
 import { piecesOf } from "./pieces";
 import { useLoad } from "../ui/use_load";
@@ -28,10 +29,15 @@ const partPatienceMs = 40_000;
 interface Source {
   data?: ImportedFile;
   notes?: string[];
+  /** Whose it is in a database. */
+  user?: string;
 }
 
-interface Report extends Source {
+interface Job extends Source {
   person: string;
+}
+
+interface Report extends Job {
   isPreview: boolean;
   /** These count an item each time that it is named. The lists have it once. */
   counts: { matched: number; ambiguous: number; missing: number };
@@ -72,7 +78,8 @@ async function readServer(login: object, isWanted: () => boolean): Promise<Sourc
   return { data: { playlists, marks }, notes: parts.flatMap((part) => part.notes) };
 }
 
-async function runImport(source: Source, person: string, isPreview: boolean): Promise<Report> {
+async function runImport(source: Job, isPreview: boolean): Promise<Report> {
+  const { person } = source;
   const path = withQuery(`${homePath(homeId.value)}/personal${source.data ? "" : "/nfo"}`, {
     person: person || undefined,
     preview: isPreview ? "true" : undefined,
@@ -101,7 +108,17 @@ async function runImport(source: Source, person: string, isPreview: boolean): Pr
   const notes = [...new Set([source, ...answers].flatMap((one) => one.notes ?? []))];
   const unmatched = { missing: distinct(missing), ambiguous: distinct(ambiguous) };
   const counts = { matched, ambiguous: ambiguous.length, missing: missing.length };
-  return { ...source, person, isPreview, counts, leftOut, notes, ...unmatched };
+  return { ...source, isPreview, counts, leftOut, notes, ...unmatched };
+}
+
+async function runImports(jobs: Job[], isPreview: boolean): Promise<Report[]> {
+  const reports: Report[] = [];
+  for (const job of jobs) reports.push(await runImport(job, isPreview));
+  return reports;
+}
+
+function jobOf({ user: { name, playlists, marks, notes }, person }: Match): Job {
+  return { user: name, person, data: { playlists, marks }, notes };
 }
 
 function Unmatched({ items, children }: { items: ImportedItem[]; children: string }) {
@@ -150,18 +167,11 @@ function summaryOf({ data, person, isPreview, counts, leftOut }: Report): string
   return data ? `${plan} ${shares}` : plan;
 }
 
-function Outcome({ report, go }: { report: Report; go: () => unknown }) {
-  const { notes = [], person, isPreview, missing, ambiguous } = report;
+function Details({ report }: { report: Report }) {
+  const { notes = [], user, person, missing, ambiguous } = report;
   return (
     <>
-      <p role="status" ref={reveal}>
-        {summaryOf(report)}
-      </p>
-      {isPreview && (
-        <Button class="primary" onClick={go}>
-          {t("Import now")}
-        </Button>
-      )}
+      {user && notes.length + missing.length + ambiguous.length > 0 && <h3 dir="auto">{user}</h3>}
       {notes.map((note) => (
         <p key={note}>{homeWords(note)}</p>
       ))}
@@ -178,6 +188,26 @@ function Outcome({ report, go }: { report: Report; go: () => unknown }) {
               "These are not in the folders that you see. They are kept, and appear when their files are there.",
             )}
       </Unmatched>
+    </>
+  );
+}
+
+function Outcome({ reports, go }: { reports: Report[]; go: () => unknown }) {
+  return (
+    <>
+      {reports.map((report) => (
+        <p key={report.user} role="status" ref={reveal}>
+          {facts(report.user, summaryOf(report))}
+        </p>
+      ))}
+      {reports[0]?.isPreview && (
+        <Button class="primary" onClick={go}>
+          {t("Import now")}
+        </Button>
+      )}
+      {reports.map((report) => (
+        <Details key={report.user} report={report} />
+      ))}
     </>
   );
 }
@@ -216,26 +246,27 @@ function askServer(take: (source: Source) => unknown): void {
 export function ImportPanel() {
   const persons = useLoad(async () => (hasPersons() ? fetchPersons() : [])).value ?? [];
   const [person, setPerson] = useState("");
-  const [state, setState] = useState<{ isBusy?: boolean; report?: Report; error?: unknown }>({});
-  const show = (work: () => Promise<Report>) => {
+  const [state, setState] = useState<{ isBusy?: boolean; reports?: Report[]; error?: unknown }>({});
+  const show = (work: () => Promise<Report[]>) => {
     setState({ isBusy: true });
     return work().then(
-      (report) => setState({ report }),
+      (reports) => setState({ reports }),
       (error) => setState({ error }),
     );
   };
-  const preview = (source: Source) => show(() => runImport(source, person, true));
+  const preview = (source: Source) => show(() => runImports([{ ...source, person }], true));
+  const previewUsers = (matches: Match[]) => show(() => runImports(matches.map(jobOf), true));
   const takeFile = (file: File) =>
     show(async () => {
       const data = await readFile(file);
       // One's own export needs no second look, and a home of an earlier release has no preview.
-      return runImport({ data }, person, !data.format || person !== "");
+      return runImports([{ data, person }], !data.format || person !== "");
     });
   const choose = (name: string) => {
     setPerson(name);
     setState({});
   };
-  const { report } = state;
+  const { reports } = state;
   const whom = persons.map(({ name }): [string, string] => [name, name]);
   return (
     <Panel title={t("Import")}>
@@ -256,6 +287,7 @@ export function ImportPanel() {
         <FileButton accept=".json,.xml" icon={mdiImport} onChosen={takeFile}>
           {t("Import a file")}
         </FileButton>
+        {can("manage") && <DatabaseButton persons={persons} onMatched={previewUsers} />}
         {can("manage") && (
           <Button icon={mdiServerNetwork} onClick={() => askServer(preview)}>
             {t("From a server")}
@@ -273,9 +305,7 @@ export function ImportPanel() {
           <Failure error={state.error} />
         </div>
       )}
-      {report && (
-        <Outcome report={report} go={() => show(() => runImport(report, report.person, false))} />
-      )}
+      {reports && <Outcome reports={reports} go={() => show(() => runImports(reports, false))} />}
     </Panel>
   );
 }
