@@ -55,6 +55,7 @@ hearth_layer(machines FOLDER actors
     library/indexes/time_zones.cpp library/indexes/untagged_tracks.cpp
     library/lists/card_files.cpp library/lists/catalogue_index.cpp library/lists/container_files.cpp
     library/lists/film_context.cpp library/lists/film_filter.cpp library/lists/film_lists.cpp
+    library/lists/linked_playlists.cpp library/lists/selected_lists.cpp
     library/lists/music_filter.cpp
     library/lists/film_marks.cpp library/lists/followed_files.cpp library/lists/heirs.cpp
     library/lists/given_files.cpp
@@ -157,6 +158,7 @@ hearth_layer(machines FOLDER actors
     library/indexes/time_zones.hpp library/indexes/untagged_tracks.hpp
     library/lists/card_files.hpp library/lists/catalogue_index.hpp library/lists/container_files.hpp
     library/lists/film_context.hpp library/lists/film_filter.hpp library/lists/film_lists.hpp
+    library/lists/linked_playlists.hpp library/lists/selected_lists.hpp library/names/named_ids.hpp
     library/lists/music_filter.hpp
     library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
     library/lists/given_files.hpp

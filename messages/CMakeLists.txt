@@ -91,6 +91,7 @@ hearth_layer(messages FOLDER messages
     base/outside_text.hpp base/user_folders.hpp
     base/name_match.hpp base/names.hpp
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
+    home/selection.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/legacy_text.hpp base/language.hpp home/film_streams.hpp
     home/copied_segment.hpp

@@ -461,6 +461,10 @@ bool AccessMachine::is_link(const GrantId& id) const {
   return grant != nullptr && grant->kind == GrantKind::link;
 }
 
+std::vector<Grant> AccessMachine::links() const {
+  return impl_->log().of({}, GrantKind::link);
+}
+
 std::vector<std::string> AccessMachine::persons() const {
   std::vector<std::string> names;
   for (const auto& person : impl_->log().of({}, GrantKind::person)) {
@@ -475,8 +479,7 @@ GivenFolders<ItemId> AccessMachine::folders_of(const std::string& person) const 
 }
 
 void AccessMachine::note_contents(const AccessContext& context, Appends& appends) {
-  if (const auto change = with_new_contents(impl_->log().of({}, GrantKind::link), context);
-      !change.put.empty()) {
+  if (const auto change = with_new_contents(links(), context); !change.put.empty()) {
     appends.push_back(impl_->log().record(change));
   }
 }

@@ -77,6 +77,7 @@ class AccessMachine {
   /// Returns the grant if it holds now. Errors: `login_needed`, `item_gone`, `home_offline`.
   [[nodiscard]] Result<Grant> holding(const GrantId& id, const AccessContext& context) const;
   [[nodiscard]] bool is_link(const GrantId& id) const;
+  [[nodiscard]] std::vector<Grant> links() const;
   [[nodiscard]] std::vector<std::string> persons() const;
   /// A stranger was given nothing.
   [[nodiscard]] GivenFolders<ItemId> folders_of(const std::string& person) const;

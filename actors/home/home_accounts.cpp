@@ -2,6 +2,7 @@
 // and how it cuts off those whom it trusts no longer.
 
 #include "actors/access/credentials.hpp"
+#include "actors/access/grant_rules.hpp"
 #include "actors/access/viewers.hpp"
 #include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
@@ -370,6 +371,22 @@ Result<LibraryAnswer> HomeMachine::ask_library(const LibraryQuestion& question,
                                                const LibraryCaller& asker, Instant now,
                                                HomeEffects& effects) {
   const auto* change = std::get_if<PersonalChange>(&question);
+  if (change != nullptr && change->spares_links &&
+      change->is<CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist>()) {
+    std::vector<ItemId> linked;
+    for (const auto& link : access_.links()) {
+      if (!has_expired(link, access_context(now).time)) {
+        linked.push_back(link.item);
+      }
+    }
+    if (library_.reaches_links(*change, linked, family_scopes())) {
+      return Error{ErrorCode::not_allowed,
+                   "a link gives this playlist away, so only Hearth's own app can change it"};
+    }
+    if (change->is<AppendEntries>() && change->entries().empty()) {
+      return library_.answer(ShowItem{change->target()}, asker, effects);
+    }
+  }
   if (change == nullptr || !asker.account.is_zero() ||
       !change->is<AppendEntries, ReplaceEntries>()) {
     return library_.answer(question, asker, effects);

@@ -5,6 +5,7 @@
 #include "actors/library/library_machine.hpp"
 #include "actors/library/lists/link_contents.hpp"
 #include "actors/library/lists/linked_item.hpp"
+#include "actors/library/lists/linked_playlists.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/whole_film.hpp"
 #include "messages/base/limits.hpp"
@@ -257,6 +258,15 @@ Grant LibraryMachine::updated(const Grant& link, bool is_approved, Arrivals* arr
 Grant LibraryMachine::edited(const Grant& link, const std::vector<ItemId>& before) const {
   const auto view = view_for_links();
   return LinkUpdates{index_.items(view), personal_.known(), link_salt_}.edited(link, before);
+}
+
+bool LibraryMachine::reaches_links(const PersonalChange& change, const std::vector<ItemId>& linked,
+                                   const FamilyScopes& family) const {
+  const auto* created = change.as<CreatePlaylist>();
+  const auto* edited = change.as<EditPlaylist>();
+  const auto& name = created != nullptr ? created->name : (edited != nullptr ? edited->name : "");
+  const auto view = view_for_links(family);
+  return feeds_links(index_.items(view), linked, change.target(), name);
 }
 
 std::vector<ItemId> LibraryMachine::entries_of(const ItemId& playlist) const {

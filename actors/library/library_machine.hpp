@@ -109,6 +109,9 @@ class LibraryMachine {
   [[nodiscard]] Arrivals take_arrivals() { return std::exchange(arrivals_, {}); }
   /// Empty unless the owner has such a playlist.
   [[nodiscard]] std::vector<ItemId> entries_of(const ItemId& playlist) const;
+  /// Whether `change` concerns a playlist that feeds a link to one of `linked`.
+  [[nodiscard]] bool reaches_links(const PersonalChange& change, const std::vector<ItemId>& linked,
+                                   const FamilyScopes& family) const;
   [[nodiscard]] LinkDoubts doubts(const Grant& grant, const FamilyScopes& family = {}) const;
   /// The item of a link, or the folders of a person, if they are gone. A missing drive loses none.
   [[nodiscard]] std::vector<ItemId> lost_by(const Grant& grant) const;

@@ -56,6 +56,10 @@ bool is_subtag(std::string_view lower, std::size_t letters_max) {
 
 }  // namespace
 
+std::span<const Language> all_languages() {
+  return known_languages;
+}
+
 const Language* find_language(std::string_view text) {
   const auto word = ascii_lower(without_region(text));
   const auto has_name = [&word](const Language& language) {

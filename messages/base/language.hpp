@@ -1,6 +1,7 @@
 #pragma once
 // Files name a language in many ways: "de", "deu", "ger", "de-AT", "German" or "Deutsch".
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -12,6 +13,8 @@ struct Language {
   std::string_view name;           ///< In English.
   std::string_view aliases = {};   ///< Other codes and names in lower case, separated by spaces.
 };
+
+[[nodiscard]] std::span<const Language> all_languages();
 
 /// The language that `text` names in any case, with or without a region. Null if it is unknown.
 [[nodiscard]] const Language* find_language(std::string_view text);

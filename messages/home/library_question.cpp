@@ -55,6 +55,15 @@ std::uint64_t search_feature(const SearchItems& search) {
   return is_plain ? 0 : link::feature_views;
 }
 
+bool has_field_that_does_not_travel(const LibraryQuestion& question) {
+  const auto* browse = std::get_if<BrowseItems>(&question);
+  const auto* search = std::get_if<SearchItems>(&question);
+  const auto* change = std::get_if<PersonalChange>(&question);
+  return (browse != nullptr && browse->options.selection) ||
+         (search != nullptr && search->options.selection) ||
+         (change != nullptr && change->spares_links);
+}
+
 }  // namespace
 
 Error no_room_for_changes() {
@@ -84,6 +93,10 @@ Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelo
 }
 
 std::uint64_t feature_needed(const LibraryQuestion& question) {
+  constexpr std::uint64_t announced_by_no_home = std::uint64_t{1} << 63U;
+  if (has_field_that_does_not_travel(question)) {
+    return announced_by_no_home;
+  }
   return std::visit(
       Overloaded{
           [](const BrowseItems& browse) { return listing_feature(browse); },

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,8 @@ struct FilmFilter {
   friend bool operator==(const FilmFilter&, const FilmFilter&) = default;
 };
 
+struct Selection;
+
 /// Options of a listing or a search.
 struct ListOptions {
   std::uint32_t offset = 0;        ///< Items to skip. Only without a cursor.
@@ -72,6 +75,8 @@ struct ListOptions {
   bool only_filters = false;
   FilmFilter filter = {};  ///< An older home ignores this: see `FilmContext::has_filter`.
   bool shuffles = false;   ///< The order is drawn from `seed`. An older home ignores this.
+  /// It takes the place of `sort`. It does not travel, so only the home's own process can ask this.
+  std::shared_ptr<const Selection> selection = {};
   friend bool operator==(const ListOptions&, const ListOptions&) = default;
 };
 

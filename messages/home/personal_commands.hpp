@@ -211,6 +211,9 @@ struct PersonalChange {
   /// When a mark or the queue was changed, if that was earlier. It then gives way to later changes.
   std::int64_t made_at_ms = 0;
   std::string person = {};  ///< For whom the home's owner imports. Empty: the caller.
+  /// It is refused if it concerns a playlist that feeds a live link. `AppendEntries` without items
+  /// then only asks whether that is so. This does not travel: only the home's own process sets it.
+  bool spares_links = false;
 
   /// Null if it is another command.
   template <class Command>

@@ -129,7 +129,7 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
   if (items.is_media(parent.value())) {
     return Error{ErrorCode::value_invalid, "the parent is no container"};
   }
-  PageRequest request{{parent.value(), options.sort, !words.empty()},
+  PageRequest request{choice_of(parent.value(), options, !words.empty()),
                       to_text(query.parent).append(sort_name(options.sort)).append(words),
                       {},
                       options.offset,
@@ -138,12 +138,6 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
   if (const auto ref = options.subject.is_zero() ? parent : items.look_up(options.subject); !ref) {
     return ref.error();
   }
-  request.choice.subject = options.subject;
-  request.choice.only_music = options.only_music;
-  request.choice.only_photo_folders = options.only_photo_folders;
-  request.choice.seed = options.seed;
-  request.choice.filter = options.filter;
-  request.choice.shuffles = options.shuffles;
   if (is_about_films(options.filter) && !takes_film_filter(parent.value())) {
     return Error{
         ErrorCode::value_invalid,
@@ -398,6 +392,7 @@ bool CatalogueIndex::prepare(const BrowseItems& query, const LibraryView& view,
                              WorkBudget& budget) const {
   const auto narrowed = view.within(query.within);
   if ((query.options.only_filters && !prepare(query.parent, view, budget)) ||
+      (query.options.selection && !prepare_groups(narrowed, budget)) ||
       !prepare(query.options.subject, narrowed, budget) ||
       !prepare(query.parent, narrowed, budget)) {
     return false;

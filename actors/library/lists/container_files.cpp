@@ -21,6 +21,19 @@ struct PendingRef {
   const LibraryGroup* holder;  ///< The artist or genre through which it was reached, or null.
 };
 
+const LibraryGroup* holder_for_members(const LibraryItems& items, const PendingRef& container) {
+  if (!container.ref.is_group()) {
+    return nullptr;
+  }
+  const auto& group = items.groups().at(container.ref.slot());
+  if (!group.albums.empty() && group.collection != Collection::series) {
+    return &group;
+  }
+  return container.holder;
+}
+
+}  // namespace
+
 bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track) {
   const auto is_holder = [name = caseless(holder.title)](auto other) {
     return caseless(other) == name;
@@ -35,19 +48,6 @@ bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot tra
                   is_holder(std::string_view(credit.name));
          });
 }
-
-const LibraryGroup* holder_for_members(const LibraryItems& items, const PendingRef& container) {
-  if (!container.ref.is_group()) {
-    return nullptr;
-  }
-  const auto& group = items.groups().at(container.ref.slot());
-  if (!group.albums.empty() && group.collection != Collection::series) {
-    return &group;
-  }
-  return container.holder;
-}
-
-}  // namespace
 
 Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
                                               const std::vector<ItemId>& ids) {

@@ -6,6 +6,9 @@
 
 namespace hearth::home {
 
+/// Whether a song on one of the albums of an artist or a genre is itself by it or of it.
+[[nodiscard]] bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track);
+
 /// Replaces each container among `ids` by its files, recursively and in listing order. An artist or
 /// a genre yields only its own tracks of an album that it shares with others. Covers are left out.
 /// Errors: as `LibraryItems::look_up`, and `value_invalid` for more than `playlist_items_max`

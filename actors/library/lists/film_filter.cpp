@@ -4,8 +4,12 @@
 #include "actors/library/entries/list_key.hpp"
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/container_files.hpp"
+#include "actors/library/lists/marked_lists.hpp"
+#include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/music_lists.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/names/named_ids.hpp"
 #include "actors/library/names/packed_credits.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
@@ -16,6 +20,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <unordered_map>
 
 namespace hearth::home {
 
@@ -31,66 +36,209 @@ const StoredSeries* series_folder_for(const LibraryItems& items, Ref ref) {
 }
 
 /// An episode has the genres of its series, unless it states its own.
-std::vector<std::string_view> film_genres_of(const LibraryItems& items, Ref ref) {
+TextId genre_tag_of(const LibraryItems& items, Ref ref) {
   auto genre = ref.is_group() ? TextId::empty : items.store().at(ref.slot()).genre;
   if (const auto* series = genre == TextId::empty ? series_folder_for(items, ref) : nullptr) {
     genre = series->genre;
   }
-  return genres_in(items.store().text(genre));
+  return genre;
 }
 
-/// Those of a series are unpacked into `buffer`.
-const FilmCredits& film_credits_of(const LibraryItems& items, Ref ref, FilmCredits& buffer) {
-  if (ref.is_entry()) {
-    return film_facts(items.store().at(ref.slot())).credits;
-  }
-  const auto* series = series_folder_for(items, ref);
-  buffer = series == nullptr ? FilmCredits{} : unpack_credits(items.store().text(series->credits));
-  return buffer;
+bool has_episodes(const LibraryItems& items, Ref ref) {
+  const auto collection = collection_of(items, ref);
+  return collection == Collection::series || collection == Collection::season;
 }
 
-bool has_wanted_credits(const LibraryItems& items, Ref ref, const FilmFilter& wanted) {
-  if (wanted.collection.empty() && wanted.person == 0) {
-    return true;
+std::uint32_t year_of_ref(const LibraryItems& items, Ref ref) {
+  if (ref.is_group()) {
+    return items.groups().at(ref.slot()).year;
   }
-  FilmCredits buffer;
-  const auto& credits = film_credits_of(items, ref, buffer);
-  const auto is_person = [&wanted](std::string_view name) {
-    return stable_hash(name) == wanted.person;
-  };
-  return (wanted.collection.empty() || caseless(credits.collection) == wanted.collection) &&
-         (wanted.person == 0 || std::ranges::any_of(credits.cast, is_person, &CastMember::name) ||
-          std::ranges::any_of(split_tag(credits.directors, {";"}), is_person));
+  return ref.is_entry() ? items.store().at(ref.slot()).year : 0;
 }
 
 bool has_wanted_name(const LibraryItems& items, Ref ref, const FilmFilter& wanted) {
-  if (wanted.name_start.empty() && wanted.name_from.empty() && wanted.name_below.empty()) {
-    return true;
-  }
   const auto name = fold_letters(items.is_media(ref) ? sort_title_of(items.store(), ref.slot())
                                                      : sort_name_of(items.item(ref)));
   return name.starts_with(wanted.name_start) && name >= wanted.name_from &&
          (wanted.name_below.empty() || name < wanted.name_below);
 }
 
-/// A series is unwatched while any of its episodes is.
-bool is_unwatched_film(const LibraryItems& items, Ref ref) {
-  if (ref.is_entry()) {
-    return items.marks(ref).play_count == 0;
+/// The album that `ref` is or lies on, or `no_slot`.
+Slot album_at(const LibraryItems& items, Ref ref) {
+  if (items.is_media(ref) && items.store().at(ref.slot()).kind == ItemKind::audio) {
+    return items.groups().group_of(ref.slot());
   }
-  const auto progress = progress_in(items, ref.slot());
-  return progress.watched_count < progress.episode_count;
+  return collection_of(items, ref) == Collection::album ? ref.slot() : no_slot;
 }
 
-/// The names in `wanted` are caseless or folded.
-bool passes_film_filter(const LibraryItems& items, Ref ref, const FilmFilter& wanted) {
-  const auto is_wanted = [&wanted](std::string_view name) {
-    return caseless(name) == wanted.genre;
-  };
-  return (wanted.genre.empty() || std::ranges::any_of(film_genres_of(items, ref), is_wanted)) &&
-         has_wanted_credits(items, ref, wanted) && has_wanted_name(items, ref, wanted) &&
-         (!wanted.is_unwatched || is_unwatched_film(items, ref));
-}
+/// Conditions holds the tests that an item must pass. Each `want` adds one, unless it is given no
+/// values. The tests refer to this object.
+class Conditions {
+ public:
+  Conditions(const LibraryItems& items, const ListChoice& choice) : items_(items) {
+    if (choice.selection) {
+      want(*choice.selection);
+      // The albums of a genre or an artist may have songs of others too.
+      const auto parent = collection_of(items, choice.container);
+      const std::set id{items.id(choice.container)};
+      want_genres(parent == Collection::genre ? id : std::set<ItemId>());
+      want_artists(parent == Collection::artist ? id : std::set<ItemId>(), {});
+    }
+    want(choice.filter);
+  }
+  Conditions(const Conditions&) = delete;
+  Conditions& operator=(const Conditions&) = delete;
+  ~Conditions() = default;
+
+  [[nodiscard]] bool are_met_by(Ref ref) {
+    return std::ranges::all_of(tests_, [ref](const auto& test) { return test(ref); });
+  }
+
+ private:
+  void want(const Selection& wanted) {
+    tests_.emplace_back([this, types = wanted.types](Ref ref) {
+      const auto type = item_type_of(items_, ref);
+      return type && types.contains(*type);
+    });
+    want_among(std::set(wanted.ids.begin(), wanted.ids.end()),
+               [this](Ref ref) { return items_.id(ref); });
+    if (!wanted.excluded.empty()) {
+      tests_.emplace_back(
+          [this, ids = wanted.excluded](Ref ref) { return !ids.contains(items_.id(ref)); });
+    }
+    want_among(wanted.years, [this](Ref ref) { return year_of_ref(items_, ref); });
+    want_among(wanted.seasons, [this](Ref ref) {
+      const auto file = has_episodes(items_, ref) ? items_.groups().at(ref.slot()).picture
+                                                  : (ref.is_entry() ? ref.slot() : no_slot);
+      return file == no_slot ? 0 : film_facts(items_.store().at(file)).season;
+    });
+    want_among(wanted.albums, [this](Ref ref) {
+      return ref.is_entry() ? items_.index().album_of(ref.slot()) : ItemId{};
+    });
+    want_among(caseless_names(wanted.age_ratings),
+               [this](Ref ref) { return caseless(credits_at(ref).age_rating); });
+    want_genres(wanted.genres);
+    want_genres(genre_ids_of(wanted.genre_names));
+    want_people(wanted.people);
+    want_artists(wanted.artists, {});
+    want_artists(wanted.album_artists, true);
+    want_artists(wanted.guest_artists, false);
+    want_mark(wanted.is_favourite, [](const auto& marks) { return marks.favourite_at_ms != 0; });
+    want_mark(wanted.is_begun, [](const auto& marks) { return marks.position_ms != 0; });
+    want_mark(wanted.is_played, [](const auto& marks) { return marks.play_count != 0; });
+  }
+
+  void want(const FilmFilter& filter) {
+    if (!filter.genre.empty()) {
+      want_genres(genre_ids_of({filter.genre}));
+    }
+    if (!filter.collection.empty()) {
+      want_among(caseless_names({filter.collection}),
+                 [this](Ref ref) { return caseless(credits_at(ref).collection); });
+    }
+    if (filter.person != 0) {
+      want_people({person_ids.with(filter.person)});
+    }
+    const FilmFilter names{.name_start = fold_letters(filter.name_start),
+                           .name_from = fold_letters(filter.name_from),
+                           .name_below = fold_letters(filter.name_below)};
+    if (names != FilmFilter{}) {
+      tests_.emplace_back([this, names](Ref ref) { return has_wanted_name(items_, ref, names); });
+    }
+    if (filter.is_unwatched) {
+      want_mark(false, [](const auto& marks) { return marks.play_count != 0; });
+    }
+  }
+
+  template <class Value, class Read>
+  void want_among(const std::set<Value>& values, Read read) {
+    if (!values.empty()) {
+      tests_.emplace_back([values, read](Ref ref) { return values.contains(read(ref)); });
+    }
+  }
+
+  void want_mark(std::optional<bool> wanted, bool (*has)(const PersonalMarks&)) {
+    if (wanted) {
+      tests_.emplace_back(
+          [this, wanted, has](Ref ref) { return has(summed_marks(items_, ref)) == wanted; });
+    }
+  }
+
+  void want_genres(const std::set<ItemId>& ids) {
+    const auto is_wanted = [ids](std::string_view name) {
+      return ids.contains(film_genre_id(name)) || ids.contains(group_id(Collection::genre, name));
+    };
+    auto test = [this, is_wanted, known = std::unordered_map<TextId, bool>()](Ref ref) mutable {
+      if (collection_of(items_, ref) == Collection::album) {
+        return std::ranges::any_of(items_.groups().at(ref.slot()).holders, [&](Slot slot) {
+          const auto& holder = items_.groups().at(slot);
+          return holder.collection == Collection::genre && is_wanted(holder.title);
+        });
+      }
+      const bool has_tag = ref.is_entry() || has_episodes(items_, ref);
+      const auto [at, is_new] = known.try_emplace(has_tag ? genre_tag_of(items_, ref) : TextId{});
+      if (is_new) {
+        at->second = std::ranges::any_of(genres_in(items_.store().text(at->first)), is_wanted);
+      }
+      return at->second;
+    };
+    if (!ids.empty()) {
+      tests_.emplace_back(std::move(test));
+    }
+  }
+
+  void want_people(const std::set<ItemId>& ids) {
+    const auto is_wanted = [ids](std::string_view name) { return ids.contains(person_id(name)); };
+    if (!ids.empty()) {
+      tests_.emplace_back([this, is_wanted](Ref ref) {
+        const auto& credits = credits_at(ref);
+        return std::ranges::any_of(credits.cast, is_wanted, &CastMember::name) ||
+               std::ranges::any_of(split_tag(credits.directors, {";"}), is_wanted);
+      });
+    }
+  }
+
+  /// `on_own_album` says whether the artist must or must not be that of the album.
+  void want_artists(const std::set<ItemId>& ids, std::optional<bool> on_own_album) {
+    const auto is_by = [this, on_own_album](Ref ref, const ItemId& id) {
+      const auto slot = items_.groups().find(id);
+      if (slot == no_slot || items_.groups().at(slot).collection != Collection::artist) {
+        return false;
+      }
+      const auto& artist = items_.groups().at(slot);
+      const auto link = artist.albums.find(album_at(items_, ref));
+      if (link == artist.albums.end() || !artist.lists(link->second)) {
+        return false;
+      }
+      const bool is_own = (link->second.roles & role_bit(ArtistRole::album_artist)) != 0;
+      return on_own_album.value_or(is_own) == is_own &&
+             (is_own || ref.is_group() || is_track_of(items_, artist, ref.slot()));
+    };
+    if (!ids.empty()) {
+      tests_.emplace_back([ids, is_by](Ref ref) {
+        return std::ranges::any_of(ids, [&](const ItemId& id) { return is_by(ref, id); });
+      });
+    }
+  }
+
+  const FilmCredits& credits_at(Ref ref) { return film_credits_of(items_, ref, credits_); }
+
+  static std::set<std::string> caseless_names(const std::set<std::string>& names) {
+    std::set<std::string> found;
+    std::ranges::transform(names, std::inserter(found, found.end()), caseless);
+    return found;
+  }
+
+  static std::set<ItemId> genre_ids_of(const std::set<std::string>& names) {
+    std::set<ItemId> ids;
+    std::ranges::transform(names, std::inserter(ids, ids.end()), film_genre_id);
+    return ids;
+  }
+
+  const LibraryItems& items_;
+  std::vector<std::function<bool(Ref)>> tests_;
+  FilmCredits credits_;
+};
 
 /// FacetTally counts names without regard to their case.
 class FacetTally {
@@ -126,6 +274,66 @@ class FacetTally {
 
 }  // namespace
 
+Collection collection_of(const LibraryItems& items, Ref ref) {
+  return ref.is_group() ? items.groups().at(ref.slot()).collection : Collection::folder;
+}
+
+std::optional<ItemType> item_type_of(const LibraryItems& items, Ref ref) {
+  if (ref.table() == Ref::Table::playlists) {
+    return is_photo_album(items, ref) ? std::nullopt : std::optional(ItemType::playlist);
+  }
+  switch (collection_of(items, ref)) {
+    case Collection::series: return ItemType::series;
+    case Collection::season: return ItemType::season;
+    case Collection::artist: return ItemType::artist;
+    case Collection::album: return ItemType::album;
+    case Collection::genre: return ItemType::genre;
+    default: break;
+  }
+  if (!ref.is_entry()) {
+    return std::nullopt;
+  }
+  const auto& entry = items.store().at(ref.slot());
+  if (entry.kind == ItemKind::video) {
+    const auto role = film_facts(entry).role;
+    if (role == VideoRole::episode) {
+      return ItemType::episode;
+    }
+    return role <= VideoRole::film ? ItemType::film : ItemType::other_video;
+  }
+  if (entry.is_playlist()) {
+    return ItemType::playlist;
+  }
+  return entry.kind == ItemKind::audio ? std::optional(ItemType::song) : std::nullopt;
+}
+
+const FilmCredits& film_credits_of(const LibraryItems& items, Ref ref, FilmCredits& buffer) {
+  if (ref.is_entry()) {
+    return film_facts(items.store().at(ref.slot())).credits;
+  }
+  const auto* series =
+      collection_of(items, ref) == Collection::series ? series_folder_for(items, ref) : nullptr;
+  buffer = series == nullptr ? FilmCredits{} : unpack_credits(items.store().text(series->credits));
+  return buffer;
+}
+
+PersonalMarks summed_marks(const LibraryItems& items, Ref ref) {
+  auto marks = items.marks(ref);
+  if (collection_of(items, ref) == Collection::album) {
+    add_plays_of_tracks(items, ref.slot(), marks);
+  } else if (has_episodes(items, ref)) {
+    const auto progress = progress_in(items, ref.slot());
+    marks.play_count = progress.watched_count < progress.episode_count ? 0 : 1;
+    marks.played_at_ms = progress.played_at_ms;
+  }
+  return marks;
+}
+
+void keep_wanted(const LibraryItems& items, const ListChoice& choice, Refs& refs) {
+  Conditions conditions(items, choice);
+  std::erase_if(refs, [&conditions](Ref ref) { return !conditions.are_met_by(ref); });
+}
+
 bool takes_film_filter(Ref container) {
   const auto view = static_cast<View>(container.slot());
   return container.table() == Ref::Table::views &&
@@ -141,19 +349,13 @@ OpenList open_filtered_list(const LibraryItems& items, const ListChoice& choice)
   auto unfiltered = choice;
   unfiltered.filter = {};
   const auto whole = open_list(items, unfiltered);
-  const FilmFilter wanted{choice.filter.is_unwatched,
-                          caseless(choice.filter.genre),
-                          caseless(choice.filter.collection),
-                          choice.filter.person,
-                          fold_letters(choice.filter.name_start),
-                          fold_letters(choice.filter.name_from),
-                          fold_letters(choice.filter.name_below)};
+  const auto& wanted = choice.filter;
   auto list = whole;
   list.source.contains = {};
   list.source.prepare = [whole](WorkBudget& budget) { return whole.advance(budget); };
-  list.source.candidates = [&items, whole, wanted] {
+  list.source.candidates = [&items, whole, choice] {
     auto refs = whole.members();
-    std::erase_if(refs, [&](Ref ref) { return !passes_film_filter(items, ref, wanted); });
+    keep_wanted(items, choice, refs);
     return refs;
   };
   // A change of the caller's marks drops the lists whose names begin with the account.
@@ -196,15 +398,14 @@ void describe_film_filter(const LibraryItems& items, Ref view, FilmContext& cont
   FilmCredits buffer;
   const auto list = open_list(items, {view});
   for (const auto ref : list.members()) {
-    const auto names = film_genres_of(items, ref);
+    const auto names = genres_in(items.store().text(genre_tag_of(items, ref)));
     for (const auto name : std::set(names.begin(), names.end())) {
       genres.add(name);
     }
     const auto& credits = film_credits_of(items, ref, buffer);
     collections.add(credits.collection);
     age_ratings.add(credits.age_rating);
-    ++years[ref.is_group() ? items.groups().at(ref.slot()).year
-                           : items.store().at(ref.slot()).year];
+    ++years[year_of_ref(items, ref)];
   }
   for (const auto& [year, count] : years) {
     if (year != 0 && context.years.size() < film_facets_max) {

@@ -11,6 +11,7 @@
 #include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/music_lists.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/lists/selected_lists.hpp"
 #include "actors/library/lists/song_choices.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/home/views.hpp"
@@ -337,9 +338,7 @@ class FieldKeys {
 
 /// The list's own order breaks ties.
 void sort_by(const LibraryItems& items, const std::vector<SortKey>& sort, ListSource& source) {
-  source.leading_key = [first = FieldKeys(items, {sort.front()})](Ref ref) mutable {
-    return first.key_of(ref);
-  };
+  source.leading_key = field_keys(items, sort.front());
   source.key = [fields = FieldKeys(items, sort), own = source.key](Ref ref) mutable {
     auto key = fields.key_of(ref);
     key += own ? own(ref) : std::string();
@@ -386,6 +385,23 @@ ListCache& cache_for(const LibraryItems& items, const ListChoice& choice) {
 
 }  // namespace
 
+ListChoice choice_of(Ref container, const ListOptions& options, bool is_recursive) {
+  return {.container = container,
+          .sort = options.sort,
+          .is_recursive = is_recursive,
+          .subject = options.subject,
+          .only_music = options.only_music,
+          .only_photo_folders = options.only_photo_folders,
+          .seed = options.seed,
+          .filter = options.filter,
+          .shuffles = options.shuffles,
+          .selection = options.selection};
+}
+
+std::function<std::string(Ref)> field_keys(const LibraryItems& items, SortKey sort) {
+  return [keys = FieldKeys(items, {sort})](Ref ref) mutable { return keys.key_of(ref); };
+}
+
 std::string sort_name(const std::vector<SortKey>& sort) {
   std::string name;
   for (const auto& each : sort) {
@@ -398,6 +414,9 @@ std::string sort_name(const std::vector<SortKey>& sort) {
 OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
   if (choice.shuffles) {
     return open_shuffled_list(items, choice);
+  }
+  if (choice.selection) {
+    return open_selected_list(items, choice);
   }
   if (asks_for_music(choice)) {
     return open_music_list(items, choice);

@@ -31,7 +31,10 @@ struct ListChoice {
   std::uint32_t seed = 0;
   FilmFilter filter = {};
   bool shuffles = false;
+  std::shared_ptr<const Selection> selection = {};
 };
+
+[[nodiscard]] ListChoice choice_of(Ref container, const ListOptions& options, bool is_recursive);
 
 /// A list with its cache entry. It refers to the `LibraryItems` that it was opened with.
 struct OpenList {
@@ -48,6 +51,9 @@ struct OpenList {
 
 /// Precondition: `choice.container` is no media file.
 [[nodiscard]] OpenList open_list(const LibraryItems& items, const ListChoice& choice);
+
+/// Makes the keys by which any items are sorted by one field.
+[[nodiscard]] std::function<std::string(Ref)> field_keys(const LibraryItems& items, SortKey sort);
 
 /// Distinct for each sort order.
 [[nodiscard]] std::string sort_name(const std::vector<SortKey>& sort);

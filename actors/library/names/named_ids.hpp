@@ -1,0 +1,45 @@
+#pragma once
+// Ids for what the library knows only by name and has no item for. They are stored nowhere.
+
+#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/text_folding.hpp"
+#include "messages/base/ids.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <optional>
+
+namespace hearth::home {
+
+/// NamedId is eight bytes that tell the kind, followed by a number.
+struct NamedId {
+  std::array<std::uint8_t, 8> kind;
+
+  [[nodiscard]] ItemId with(std::uint64_t number) const {
+    ItemId id;
+    std::ranges::copy(kind, id.bytes.begin());
+    std::memcpy(&id.bytes.at(kind.size()), &number, sizeof number);
+    return id;
+  }
+  /// Nothing for an id of another kind.
+  [[nodiscard]] std::optional<std::uint64_t> number_in(const ItemId& id) const {
+    std::uint64_t number = 0;
+    std::memcpy(&number, &id.bytes.at(kind.size()), sizeof number);
+    return with(number) == id ? std::optional(number) : std::nullopt;
+  }
+};
+
+inline constexpr NamedId person_ids{{'p', 'e', 'r', 's', 'o', 'n'}};
+inline constexpr NamedId film_genre_ids{{'g', 'e', 'n', 'r', 'e'}};
+inline constexpr NamedId year_ids{{'y', 'e', 'a', 'r'}};
+
+[[nodiscard]] inline ItemId person_id(std::string_view name) {
+  return person_ids.with(stable_hash(name));
+}
+
+[[nodiscard]] inline ItemId film_genre_id(std::string_view name) {
+  return film_genre_ids.with(stable_hash(caseless(name)));
+}
+
+}  // namespace hearth::home
