@@ -116,7 +116,9 @@ def measure_api(home: TvHome) -> None:
     starts = [f"{every}&nameStartsWith=Film+{number:03}" for number in range(1, 41)]
     client.compare("40 first pages of a letter", starts, own_page * 40, 1)
     client.compare("100 random films", [f"{every}&sortBy=Random"], own_page, 30)
-    client.compare("100 films of one year", [f"{every}&years=1960"], own_page, 3)
+    client.compare("100 films of one year", [f"{every}&years=1960"], own_page, 30)
+    years = [f"{every}&years={year}" for year in range(1961, 2001)]
+    client.compare("40 first pages of a year", years, own_page * 40, 1)
     client.compare("the menu of filters", [f"/Items/Filters?parentId={films['Id']}"], own_page, 10)
     client.compare(
         "the start page",

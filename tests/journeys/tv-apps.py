@@ -101,6 +101,16 @@ def resume(site, tv, film):
         eventually(has_phones_place)
 
 
+@step("Mia changes to German and adds the film to a list, and the TV keeps both")
+def choose(tv: Tv, film: str) -> None:
+    tv.call("Session.reportPlaybackProgress", 204,
+            playbackProgressInfo={"ItemId": film, "AudioStreamIndex": 3})
+    assert tv.call("User.getCurrentUser")["Configuration"]["AudioLanguagePreference"] == "ger"
+    made = tv.call("Playlist.createPlaylist", createPlaylistDto={"Name": "Later", "Ids": [film]})
+    (entry,) = tv.call("Playlist.getPlaylistItems", playlistId=made["Id"])["Items"]
+    assert entry["Name"] == "The Ferry", entry
+
+
 def at_friend(work):
     run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefix", SCRIPTS)
     create_edge_network(work)
@@ -118,6 +128,7 @@ def at_friend(work):
                 assert_colour(tv.colour(poster), GREEN)
                 urls = [poster, *tv.watch(ferry, True), *tv.watch(mill, False)]
             resume(site, tv, ferry)
+            choose(tv, ferry)
             with step("Ann revokes it, and the very next requests fail"):
                 began = time.monotonic()
                 phone("revoke", "Ben's TV")

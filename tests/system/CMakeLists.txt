@@ -53,6 +53,7 @@ add_test(NAME system_jellyfin_npm COMMAND npm ci --ignore-scripts --no-audit --n
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/tv_apps")
 set_tests_properties(system_jellyfin_npm PROPERTIES LABELS system FIXTURES_SETUP jellyfin_npm)
 set_property(TEST system_jellyfin_test system_jellyfin_access_test system_jellyfin_apps_test
+  system_jellyfin_data_test system_jellyfin_lists_test
   system_slow_conversion_test system_impatient_player_test
   APPEND PROPERTY FIXTURES_REQUIRED jellyfin_npm)
 # The tools of the browser tests, likewise installed by a fixture.

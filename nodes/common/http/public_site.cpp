@@ -67,7 +67,9 @@ std::optional<Refusal> PublicSite::admit(Request& request) const {
     return request.path.starts_with(path);
   });
   const auto own = request.is_lan ? "http://" + ascii_lower(request.host) : url.text();
-  if (origin && !is_open && ascii_lower(*origin) != own) {
+  const bool is_local_app =
+      origin == local_page_origin && is_open_to_local_pages && is_open_to_local_pages(request);
+  if (origin && !is_open && !is_local_app && ascii_lower(*origin) != own) {
     return Refusal{403, "origin_not_allowed", "Pages of other sites may not use this."};
   }
   if (!request.is_lan) {

@@ -11,6 +11,10 @@
 
 namespace hearth::http {
 
+/// The origin of an installed app that is a page in a file. No web page can have it: a sandboxed
+/// one has "null".
+inline constexpr std::string_view local_page_origin = "file://";
+
 /// PublicSite checks the requests of a server that faces the internet against its public URL.
 struct PublicSite {
   PublicUrl url;
@@ -22,6 +26,8 @@ struct PublicSite {
   /// Makes it a site of plain HTTP in a local network, which has no one URL. This function then
   /// checks the request's peer and host.
   std::function<std::optional<Refusal>(Request&, const std::string& host)> admit_in_lan = {};
+  /// Whether no cookie counts for this request, and a page of `local_page_origin` may make it.
+  std::function<bool(const Request&)> is_open_to_local_pages = {};
 
   /// Returns why `request` is not served. It also sets `host`, `peer`, `is_secure` and `is_lan`.
   [[nodiscard]] std::optional<Refusal> admit(Request& request) const;

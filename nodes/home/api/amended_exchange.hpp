@@ -37,6 +37,7 @@ class AmendedExchange final : public http::Exchange {
   void on_client_gone(std::function<void()> gone) override {
     inner_->on_client_gone(std::move(gone));
   }
+  void mark_authenticated() override { inner_->mark_authenticated(); }
 
  private:
   std::shared_ptr<void> owner_;

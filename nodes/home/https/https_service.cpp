@@ -270,6 +270,7 @@ void HttpsService::open_server(const http::PublicUrl& url,
   http::PublicServerOptions server{{url}, site_, std::move(tls)};
   server.site.proxies = is_own() ? proxies_of(options_.own) : server.site.proxies;
   server.site.cross_origin_paths = {"/rest/", "/cast/"};
+  server.site.is_open_to_local_pages = ports_.is_open_to_local_pages;
   server.limits.body_bytes_max = 512U << 10U;  // Subsonic apps send a playlist as a form.
   server.limits.long_query_path = "/rest/";    // Or in the URL.
   server.limits.idle_deadline = 3min;          // A new connection costs several round trips.

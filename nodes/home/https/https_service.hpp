@@ -26,6 +26,7 @@ class HttpsService final {
     /// Whether the home is connected to a super-peer, through which edges reach it.
     std::function<bool()> has_super_peer = [] { return true; };
     std::function<void(const edge::CertificateOrder&)> order_ended = [](const auto&) {};
+    std::function<bool(const http::Request&)> is_open_to_local_pages = {};
   };
 
   /// It keeps its files in `folder`, which it makes when it first needs it.

@@ -1,9 +1,9 @@
 # jellyfin: the part of Jellyfin's API that players use.
 hearth_layer(node_jellyfin FOLDER nodes/home/jellyfin
-  SOURCES call.cpp device_profile.cpp item_dto.cpp item_query.cpp library_routes.cpp
-    media_routes.cpp parameters.cpp progress_routes.cpp service.cpp source_dto.cpp
-    system_routes.cpp
+  SOURCES app_store.cpp call.cpp device_profile.cpp item_dto.cpp item_query.cpp library_routes.cpp
+    media_routes.cpp parameters.cpp playlist_routes.cpp progress_routes.cpp service.cpp
+    settings_routes.cpp source_dto.cpp system_routes.cpp
   HEADERS device_profile.hpp parameters.hpp service.hpp
-  INTERNAL call.hpp item_dto.hpp item_query.hpp routes.hpp source_dto.hpp
+  INTERNAL app_store.hpp call.hpp item_dto.hpp item_query.hpp routes.hpp source_dto.hpp
   PUBLIC hearth::node_http hearth::node_media nlohmann_json::nlohmann_json
   PRIVATE hearth::node_api hearth::node_support fmt::fmt)

@@ -1,5 +1,6 @@
 #include "nodes/home/jellyfin/call.hpp"
 
+#include "messages/seal/random.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/api.hpp"
 
@@ -10,12 +11,30 @@ bool is_lacking(const Error& error) {
   return error.code == ErrorCode::item_unknown || error.code == ErrorCode::item_gone;
 }
 
+/// Removes the stores of the apps of which the home says that their access has ended.
+void remove_ended_stores(Server& server) {
+  namespace fs = std::filesystem;
+  std::error_code failed;
+  for (fs::directory_iterator at(server.options.folder, failed), end; at != end;
+       at.increment(failed)) {
+    const auto remove = [file = at->path()](const Result<home::AccessShown>& held) {
+      if (std::error_code ignored; !held && held.error().code == ErrorCode::login_needed) {
+        fs::remove(file, ignored);
+      }
+    };
+    if (const auto grant = ItemId::parse(at->path().stem().string())) {
+      server.library.manage(server.home, {home::CheckGrant{*grant}}, remove);
+    }
+  }
+}
+
 }  // namespace
 
 App::App(Server& server, const home::Grant& verified)
     : server_id(server.id),
       grant(verified),
       source(server.loop, server.library, server.home, verified),
+      store(server.options.folder / (to_text(verified.id) + ".json")),
       encrypt_(server.key.item_key(verified), seal::AesBlock::Direction::encrypt),
       decrypt_(server.key.item_key(verified), seal::AesBlock::Direction::decrypt) {}
 
@@ -67,6 +86,17 @@ void Call::show(const ItemId& item_id, OnItem on_item) {
       [done = std::move(on_item)](const home::ItemsPage& page) { done(page.items.at(0)); });
 }
 
+void Call::record(home::PersonalCommand command, OnPage on_page, std::int64_t made_at_ms) {
+  ask(change_by_app(std::move(command), made_at_ms), std::move(on_page));
+}
+
+Result<void> Call::keep(const std::string& key, Json value) const {
+  if (app->store.is_empty()) {
+    remove_ended_stores(server);
+  }
+  return app->store.put(key, std::move(value));
+}
+
 bool Call::refuses_parameters() const {
   if (in.error()) {
     fail(*in.error());
@@ -95,6 +125,13 @@ void Call::fail(const Error& error) const {
   } else {
     exchange->respond(http::problem_of(error));
   }
+}
+
+home::PersonalChange change_by_app(home::PersonalCommand command, std::int64_t made_at_ms) {
+  return {.command = std::move(command),
+          .id = seal::random_id<home::ChangeId>(),
+          .made_at_ms = made_at_ms,
+          .spares_links = true};
 }
 
 std::string dumped(const Json& json) {

@@ -4,7 +4,9 @@
 #include "messages/seal/aes_block.hpp"
 #include "nodes/common/http/exchange.hpp"
 #include "nodes/home/auth/credential_check.hpp"
+#include "nodes/home/jellyfin/app_store.hpp"
 #include "nodes/home/jellyfin/parameters.hpp"
+#include "nodes/home/jellyfin/service.hpp"
 #include "nodes/home/media/grant_source.hpp"
 #include "nodes/home/media/play_progress.hpp"
 
@@ -20,6 +22,7 @@ struct Server {
   media::MediaSource& library;  ///< The owner's. Routes read items only through `App::source`.
   NodeId home;
   home::CredentialKey key;
+  Options options;
   std::string id = key.server_id();
   gateway::CredentialCheck check{loop, library, true};
 };
@@ -41,8 +44,9 @@ class App {
   const home::Grant grant;
   media::GrantSource source;
   media::ReportedPlays plays;
-  /// The genres of films that it was shown. The library knows them only by name.
-  std::map<ItemId, std::string> genres;
+  /// The stream indexes of sound and subtitles in the last report about each player and film.
+  std::map<std::pair<std::string, ItemId>, std::array<std::optional<std::int64_t>, 2>> tracks;
+  AppStore store;
 
  private:
   seal::AesBlock encrypt_;
@@ -71,6 +75,10 @@ class Call final : public std::enable_shared_from_this<Call> {
   void ask(const home::LibraryQuestion& question, OnPage on_page, bool may_lack = false);
   /// A former id gives its heir, under the heir's own id.
   void show(const ItemId& item_id, OnItem on_item);
+  /// Changes the data of the app's person, but no playlist that feeds a live link.
+  void record(home::PersonalCommand command, OnPage on_page, std::int64_t made_at_ms = 0);
+  /// Puts a value into the app's store. Errors: those of `AppStore::put`.
+  [[nodiscard]] Result<void> keep(const std::string& key, Json value) const;
 
   /// Answers with 400 and returns true if a parameter was bad.
   [[nodiscard]] bool refuses_parameters() const;
@@ -89,6 +97,9 @@ class Call final : public std::enable_shared_from_this<Call> {
 
 using CallPtr = std::shared_ptr<Call>;
 
+/// What `Call::record` asks, for a caller that handles errors itself.
+[[nodiscard]] home::PersonalChange change_by_app(home::PersonalCommand command,
+                                                 std::int64_t made_at_ms = 0);
 [[nodiscard]] std::string dumped(const Json& json);
 
 }  // namespace hearth::jellyfin

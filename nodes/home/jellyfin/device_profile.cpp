@@ -4,6 +4,7 @@
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/film_versions.hpp"
+#include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -271,6 +272,15 @@ media::PlaybackPlan plan_with_own_menus(const DeviceProfile& profile, home::Item
     choices.subtitle.reset();
   }
   auto plan = media::plan_playback(item, device, choices);
+  // On some TVs, Samsung's app says that it plays only the first sound of a file.
+  const auto conditions =
+      conditions_for(profile, item, "videoaudio", media::sound_of(item, plan.sound.track).codec);
+  if (plan.sound.track.value_or(0) != 0 && std::ranges::any_of(conditions, [](const auto& each) {
+        return holds(each, {{"issecondaryaudio", "true"}}) == false;
+      })) {
+    choices.handling_min = std::max(choices.handling_min, media::Handling::remux);
+    plan = media::plan_playback(item, device, choices);
+  }
   plan.subtitles.track = subtitle ? subtitle : plan.subtitles.track;
   return plan;
 }

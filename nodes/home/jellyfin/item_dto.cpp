@@ -2,18 +2,17 @@
 
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
-#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/named_ids.hpp"
+#include "messages/home/selection.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
+#include "nodes/home/media/film_versions.hpp"
 
 #include <algorithm>
-#include <cstring>
 #include <fmt/format.h>
 
 namespace hearth::jellyfin {
 namespace {
-
-constexpr std::array<std::uint8_t, 8> person_prefix{'p', 'e', 'r', 's', 'o', 'n'};
 
 /// An ordered object copies all its members whenever it grows.
 Json object_with_room(std::size_t members) {
@@ -33,6 +32,17 @@ void add_id(Json& json, const char* name, const App& app, const ItemId& id) {
   if (!id.is_zero()) {
     json[name] = app.sealed(id);
   }
+}
+
+bool is_music(const home::Item& item) {
+  return item.kind == home::ItemKind::audio || item.collection == home::Collection::album;
+}
+
+/// Of a film with several cuts, that of the one in which its place lies.
+std::uint64_t length_ms_of(const home::Item& item) {
+  const auto cut =
+      std::ranges::find(item.versions, media::version_to_resume(item), &home::Item::id);
+  return cut == item.versions.end() ? item.duration_ms : cut->duration_ms;
 }
 
 void add_pictures(const App& app, const home::Item& item, Json& json) {
@@ -58,7 +68,7 @@ void add_film_facts(const App& app, const home::Item& item, Json& json) {
   const auto& context = item.context.film;
   add_known(json, "Overview", facts.plot);
   add_known(json, "OfficialRating", facts.credits.age_rating);
-  add_known(json, "CommunityRating", static_cast<double>(rating_of(item)) / 10);
+  add_known(json, "CommunityRating", static_cast<double>(home::rating_percent(facts.credits)) / 10);
   add_known(json["ProviderIds"], "Tmdb", facts.credits.tmdb_id);
   add_known(json["ProviderIds"], "Imdb", facts.credits.imdb_id);
   add_known(json, "SeriesName", facts.series);
@@ -107,7 +117,7 @@ void add_parts(const App& app, const home::Item& item, const Parts& parts, Json&
     auto& people = json["People"] = Json::array();
     for (const auto& [name, role] : people_of(item)) {
       const bool acts = people.size() < item.details.film.credits.cast.size();
-      people.push_back({{"Id", app.sealed(person_id(name))},
+      people.push_back({{"Id", app.sealed(home::person_id(name))},
                         {"Name", name},
                         {"Role", role},
                         {"Type", acts ? "Actor" : "Director"}});
@@ -116,7 +126,8 @@ void add_parts(const App& app, const home::Item& item, const Parts& parts, Json&
       json[name] = Json::array();
     }
     for (const auto name : home::genres_in(item.details.genre)) {
-      json["GenreItems"].push_back({{"Name", name}, {"Id", app.sealed(genre_id(name))}});
+      json["GenreItems"].push_back(
+          {{"Name", name}, {"Id", app.sealed(genre_id(name, is_music(item)))}});
     }
   }
   if (parts.chapters) {
@@ -129,7 +140,7 @@ void add_parts(const App& app, const home::Item& item, const Parts& parts, Json&
   }
   if (item.kind != home::ItemKind::container && (parts.sources || parts.streams)) {
     auto sources = Json::array();
-    for (const auto& version : versions_of(item, item.id)) {
+    for (const auto& version : versions_of(item, media::version_to_resume(item))) {
       // A player without menus gets the tracks in the person's languages.
       auto plan = media::plan_playback(version, {.chooses_tracks = false});
       plan.method = media::PlaybackMethod::original;
@@ -186,13 +197,6 @@ bool is_played(const home::Item& item) {
                                  : item.context.marks.play_count != 0;
 }
 
-std::uint64_t rating_of(const home::Item& item) {
-  const auto& ratings = item.details.film.credits.ratings;
-  return ratings.empty()
-             ? 0
-             : std::uint64_t{ratings[0].value_tenths} * 10 / std::max(ratings[0].best, 1U);
-}
-
 ItemId picture_of(const home::Item& item, std::string_view type) {
   const auto& film = item.context.film;
   if (type == "primary") {
@@ -208,22 +212,26 @@ std::string picture_tag(const home::Item& item, const ItemId& picture) {
                            picture == item.context.picture ? item.context.picture_stamp : 0);
 }
 
-ItemId genre_id(std::string_view name) {
-  return home::group_id(home::Collection::genre, name);
+ItemId genre_id(std::string_view name, bool is_of_music) {
+  return is_of_music ? home::group_id(home::Collection::genre, name) : home::film_genre_id(name);
 }
 
-ItemId person_id(std::string_view name) {
-  ItemId id;
-  const auto hash = home::stable_hash(name);
-  std::memcpy(&id.bytes[person_prefix.size()], &hash, sizeof hash);
-  std::ranges::copy(person_prefix, id.bytes.begin());
-  return id;
+bool is_only_named(const ItemId& id) {
+  return home::person_ids.number_in(id) || home::film_genre_ids.number_in(id) ||
+         home::year_ids.number_in(id);
 }
 
-std::uint64_t person_hash(const ItemId& id) {
-  std::uint64_t hash = 0;
-  std::memcpy(&hash, &id.bytes[person_prefix.size()], sizeof hash);
-  return std::ranges::equal(id.view().first(person_prefix.size()), person_prefix) ? hash : 0;
+std::string creation_key(const ItemId& playlist) {
+  return "created " + to_text(playlist);
+}
+
+bool may_delete(const App& app, const home::Item& item) {
+  return item.collection == home::Collection::playlist &&
+         app.store.get(creation_key(item.id)) == true;
+}
+
+const char* tile_type(const home::Item& item) {
+  return picture_of(item, "backdrop").is_zero() ? "primary" : "backdrop";
 }
 
 std::vector<home::CastMember> people_of(const home::Item& item) {
@@ -253,13 +261,17 @@ Json named_dto(const App& app, const ItemId& id, std::string_view name, std::str
   return json;
 }
 
-Json library_dto(const App& app, const Library& library) {
+Json library_dto(const App& app, const Library& library, std::size_t total,
+                 const home::Item& pictured) {
   home::Item view;
   view.id = home::view_id(library.view);
   auto json = named_dto(app, view.id, library.name, "CollectionFolder");
   json["CollectionType"] = library.collection_type;
   json["DisplayPreferencesId"] = library.collection_type;  // Android TV crashes without one.
   json["IsFolder"] = true;
+  json["ChildCount"] = total;
+  add_known(json["ImageTags"], "Primary",
+            picture_tag(pictured, picture_of(pictured, tile_type(pictured))));
   json["UserData"] = user_data_dto(app, view);
   return json;
 }
@@ -281,9 +293,9 @@ Json user_data_dto(const App& app, const home::Item& item) {
   if (film.episode_count != 0) {
     json["UnplayedItemCount"] =
         film.episode_count - std::min(film.episode_count, film.progress.watched_count);
-  } else if (marks.position_ms != 0 && item.duration_ms != 0) {
+  } else if (const auto length_ms = length_ms_of(item); marks.position_ms != 0 && length_ms != 0) {
     json["PlayedPercentage"] =
-        100.0 * static_cast<double>(marks.position_ms) / static_cast<double>(item.duration_ms);
+        100.0 * static_cast<double>(marks.position_ms) / static_cast<double>(length_ms);
   }
   return json;
 }
@@ -300,15 +312,16 @@ Json item_dto(const App& app, const home::Item& item, const Parts& parts) {
   json["ProviderIds"] = Json::object();
   json["UserData"] = user_data_dto(app, item);
   add_known(json, "ProductionYear", item.details.year);
-  add_known(json, "RunTimeTicks", item.duration_ms * ticks_per_ms);
+  add_known(json, "RunTimeTicks", length_ms_of(item) * ticks_per_ms);
   if (is_folder) {
     json["ChildCount"] = item.context.child_count;
     json["DisplayPreferencesId"] = type_of(item);
+    add_known(json, "CanDelete", may_delete(app, item));
   } else {
     json["Container"] = container_name(item);
     json["CanDownload"] = true;
   }
-  if (item.kind == home::ItemKind::audio || item.collection == home::Collection::album) {
+  if (is_music(item)) {
     add_music_facts(app, item, json);
   } else {
     add_film_facts(app, item, json);

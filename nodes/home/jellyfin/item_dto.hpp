@@ -37,18 +37,20 @@ struct Parts {
 [[nodiscard]] std::string_view type_of(const home::Item& item);
 [[nodiscard]] std::string_view media_type_of(const home::Item& item);
 [[nodiscard]] bool is_played(const home::Item& item);
-/// Out of 100. Zero: it has none.
-[[nodiscard]] std::uint64_t rating_of(const home::Item& item);
 /// The file whose thumbnail is the "primary" or "backdrop" picture, or zero.
 [[nodiscard]] ItemId picture_of(const home::Item& item, std::string_view type);
 /// Apps cache a picture by its tag. It is empty if there is no picture.
 [[nodiscard]] std::string picture_tag(const home::Item& item, const ItemId& picture);
 
-// The library has no items for actors and the genres of films, so their names give their ids.
-[[nodiscard]] ItemId genre_id(std::string_view name);
-[[nodiscard]] ItemId person_id(std::string_view name);
-/// As in `home::FilmFilter`, or zero for an id that is no person's.
-[[nodiscard]] std::uint64_t person_hash(const ItemId& id);
+/// A genre of music is an item of the library, and one of films has only its name.
+[[nodiscard]] ItemId genre_id(std::string_view name, bool is_of_music);
+/// Whether it is the id of an actor, a genre of films or a year, for which there is no item.
+[[nodiscard]] bool is_only_named(const ItemId& id);
+/// The key in the app's store which says that it has created a playlist.
+[[nodiscard]] std::string creation_key(const ItemId& playlist);
+[[nodiscard]] bool may_delete(const App& app, const home::Item& item);
+/// Which of its pictures an item lends to its library. A library's tile is wide.
+[[nodiscard]] const char* tile_type(const home::Item& item);
 /// The cast, and then the directors.
 [[nodiscard]] std::vector<home::CastMember> people_of(const home::Item& item);
 
@@ -56,7 +58,8 @@ struct Parts {
 /// The members that every kind of item has.
 [[nodiscard]] Json named_dto(const App& app, const ItemId& id, std::string_view name,
                              std::string_view type);
-[[nodiscard]] Json library_dto(const App& app, const Library& library);
+[[nodiscard]] Json library_dto(const App& app, const Library& library, std::size_t total,
+                               const home::Item& pictured);
 [[nodiscard]] Json user_data_dto(const App& app, const home::Item& item);
 [[nodiscard]] Json item_dto(const App& app, const home::Item& item, const Parts& parts = {});
 /// A query result that holds all of `items`.

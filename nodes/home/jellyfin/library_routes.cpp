@@ -1,5 +1,7 @@
 // Which of the library's lists each of Jellyfin's routes means.
 
+#include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/named_ids.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
@@ -17,29 +19,25 @@ namespace {
 using home::View;
 using home::view_id;
 
-/// Where all items of one type are listed, and to which library they belong.
+using home::ItemType;
+
+/// To which library the items of one type belong.
 struct TypeList {
-  std::string_view type;
+  ItemType type;
   View library;
-  View view;
-  unsigned depth = 0;
+  bool is_child = false;  ///< The library lists them unless the request is recursive.
 };
 
 constexpr std::array type_lists{
-    TypeList{"movie", View::films, View::films},
-    TypeList{"series", View::series, View::series},
-    TypeList{"season", View::series, View::series, 1},
-    TypeList{"episode", View::series, View::episodes},
-    TypeList{"musicartist", View::albums, View::artists},
-    TypeList{"musicalbum", View::albums, View::albums},
-    TypeList{"audio", View::albums, View::tracks},
-    TypeList{"playlist", View::playlists, View::playlists},
+    TypeList{ItemType::film, View::films, true},
+    TypeList{ItemType::series, View::series, true},
+    TypeList{ItemType::season, View::series},
+    TypeList{ItemType::episode, View::series},
+    TypeList{ItemType::artist, View::albums},
+    TypeList{ItemType::album, View::albums, true},
+    TypeList{ItemType::song, View::albums},
+    TypeList{ItemType::playlist, View::playlists, true},
 };
-
-/// Photo albums are left out of the playlists.
-bool without_photos(View view) {
-  return view == View::playlists;
-}
 
 /// Whether the request is for more than the children of its parent.
 bool is_recursive(Parameters& in) {
@@ -47,52 +45,39 @@ bool is_recursive(Parameters& in) {
       .value_or(!in.text("includeItemTypes").empty() || !in.text("searchTerm").empty());
 }
 
-/// The lists of a library, or of all libraries if it is null.
-Sources sources_in(Parameters& in, const Library* library) {
-  const auto types = in.words("includeItemTypes");
-  const bool goes_deep = is_recursive(in);
-  Sources sources;
-  std::string found_types;
+/// The items of a library, or of all libraries if it is null.
+Source source_in(Parameters& in, const Library* library) {
+  const auto named = in.words("includeItemTypes");
+  if (named == Words{"playlist"}) {  // Apps look for playlists in the library of music too.
+    return {view_id(View::playlists), {ItemType::playlist}};
+  }
+  if (library == nullptr && !in.text("ids").empty()) {
+    return {{}, all_types()};
+  }
+  Source source;
   for (const auto& list : type_lists) {
-    const bool is_wanted = types.empty()
-                               ? list.depth == 0 && (goes_deep || list.view == list.library)
-                               : has_word(types, list.type);
-    // Apps look for playlists in the library of music too.
-    if (is_wanted &&
-        (library == nullptr || library->view == list.library || types == Words{"playlist"})) {
-      sources.push_back({view_id(list.view), list.depth, list.type, {}, without_photos(list.view)});
-      found_types.append(list.type).append(",");
+    const bool is_listed =
+        !named.empty() || list.is_child || (is_recursive(in) && list.type != ItemType::season);
+    if (is_listed && (library == nullptr || library->view == list.library)) {
+      source.types.insert(list.type);
     }
   }
-  // The library has short lists of marked items, which save reading all items.
-  const bool is_resumable = wanted_mark(in, "isresumable") == true;
-  if (!sources.empty() && (is_resumable || wanted_mark(in, "isfavorite") == true)) {
-    in.set("includeItemTypes", found_types);
-    return {{view_id(is_resumable ? View::resume : View::favourites)}};
-  }
-  if (found_types == "audio," && wanted_mark(in, "isplayed") == true) {
-    in.set("includeItemTypes", found_types);
-    return {{view_id(View::history)}};
-  }
-  return sources;
+  return source;
 }
 
-Sources sources_below(Parameters& in, const home::Item& parent) {
-  const auto types = in.words("includeItemTypes");
-  const auto two_levels = [&](std::string_view child, std::string_view grandchild) {
-    Sources sources{{parent.id, 0, child}};
-    if (is_recursive(in) || has_word(types, grandchild)) {
-      sources.push_back({parent.id, 1, grandchild});
-    }
-    return sources;
+Source source_below(Parameters& in, const home::Item& parent) {
+  const auto two_levels = [&](ItemType child, ItemType grandchild) -> Source {
+    const bool is_deep =
+        is_recursive(in) || has_word(in.words("includeItemTypes"), name_of(grandchild));
+    return {parent.id, {child, is_deep ? grandchild : child}};
   };
   switch (parent.collection) {
-    case home::Collection::series: return two_levels("season", "episode");
+    case home::Collection::series: return two_levels(ItemType::season, ItemType::episode);
     case home::Collection::artist:
-    case home::Collection::genre: return two_levels("musicalbum", "audio");
-    case home::Collection::season: return {{parent.id, 0, "episode"}};
-    case home::Collection::album: return {{parent.id, 0, "audio"}};
-    default: return type_of(parent) == "Playlist" ? Sources{{parent.id}} : Sources{};
+    case home::Collection::genre: return two_levels(ItemType::album, ItemType::song);
+    case home::Collection::season:
+    case home::Collection::album: return {parent.id, all_types()};
+    default: return type_of(parent) == "Playlist" ? Source{parent.id, all_types()} : Source{};
   }
 }
 
@@ -102,32 +87,26 @@ void send_libraries(const CallPtr& call, std::size_t next = 0, const Json& found
     call->send(page_dto(found));
     return;
   }
-  // A page beyond the end counts the list without describing an item.
-  const auto view = libraries.at(next).view;
-  const home::BrowseItems count{
-      view_id(view),
-      "",
-      1,
-      {.offset = INT32_MAX, .counts = true, .only_music = without_photos(view)}};
-  call->ask(count, [call, next, all = found](const home::ItemsPage& page) mutable {
-    if (page.total != 0) {
-      all.emplace_back(library_dto(*call->app, libraries.at(next)))["ChildCount"] = page.total;
+  const auto add = [call, next, all = found](std::size_t total, const home::Item& item) mutable {
+    if (total != 0) {
+      all.push_back(library_dto(*call->app, libraries.at(next), total, item));
     }
     send_libraries(call, next + 1, all);
-  });
+  };
+  survey(call, libraries.at(next), add);
 }
 
 void query_items(const CallPtr& call, Shape shape) {
-  ItemId parent;
-  for (const auto* name :
-       {"albumIds", "albumArtistIds", "artistIds", "contributingArtistIds", "parentId"}) {
-    parent = parent.is_zero() ? call->id(name) : parent;
+  auto parent = call->id("parentId");
+  if (home::film_genre_ids.number_in(parent)) {
+    call->in.set("genreIds", call->app->sealed(std::exchange(parent, {})));
   }
   if (const auto* library = library_with(parent); library != nullptr || parent.is_zero()) {
-    send_items(call, sources_in(call->in, library), shape);
+    send_items(call, source_in(call->in, library), shape);
   } else {
     call->show(parent, [call, shape](const home::Item& item) {
-      send_items(call, sources_below(call->in, item), shape);
+      const bool has_entries = shape == Shape::page && type_of(item) == "Playlist";
+      send_items(call, source_below(call->in, item), has_entries ? Shape::entries : shape);
     });
   }
 }
@@ -154,15 +133,13 @@ void list_latest(const CallPtr& call) {
 void list_resumable(const CallPtr& call) {
   call->in.set("isResumable", "true");
   call->in.set("recursive", "true");
-  query_items(call, Shape::page);
+  query_items(call, Shape::resumed);
 }
 
 /// Answers with a page of this one item, or with an empty one for zero.
 void send_only(const CallPtr& call, const ItemId& id) {
-  if (!id.is_zero()) {
-    call->in.set("ids", call->app->sealed(id));
-  }
-  send_items(call, {});
+  call->in.set("ids", id.is_zero() ? "" : call->app->sealed(id));
+  send_items(call, {{}, id.is_zero() ? Types() : all_types()});
 }
 
 void list_next_up(const CallPtr& call) {
@@ -172,7 +149,7 @@ void list_next_up(const CallPtr& call) {
     call->in.set("isResumable", "false");
   }
   if (series.is_zero() || series == view_id(View::series)) {
-    send_items(call, {{view_id(View::next_up), 0, "episode"}});
+    send_items(call, {view_id(View::next_up), {ItemType::episode}});
   } else {
     call->show(series, [call](const home::Item& item) {
       send_only(call, item.context.film.progress.up_next);
@@ -190,15 +167,12 @@ Handler list_below(const char* types) {
   };
 }
 
-Handler list_view(View view, std::string_view type, Shape shape = Shape::page) {
+Handler list_view(View view, ItemType type, Shape shape = Shape::page) {
   return [view, type, shape](const CallPtr& call) {
-    if (view == View::artists && wanted_mark(call->in, "isfavorite") == true) {
-      call->in.set("includeItemTypes", "MusicArtist");
-      query_items(call, shape);  // Roku's start page asks for these, and need not read all artists.
-      return;
-    }
     call->in.set("includeItemTypes", "");
-    send_items(call, {{view_id(view), 0, type, call->id("id")}}, shape);
+    // Among all artists, the library finds the favourites without reading the others.
+    send_items(call, {view == View::artists ? ItemId{} : view_id(view), {type}, call->id("id")},
+               shape);
   };
 }
 
@@ -209,24 +183,28 @@ void list_further_parts(const CallPtr& call) {
   });
 }
 
-/// An actor's name is found in the first film, series or episode that has them.
-void send_person(const CallPtr& call, const ItemId& id) {
+/// The name of an actor or a genre is found in the first video or series that has them.
+void send_named(const CallPtr& call, const ItemId& id) {
+  const bool is_person = home::person_ids.number_in(id).has_value();
   const auto name = std::make_shared<std::string>();
   const auto look = [name, id](const home::Item& item) {
     for (const auto& each : people_of(item)) {
-      if (person_id(each.name) == id) {
-        *name = each.name;
-      }
+      *name = home::person_id(each.name) == id ? each.name : *name;
+    }
+    for (const auto each : home::genres_in(item.details.genre)) {
+      *name = home::film_genre_id(each) == id ? std::string(each) : *name;
     }
   };
-  call->in.set("personIds", call->app->sealed(id));
-  call->in.set("limit", "1");
-  call->in.set("includeItemTypes", "Movie,Series,Episode");
-  find_items(call, sources_in(call->in, nullptr), look, [call, name, id](std::size_t total) {
-    if (total == 0) {
+  const auto wanted = std::make_shared<home::Selection>(home::Selection{
+      {ItemType::film, ItemType::episode, ItemType::other_video, ItemType::series}});
+  (is_person ? wanted->people : wanted->genres).insert(id);
+  // Episodes inherit their series' genres and do not name them, so containers come first.
+  wanted->order = {{home::SortField::kind}};
+  read_list(call, {{}, "", 1, {.selection = wanted}}, look, [call, name, id, is_person](auto) {
+    if (name->empty()) {
       call->fail({ErrorCode::item_unknown, ""});
     } else {
-      call->send(named_dto(*call->app, id, *name, "Person"));
+      call->send(named_dto(*call->app, id, *name, is_person ? "Person" : "Genre"));
     }
   });
 }
@@ -234,11 +212,17 @@ void send_person(const CallPtr& call, const ItemId& id) {
 void send_item(const CallPtr& call) {
   const auto id = call->id("id");
   if (const auto* library = library_with(id)) {
-    call->send(library_dto(*call->app, *library));
+    survey(call, *library, [call, library](std::size_t total, const home::Item& item) {
+      call->send(library_dto(*call->app, *library, total, item));
+    });
     return;
   }
-  if (person_hash(id) != 0) {
-    send_person(call, id);
+  if (const auto year = home::year_ids.number_in(id)) {
+    call->send(named_dto(*call->app, id, std::to_string(*year), "Year"));
+    return;
+  }
+  if (is_only_named(id)) {
+    send_named(call, id);
     return;
   }
   call->show(id, [call](const home::Item& item) {
@@ -260,7 +244,7 @@ View view_of_genres(Call& call) {
   const auto* library = library_with(call.id("parentId"));
   const auto types = call.in.words("includeItemTypes");
   for (const auto& list : type_lists) {
-    if (library != nullptr ? list.library == library->view : has_word(types, list.type)) {
+    if (library != nullptr ? list.library == library->view : has_word(types, name_of(list.type))) {
       return list.library == View::albums ? View::genres : list.library;
     }
   }
@@ -285,7 +269,6 @@ void with_facets(const CallPtr& call, const std::function<void(const Facets&)>& 
       }
       for (const auto& genre : film.genres) {
         facets.genres.push_back(genre.name);
-        call->app->genres[genre_id(genre.name)] = genre.name;
       }
       std::ranges::transform(film.age_ratings, std::back_inserter(facets.age_ratings),
                              &home::FilmFacet::name);
@@ -304,7 +287,7 @@ void with_facets(const CallPtr& call, const std::function<void(const Facets&)>& 
 
 void list_genres(const CallPtr& call) {
   if (view_of_genres(*call) == View::genres) {
-    list_view(View::genres, "musicgenre")(call);
+    list_view(View::genres, ItemType::genre)(call);
     return;
   }
   with_facets(call, [call](const Facets& facets) {
@@ -313,7 +296,7 @@ void list_genres(const CallPtr& call) {
     const auto end = std::min(names.size(), start + call->in.count("limit", answer_items_max));
     auto items = Json::array();
     for (auto at = start; at < end; ++at) {
-      items.push_back(named_dto(*call->app, genre_id(names[at]), names[at], "Genre"));
+      items.push_back(named_dto(*call->app, home::film_genre_id(names[at]), names[at], "Genre"));
     }
     call->send({{"Items", items}, {"TotalRecordCount", names.size()}, {"StartIndex", start}});
   });
@@ -329,13 +312,13 @@ void list_years(const CallPtr& call) {
     years->erase(0);
     auto items = Json::array();
     for (const auto year : *years) {
-      const auto name = std::to_string(year);
-      items.push_back(named_dto(*call->app, genre_id(name), name, "Year"));
+      items.push_back(
+          named_dto(*call->app, home::year_ids.with(year), std::to_string(year), "Year"));
     }
     call->send(page_dto(items));
   };
   const auto note = [years](const home::Item& item) { years->insert(item.details.year); };
-  find_items(call, {{view_id(view == View::genres ? View::albums : view), 0, "any"}}, note, send);
+  find_items(call, {view_id(view == View::genres ? View::albums : view), all_types()}, note, send);
 }
 
 void send_filter_names(const CallPtr& call) {
@@ -351,7 +334,8 @@ void send_filter_ids(const CallPtr& call) {
   with_facets(call, [call](const Facets& facets) {
     auto genres = Json::array();
     for (const auto& name : facets.genres) {
-      genres.push_back({{"Name", name}, {"Id", call->app->sealed(genre_id(name))}});
+      const auto id = genre_id(name, view_of_genres(*call) == View::genres);
+      genres.push_back({{"Name", name}, {"Id", call->app->sealed(id)}});
     }
     call->send({{"Genres", genres}, {"Tags", Words()}});
   });
@@ -401,8 +385,9 @@ Routes library_routes() {
       {"GET Items/Filters2", send_filter_ids},
       {"GET Items/{id}", send_item},
       {"GET Items/{id}/Images", list_pictures},
-      {"GET Items/{id}/SpecialFeatures", list_view(View::extras, "video", Shape::array)},
-      {"GET Items/{id}/InstantMix", list_view(View::mix, "audio")},
+      {"GET Items/{id}/SpecialFeatures",
+       list_view(View::extras, ItemType::other_video, Shape::array)},
+      {"GET Items/{id}/InstantMix", list_view(View::mix, ItemType::song)},
       {"GET UserItems/Resume", list_resumable},
       {"GET Shows/NextUp", list_next_up},
       {"GET Shows/{id}/Seasons", list_below("Season")},
@@ -412,9 +397,9 @@ Routes library_routes() {
       {"GET MediaSegments/{id}", list_segments},
       {"GET Genres", list_genres},
       {"GET Years", list_years},
-      {"GET MusicGenres", list_view(View::genres, "musicgenre")},
-      {"GET Artists", list_view(View::artists, "musicartist")},
-      {"GET Artists/AlbumArtists", list_view(View::album_artists, "musicartist")},
+      {"GET MusicGenres", list_view(View::genres, ItemType::genre)},
+      {"GET Artists", list_view(View::artists, ItemType::artist)},
+      {"GET Artists/AlbumArtists", list_view(View::album_artists, ItemType::artist)},
   };
 }
 

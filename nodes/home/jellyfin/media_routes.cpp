@@ -6,6 +6,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
+#include "nodes/home/jellyfin/item_query.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
 #include "nodes/home/media/encoding.hpp"
@@ -14,7 +15,9 @@
 #include "nodes/home/media/hls_variants.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
+#include "nodes/home/media/subtitle_timing.hpp"
 #include "nodes/home/media/track_choice.hpp"
+#include "nodes/home/media/whole_fetch.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -127,7 +130,7 @@ void serve(const Call& call, const ItemId& file, const home::Rendition& renditio
                       .item = file == call.item.id ? std::optional(call.item) : std::nullopt});
 }
 
-void send_picture(const CallPtr& call) {
+void send_item_picture(const CallPtr& call) {
   const auto picture = picture_of(call->item, call->in.text("type"));
   if (picture.is_zero() || call->in.count("index") != 0) {
     call->fail({ErrorCode::not_found, "the item has no such picture"});
@@ -147,6 +150,19 @@ void send_picture(const CallPtr& call) {
   http::Fields fields;
   fields.add("cache-control", "private, max-age=3600");
   serve(*call, picture, {RenditionFormat::jpeg, side, side}, std::move(fields));
+}
+
+void send_picture(const CallPtr& call) {
+  const auto* library = library_with(call->item.id);
+  if (library == nullptr || call->in.text("type") != "primary") {
+    send_item_picture(call);
+    return;
+  }
+  survey(call, *library, [call](std::size_t /*total*/, const home::Item& pictured) {
+    call->item = pictured;
+    call->in.set("type", tile_type(pictured));
+    send_item_picture(call);
+  });
 }
 
 void send_original(const CallPtr& call) {
@@ -215,20 +231,46 @@ void send_rendition(const CallPtr& call) {
                                {{}, {call->server.home, call->item.id}, file}, streaming(*call));
 }
 
+/// Samsung's app takes subtitles as JSON.
+void send_track_events(const CallPtr& call, const home::Rendition& webvtt) {
+  media::Fetch fetch{call->server.home, call->item.id, home::StreamPart::media, {}};
+  fetch.rendition = webvtt;
+  media::fetch_whole(call->app->source, fetch, [call](const Result<std::string>& text) {
+    if (!text) {
+      call->fail(text.error());
+      return;
+    }
+    auto events = Json::array();
+    for (const auto& cue : media::subtitle_cues(text.value())) {
+      events.push_back({{"Id", std::to_string(events.size() + 1)},
+                        {"Text", cue.text},
+                        {"StartPositionTicks", cue.from_ms * ticks_per_ms},
+                        {"EndPositionTicks", cue.to_ms * ticks_per_ms}});
+    }
+    call->send({{"TrackEvents", events}});
+  });
+}
+
 void send_subtitles(const CallPtr& call) {
   auto& in = call->in;
   const auto track = track_at(call->item, TrackKind::subtitle, in.number("index"));
   const auto format = in.text("format");
   const bool is_srt = format == "srt" || format == "subrip";
-  if (!track || *track >= call->item.details.subtitles.size() || (!is_srt && format != "vtt")) {
-    call->fail({ErrorCode::not_found, "the film has no such subtitles as SRT or WebVTT"});
+  const bool is_json = format == "js" || format == "json";
+  if (!track || *track >= call->item.details.subtitles.size() ||
+      (!is_srt && !is_json && format != "vtt" && format != "webvtt")) {
+    call->fail({ErrorCode::not_found, "the film has no such subtitles as SRT, WebVTT or JSON"});
     return;
   }
   const auto ticks = std::max<std::int64_t>(in.number("ticks").value_or(0), 0);
-  serve(*call, call->item.id,
-        {.format = is_srt ? RenditionFormat::srt : RenditionFormat::webvtt,
-         .subtitle = *track,
-         .start_ms = static_cast<std::uint64_t>(ticks) / ticks_per_ms});
+  const home::Rendition rendition{.format = is_srt ? RenditionFormat::srt : RenditionFormat::webvtt,
+                                  .subtitle = *track,
+                                  .start_ms = static_cast<std::uint64_t>(ticks) / ticks_per_ms};
+  if (is_json) {
+    send_track_events(call, rendition);
+  } else {
+    serve(*call, call->item.id, rendition);
+  }
 }
 
 /// A route for songs and films. The id of an album or a series must not open what is in it.

@@ -116,8 +116,18 @@ void Parameters::set(std::string_view name, std::string value) {
 
 std::string Parameters::text(std::string_view name) const {
   const auto found = values_.find(ascii_lower(name));
-  return found != values_.end() && !found->second.empty() ? found->second
-                                                          : text_of(member_of(body_, name));
+  if (found != values_.end() && !found->second.empty()) {
+    return found->second;
+  }
+  const auto& member = member_of(body_, name);
+  if (!member.is_array()) {
+    return text_of(member);
+  }
+  std::string joined;
+  for (const auto& each : member) {
+    joined.append(joined.empty() ? "" : ",").append(text_of(each));
+  }
+  return joined;
 }
 
 std::optional<std::int64_t> Parameters::number(std::string_view name) {

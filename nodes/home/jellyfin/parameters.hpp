@@ -39,7 +39,7 @@ class Parameters {
   void set(std::string_view name, std::string value);
 
   [[nodiscard]] std::string text(std::string_view name) const;
-  /// The values of a repeated parameter are joined.
+  /// The values of a repeated parameter, or of a list in the body, are joined.
   [[nodiscard]] Words words(std::string_view name) const { return words_of(text(name)); }
   [[nodiscard]] std::optional<std::int64_t> number(std::string_view name);
   /// A number that may not be negative.

@@ -1,7 +1,11 @@
 // Places, plays and marks, which all of a person's players share.
 
+#include "messages/base/language.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
+#include "nodes/home/jellyfin/source_dto.hpp"
+#include "nodes/home/media/track_choice.hpp"
 
 namespace hearth::jellyfin {
 namespace {
@@ -61,6 +65,59 @@ void record_report(const CallPtr& call, const home::Item& item, Report report) {
   call->app->source.record(call->server.home, {*command}, answer);
 }
 
+/// The person's languages after a report. A report names the tracks that play, whoever chose them.
+/// So a track counts as chosen if it has changed since the player's last report, or in the first
+/// report if neither the file nor the person's languages would lead to it.
+home::Languages languages_after(Call& call, const home::Item& film) {
+  constexpr std::size_t playbacks_max = 64;
+  auto& playbacks = call.app->tracks;
+  if (playbacks.size() > playbacks_max) {
+    playbacks.clear();
+  }
+  auto& last = playbacks[{player_in(call), film.id}];
+  const auto is_chosen = [](auto& before, std::optional<std::int64_t> index, bool is_unusual) {
+    const auto had = std::exchange(before, index);
+    return had ? had != index : is_unusual;
+  };
+  const auto take = [](const std::string& chosen, std::string& language) {
+    if (!language_tag(chosen).empty() && !is_same_language(chosen, language)) {
+      language = language_tag(chosen);
+    }
+  };
+  auto languages = film.context.languages;
+  const auto sound_index = call.in.number("AudioStreamIndex");
+  if (const auto at = track_at(film, TrackKind::sound, sound_index)) {
+    const auto sound = media::sound_of(film, at);
+    const bool is_unusual = !is_same_language(sound.language, media::sound_of(film, {}).language);
+    if (is_chosen(last[0], sound_index, is_unusual) && !sound.is_commentary) {
+      take(sound.language, languages.sound);
+    }
+  }
+  if (const auto index = call.in.number("SubtitleStreamIndex")) {
+    const auto at = track_at(film, TrackKind::subtitle, index);
+    const auto track = at ? subtitle_at(film.details, *at) : home::Subtitle{};
+    const bool is_full = at && !track.is_forced;
+    if (is_chosen(last[1], index, is_full && !track.is_default)) {
+      languages.subtitles = is_full ? languages.subtitles : "";
+      take(is_full ? track.language : "", languages.subtitles);
+    }
+  }
+  return languages;
+}
+
+void take_item_report(const CallPtr& call, const home::Item& item, Report report) {
+  // A player that stops may have closed its tracks already.
+  const auto languages = item.kind == home::ItemKind::video && report != Report::stop
+                             ? languages_after(*call, item)
+                             : item.context.languages;
+  if (languages == item.context.languages) {
+    record_report(call, item, report);
+  } else {
+    call->record(home::SetLanguages{languages},
+                 [call, item, report](const auto& /*page*/) { record_report(call, item, report); });
+  }
+}
+
 Handler take_report(Report report) {
   return [report](const CallPtr& call) {
     // Versions differ in length, so the one that plays decides what a position means.
@@ -68,7 +125,8 @@ Handler take_report(Report report) {
     if (id.is_zero()) {
       call->in.reject("ItemId is missing");
     }
-    call->show(id, [call, report](const home::Item& item) { record_report(call, item, report); });
+    call->show(id,
+               [call, report](const home::Item& item) { take_item_report(call, item, report); });
   };
 }
 
@@ -80,15 +138,67 @@ void send_marks(const CallPtr& call) {
 template <class Command>
 Handler mark() {
   return [](const CallPtr& call) {
-    call->app->source.record(call->server.home, {Command{call->id("id")}},
-                             [call](const Result<home::ItemsPage>& saved) {
-                               if (saved) {
-                                 send_marks(call);
-                               } else {
-                                 call->fail(saved.error());
-                               }
-                             });
+    call->record(Command{call->id("id")}, [call](const auto& /*page*/) { send_marks(call); });
   };
+}
+
+using Commands = std::vector<home::PersonalCommand>;
+
+/// Apps state all marks, so only those that differ are changed.
+Commands commands_for_marks(Parameters& in, const home::Item& item) {
+  const auto& marks = item.context.marks;
+  Commands commands;
+  if (const auto wanted = in.flag("IsFavorite"); wanted == (marks.favourite_at_ms == 0)) {
+    commands.push_back(wanted == true ? home::PersonalCommand(home::AddFavourite{item.id})
+                                      : home::RemoveFavourite{item.id});
+  }
+  auto count = marks.play_count;
+  auto saved_ms = marks.position_ms;
+  if (const auto wanted = in.flag("Played"); wanted == !is_played(item)) {
+    commands.push_back(wanted == true ? home::PersonalCommand(home::SetWatched{item.id})
+                                      : home::SetUnwatched{item.id});
+    count = wanted == true ? 1 : 0;
+    saved_ms = 0;
+  }
+  const auto ticks = in.number("PlaybackPositionTicks");
+  if (const auto place_ms = static_cast<std::uint64_t>(ticks.value_or(0)) / ticks_per_ms;
+      ticks.value_or(0) < 0) {
+    in.reject("PlaybackPositionTicks must not be negative");
+  } else if (ticks && place_ms != saved_ms) {
+    commands.emplace_back(home::SetPosition{item.id, place_ms});
+  }
+  if (const auto stated = in.count("PlayCount", count);
+      (stated != count && stated != marks.play_count) || !in.text("Rating").empty() ||
+      !in.text("Likes").empty()) {
+    in.reject("Hearth takes no PlayCount, Rating or Likes from an app");
+  }
+  return commands;
+}
+
+void record_marks(const CallPtr& call, const Commands& commands, std::int64_t made_at_ms) {
+  if (commands.empty()) {
+    send_marks(call);
+    return;
+  }
+  const auto go_on = [call, rest = Commands(commands.begin() + 1, commands.end()),
+                      made_at_ms](const auto& /*page*/) { record_marks(call, rest, made_at_ms); };
+  const bool is_progress = !std::holds_alternative<home::AddFavourite>(commands.front()) &&
+                           !std::holds_alternative<home::RemoveFavourite>(commands.front());
+  call->record(commands.front(), go_on, is_progress ? made_at_ms : 0);
+}
+
+/// What an app has watched offline. With its date, it gives way to what was watched since.
+void take_marks(const CallPtr& call) {
+  call->show(call->id("id"), [call](const home::Item& item) {
+    constexpr std::size_t up_to_seconds = 19;
+    const auto date = call->in.text("LastPlayedDate");
+    const auto made_at =
+        date.ends_with('Z') ? read_time(date.substr(0, up_to_seconds) + 'Z') : std::nullopt;
+    // An app that sends back the date which it was given says nothing by it.
+    const bool is_own = made_at && date != date_text(item.context.marks.played_at_ms);
+    record_marks(call, commands_for_marks(call->in, item),
+                 is_own ? made_at->time_since_epoch().count() : 0);
+  });
 }
 
 }  // namespace
@@ -99,6 +209,7 @@ Routes progress_routes() {
       {"POST Sessions/Playing/Progress", take_report(Report::progress)},
       {"POST Sessions/Playing/Stopped", take_report(Report::stop)},
       {"GET UserItems/{id}/UserData", send_marks},
+      {"POST UserItems/{id}/UserData", take_marks},
       {"POST UserPlayedItems/{id}", mark<home::SetWatched>()},
       {"DELETE UserPlayedItems/{id}", mark<home::SetUnwatched>()},
       {"POST UserFavoriteItems/{id}", mark<home::AddFavourite>()},

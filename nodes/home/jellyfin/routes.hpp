@@ -27,5 +27,10 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes library_routes();
 [[nodiscard]] Routes media_routes();
 [[nodiscard]] Routes progress_routes();
+[[nodiscard]] Routes playlist_routes();
+[[nodiscard]] Routes settings_routes();
+
+/// Describes the person of `call->app`, with their languages.
+void with_user(const CallPtr& call, const std::function<void(const Json&)>& then);
 
 }  // namespace hearth::jellyfin

@@ -3,7 +3,9 @@
 #include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/public_site.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
 
@@ -63,35 +65,71 @@ std::string route_shape(const Words& words) {
   return shape;
 }
 
+/// The routes with their patterns, by their first segment.
+using RouteTable = std::map<std::string, std::vector<std::pair<Words, Route>>>;
+
+const RouteTable& route_table() {
+  static const auto table = [] {
+    RouteTable all;
+    for (const auto& routes : {media_routes(), library_routes(), progress_routes(),
+                               playlist_routes(), settings_routes(), system_routes()}) {
+      for (const auto& route : routes) {
+        const auto pattern = split_at_any(ascii_lower(route.pattern), " /");
+        all[pattern.at(1)].emplace_back(pattern, route);
+      }
+    }
+    return all;
+  }();
+  return table;
+}
+
+/// Samsung's app is a page in a file. No answer allows credentials, which would be cookies.
+void allow_local_page(const http::Request& request, http::Response& response) {
+  response.fields.add("vary", "Origin");
+  if (request.fields.find("origin") != http::local_page_origin) {
+    return;
+  }
+  response.fields.set("access-control-allow-origin", std::string(http::local_page_origin));
+  if (request.method == "OPTIONS") {
+    response.fields.set("access-control-allow-methods", "GET, HEAD, POST, DELETE");
+    response.fields.set("access-control-allow-headers",
+                        "Authorization, Cache-Control, Content-Type, Range, "
+                        "X-Emby-Authorization, X-Emby-Token, X-MediaBrowser-Token");
+    response.fields.set("access-control-allow-private-network", "true");
+    response.fields.set("access-control-max-age", "7200");
+  }
+}
+
 /// Service finds the route of a request, and checks what that route needs.
 class Service {
  public:
   Service(http::EventLoop& loop, media::MediaSource& library, const seal::Identity& home,
-          http::ServerObserver observer)
-      : server_{loop, library, home.id, home::CredentialKey(home)}, observer_(std::move(observer)) {
-    for (const auto& routes :
-         {media_routes(), library_routes(), progress_routes(), system_routes()}) {
-      for (const auto& route : routes) {
-        const auto pattern = split_at_any(ascii_lower(route.pattern), " /");
-        routes_[pattern.at(1)].emplace_back(pattern, route);
-      }
-    }
-  }
+          http::ServerObserver observer, Options options)
+      : server_{loop, library, home.id, home::CredentialKey(home), std::move(options)},
+        observer_(std::move(observer)) {}
 
-  bool handle(const http::ExchangePtr& exchange) {
-    const auto& request = exchange->request();
+  bool handle(const http::ExchangePtr& asked) {
+    const auto& request = asked->request();
     const auto words = route_words(request);
-    const auto group = words.size() > 1 ? routes_.find(words[1]) : routes_.end();
-    if (group != routes_.end()) {
-      for (const auto& [pattern, route] : group->second) {
-        if (std::ranges::equal(pattern, words, fits_segment)) {
-          run(route, call_for(exchange, pattern, words));
-          return true;
-        }
+    if (!is_api_request(request)) {
+      const auto header = request.fields.find("authorization").value_or("");
+      if (words.size() == 1 || read_authorization(header).empty()) {
+        return false;
       }
-    } else if (words.size() == 1 ||
-               read_authorization(request.fields.find("authorization").value_or("")).empty()) {
-      return false;
+      refuse_unknown(*asked, words);
+      return true;
+    }
+    const auto exchange =
+        std::make_shared<gateway::AmendedExchange>(asked, nullptr, allow_local_page);
+    if (request.method == "OPTIONS" && request.fields.find("origin") == http::local_page_origin) {
+      exchange->respond({204, {}, ""});
+      return true;
+    }
+    for (const auto& [pattern, route] : route_table().at(words[1])) {
+      if (std::ranges::equal(pattern, words, fits_segment)) {
+        run(route, call_for(exchange, pattern, words));
+        return true;
+      }
     }
     refuse_unknown(*exchange, words);
     return true;
@@ -183,7 +221,7 @@ class Service {
                        if (item && item.value().id == id) {
                          call->item = item.value();
                          admit(route, call, app);
-                       } else if (person_hash(id) != 0 || app->genres.contains(id)) {
+                       } else if (is_only_named(id)) {
                          // Apps ask for the picture of every actor, which is no wrong guess.
                          call->fail({ErrorCode::item_unknown, ""});
                        } else {
@@ -236,7 +274,6 @@ class Service {
 
   Server server_;
   http::ServerObserver observer_;
-  std::map<std::string, std::vector<std::pair<Words, Route>>> routes_;  ///< By their first segment.
   std::map<home::GrantId, std::shared_ptr<App>> apps_;
   std::map<std::string, Apps> recent_;  ///< By address, the latest last.
   std::set<std::string> logged_;
@@ -247,9 +284,16 @@ class Service {
 std::function<bool(const http::ExchangePtr&)> make_handler(http::EventLoop& loop,
                                                            media::MediaSource& library,
                                                            const seal::Identity& home,
-                                                           http::ServerObserver observer) {
-  const auto service = std::make_shared<Service>(loop, library, home, std::move(observer));
+                                                           http::ServerObserver observer,
+                                                           Options options) {
+  const auto service =
+      std::make_shared<Service>(loop, library, home, std::move(observer), std::move(options));
   return [service](const http::ExchangePtr& exchange) { return service->handle(exchange); };
+}
+
+bool is_api_request(const http::Request& request) {
+  const auto words = route_words(request);
+  return words.size() > 1 && route_table().contains(words[1]);
 }
 
 std::string server_id(const seal::Identity& home) {

@@ -22,11 +22,6 @@ struct Track {
 
 constexpr std::uint32_t beside_the_file = UINT32_MAX;
 
-const home::Subtitle& subtitle_at(const home::ItemDetails& details, std::uint32_t index) {
-  const auto texts = details.subtitles.size();
-  return index < texts ? details.subtitles[index] : details.picture_subtitles.at(index - texts);
-}
-
 /// Apps find a track in the original by counting, so the file's own order is kept. Tracks beside
 /// the file come first, because Swiftfin subtracts their number from each index.
 std::vector<Track> tracks_of(const home::Item& file) {
@@ -79,9 +74,8 @@ void describe_picture(const home::Item& film, Json& json) {
 
 template <class Named>
 void describe_track(const Named& track, Json& json) {
-  const auto* language = find_language(track.language);
   if (!track.language.empty()) {
-    json["Language"] = language != nullptr ? std::string(language->bibliographic) : track.language;
+    json["Language"] = language_code(track.language);
   }
   if (!track.title.empty()) {
     json["Title"] = track.title;
@@ -105,15 +99,26 @@ void describe_sound(const home::SoundTrack& sound, Json& json) {
   json["SampleRate"] = sound.sample_rate_hz;
 }
 
-/// `reader` is the profile of an app that gets the original, and otherwise null.
-void describe_subtitle(const home::Item& film, std::uint32_t index, const DeviceProfile* reader,
-                       const std::string& url, Json& json) {
+/// Swiftfin restarts the film for a name that its profile lacks. Kodi makes it a file's extension.
+const char* name_of_srt(const DeviceProfile& profile) {
+  return profile.embeds("subrip") && !profile.embeds("srt") ? "subrip" : "srt";
+}
+
+/// Jellyfin calls SRT "subrip", and converts it for an app that does not list that name. Roku
+/// relies on that: it lists "srt", but its own renderer takes only WebVTT.
+const char* delivered_format(const DeviceProfile& profile) {
+  if (profile.takes_subtitles("subrip", "external")) {
+    return "subrip";
+  }
+  return profile.takes_subtitles("vtt", "external") ? "vtt" : name_of_srt(profile);
+}
+
+/// `is_original` says whether the app gets the original.
+void describe_subtitle(const home::Item& film, std::uint32_t index, const DeviceProfile& profile,
+                       bool is_original, Json& json) {
   const auto& subtitle = subtitle_at(film.details, index);
   const bool is_text = index < film.details.subtitles.size();
-  // Swiftfin restarts the film for a name that its profile lacks. Kodi makes it a file's extension.
-  const bool is_subrip = reader != nullptr && reader->embeds("subrip") && !reader->embeds("srt");
-  const auto* text_codec = is_subrip ? "subrip" : "srt";
-  const auto codec = is_text ? text_codec : picture_subtitle_codec(film);
+  const auto codec = is_text ? name_of_srt(profile) : picture_subtitle_codec(film);
   describe_track(subtitle, json);
   json["Type"] = "Subtitle";
   json["Codec"] = codec;
@@ -123,11 +128,12 @@ void describe_subtitle(const home::Item& film, std::uint32_t index, const Device
   json["IsTextSubtitleStream"] = is_text;
   json["SupportsExternalStream"] = is_text;
   // Extracting a track reads the whole film, so an app that can read it there does so.
-  if (reader != nullptr && !subtitle.is_external && reader->embeds(codec)) {
+  if (is_original && !subtitle.is_external && profile.embeds(codec)) {
     json["DeliveryMethod"] = "Embed";
   } else if (is_text) {
     json["DeliveryMethod"] = "External";
-    json["DeliveryUrl"] = url;
+    const std::string format = delivered_format(profile);
+    json["Codec"] = format == "vtt" ? "webvtt" : format;  // Some apps choose their parser by it.
     json["IsExternalUrl"] = false;
   } else {
     json["DeliveryMethod"] = "Encode";
@@ -140,8 +146,6 @@ void add_tracks(const home::Item& file, const DeviceProfile& profile,
     "IsInterlaced": false, "IsForced": false, "IsHearingImpaired": false, "IsOriginal": false,
     "IsTextSubtitleStream": false, "SupportsExternalStream": false, "VideoRange": "Unknown",
     "VideoRangeType": "Unknown", "AudioSpatialFormat": "None"})");
-  // Roku's own renderer of subtitles takes only WebVTT, though its profile lists SRT too.
-  const auto* format = profile.takes_subtitles("vtt", "external") ? "vtt" : "srt";
   auto streams = Json::array();
   source["DefaultSubtitleStreamIndex"] = -1;
   for (const auto& track : tracks_of(file)) {
@@ -157,11 +161,12 @@ void add_tracks(const home::Item& file, const DeviceProfile& profile,
         source["DefaultAudioStreamIndex"] = number;
       }
     } else {
-      describe_subtitle(file, track.index,
-                        plan.method == media::PlaybackMethod::original ? &profile : nullptr,
-                        fmt::format("/Videos/{0}/{0}/Subtitles/{1}/0/Stream.{2}",
-                                    text_of(source["Id"]), number, format),
+      describe_subtitle(file, track.index, profile, plan.method == media::PlaybackMethod::original,
                         json);
+      if (json["DeliveryMethod"] == "External") {
+        json["DeliveryUrl"] = fmt::format("/Videos/{0}/{0}/Subtitles/{1}/0/Stream.{2}",
+                                          text_of(source["Id"]), number, delivered_format(profile));
+      }
       if (track.index == plan.subtitles.track) {
         source["DefaultSubtitleStreamIndex"] = number;
       }
@@ -171,6 +176,16 @@ void add_tracks(const home::Item& file, const DeviceProfile& profile,
 }
 
 }  // namespace
+
+const home::Subtitle& subtitle_at(const home::ItemDetails& details, std::uint32_t index) {
+  const auto texts = details.subtitles.size();
+  return index < texts ? details.subtitles[index] : details.picture_subtitles.at(index - texts);
+}
+
+std::string language_code(const std::string& language) {
+  const auto* known = find_language(language);
+  return known != nullptr ? std::string(known->bibliographic) : language;
+}
 
 std::optional<std::uint32_t> track_at(const home::Item& file, TrackKind kind,
                                       std::optional<std::int64_t> stream_index) {

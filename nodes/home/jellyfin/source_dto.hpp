@@ -13,6 +13,12 @@ enum class TrackKind : std::uint8_t { picture, sound, subtitle };
 [[nodiscard]] std::optional<std::uint32_t> track_at(const home::Item& file, TrackKind kind,
                                                     std::optional<std::int64_t> stream_index);
 
+/// The index counts the text subtitles, and then those that are pictures.
+[[nodiscard]] const home::Subtitle& subtitle_at(const home::ItemDetails& details,
+                                                std::uint32_t index);
+/// Such as "ger". Apps compare the codes of tracks and of preferences as texts.
+[[nodiscard]] std::string language_code(const std::string& language);
+
 /// Each version as an item by itself, beginning with `first`.
 [[nodiscard]] std::vector<home::Item> versions_of(const home::Item& item, const ItemId& first);
 

@@ -16,43 +16,13 @@ namespace {
 using home::GrantKind;
 using Grants = std::vector<home::Grant>;
 
-/// Apps refuse a server whose version is a year or two behind theirs.
-constexpr const char* stated_version = "12.3.0";
-
-// The Kotlin SDK rejects a whole answer that lacks one of these members.
-constexpr const char* user_constants = R"({
-  "HasPassword": true, "HasConfiguredPassword": true, "HasConfiguredEasyPassword": false,
-  "Configuration": {
-    "PlayDefaultAudioTrack": true, "DisplayMissingEpisodes": false, "GroupedFolders": [],
-    "SubtitleMode": "Default", "DisplayCollectionsView": false, "EnableLocalPassword": false,
-    "OrderedViews": [], "LatestItemsExcludes": [], "MyMediaExcludes": [],
-    "HidePlayedInLatest": false, "RememberAudioSelections": true, "SubtitleLanguagePreference": "",
-    "RememberSubtitleSelections": true, "EnableNextEpisodeAutoPlay": true},
-  "Policy": {
-    "IsAdministrator": false, "IsHidden": true, "IsDisabled": false, "SyncPlayAccess": "None",
-    "EnableCollectionManagement": false, "EnableSubtitleManagement": false,
-    "EnableLyricManagement": false, "EnableUserPreferenceAccess": false,
-    "EnableRemoteControlOfOtherUsers": false, "EnableSharedDeviceControl": false,
-    "EnableRemoteAccess": true, "EnableLiveTvManagement": false, "EnableLiveTvAccess": false,
-    "EnableMediaPlayback": true, "EnableAudioPlaybackTranscoding": true,
-    "EnableVideoPlaybackTranscoding": true, "EnablePlaybackRemuxing": true,
-    "ForceRemoteSourceTranscoding": false, "EnableContentDeletion": false,
-    "EnableContentDownloading": true, "EnableSyncTranscoding": false,
-    "EnableMediaConversion": false, "EnableAllDevices": true, "EnableAllChannels": false,
-    "EnableAllFolders": true, "InvalidLoginAttemptCount": 0, "LoginAttemptsBeforeLockout": -1,
-    "MaxActiveSessions": 0, "EnablePublicSharing": false, "RemoteClientBitrateLimit": 0,
-    "AuthenticationProviderId": "Hearth", "PasswordResetProviderId": "Hearth"}})";
-
 constexpr const char* system_constants = R"({
   "HasPendingRestart": false, "IsShuttingDown": false, "SupportsLibraryMonitor": false,
   "WebSocketPortNumber": 0, "CanSelfRestart": false, "CanLaunchWebBrowser": false,
   "HasUpdateAvailable": false})";
 
-constexpr const char* display_preferences = R"({
-  "Id": "usersettings", "Client": "emby", "SortBy": "SortName", "SortOrder": "Ascending",
-  "RememberIndexing": false, "RememberSorting": false, "PrimaryImageHeight": 250,
-  "PrimaryImageWidth": 250, "CustomPrefs": {}, "ScrollDirection": "Horizontal",
-  "ShowBackdrop": true, "ShowSidebar": false})";
+constexpr const char* no_themes = R"({"ThemeSongsResult": {"Items": [], "TotalRecordCount": 0,
+  "StartIndex": 0, "OwnerId": "00000000000000000000000000000000"}})";
 
 Handler always(const char* json) {
   return [json](const CallPtr& call) { call->send_text(json); };
@@ -63,7 +33,7 @@ Json public_info(const Call& call) {
   return {{"Id", call.server.id},
           {"ServerName", "Hearth"},
           {"ProductName", "Jellyfin Server"},
-          {"Version", stated_version},
+          {"Version", call.server.options.version},
           {"OperatingSystem", ""},
           {"LocalAddress", gateway::origin_of(call.exchange->request())},
           {"StartupWizardCompleted", true}};
@@ -78,18 +48,6 @@ void send_system_info(const CallPtr& call) {
 void send_endpoint(const CallPtr& call) {
   const auto& request = call->exchange->request();
   call->send({{"IsLocal", false}, {"IsInNetwork", request.is_lan && !request.is_vpn}});
-}
-
-Json user_dto(const Server& server, const home::Grant& grant) {
-  auto user = Json::parse(user_constants);
-  user["Id"] = to_text(grant.id);
-  user["ServerId"] = server.id;
-  user["Name"] = grant.person.empty() ? grant.name : grant.person;
-  return user;
-}
-
-void send_user(const CallPtr& call) {
-  call->send(user_dto(call->server, call->app->grant));
 }
 
 void ask_for_stranger(const CallPtr& call, std::optional<home::AccessCommand> question,
@@ -114,9 +72,12 @@ void sign_in(const CallPtr& call, std::optional<home::AccessCommand> question) {
       return;
     }
     call->exchange->mark_authenticated();
-    call->send({{"User", user_dto(call->server, grants.front())},
-                {"AccessToken", call->server.key.app_token(grants.front())},
-                {"ServerId", call->server.id}});
+    call->app = std::make_shared<App>(call->server, grants.front());
+    with_user(call, [call](const Json& user) {
+      call->send({{"User", user},
+                  {"AccessToken", call->server.key.app_token(call->app->grant)},
+                  {"ServerId", call->server.id}});
+    });
   });
 }
 
@@ -222,24 +183,21 @@ Routes system_routes() {
       {"POST Users/AuthenticateWithQuickConnect", sign_in_by_code, Needs::nothing},
       {"POST Users/AuthenticateByName", sign_in_by_name, Needs::nothing},
       {"POST Sessions/Logout", sign_out},
-      {"GET Users/Me", send_user},
-      {"GET Users/{id}", send_user},
       {"GET System/Info", send_system_info},
       {"GET System/Endpoint", send_endpoint},
       {"GET Playback/BitrateTest", send_bitrate_test},
       // Hearth has none of what follows, but apps show an error or stop if they get a 404.
       {"GET System/Configuration/Encoding", always(R"({"EnableFallbackFont":false})")},
-      {"GET DisplayPreferences/{name}", always(display_preferences)},
-      {"POST DisplayPreferences/{name}", always("")},
       {"POST Sessions/Capabilities", always("")},
       {"POST Sessions/Capabilities/Full", always("")},
       {"POST Sessions/Playing/Ping", always("")},
       {"DELETE Videos/ActiveEncodings", always("")},
       {"GET Sessions", always("[]")},
-      {"GET Localization/Cultures", always("[]")},
       {"GET Movies/Recommendations", always("[]")},
       {"GET Items/{id}/LocalTrailers", always("[]")},
       {"GET Items/{id}/Intros", no_items},
+      {"GET Items/{id}/Collections", no_items},
+      {"GET Items/{id}/ThemeMedia", always(no_themes)},
       {"GET Items/{id}/Similar", no_items},
       {"GET Artists/{id}/Similar", no_items},
       {"GET Items/Suggestions", no_items},

@@ -239,6 +239,7 @@ http::Response LanFront::describe_address(const http::Request& request) const {
 Result<void> LanFront::open(const ServedAddress& interface) {
   http::PublicServerOptions options;
   options.site.cross_origin_paths = {"/rest/", "/cast/", address_path};
+  options.site.is_open_to_local_pages = ports_.is_open_to_local_pages;
   options.site.admit_in_lan = [this, interface](auto& request, const std::string& host) {
     return admit(interface, request, host);
   };

@@ -29,6 +29,7 @@ class LanFront final {
     std::function<void()> url_changed;
     http::ServerObserver observer;
     std::string server_id = {};  ///< By which Jellyfin apps know the home.
+    std::function<bool(const http::Request&)> is_open_to_local_pages = {};
   };
 
   LanFront(http::EventLoop& loop, LanChoice choice, Ports ports);

@@ -76,6 +76,14 @@ home::Item version_named(const home::Item& film, const ItemId& version) {
   return named;
 }
 
+ItemId version_to_resume(const home::Item& film) {
+  if (film.versions.empty() || !film.card.is_zero()) {
+    return film.id;
+  }
+  const auto& begun = version_begun(film);
+  return is_same_cut(begun, film.versions.front()) ? film.id : begun.id;
+}
+
 home::Item choose_version(const home::Item& film, const DeviceAbilities& device,
                           const PlaybackChoices& choices) {
   if (film.versions.empty() || !film.card.is_zero() || choices.sound || choices.subtitle) {

@@ -9,6 +9,9 @@ namespace hearth::media {
 /// versions itself. For any other id, it is `film`.
 [[nodiscard]] home::Item version_named(const home::Item& film, const ItemId& version);
 
+/// The version in which the person has begun another cut than that of the card, or else `film.id`.
+[[nodiscard]] ItemId version_to_resume(const home::Item& film);
+
 /// The version of the card `film` that suits `device` and the limits in `choices` best. A file that
 /// is no card was asked for by itself, and so is one whose tracks `choices` name. A version that
 /// the home converts too slowly, or a larger one, is converted only if there is no other.

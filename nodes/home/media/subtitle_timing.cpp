@@ -54,6 +54,27 @@ std::string shifted_block(std::string_view block, std::uint64_t start_ms, bool i
 
 }  // namespace
 
+std::vector<SubtitleCue> subtitle_cues(std::string_view text) {
+  constexpr std::string_view arrow = " --> ";
+  std::vector<SubtitleCue> cues;
+  while (!text.empty()) {
+    const auto block = text.substr(0, text.find("\n\n"));
+    text.remove_prefix(std::min(block.size() + 2, text.size()));
+    const auto at = block.find(arrow);
+    const auto end = block.find('\n', at);
+    if (end == std::string_view::npos) {
+      continue;
+    }
+    const auto from_ms = cue_time_ms(block.substr(block.rfind('\n', at) + 1));
+    const auto to_ms = cue_time_ms(block.substr(at + arrow.size()));
+    if (const auto lines = block.substr(end + 1); from_ms && to_ms) {
+      cues.push_back(
+          {*from_ms, *to_ms, std::string(lines.substr(0, lines.find_last_not_of('\n') + 1))});
+    }
+  }
+  return cues;
+}
+
 std::string shifted_subtitles(std::string_view text, std::uint64_t start_ms) {
   const bool is_webvtt = text.starts_with("WEBVTT");
   std::string shifted;

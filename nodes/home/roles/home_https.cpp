@@ -2,6 +2,7 @@
 
 #include "nodes/home/https/browser_dialler.hpp"
 #include "nodes/home/https/https_routes.hpp"
+#include "nodes/home/jellyfin/service.hpp"
 #include "nodes/home/roles/https_settings.hpp"
 
 #include <future>
@@ -59,6 +60,7 @@ class HomeHttps::Impl {
     const auto health = std::make_shared<HttpsHealth>();
     process.watch(health);
     https::HttpsService::Ports ports;
+    ports.is_open_to_local_pages = jellyfin::is_api_request;
     ports.now = [&process] { return process.clock().now(); };
     ports.url_changed = [&loop, tell = std::move(url_changed)](const std::string& url) {
       loop.post([tell, url] { tell(url); });

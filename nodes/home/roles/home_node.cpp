@@ -290,8 +290,11 @@ class HomeNode::Impl {
         lan::LanFront::Ports{
             [this](const auto& exchange, const auto& whom) { api_->handle_lan(exchange, whom); },
             [this] { return observer_.setup_token ? observer_.setup_token() : ""; },
-            [this] { publish_url(); }, api.observer, jellyfin::server_id(process_->identity())});
-    api.handle_tv_app = jellyfin::make_handler(loop_, *source_, process_->identity(), api.observer);
+            [this] { publish_url(); }, api.observer, jellyfin::server_id(process_->identity()),
+            jellyfin::is_api_request});
+    api.handle_tv_app =
+        jellyfin::make_handler(loop_, *source_, process_->identity(), api.observer,
+                               {options_.jellyfin_version, options_.node.data / "tv_apps"});
     api.lan_url = [this] { return phones_->url(); };
     api.extend = [this, add_lan = LanServices::extension(lan_, options_.lan, process_->identity(),
                                                          "Hearth: " + options_.name)](

@@ -2,6 +2,7 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/http/host_check.hpp"
@@ -175,6 +176,18 @@ Result<void> read_phone_settings(const Settings& settings, HomeOptions& options)
   return {};
 }
 
+Result<void> read_tv_app_settings(const Settings& settings, HomeOptions& options) {
+  const auto& version = options.jellyfin_version = settings.text("home.jellyfin_version");
+  const auto numbers = split_at_any(version, ".");
+  const auto is_number = [](const std::string& text) {
+    return text.size() <= 4 && text.find_first_not_of("0123456789") == std::string::npos;
+  };
+  if (std::ranges::count(version, '.') != 2 || std::ranges::count_if(numbers, is_number) != 3) {
+    return setting_error(settings, "home.jellyfin_version", "give three numbers, such as 13.0.0");
+  }
+  return {};
+}
+
 }  // namespace
 
 Settings with_app_settings(const Settings& settings) {
@@ -228,6 +241,8 @@ Schema home_schema() {
       "HOST[:PORT] at which that network reaches the home, if it runs in a container");
   add("lan_any_caller", "lan-any-caller", "false",
       "With --lan-host, also serve callers that have a public address, as under Docker Desktop");
+  add("jellyfin_version", "jellyfin-version", "12.3.0",
+      "Version of Jellyfin that TV apps are told; raise it if one asks you to update the server");
   add("token_file", "token-file", "",
       "File with the token that opens the API; default: `token` in its data folder")
       .is_path = true;
@@ -268,7 +283,7 @@ Result<HomeOptions> home_options_without_media(const Settings& settings) {
   options.is_cluster_given = settings.origin("node.cluster") != "default" ||
                              settings.origin("node.node_list") != "default";
   for (const auto read : {read_account_settings, read_http_settings, read_library_settings,
-                          read_media_roots, read_phone_settings}) {
+                          read_media_roots, read_phone_settings, read_tv_app_settings}) {
     if (const auto done = read(settings, options); !done) {
       return done.error();
     }

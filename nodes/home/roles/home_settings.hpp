@@ -41,6 +41,7 @@ struct HomeOptions {
   std::uint64_t cache_bytes = 0;
   std::size_t transcode_jobs = 0;  ///< 0: nothing is converted.
   std::string ffmpeg;
+  std::string jellyfin_version;
   LanOptions lan;
   lan::LanChoice phones;
   DirectOptions direct;

@@ -1,7 +1,7 @@
 """What three TV apps ask from their first screen to the end of an episode.
 
 The requests follow the source of Jellyfin for Android TV, Jellyfin for Roku 3.2.4 and Swiftfin of
-August 2026. The apps themselves do not run here.
+August 2026. The apps themselves do not run in this test.
 """
 
 import unittest
@@ -183,7 +183,7 @@ class AppsTest(TvSite):
     def test_pictures_that_apps_ask_for_blindly_are_no_wrong_guesses(self):
         self.sign_in()
         self.ids["genre"] = self.get("Genres")["Items"][0]["Id"]
-        for name in ("actor", "genre", "Films"):
+        for name in ("actor", "genre"):
             url = f"Items/{self.ids[name]}/Images/Primary"
             self.assertEqual({self.status(url) for _ in range(30)}, {404}, name)
 

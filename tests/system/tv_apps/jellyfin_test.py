@@ -49,7 +49,8 @@ class JellyfinTest(TvSite):
                 Localization/Cultures LiveTv/Programs/Recommended LiveTv/Recordings Items/Filters
                 Items/Filters2 Years Persons Studios Shows/Upcoming Items/Suggestions Items/~/Intros
                 Items/~/Similar Items/~/LocalTrailers Items/~/SpecialFeatures Items/~/Images
-                Videos/~/AdditionalParts Items/~/PlaybackInfo Movies/Recommendations""".split():
+                Videos/~/AdditionalParts Items/~/PlaybackInfo Movies/Recommendations
+                Items/~/ThemeMedia Items/~/Collections""".split():
             self.app.call(path.replace("~", self.ids["Pilot"]))
         for path in ("Sessions/Capabilities", "Sessions/Capabilities/Full", "DisplayPreferences/a"):
             self.app.call(path, "POST", {}, 204)
@@ -196,6 +197,7 @@ class JellyfinTest(TvSite):
 
     def test_a_picture_is_converted_only_if_the_app_cannot_take_it(self):
         only_mp4 = {**PROFILE, "DirectPlayProfiles": [{"Type": "Video", "Container": "mp4,hls"}]}
+        first_sound_only = limited("IsSecondaryAudio Equals false", Type="VideoAudio", Codec="")
         for profile, options, copied in (
                 (PROFILE, {}, "file"), ({}, {}, "file"), (None, {}, "file"),
                 ({"directplayprofiles": [{"type": "video"}]}, {}, "file"),
@@ -209,6 +211,8 @@ class JellyfinTest(TvSite):
                 (only_mp4, {}, "picture"), (PROFILE, {"EnableDirectPlay": False}, "picture"),
                 (limited("AudioSampleRate LessThanEqual 44100", Type="VideoAudio", Codec=""), {},
                  "picture"),
+                (first_sound_only, {"AudioStreamIndex": 2}, "file"),
+                (first_sound_only, {"AudioStreamIndex": 3}, "picture"),
                 (limited("VideoLevel LessThanEqual 1", "VideoProfile Equals high"), {}, "none"),
                 (limited("VideoProfile Equals none"), {}, "none"),
                 (PROFILE, {"MaxStreamingBitrate": "100000"}, "none"),

@@ -1,0 +1,186 @@
+// The person's languages, which all their players share, and the settings of one app.
+
+#include "messages/base/language.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/home/jellyfin/item_dto.hpp"
+#include "nodes/home/jellyfin/routes.hpp"
+#include "nodes/home/jellyfin/source_dto.hpp"
+
+namespace hearth::jellyfin {
+namespace {
+
+// The Kotlin SDK rejects a whole answer that lacks one of these members.
+constexpr const char* user_constants = R"({
+  "HasPassword": true, "HasConfiguredPassword": true, "HasConfiguredEasyPassword": false,
+  "Configuration": {
+    "PlayDefaultAudioTrack": true, "DisplayMissingEpisodes": false, "GroupedFolders": [],
+    "SubtitleMode": "Default", "DisplayCollectionsView": false, "EnableLocalPassword": false,
+    "OrderedViews": [], "LatestItemsExcludes": [], "MyMediaExcludes": [],
+    "HidePlayedInLatest": false, "RememberAudioSelections": true,
+    "RememberSubtitleSelections": true, "EnableNextEpisodeAutoPlay": true},
+  "Policy": {
+    "IsAdministrator": false, "IsHidden": true, "IsDisabled": false, "SyncPlayAccess": "None",
+    "EnableCollectionManagement": false, "EnableSubtitleManagement": false,
+    "EnableLyricManagement": false, "EnableUserPreferenceAccess": false,
+    "EnableRemoteControlOfOtherUsers": false, "EnableSharedDeviceControl": false,
+    "EnableRemoteAccess": true, "EnableLiveTvManagement": false, "EnableLiveTvAccess": false,
+    "EnableMediaPlayback": true, "EnableAudioPlaybackTranscoding": true,
+    "EnableVideoPlaybackTranscoding": true, "EnablePlaybackRemuxing": true,
+    "ForceRemoteSourceTranscoding": false, "EnableContentDeletion": false,
+    "EnableContentDownloading": true, "EnableSyncTranscoding": false,
+    "EnableMediaConversion": false, "EnableAllDevices": true, "EnableAllChannels": false,
+    "EnableAllFolders": true, "InvalidLoginAttemptCount": 0, "LoginAttemptsBeforeLockout": -1,
+    "MaxActiveSessions": 0, "EnablePublicSharing": false, "RemoteClientBitrateLimit": 0,
+    "AuthenticationProviderId": "Hearth", "PasswordResetProviderId": "Hearth"}})";
+
+constexpr const char* display_preferences = R"({
+  "Id": "usersettings", "Client": "emby", "SortBy": "SortName", "SortOrder": "Ascending",
+  "RememberIndexing": false, "RememberSorting": false, "PrimaryImageHeight": 250,
+  "PrimaryImageWidth": 250, "CustomPrefs": {}, "ScrollDirection": "Horizontal",
+  "ShowBackdrop": true, "ShowSidebar": false, "ViewType": null, "IndexBy": null})";
+
+/// The members of the configuration that only the app itself acts on.
+constexpr std::array own_members{"EnableNextEpisodeAutoPlay", "LatestItemsExcludes"};
+
+void with_languages(const CallPtr& call, const std::function<void(const home::Languages&)>& then) {
+  call->ask(home::ShowItem{home::view_id(home::View::films)},
+            [then](const home::ItemsPage& page) { then(page.items.at(0).context.languages); });
+}
+
+Json user_dto(const App& app, const home::Languages& languages) {
+  auto user = Json::parse(user_constants);
+  user["Id"] = to_text(app.grant.id);
+  user["ServerId"] = app.server_id;
+  user["Name"] = app.grant.person.empty() ? app.grant.name : app.grant.person;
+  auto& configuration = user["Configuration"];
+  if (const auto& own = app.store.get("configuration"); own.is_object()) {
+    configuration.update(own);
+  }
+  // A Roku chooses the sound itself, by these two.
+  configuration["PlayDefaultAudioTrack"] = languages.sound.empty();
+  configuration["AudioLanguagePreference"] = language_code(languages.sound);
+  configuration["SubtitleLanguagePreference"] = language_code(languages.subtitles);
+  configuration["SubtitleMode"] = languages.subtitles.empty() ? "Default" : "Always";
+  return user;
+}
+
+/// Apps know no regions, so a language that stays keeps its own.
+void take_language(const Json& given, std::string& language) {
+  if (const auto code = text_of(given); !is_same_language(code, language)) {
+    language = language_tag(code);
+  }
+}
+
+/// Apps send the whole configuration. A member that has changed is either followed or refused.
+void save_configuration(const CallPtr& call, home::Languages languages) {
+  auto& in = call->in;
+  const auto before = user_dto(*call->app, languages)["Configuration"];
+  const auto had = languages;
+  auto own = Json::object();
+  for (const auto& [name, value] : before.items()) {
+    const auto& given = member_of(in.body(), name);
+    const bool has_changed = !given.is_null() && given != value;
+    if (std::ranges::count(own_members, name) != 0 &&
+        (!has_changed || given.type() == value.type())) {
+      own[name] = has_changed ? given : value;
+    } else if (has_changed && name == "AudioLanguagePreference") {
+      take_language(given, languages.sound);
+    } else if (has_changed && name == "SubtitleLanguagePreference") {
+      take_language(given, languages.subtitles);
+    } else if (has_changed && name != "PlayDefaultAudioTrack" && name != "SubtitleMode") {
+      in.reject("Hearth cannot change the setting " + name);
+    }
+  }
+  if (in.flag("PlayDefaultAudioTrack") == true && languages.sound == had.sound) {
+    languages.sound.clear();
+  }
+  if (const auto mode = ascii_lower(in.text("SubtitleMode")); mode == "onlyforced") {
+    languages.subtitles.clear();
+  } else if (!has_word({"", "default", "always"}, mode)) {
+    in.reject("Hearth's modes for subtitles are Default, Always and OnlyForced");
+  }
+  const auto keep = [call, own](const home::ItemsPage& /*page*/) {
+    if (const auto kept = call->keep("configuration", own); !kept) {
+      call->fail(kept.error());
+    } else {
+      call->send_text("");
+    }
+  };
+  if (languages != had) {
+    call->record(home::SetLanguages{languages}, keep);
+  } else if (!call->refuses_parameters()) {
+    keep({});
+  }
+}
+
+void take_configuration(const CallPtr& call) {
+  with_languages(call, [call](const auto& languages) { save_configuration(call, languages); });
+}
+
+void send_user(const CallPtr& call) {
+  with_user(call, [call](const Json& user) { call->send(user); });
+}
+
+/// An app's menus of languages offer these. One that lacked the person's would unset it.
+void send_cultures(const CallPtr& call) {
+  auto cultures = Json::array();
+  for (const auto& language : all_languages()) {
+    cultures.push_back({{"Name", language.name},
+                        {"DisplayName", language.name},
+                        {"TwoLetterISOLanguageName", language.code},
+                        {"ThreeLetterISOLanguageName", language.bibliographic},
+                        {"ThreeLetterISOLanguageNames", Json::array({language.bibliographic})}});
+  }
+  call->send(cultures);
+}
+
+std::string display_key(const Parameters& in) {
+  return "display " + in.text("client") + " " + in.text("name");
+}
+
+/// The defaults, with those members of `given` that have their types.
+Json display_dto(const Json& given) {
+  const auto defaults = Json::parse(display_preferences);
+  auto json = Json::object();
+  for (const auto& [name, value] : defaults.items()) {
+    const auto& own = member_of(given, name);
+    if (value.is_null() ? own.is_string() : own.type() == value.type()) {
+      json[name] = own;
+    } else if (!value.is_null()) {
+      json[name] = value;
+    }
+  }
+  return json;
+}
+
+void send_display(const CallPtr& call) {
+  call->send(display_dto(call->app->store.get(display_key(call->in))));
+}
+
+void save_display(const CallPtr& call) {
+  if (const auto kept = call->keep(display_key(call->in), display_dto(call->in.body())); !kept) {
+    call->fail(kept.error());
+  } else {
+    call->send_text("");
+  }
+}
+
+}  // namespace
+
+void with_user(const CallPtr& call, const std::function<void(const Json&)>& then) {
+  with_languages(call, [call, then](const auto& own) { then(user_dto(*call->app, own)); });
+}
+
+Routes settings_routes() {
+  return {
+      {"GET Users/Me", send_user},
+      {"GET Users/{id}", send_user},
+      {"POST Users/Configuration", take_configuration},
+      {"POST UserConfiguration", take_configuration},
+      {"GET Localization/Cultures", send_cultures},
+      {"GET DisplayPreferences/{name}", send_display},
+      {"POST DisplayPreferences/{name}", save_display},
+  };
+}
+
+}  // namespace hearth::jellyfin
