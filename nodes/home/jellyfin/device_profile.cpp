@@ -264,8 +264,12 @@ media::DeviceAbilities abilities_for(const DeviceProfile& profile, const home::I
 media::PlaybackPlan plan_with_own_menus(const DeviceProfile& profile, home::Item item,
                                         const media::DeviceAbilities& device,
                                         media::PlaybackChoices choices) {
-  for (std::uint32_t at = 0; choices.sound && at < item.details.sounds.size(); ++at) {
-    item.details.sounds[at].is_default = at == choices.sound;
+  auto sound = choices.sound;
+  if (!sound && !item.context.languages.sound.empty()) {
+    sound = media::preferred_sound(item, [](const home::SoundTrack& /*track*/) { return true; });
+  }
+  for (std::uint32_t at = 0; sound && at < item.details.sounds.size(); ++at) {
+    item.details.sounds[at].is_default = at == sound;
   }
   const auto subtitle = choices.subtitle;
   if (profile.embeds(picture_subtitle_codec(item))) {

@@ -176,7 +176,8 @@ class ListsTest(unittest.TestCase):
                                         sortOrder="Descending"), episodes[::-1])
 
     def test_an_artist_or_a_genre_gives_only_its_own_songs(self) -> None:
-        ann, folk = self.ids["Ann"], self.app.call("MusicGenres")["Items"][0]["Id"]
+        ann = self.ids["Ann"]
+        folk = self.app.call("Genres", parentId=self.ids["Music"])["Items"][0]["Id"]
         for query, songs in (({"artistIds": ann}, "Tide Anchor Reed"),
                              ({"parentId": ann}, "Tide Anchor Reed"),
                              ({"albumArtistIds": ann}, "Tide Anchor"),
