@@ -285,21 +285,18 @@ class HomeNode::Impl {
     api.observer.refused = [this](std::string_view reason) {
       process_->metrics().count("hearth_http_refused_total", {{"reason", std::string(reason)}});
     };
-    phones_.emplace(
-        loop_, options_.phones,
-        lan::LanFront::Ports{
-            [this](const auto& exchange, const auto& whom) { api_->handle_lan(exchange, whom); },
-            [this] { return observer_.setup_token ? observer_.setup_token() : ""; },
-            [this] { publish_url(); }, api.observer, jellyfin::server_id(process_->identity()),
-            jellyfin::is_api_request});
-    api.handle_tv_app =
-        jellyfin::make_handler(loop_, *source_, process_->identity(), api.observer,
-                               {options_.jellyfin_version, options_.node.data / "tv_apps"});
+    const auto& self = process_->identity();
+    const auto handle = [this](auto& exchange, auto& whom) { api_->handle_lan(exchange, whom); };
+    const auto token = [this] { return observer_.setup_token ? observer_.setup_token() : ""; };
+    phones_.emplace(loop_, options_.phones,
+                    lan::LanFront::Ports{handle, token, [this] { publish_url(); }, api.observer,
+                                         jellyfin::server_id(self), jellyfin::is_api_request});
+    const jellyfin::Options tv_apps{options_.jellyfin_version, options_.node.data / "tv_apps"};
+    api.handle_tv_app = jellyfin::make_handler(loop_, *source_, self, api.observer, tv_apps);
     api.lan_url = [this] { return phones_->url(); };
-    api.extend = [this, add_lan = LanServices::extension(lan_, options_.lan, process_->identity(),
-                                                         "Hearth: " + options_.name)](
-                     http::EventLoop& loop, media::MediaSource& source, http::Router& router,
-                     const gateway::Capabilities& capabilities) {
+    auto add_lan = LanServices::extension(lan_, options_.lan, self, "Hearth: " + options_.name);
+    api.extend = [this, add_lan](http::EventLoop& loop, media::MediaSource& source,
+                                 http::Router& router, const gateway::Capabilities& capabilities) {
       https_->add_routes(router);
       if (observer_.setup_token) {
         lan::add_lan_routes(router, *phones_);
