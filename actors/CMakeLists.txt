@@ -38,6 +38,7 @@ hearth_layer(machines FOLDER actors
     library/catalogue/moved_files.cpp library/catalogue/next_version.cpp
     library/changes/change_records.cpp library/changes/earlier_relinks.cpp
     library/changes/import_index.cpp library/changes/inheritance.cpp
+    library/changes/history_records.cpp
     library/changes/late_changes.cpp library/changes/personal_import.cpp
     library/changes/personal_library.cpp library/changes/playlist_copies.cpp
     library/changes/recording_tracker.cpp library/changes/relinker.cpp library/changes/witnesses.cpp
@@ -61,12 +62,14 @@ hearth_layer(machines FOLDER actors
     library/lists/given_files.cpp
     library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
     library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/linked_item.cpp
+    library/lists/history_lists.cpp
     library/lists/list_search.cpp library/lists/marked_lists.cpp library/lists/music_context.cpp
     library/lists/music_lists.cpp library/lists/playlist_lists.cpp library/lists/playlist_names.cpp
     library/lists/series_progress.cpp library/lists/smart_lists.cpp library/lists/smart_pass.cpp
     library/lists/smart_song.cpp library/lists/song_choices.cpp library/lists/whole_film.cpp
     library/marks/change_stamps.cpp library/marks/entry_origins.cpp library/marks/known_items.cpp
     library/marks/personal_budget.cpp library/marks/personal_data.cpp library/marks/personal_log.cpp
+    library/marks/personal_history.cpp
     library/marks/smart_fields.cpp library/marks/smart_rules.cpp library/marks/succession_table.cpp
     library/names/audiobook_names.cpp library/names/capture_dates.cpp
     library/names/catalogue_order.cpp library/names/episode_paths.cpp library/names/film_names.cpp
@@ -141,6 +144,7 @@ hearth_layer(machines FOLDER actors
     library/catalogue/next_version.hpp
     library/changes/change_records.hpp library/changes/earlier_relinks.hpp
     library/changes/import_index.hpp library/changes/inheritance.hpp
+    library/changes/history_records.hpp
     library/changes/late_changes.hpp library/changes/personal_library.hpp
     library/changes/playlist_copies.hpp library/changes/recording_tracker.hpp
     library/changes/relinker.hpp library/changes/witnesses.hpp
@@ -164,12 +168,14 @@ hearth_layer(machines FOLDER actors
     library/lists/given_files.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
     library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/linked_item.hpp
+    library/lists/history_lists.hpp
     library/lists/list_search.hpp library/lists/marked_lists.hpp library/lists/music_context.hpp
     library/lists/music_lists.hpp library/lists/playlist_lists.hpp library/lists/playlist_names.hpp
     library/lists/series_progress.hpp library/lists/smart_lists.hpp library/lists/smart_pass.hpp
     library/lists/smart_song.hpp library/lists/song_choices.hpp library/lists/whole_film.hpp
     library/marks/change_stamps.hpp library/marks/entry_origins.hpp library/marks/known_items.hpp
     library/marks/personal_budget.hpp library/marks/personal_data.hpp library/marks/personal_log.hpp
+    library/marks/personal_history.hpp
     library/marks/smart_fields.hpp library/marks/smart_rules.hpp library/marks/succession_table.hpp
     library/names/audiobook_names.hpp library/names/capture_dates.hpp
     library/names/catalogue_order.hpp library/names/episode_paths.hpp library/names/film_names.hpp

@@ -90,6 +90,7 @@ hearth_layer(messages FOLDER messages
     link/list_download.hpp seal/sign_up.hpp directory/return_event.hpp
     base/outside_text.hpp base/user_folders.hpp
     base/name_match.hpp base/names.hpp
+    home/history_step.hpp
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
     home/selection.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp

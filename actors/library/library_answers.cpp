@@ -3,6 +3,7 @@
 #include "actors/library/entries/kept_pictures.hpp"
 #include "actors/library/entries/motion_photos.hpp"
 #include "actors/library/library_machine.hpp"
+#include "actors/library/lists/history_lists.hpp"
 #include "actors/library/lists/link_contents.hpp"
 #include "actors/library/lists/linked_item.hpp"
 #include "actors/library/lists/linked_playlists.hpp"
@@ -167,7 +168,10 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   }
   const auto view = personal_.view_for(caller, catalogue_);
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
-    return as_answer(index_.browse(*query, view));
+    // A link browses the index with its owner's data, so the history is not answered there.
+    return as_answer(query->options.lists_history
+                         ? history_page(index_.items(view.within(query->within)), *query)
+                         : index_.browse(*query, view));
   }
   if (const auto* query = std::get_if<SearchItems>(&question)) {
     return as_answer(index_.search(*query, view));

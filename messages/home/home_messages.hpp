@@ -5,6 +5,7 @@
 #include "messages/base/types.hpp"
 #include "messages/directory/directory_messages.hpp"
 #include "messages/envelope/message_kind.hpp"
+#include "messages/home/history_step.hpp"
 #include "messages/home/item_details.hpp"
 #include "messages/home/list_options.hpp"
 #include "messages/home/rendition.hpp"
@@ -162,6 +163,8 @@ struct ItemsPage {
   std::uint32_t total = 0;
   /// It differs after a change that could alter the caller's lists.
   std::uint64_t revision = 0;
+  /// With `ListOptions::lists_history`, the latest step first. `items` are those that they name.
+  std::vector<HistoryStep> history = {};
   friend bool operator==(const ItemsPage&, const ItemsPage&) = default;
 };
 

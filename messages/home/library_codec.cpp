@@ -259,6 +259,11 @@ void Codec<ListOptions>::write(Wire::Builder to, const ListOptions& from) {
     Codec<FilmFilter>::write(to.initFilter(), from.filter);
   }
   to.setShuffles(from.shuffles);
+  to.setContinues(from.continues);
+  to.setListsHistory(from.lists_history);
+  if (!from.history_of.is_zero()) {
+    to.setHistoryOf(data_of(from.history_of));
+  }
 }
 
 ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
@@ -273,6 +278,9 @@ ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
       .only_filters = from.getOnlyFilters(),
       .filter = Codec<FilmFilter>::read(from.getFilter(), in),
       .shuffles = from.getShuffles(),
+      .continues = from.getContinues(),
+      .lists_history = from.getListsHistory(),
+      .history_of = in.id_or_zero<ItemId>(from.getHistoryOf(), "history_of"),
   };
   set_like(options, in.id_or_zero<ItemId>(from.getLike(), "like"));
   return options;

@@ -84,6 +84,14 @@ struct UnhideSeries {
   friend bool operator==(const UnhideSeries&, const UnhideSeries&) = default;
 };
 
+/// Puts back the marks or the queue that a step of the caller's history has overwritten.
+/// Error: `not_found`.
+struct UndoChange {
+  ItemId item = {};  ///< For the answer.
+  ChangeId change = {};
+  friend bool operator==(const UndoChange&, const UndoChange&) = default;
+};
+
 // ---- playlists, the queue and languages. Among `items`, a container stands for its files. ----
 
 struct CreatePlaylist {
@@ -131,6 +139,8 @@ struct SaveQueue {
   std::uint32_t index = 0;  ///< Of the current entry.
   std::uint64_t position_ms = 0;
   std::string app = {};  ///< The name of the app that saves it. Empty: Hearth's own.
+  /// The container from which it was started. Zero: a queue that is only edited keeps its list.
+  ItemId list = {};
   friend bool operator==(const SaveQueue&, const SaveQueue&) = default;
 };
 
@@ -184,15 +194,15 @@ struct ImportNfoMarks {
 
 using PersonalCommand =
     std::variant<AddFavourite, RemoveFavourite, CountPlay, SetPosition, SetRating, SetWatched,
-                 SetUnwatched, RestoreProgress, HideSeries, UnhideSeries, CreatePlaylist,
-                 EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist, SaveQueue,
-                 SetLanguages, ImportMarks, ImportPlaylist, ImportQueue, ImportNfoMarks>;
+                 SetUnwatched, RestoreProgress, HideSeries, UnhideSeries, UndoChange,
+                 CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist,
+                 SaveQueue, SetLanguages, ImportMarks, ImportPlaylist, ImportQueue, ImportNfoMarks>;
 
 /// It changes the marks of its `item`.
 template <class Command>
 concept MarkCommand =
     OneOf<Command, AddFavourite, RemoveFavourite, CountPlay, SetPosition, SetRating, SetWatched,
-          SetUnwatched, RestoreProgress, HideSeries, UnhideSeries>;
+          SetUnwatched, RestoreProgress, HideSeries, UnhideSeries, UndoChange>;
 
 /// It changes a `playlist` that exists.
 template <class Command>

@@ -117,6 +117,24 @@ struct ChangeStamp {
 /// Of one account. A record that marks the largest container as watched has so many too.
 inline constexpr std::size_t change_stamps_max = 2 * playlist_items_max;
 
+struct PlayQueue {
+  std::vector<ItemId> items = {};
+  std::uint32_t index = 0;
+  std::uint64_t position_ms = 0;
+  std::int64_t changed_at_ms = 0;
+  std::string changed_by = {};  ///< The name of an app. Empty: Hearth's own.
+  ItemId list = {};             ///< The container from which it was started, or zero.
+  friend bool operator==(const PlayQueue&, const PlayQueue&) = default;
+};
+
+/// HistoryEntry is a step of an account's history, with what that has overwritten.
+struct HistoryEntry {
+  HistoryStep step = {};
+  std::vector<MarkedItem> marks = {};
+  PlayQueue queue = {};  ///< Of `HistoryKind::queue`.
+  friend bool operator==(const HistoryEntry&, const HistoryEntry&) = default;
+};
+
 /// A record of the stream "personal".
 struct PersonalChanged {
   AccountId account = {};  ///< Zero: the home's owner.
@@ -132,16 +150,8 @@ struct PersonalChanged {
   std::vector<ChangeStamp> stamps = {};
   /// Replaces that of its former item, or without heirs removes it. It comes with `replaced`.
   Succession succession = {};
+  HistoryEntry noted = {};  ///< What it adds to the history, unless its step has no id.
   friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
-};
-
-struct PlayQueue {
-  std::vector<ItemId> items = {};
-  std::uint32_t index = 0;
-  std::uint64_t position_ms = 0;
-  std::int64_t changed_at_ms = 0;
-  std::string changed_by = {};  ///< The name of an app. Empty: Hearth's own.
-  friend bool operator==(const PlayQueue&, const PlayQueue&) = default;
 };
 
 struct PersonalAccount {
@@ -156,6 +166,7 @@ struct PersonalAccount {
   std::vector<Succession> successions = {};
   /// False if a release before 0.6 has written a snapshot, which left no trace of its relinks.
   bool has_all_origins = false;
+  std::vector<HistoryEntry> history = {};  ///< The oldest first.
   friend bool operator==(const PersonalAccount&, const PersonalAccount&) = default;
 };
 

@@ -33,6 +33,7 @@ enum class PersonalAction : std::uint8_t {
   import_watched = 17,
   hide_series = 18,
   unhide_series = 19,
+  undo = 20,
 };
 
 /// What the stated time of a play is. Without one, it is counted now.
@@ -46,7 +47,6 @@ enum class PlaylistOrigin : std::uint8_t {
 
 inline constexpr std::size_t imported_items_max = 200;  ///< In one change.
 
-using ChangeId = FixedBytes<struct ChangeIdTag, 16>;
 /// Changes whose ids agree in so many first bytes come from one device, in the order it made them.
 inline constexpr std::size_t change_device_bytes = 8;
 
@@ -80,6 +80,8 @@ struct ChangePersonal {
   std::string person = {};
   bool is_preview = false;
   std::uint32_t revision = 0;
+  ItemId list = {};
+  ChangeId undone = {};
   friend bool operator==(const ChangePersonal&, const ChangePersonal&) = default;
 };
 

@@ -55,6 +55,10 @@ struct PersonalWriter {
   }
   void operator()(const HideSeries& command) const { name(hide_series, command.item); }
   void operator()(const UnhideSeries& command) const { name(unhide_series, command.item); }
+  void operator()(const UndoChange& command) const {
+    name(undo, command.item);
+    wire.undone = command.change;
+  }
 
   void operator()(const CreatePlaylist& command) const {
     name(create_playlist);
@@ -87,6 +91,7 @@ struct PersonalWriter {
     wire.index = command.index;
     wire.position_ms = command.position_ms;
     wire.name = command.app;
+    wire.list = command.list;
   }
   void operator()(const SetLanguages& command) const {
     name(set_languages);
@@ -163,6 +168,7 @@ PersonalCommand wire_command(const ChangePersonal& wire) {
       return wire_progress(wire);
     case hide_series: return HideSeries{wire.item};
     case unhide_series: return UnhideSeries{wire.item};
+    case undo: return UndoChange{wire.item, wire.undone};
     case create_playlist: return CreatePlaylist{wire.name, wire.items, wire.edit};
     case rename_playlist: return EditPlaylist{wire.item, wire.name, wire.edit};
     case replace_playlist:
@@ -171,7 +177,8 @@ PersonalCommand wire_command(const ChangePersonal& wire) {
       return AppendEntries{wire.item, wire.items, wire.edit,
                            wire_origin(wire, PlaylistOrigin::elsewhere)};
     case delete_playlist: return DeletePlaylist{wire.item};
-    case set_queue: return SaveQueue{wire.items, wire.index, wire.position_ms, wire.name};
+    case set_queue:
+      return SaveQueue{wire.items, wire.index, wire.position_ms, wire.name, wire.list};
     case set_languages: return SetLanguages{wire.languages};
     case import_marks: return ImportMarks{wire.imported, wire.is_preview};
     case import_playlist:
@@ -189,7 +196,9 @@ PersonalCommand wire_command(const ChangePersonal& wire) {
 /// The feature that came with the command itself, whatever its fields say.
 template <class Command>
 constexpr std::uint64_t personal_feature() {
-  if constexpr (OneOf<Command, RestoreProgress, HideSeries, UnhideSeries>) {
+  if constexpr (OneOf<Command, UndoChange>) {
+    return link::feature_history;
+  } else if constexpr (OneOf<Command, RestoreProgress, HideSeries, UnhideSeries>) {
     return link::feature_heirs;
   } else if constexpr (OneOf<Command, ImportNfoMarks>) {
     return link::feature_playlists;
@@ -228,7 +237,7 @@ std::uint64_t feature_needed(const PersonalChange& change) {
       []<class Command>(const Command&) { return personal_feature<Command>(); }, change.command);
   // Edits, previews and imports for another person came with `feature_playlists`.
   const bool has_later_field = has_edit || change.is_preview() || !change.person.empty();
-  return has_later_field && own != link::feature_heirs ? link::feature_playlists : own;
+  return has_later_field && own < link::feature_playlists ? link::feature_playlists : own;
 }
 
 }  // namespace hearth::home

@@ -121,6 +121,7 @@ struct ItemsPage $Codec.message {
   next @1 :Text $Codec.max("limits::cursor_bytes_max");  # Cursor. Empty: this is the last page.
   total @2 :UInt32;
   revision @3 :UInt64;
+  history @4 :List(Library.HistoryStep) $Codec.max("limits::page_items_max") $Codec.omitEmpty;
 }
 
 struct StartRescan $Codec.message {

@@ -371,6 +371,21 @@ struct ListOptions $Codec.handWritten {
   onlyFilters @8 :Bool;
   filter @9 :FilmFilter;
   shuffles @10 :Bool;
+  continues @11 :Bool;
+  listsHistory @12 :Bool;
+  historyOf @13 :Data;
+}
+
+struct HistoryStep {
+  id @0 :Data $Codec.idOrEmpty("home::ChangeId");
+  atMs @1 :Int64;
+  kind @2 :UInt8 $Codec.type("home::HistoryKind");
+  isUndo @3 :Bool;
+  item @4 :Data $Codec.idOrEmpty("ItemId");
+  others @5 :UInt32;
+  list @6 :Data $Codec.idOrEmpty("ItemId");
+  file @7 :Data $Codec.idOrEmpty("ItemId");
+  positionMs @8 :UInt64;
 }
 
 struct SkipCount {

@@ -30,6 +30,7 @@ enum PersonalAction {
   importWatched @17;
   hideSeries @18;
   unhideSeries @19;
+  undo @20;
 }
 
 struct PlaylistEdit {
@@ -57,6 +58,8 @@ struct ChangePersonal $Codec.message {
   person @14 :Text $Codec.max("limits::name_bytes_max") $Codec.omitEmpty;
   isPreview @15 :Bool;
   revision @16 :UInt32;
+  list @17 :Data $Codec.id("ItemId") $Codec.omitEmpty;
+  undone @18 :Data $Codec.id("home::ChangeId") $Codec.omitEmpty;
 }
 
 struct Relink {
@@ -111,6 +114,13 @@ struct PersonalChanged $Codec.record {
   followed @8 :Playlist $Codec.omitEmpty;
   stamps @9 :List(ChangeStamp) $Codec.max("home::change_stamps_max") $Codec.omitEmpty;
   succession @10 :Succession $Codec.omitEmpty;
+  noted @11 :HistoryEntry $Codec.omitEmpty;
+}
+
+struct HistoryEntry {
+  step @0 :Library.HistoryStep;
+  marks @1 :List(MarkedItem) $Codec.max("home::playlist_items_max") $Codec.omitEmpty;
+  queue @2 :PlayQueue $Codec.omitEmpty;
 }
 
 struct Playlist {
@@ -132,6 +142,7 @@ struct PlayQueue {
   positionMs @2 :UInt64;
   changedAtMs @3 :Int64;
   changedBy @4 :Text $Codec.max("limits::name_bytes_max") $Codec.omitEmpty;
+  list @5 :Data $Codec.id("ItemId") $Codec.omitEmpty;
 }
 
 struct MarkedItem {
@@ -150,6 +161,7 @@ struct PersonalAccount {
   stamps @7 :List(ChangeStamp) $Codec.max("home::change_stamps_max") $Codec.omitEmpty;
   successions @8 :List(Succession) $Codec.max("home::successions_max") $Codec.omitEmpty;
   hasAllOrigins @9 :Bool;
+  history @10 :List(HistoryEntry) $Codec.max("home::history_steps_max") $Codec.omitEmpty;
 }
 
 struct PersonalSnapshot $Codec.record {

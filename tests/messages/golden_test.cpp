@@ -191,6 +191,20 @@ TEST(Golden, VersionSevenOfPersonalDataHasTheBytesItAlwaysHad) {
                 home::PersonalSnapshot{{{.successions = {moved}, .has_all_origins = true}}});
 }
 
+TEST(Golden, VersionEightOfPersonalDataHasTheBytesItAlwaysHad) {
+  const home::HistoryStep step{
+      home::ChangeId{{1}}, 2, home::HistoryKind::queue, true, ItemId{{3}}, 4, ItemId{{5}},
+      ItemId{{6}},         7};
+  const home::HistoryEntry entry{
+      step, {{step.item, {.position_ms = 8}}}, {.items = {step.file}, .list = step.list}};
+  expect_golden(
+      "personal_noted",
+      home::PersonalChanged{.change = {.list = step.list, .undone = step.id}, .noted = entry});
+  expect_golden("personal_history_snapshot", home::PersonalSnapshot{{{.history = {entry}}}});
+  expect_golden("personal_history_page",
+                home::ItemsPage{.items = {}, .next = {}, .history = {step}});
+}
+
 TEST(Golden, VersionFourOfGrantsHasTheBytesItAlwaysHad) {
   const home::Work work{1, 2, {3, 4, 5}, 6, 7, 8, 9, 10, 11, 12, 13};
   const home::Grant link{.kind = home::GrantKind::link,

@@ -1,5 +1,6 @@
 #include "actors/library/changes/change_records.hpp"
 
+#include "actors/library/changes/history_records.hpp"
 #include "actors/library/changes/inheritance.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/film_marks.hpp"
@@ -142,6 +143,15 @@ struct RecordWriter {
   Result<void> operator()(const HideSeries& command) const { return hide(command.item, true); }
   Result<void> operator()(const UnhideSeries& command) const { return hide(command.item, false); }
 
+  Result<void> operator()(const UndoChange& command) const {
+    return write_undo(command, event, order, items);
+  }
+
+  Result<void> operator()(const SaveQueue& command) const {
+    event.change = to_wire({with_its_list(command, items), change.id, change.made_at_ms});
+    return {};
+  }
+
   Result<void> operator()(const SetLanguages& command) const {
     event.sets_languages = true;
     event.change.languages = command.languages;
@@ -149,7 +159,7 @@ struct RecordWriter {
   }
 
   Result<void> operator()(
-      const OneOf<RemoveFavourite, CountPlay, CreatePlaylist, SaveQueue> auto& /*command*/) const {
+      const OneOf<RemoveFavourite, CountPlay, CreatePlaylist> auto& /*command*/) const {
     return store_unchanged();
   }
   Result<void> operator()(const PlaylistCommand auto& /*command*/) const {
@@ -188,7 +198,8 @@ struct RecordWriter {
       auto& marks = replace_marks(id);
       if (order.claim(MarkAspect::position, id)) {
         marks.position_ms = 0;
-        if (!is_watched || marks.play_count == 0) {
+        // A book goes on after the file that was played last, so all its files get one date.
+        if (!is_watched || marks.play_count == 0 || book_of(items, id) != no_slot) {
           marks.played_at_ms = is_watched ? event.at_ms : 0;
         }
       }
@@ -219,6 +230,9 @@ Result<void> complete_record(PersonalChange change, PersonalChanged& event, Chan
   event.change = neutral_change(change.id);
   auto written = std::visit(RecordWriter{change, event, order, items}, change.command);
   spread_marks(event, items);
+  if (written) {
+    event.noted = history_entry_of(change, event, items);
+  }
   return written;
 }
 
@@ -269,6 +283,27 @@ std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& ch
     }
   }
   return changes;
+}
+
+std::optional<PersonalChange> queue_after_undo(const PersonalChange& wanted,
+                                               const LibraryItems& items) {
+  const auto& data = items.view().personal();
+  const auto* undo = wanted.as<UndoChange>();
+  const auto* undone = undo != nullptr ? data.history().find(undo->change) : nullptr;
+  const auto& queue = data.queue();
+  if (undone == nullptr || queue.items.empty()) {
+    return std::nullopt;
+  }
+  const auto& step = undone->step;
+  const auto file = std::ranges::find(queue.items, step.file);
+  if (file == queue.items.end() ||
+      std::ranges::count(undone->marks, queue.items[queue.index], &MarkedItem::item) == 0) {
+    return std::nullopt;
+  }
+  auto change = further_change(wanted, step.file);
+  change.command = SaveQueue{queue.items, static_cast<std::uint32_t>(file - queue.items.begin()),
+                             step.position_ms, queue.changed_by};
+  return change;
 }
 
 std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted, const LibraryItems& items) {

@@ -23,6 +23,11 @@ namespace hearth::home {
 [[nodiscard]] std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& change,
                                                                       const LibraryItems& items);
 
+/// Takes the saved queue to the place that an undo has put back, if it stands in that book. Other
+/// devices follow the queue.
+[[nodiscard]] std::optional<PersonalChange> queue_after_undo(const PersonalChange& wanted,
+                                                             const LibraryItems& items);
+
 /// Watching an episode brings a hidden series back into "Next up". Nothing if `wanted` does not.
 [[nodiscard]] std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted,
                                                         const LibraryItems& items);

@@ -74,7 +74,7 @@ bool ChangeOrder::admit() {
       [&](const OneOf<SetPosition, SaveQueue> auto&) { return claim(MarkAspect::position, item); },
       [&](const OneOf<HideSeries, UnhideSeries> auto&) { return claim(MarkAspect::watched, item); },
       [&](const CountPlay&) { return admit_play(item); },
-      [](const OneOf<SetWatched, SetUnwatched, RestoreProgress> auto&) { return true; },
+      [](const OneOf<SetWatched, SetUnwatched, RestoreProgress, UndoChange> auto&) { return true; },
       // The last of these to arrive counts.
       [](const OneOf<CreatePlaylist, SetLanguages> auto&) { return true; },
       [](const PlaylistCommand auto&) { return true; },

@@ -194,8 +194,10 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     for (const auto& other : positions_in_other_versions(from_wire(event.change), items)) {
       static_cast<void>(record({event.account, event.at_ms, to_wire(other)}, items, step));
     }
-    if (const auto unhiding = unhiding_by(wanted, items)) {
-      static_cast<void>(make_change(*unhiding, caller, step));
+    for (const auto& further : {unhiding_by(wanted, items), queue_after_undo(wanted, items)}) {
+      if (further) {
+        static_cast<void>(make_change(*further, caller, step));
+      }
     }
   }
   return wanted.is<DeletePlaylist>() || drops_missing

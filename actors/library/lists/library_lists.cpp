@@ -7,6 +7,7 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/film_filter.hpp"
 #include "actors/library/lists/film_lists.hpp"
+#include "actors/library/lists/history_lists.hpp"
 #include "actors/library/lists/marked_lists.hpp"
 #include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/music_lists.hpp"
@@ -395,6 +396,7 @@ ListChoice choice_of(Ref container, const ListOptions& options, bool is_recursiv
           .seed = options.seed,
           .filter = options.filter,
           .shuffles = options.shuffles,
+          .continues = options.continues,
           .selection = options.selection};
 }
 
@@ -412,6 +414,9 @@ std::string sort_name(const std::vector<SortKey>& sort) {
 }
 
 OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
+  if (choice.continues && items.id(choice.container) == view_id(View::resume)) {
+    return open_continue_list(items);
+  }
   if (choice.shuffles) {
     return open_shuffled_list(items, choice);
   }

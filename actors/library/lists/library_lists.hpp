@@ -31,6 +31,7 @@ struct ListChoice {
   std::uint32_t seed = 0;
   FilmFilter filter = {};
   bool shuffles = false;
+  bool continues = false;
   std::shared_ptr<const Selection> selection = {};
 };
 

@@ -112,6 +112,9 @@ PersonalData::PersonalData(PersonalAccount stored)
   for (const auto& each : stored.successions) {
     successions_.put(each);
   }
+  for (const auto& entry : stored.history) {
+    history_.add(entry);
+  }
   stamps_.add(stored.stamps);
   for (const auto& [item, marked] : stored.marks) {
     marks_.emplace(item, marked);
@@ -127,6 +130,7 @@ PersonalAccount PersonalData::snapshot(const AccountId& account) const {
   stored.stamps = stamps_.all();
   stored.successions = successions_.all() | ranges::views::values | ranges::to<std::vector>();
   stored.has_all_origins = has_all_origins_;
+  stored.history = history_.entries();
   for (const auto& [item, marked] : marks_) {
     stored.marks.push_back({item, marked});
   }
@@ -274,13 +278,13 @@ struct PersonalData::Replay {
     data.marks_.erase(subject);
   }
   void operator()(const SaveQueue& queue) const {
-    data.queue_ = {queue.items, queue.index, queue.position_ms, at_ms, queue.app};
+    data.queue_ = {queue.items, queue.index, queue.position_ms, at_ms, queue.app, queue.list};
   }
 
   // No record has these. They are stored as what they leave: see change_records.cpp.
   void operator()(const ImportCommand auto& /*command*/) const {}
   void operator()(const OneOf<SetRating, SetWatched, SetUnwatched, RestoreProgress, HideSeries,
-                              UnhideSeries, SetLanguages> auto& /*command*/) const {}
+                              UnhideSeries, UndoChange, SetLanguages> auto& /*command*/) const {}
 
   void store(Playlist edited, const PlaylistEdit& edit, bool is_dated = true) const {
     auto& stored = data.playlists_[subject];
@@ -316,6 +320,7 @@ void PersonalData::apply(const PersonalChanged& event) {
     return;
   }
   stamps_.add(event.stamps);
+  history_.add(event.noted);
   if (!event.followed.id.is_zero()) {
     ++revision_;
     playlists_.erase(event.followed.id);
@@ -370,6 +375,7 @@ void PersonalData::relink(const std::vector<Relink>& relinks) {
     const auto found = by_former.find(id);
     id = found == by_former.end() ? id : found->second.to;
   }
+  history_.relink(by_former);
 }
 
 PersonalMarks PersonalData::marks_of(const ItemId& id) const {
@@ -378,7 +384,8 @@ PersonalMarks PersonalData::marks_of(const ItemId& id) const {
 }
 
 bool PersonalData::is_empty() const {
-  return marks_.empty() && playlists_.empty() && queue_ == PlayQueue{} && languages_ == Languages{};
+  return marks_.empty() && playlists_.empty() && queue_ == PlayQueue{} &&
+         languages_ == Languages{} && history_.entries().empty();
 }
 
 std::vector<ItemId> PersonalData::referenced() const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/marks/change_stamps.hpp"
+#include "actors/library/marks/personal_history.hpp"
 #include "actors/library/marks/succession_table.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/personal_events.hpp"
@@ -38,6 +39,7 @@ class PersonalData {
   [[nodiscard]] const Languages& languages() const { return languages_; }
   [[nodiscard]] const ChangeStamps& stamps() const { return stamps_; }
   [[nodiscard]] const SuccessionTable& successions() const { return successions_; }
+  [[nodiscard]] const PersonalHistory& history() const { return history_; }
   /// Empty for an item without any.
   [[nodiscard]] PersonalMarks marks_of(const ItemId& id) const;
   /// See `PersonalAccount`.
@@ -63,6 +65,7 @@ class PersonalData {
   std::uint64_t revision_ = 0;
   std::uint64_t taste_revision_ = 0;
   SuccessionTable successions_;
+  PersonalHistory history_;
   bool has_all_origins_ = true;
 };
 

@@ -16,6 +16,7 @@ hearth_layer(node_api FOLDER nodes/home/api
     grant_api.cpp grant_front.cpp grant_routes.cpp
     session_routes.cpp shared_routes.cpp avatar_routes.cpp
     typed_time.cpp
+    history_route.cpp
     path_route.cpp personal_file.cpp transfer_routes.cpp receiver_urls.cpp queue_route.cpp
     digest_route.cpp
   HEADERS
@@ -23,6 +24,7 @@ hearth_layer(node_api FOLDER nodes/home/api
     embedded_files.hpp item_json.hpp music_json.hpp film_json.hpp
     json_body.hpp library_arguments.hpp personal_routes.hpp
     rendition_query.hpp grant_routes.hpp
+    history_route.hpp
     path_route.hpp personal_file.hpp audience.hpp queue_route.hpp digest_route.hpp
     amended_exchange.hpp media_routes.hpp playback_request.hpp playback_route.hpp
   INTERNAL

@@ -7,6 +7,7 @@
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/embedded_files.hpp"
+#include "nodes/home/api/history_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/page_arguments.hpp"
@@ -230,6 +231,7 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
   router.add({"GET", "/api/v1/homes/{home}/views/{view}"}, browse_route(context));
   router.add({"GET", "/api/v1/homes/{home}/queue"}, view_route(context, home::View::queue));
   router.add({"GET", "/api/v1/homes/{home}/languages"}, view_route(context, home::View::films));
+  router.add({"GET", "/api/v1/homes/{home}/history"}, history_route(context));
   add_personal_routes(router, context);
   add_transfer_routes(router, context);
   router.add({"GET", "/api/v1/homes/{home}/search"},

@@ -36,11 +36,21 @@ Result<ItemId> view_named(const std::string& typed) {
   return Error{ErrorCode::not_found, "there is no such view: use one of " + known};
 }
 
+/// The name for the view `resume` with `ListOptions::continues`, which every release can answer.
+constexpr std::string_view continue_name = "continue";
+
+std::string view_name_in(const http::Query& query, const http::PathValues& values) {
+  return values.contains("view") ? values.at("view") : query.find("view").value_or("");
+}
+
 Result<ItemId> container_of(const http::Query& query, const http::PathValues& values) {
-  const auto view = values.contains("view") ? values.at("view") : query.find("view").value_or("");
+  const auto view = view_name_in(query, values);
   const auto parent = query.find("parent").value_or("");
   if (!view.empty() && !parent.empty()) {
     return Error{ErrorCode::value_invalid, "give a view or a parent, not both"};
+  }
+  if (view == continue_name) {
+    return home::view_id(home::View::resume);
   }
   return !view.empty() ? view_named(view) : parent.empty() ? ItemId{} : item_of(parent);
 }
@@ -102,6 +112,7 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
   home::set_like(options, like.value());
   options.seed = seed.value();
   options.filter = filter.value();
+  options.continues = view_name_in(given.query, values) == continue_name;
   return home::BrowseItems{parent.value(), given.cursor, given.limit, std::move(options)};
 }
 

@@ -453,6 +453,7 @@ Result<PersonalFile> read_personal_file(std::string_view text) {
     languages.expect(home::check_languages(change.languages).ok(), "", "languages such as en");
     file.changes.push_back({std::move(change)});
   });
+  static_cast<void>(in.list("history"));  // Its undos mean nothing at another home.
   in.note_unread();
   if (!findings.problem.empty()) {
     return Error{ErrorCode::value_invalid, findings.problem};

@@ -3,6 +3,7 @@
 #include "actors/library/marks/personal_data.hpp"
 #include "messages/base/names.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/history_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
@@ -78,6 +79,11 @@ ReadCommand read_rating(const ItemId& item, const Body& body) {
 
 ReadCommand read_position(const ItemId& item, const Body& body) {
   return {home::SetPosition{item, body.value("positionMs", 0U)}};
+}
+
+ReadCommand read_undo(const ItemId& item, const Body& body) {
+  const auto change = undone_change_in(body);
+  return change ? ReadCommand(home::UndoChange{item, change.value()}) : change.error();
 }
 
 ReadCommand read_languages(const ItemId& /*item*/, const Body& body) {
@@ -181,6 +187,7 @@ std::vector<PersonalRoute> personal_routes() {
       {"PUT", "items/{item}/progress", read_progress, {{"files", Type::objects, true}}},
       {"PUT", "items/{item}/hidden", without_body<home::HideSeries>, {}},
       {"DELETE", "items/{item}/hidden", without_body<home::UnhideSeries>, {}},
+      {"POST", "items/{item}/undo", read_undo, {{"change", Type::text, true}}},
       {"PUT", "languages", read_languages, {{"sound"}, {"subtitles"}}},
       {"PUT", "items/{item}/position", read_position, {{"positionMs", Type::number, true}}},
       {"POST",
@@ -211,8 +218,9 @@ Result<home::PersonalChange> change_in(const http::Request& request, const Perso
 }
 
 /// An app that sends a change again, or late, gives its id and age. An age needs no right clock.
-Result<home::PersonalChange> with_id_and_time(home::PersonalChange change,
-                                              const http::Request& request, WallTime now) {
+/// A queue's list is in the query too, where an older release ignores it.
+Result<home::PersonalChange> with_query(home::PersonalChange change, const http::Request& request,
+                                        WallTime now) {
   const auto query = http::Query::parse(request.query);
   if (!query) {
     return Error{ErrorCode::value_invalid, "the query is not percent-encoded properly"};
@@ -222,6 +230,14 @@ Result<home::PersonalChange> with_id_and_time(home::PersonalChange change,
     if (change.id.is_zero()) {
       return Error{ErrorCode::value_invalid, "changeId must be 32 random hexadecimal digits"};
     }
+  }
+  if (auto* queue = std::get_if<home::SaveQueue>(&change.command);
+      queue != nullptr && query->find("list")) {
+    const auto list = item_of(*query->find("list"));
+    if (!list) {
+      return list.error();
+    }
+    queue->list = list.value();
   }
   const auto age_ms = number_in(*query, "ageMs", 0, std::numeric_limits<std::uint32_t>::max());
   if (!age_ms) {
@@ -260,7 +276,7 @@ void record_change(const ApiContext& context, const PersonalRoute& route,
   const auto item = values.contains("item") ? item_of(values.at("item")) : ItemId{};
   auto change = item ? change_in(exchange->request(), route, item.value()) : item.error();
   if (change) {
-    change = with_id_and_time(std::move(change.value()), exchange->request(), context.now());
+    change = with_query(std::move(change.value()), exchange->request(), context.now());
   }
   if (!home || !change) {
     exchange->respond(http::problem_of(!home ? home.error() : change.error()));

@@ -6,6 +6,7 @@
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/api/history_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/personal_file.hpp"
@@ -232,11 +233,30 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
                     write_list({{"index", queue.context.queue_index},
                                 {"positionMs", queue.context.marks.position_ms},
                                 {"changedAt", time_text(queue.context.marks.played_at_ms)}},
-                               queue.id, [this] {
-                                 text_ += "}\n";
-                                 exchange_->respond(json_response(200, std::move(text_)));
-                               });
+                               queue.id, [this] { write_history({}); });
                   }));
+  }
+
+  /// An empty history is left out.
+  void write_history(const std::string& cursor) {
+    const home::BrowseItems query{view_id(View::history),
+                                  cursor,
+                                  home::history_steps_max,
+                                  {.for_export = true, .lists_history = true}};
+    const auto on_page = [this, cursor](const home::ItemsPage& page) {
+      const auto json = history_json(page, [](auto& item) { return exported_json(item, false); });
+      const bool is_empty = cursor.empty() && json["entries"].empty();
+      text_ += cursor.empty() && !is_empty ? ",\n\"history\":[" : "";
+      for (const auto& entry : json["entries"]) {
+        write_element(dumped(entry));
+      }
+      if (json.contains("next")) {
+        write_history(page.next);
+      } else {
+        exchange_->respond(json_response(200, std::move(text_.append(is_empty ? "}\n" : "]}\n"))));
+      }
+    };
+    library_.browse(home_, query, unless_failed<home::ItemsPage>(on_page));
   }
 
   /// Sends the changes from `first` on. Several playlists begin together, because they then share

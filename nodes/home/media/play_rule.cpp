@@ -88,11 +88,15 @@ std::size_t index_up_next(const home::Item& root, const std::vector<home::Item>&
   return first == episodes.end() ? 0 : static_cast<std::size_t>(first - episodes.begin());
 }
 
-/// The file that was played last, or the one after it if that was finished.
+/// The file that was played last, or the one after it if that was finished. A book that was marked
+/// as finished has one date on all its files, and begins anew.
 std::size_t index_left_at(const std::vector<home::Item>& tracks) {
-  const auto last = std::ranges::max_element(tracks, {}, played_at_of);
-  const bool was_finished = played_at_of(*last) != 0 && last->context.marks.position_ms == 0;
-  return (static_cast<std::size_t>(last - tracks.begin()) + (was_finished ? 1 : 0)) % tracks.size();
+  const auto last = std::ranges::max_element(tracks.rbegin(), tracks.rend(), {}, played_at_of);
+  const auto after = static_cast<std::size_t>(tracks.rend() - last);
+  if (played_at_of(*last) == 0) {
+    return 0;
+  }
+  return last->context.marks.position_ms == 0 ? after % tracks.size() : after - 1;
 }
 
 }  // namespace

@@ -90,6 +90,7 @@ Result<PlayRequest> read_play_request(const http::Request& request, const Listen
                                                    {"positionMs", Type::number},
                                                    {"revision", Type::number},
                                                    {"from"},
+                                                   {"list"},
                                                    {"day"},
                                                    {"resume", Type::flag},
                                                    {"paused", Type::flag},
@@ -111,7 +112,13 @@ Result<PlayRequest> read_play_request(const http::Request& request, const Listen
                                                    std::ranges::count(*ids, ItemId{}) != 0)) {
     return Error{ErrorCode::value_invalid, "items needs at least one id, and index one of them"};
   }
+  const auto list =
+      body.contains("list") ? gateway::item_of(body.value("list", "")) : wish.value().item;
+  if (!list) {
+    return list.error();
+  }
   PlayRequest play{listener, wish.value(), order.value()};
+  play.list = list.value();
   if (body.contains("positionMs")) {
     play.start = Millis(body.value("positionMs", 0U));
   }

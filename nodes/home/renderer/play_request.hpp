@@ -21,6 +21,7 @@ struct PlayRequest {
   TrackWishes wishes = {};
   bool is_paused = false;
   std::optional<std::uint32_t> revision = {};  ///< If set, only this queue may be replaced.
+  ItemId list = {};                            ///< As in `home::SaveQueue`.
 };
 
 /// Reads the body of POST /renderers/{renderer}/play. Without a member `home`, it takes the

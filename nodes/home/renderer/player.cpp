@@ -164,7 +164,7 @@ void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& 
     note_touch();
     loads_paused_ = request.is_paused;
     queue_.reset(list.value());
-    recorder_.begin_queue();
+    recorder_.begin_queue(request.list);
     queue_.select(list.value().index, track, start);
     recorder_.begin_track();
     collector_ = std::exchange(incoming_, nullptr);

@@ -36,7 +36,8 @@ home::SaveQueue without_entries(const home::SaveQueue& whole, const std::set<Ite
 
 }  // namespace
 
-void ProgressRecorder::begin_queue() {
+void ProgressRecorder::begin_queue(const ItemId& list) {
+  list_ = list;
   left_out_.clear();
   whole_queue_.reset();
   problem_.clear();
@@ -71,7 +72,7 @@ void ProgressRecorder::save_queue() {
   if (queue_.current().kind != home::ItemKind::audio) {
     return;  // A film keeps a place of its own, and the person's music outlasts it.
   }
-  home::SaveQueue change{queue_.list().ids};
+  home::SaveQueue change{.items = queue_.list().ids, .list = list_};
   if (queue_.state() != PlayState::finished) {
     change.index = static_cast<std::uint32_t>(queue_.list().index);
     change.position_ms = static_cast<std::uint64_t>(queue_.position().count());

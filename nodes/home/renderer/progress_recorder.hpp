@@ -19,7 +19,7 @@ class ProgressRecorder {
       : source_(source), home_(home), queue_(queue) {}
 
   /// Call it when there is another queue, or the queue has another starter.
-  void begin_queue();
+  void begin_queue(const ItemId& list = {});
   /// Call it before the queue takes the list `edited`. What other people add is not saved.
   void note_edit(const TrackList& edited, bool is_by_starter);
   /// Call it when another track has become the current one, or the same one begins anew.
@@ -45,6 +45,7 @@ class ProgressRecorder {
   media::MediaSource& source_;
   const NodeId& home_;
   const PlayQueue& queue_;
+  ItemId list_;  ///< What the queue was started from.
   /// Entries that other people have added, or that the starter does not see.
   std::set<ItemId> left_out_;
   /// The last queue that was saved, with every entry. Replies about an earlier one find theirs

@@ -4,7 +4,9 @@
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
+#include "nodes/home/api/history_route.hpp"
 #include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/media_routes.hpp"
 #include "nodes/home/media/grant_source.hpp"
@@ -75,6 +77,34 @@ void list_for_tv(media::MediaSource& library, const NodeId& home, const Result<Q
   library.ask(home, present, answer);
 }
 
+void list_history_for_tv(media::MediaSource& library, const NodeId& home,
+                         const std::string& pictures_url, const http::ExchangePtr& exchange) {
+  const auto answer = [home, pictures_url, exchange](const Result<home::ItemsPage>& page) {
+    const auto describe = [&](auto& item) { return tv_item_json(item, home, pictures_url); };
+    exchange->respond(page ? gateway::ok(gateway::history_json(page.value(), describe))
+                           : http::problem_of(page.error()));
+  };
+  if (const auto question = gateway::history_question(exchange->request())) {
+    library.browse(home, question.value(), answer);
+  } else {
+    answer(question.error());
+  }
+}
+
+void undo_for_tv(media::MediaSource& library, const NodeId& home,
+                 const http::ExchangePtr& exchange) {
+  const auto answer = [exchange](const Result<home::ItemsPage>& done) {
+    exchange->respond(done ? gateway::json_response(200, "{}") : http::problem_of(done.error()));
+  };
+  const auto body = gateway::json_body(exchange->request(), {{"item"}, {"change"}});
+  const auto item = body ? gateway::item_of(body.value().value("item", "")) : body.error();
+  if (const auto change = item ? gateway::undone_change_in(body.value()) : item.error()) {
+    library.record(home, {home::UndoChange{item.value(), change.value()}}, answer);
+  } else {
+    answer(change.error());
+  }
+}
+
 /// `tv.login` is the TV's own grant, or that of a viewer.
 void answer_tv(ScreenService& screens, const home::Screen& tv, const std::vector<std::string>& path,
                const http::ExchangePtr& exchange) {
@@ -92,6 +122,10 @@ void answer_tv(ScreenService& screens, const home::Screen& tv, const std::vector
   } else if (route == "GET search") {
     list_for_tv(*library, context.home, gateway::search_question(request, {}), pictures_url,
                 exchange);
+  } else if (route == "GET history") {
+    list_history_for_tv(*library, context.home, pictures_url, exchange);
+  } else if (route == "POST undo") {
+    undo_for_tv(*library, context.home, exchange);
   } else if (route == "GET items/" && id) {
     library->show(
         context.home, *id,

@@ -1,0 +1,293 @@
+#include "actors/library/changes/history_records.hpp"
+
+#include "actors/library/changes/change_records.hpp"
+#include "actors/library/lists/film_marks.hpp"
+#include "actors/library/lists/history_lists.hpp"
+#include "messages/home/personal_wire.hpp"
+#include "messages/home/views.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// The smallest skip of a player is 10 s. It is no jump, and nor is a report that comes a bit late.
+constexpr std::int64_t place_slack_ms = 15'000;
+/// Players save a place at least once a minute, so one that comes after this time is a new start.
+constexpr std::int64_t rest_ms = 120'000;
+constexpr std::int64_t play_speed_max_percent = 250;
+/// Favourites that are removed at this pace were selected together, and make one entry.
+constexpr std::int64_t together_ms = 2000;
+
+bool replaces_queue(const PlayQueue& former, const SaveQueue& queue) {
+  if (former.items.empty() || former.items == queue.items) {
+    return !queue.items.empty() &&
+           (former.items.empty() || (!queue.list.is_zero() && queue.list != former.list));
+  }
+  const std::set<ItemId> queued(queue.items.begin(), queue.items.end());
+  const auto kept =
+      std::ranges::count_if(former.items, [&](const ItemId& id) { return queued.contains(id); });
+  return (!queue.list.is_zero() && queue.list != former.list) ||
+         !queued.contains(former.items[former.index]) || 2 * kept < std::ssize(former.items);
+}
+
+/// EntryWriter makes the entry for one command.
+struct EntryWriter {
+  const PersonalChange& change;
+  const PersonalChanged& event;
+  const LibraryItems& items;
+  const PersonalData& data = items.view().personal();
+
+  HistoryEntry operator()(const AddFavourite& command) const {
+    return marks_now(command.item).favourite_at_ms == 0 ? of_marks(HistoryKind::favourite)
+                                                        : HistoryEntry{};
+  }
+
+  HistoryEntry operator()(const RemoveFavourite& /*command*/) const {
+    auto entry = of_marks(HistoryKind::unfavourite);
+    std::erase_if(entry.marks, [](auto& each) { return each.marks.favourite_at_ms == 0; });
+    const auto& entries = data.history().entries();
+    if (const auto* last = entries.empty() ? nullptr : &entries.back();
+        last != nullptr && last->step.kind == HistoryKind::unfavourite && !last->step.is_undo &&
+        std::abs(event.at_ms - last->step.at_ms) < together_ms &&
+        last->marks.size() + entry.marks.size() <= playlist_items_max) {
+      entry.step.id = last->step.id;
+    }
+    return entry.marks.empty() ? HistoryEntry{} : entry;
+  }
+
+  HistoryEntry operator()(const SetPosition& command) const {
+    if (command.position_ms == 0) {
+      return marks_now(command.item).position_ms == 0 ? HistoryEntry{}
+                                                      : of_marks(HistoryKind::jump);
+    }
+    return of_move(command.item, command.position_ms);
+  }
+
+  HistoryEntry operator()(const CountPlay& command) const {
+    const auto slot = items.store().find(command.item);
+    if (slot != no_slot && book_of(items, command.item) != no_slot) {
+      return command.keeps_position ? HistoryEntry{}
+                                    : of_move(command.item, items.store().at(slot).duration_ms);
+    }
+    const bool is_video = slot != no_slot && items.store().at(slot).kind == ItemKind::video;
+    return is_video || data.marks_of(command.item).position_ms != 0 ? of_marks(HistoryKind::watched)
+                                                                    : HistoryEntry{};
+  }
+
+  HistoryEntry operator()(const SetWatched&) const { return of_marks(HistoryKind::watched); }
+  HistoryEntry operator()(const SetUnwatched&) const { return of_marks(HistoryKind::unwatched); }
+  HistoryEntry operator()(const SetRating&) const { return of_marks(HistoryKind::rating); }
+  HistoryEntry operator()(const HideSeries&) const { return of_marks(HistoryKind::hide); }
+  HistoryEntry operator()(const UnhideSeries&) const { return of_marks(HistoryKind::unhide); }
+
+  /// That is how the app of 0.6 undoes a tick.
+  HistoryEntry operator()(const RestoreProgress& /*command*/) const {
+    auto entry = of_marks(HistoryKind::watched);
+    entry.step.is_undo = true;
+    return entry;
+  }
+
+  HistoryEntry operator()(const UndoChange& command) const {
+    const auto& undone = data.history().find(command.change)->step;
+    const auto stored = from_wire(event.change);
+    const auto* queue = stored.as<SaveQueue>();
+    auto entry = queue != nullptr ? of_queue(*queue) : of_marks(undone.kind, undone.item);
+    entry.step.is_undo = true;
+    entry.step.others = undone.others;
+    return queue != nullptr || !event.replaced.empty() ? entry : HistoryEntry{};
+  }
+
+  HistoryEntry operator()(const SaveQueue& /*command*/) const {
+    const auto queue = std::get<SaveQueue>(from_wire(event.change).command);
+    return replaces_queue(data.queue(), queue) ? of_queue(queue) : HistoryEntry{};
+  }
+
+  HistoryEntry operator()(const OneOf<CreatePlaylist, SetLanguages> auto&) const { return {}; }
+  HistoryEntry operator()(const PlaylistCommand auto&) const { return {}; }
+  HistoryEntry operator()(const ImportCommand auto&) const { return {}; }
+
+  [[nodiscard]] PersonalMarks marks_now(const ItemId& id) const {
+    const auto ref = items.find(id);
+    return ref ? items.marks(*ref) : data.marks_of(id);
+  }
+
+  /// The time is that of the stamp, because a favourite that returns has its old one in the record.
+  [[nodiscard]] HistoryStep step(HistoryKind kind, const ItemId& item) const {
+    const auto book = kind <= HistoryKind::jump ? book_of(items, item) : no_slot;
+    const bool is_queued = kind <= HistoryKind::jump &&
+                           std::ranges::find(data.queue().items, item) != data.queue().items.end();
+    return {.id = change.id,
+            .at_ms = event.stamps.empty() ? event.at_ms : event.stamps.front().at_ms,
+            .kind = kind,
+            .item = book == no_slot ? item : items.groups().at(book).id,
+            .list = is_queued ? data.queue().list : ItemId{}};
+  }
+
+  /// The versions and parts of a film share their marks, which are noted once for its card.
+  [[nodiscard]] HistoryEntry of_marks(HistoryKind kind, const ItemId& named = {}) const {
+    HistoryEntry entry{step(kind, named.is_zero() ? change.target() : named)};
+    std::set<ItemId> noted;
+    std::int64_t played_at_ms = 0;
+    const auto note = [&](const ItemId& given) {
+      const auto ref = items.find(given);
+      const auto id = ref ? items.id(listed_for_marks(items, *ref)) : given;
+      if (noted.size() == playlist_items_max || !noted.insert(id).second) {
+        return;
+      }
+      const auto& marks = entry.marks.emplace_back(MarkedItem{id, marks_now(id)}).marks;
+      if (kind <= HistoryKind::unwatched && marks.position_ms != 0 &&
+          marks.played_at_ms >= played_at_ms) {
+        played_at_ms = marks.played_at_ms;
+        entry.step.file = id;
+        entry.step.position_ms = marks.position_ms;
+      }
+    };
+    std::ranges::for_each(event.replaced, note, &MarkedItem::item);
+    if (event.replaced.empty()) {
+      note(change.target());
+    }
+    // A book has one place, which may be in any of its files by the time of an undo.
+    if (kind <= HistoryKind::jump) {
+      for (const auto file : files_with(change.target())) {
+        note(items.id(file));
+      }
+    }
+    if (const auto unhiding = unhiding_by(change, items)) {
+      note(unhiding->target());
+    }
+    return entry;
+  }
+
+  /// The files of the book that `id` belongs to in their order, or else just that file.
+  [[nodiscard]] Refs files_with(const ItemId& id) const {
+    if (const auto book = book_of(items, id); book != no_slot) {
+      return open_list(items, {Ref(Ref::Table::groups, book)}).sorted();
+    }
+    const auto ref = items.find(id);
+    return ref && items.is_media(*ref) ? Refs{*ref} : Refs{};
+  }
+
+  /// Compares two places on the timeline of the whole work. As for Play, the former one is in the
+  /// file that was played last, or after its end if that has no position.
+  [[nodiscard]] HistoryEntry of_move(const ItemId& item, std::uint64_t position_ms) const {
+    const auto files = files_with(item);
+    PersonalMarks last;
+    std::size_t left_at = files.size();
+    std::uint64_t from_ms = 0;
+    std::uint64_t to_ms = 0;
+    for (std::uint64_t at = 0, start_ms = 0; at < files.size(); ++at) {
+      const auto& file = items.store().at(files[at].slot());
+      const auto marks = files.size() == 1 ? items.marks(files[at]) : data.marks_of(file.id);
+      if (marks.played_at_ms != 0 && marks.played_at_ms >= last.played_at_ms) {
+        last = marks;
+        left_at = marks.position_ms != 0 ? at : at + 1;
+        from_ms = start_ms + (marks.position_ms != 0 ? marks.position_ms : file.duration_ms);
+      }
+      to_ms = file.id == item ? start_ms + position_ms : to_ms;
+      start_ms += file.duration_ms;
+    }
+    const auto moved_ms = static_cast<std::int64_t>(to_ms - from_ms);
+    const auto since_ms = std::clamp<std::int64_t>(event.at_ms - last.played_at_ms, 0, rest_ms);
+    const bool is_far = moved_ms < -place_slack_ms ||
+                        moved_ms > place_slack_ms + since_ms * play_speed_max_percent / 100;
+    if (!is_far && since_ms < rest_ms) {
+      return {};
+    }
+    const bool had_place = left_at < files.size();
+    auto entry = of_marks(is_far && had_place ? HistoryKind::jump : HistoryKind::start);
+    if (had_place && files.size() > 1) {
+      entry.step.file = items.id(files[left_at]);
+      entry.step.position_ms = last.position_ms;
+    }
+    return entry;
+  }
+
+  /// The queue has not been checked yet, so its index may lie past its end.
+  [[nodiscard]] HistoryEntry of_queue(const SaveQueue& queue) const {
+    const auto& former = data.queue();
+    const auto left = former.items.empty() ? ItemId{} : former.items[former.index];
+    HistoryEntry entry{step(HistoryKind::queue,
+                            queue.index < queue.items.size() ? queue.items[queue.index] : left),
+                       {},
+                       former};
+    entry.step.list = queue.list;
+    entry.step.file = left;
+    entry.step.position_ms = former.position_ms;
+    return entry;
+  }
+};
+
+/// Takes from `former` only what a step of that kind has changed, and only what `order` admits.
+PersonalMarks marks_put_back(PersonalMarks marks, const MarkedItem& former, HistoryKind kind,
+                             ChangeOrder& order) {
+  const auto& was = former.marks;
+  if (kind == HistoryKind::favourite || kind == HistoryKind::unfavourite) {
+    if (order.claim(MarkAspect::favourite, former.item)) {
+      marks.favourite_at_ms = was.favourite_at_ms;
+    }
+  } else if (kind == HistoryKind::rating) {
+    if (order.claim(MarkAspect::rating, former.item)) {
+      marks.rating = was.rating;
+      marks.is_rated = was.is_rated;
+    }
+  } else if (order.claim(MarkAspect::watched, former.item)) {
+    marks.play_count = was.play_count;
+    marks.is_hidden = was.is_hidden;
+    if (order.claim(MarkAspect::position, former.item)) {
+      marks.position_ms = was.position_ms;
+      marks.played_at_ms = was.played_at_ms;
+    }
+  }
+  return marks;
+}
+
+}  // namespace
+
+HistoryEntry history_entry_of(const PersonalChange& change, const PersonalChanged& event,
+                              const LibraryItems& items) {
+  return std::visit(EntryWriter{change, event, items}, change.command);
+}
+
+Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOrder& order,
+                        const LibraryItems& items) {
+  const auto& data = items.view().personal();
+  const auto* entry = data.history().find(undo.change);
+  if (entry == nullptr || !shown_step(items, entry->step)) {
+    return Error{ErrorCode::not_found, "your history no longer has this change"};
+  }
+  if (const auto& queue = entry->queue; entry->step.kind == HistoryKind::queue &&
+                                        order.claim(MarkAspect::position, view_id(View::queue))) {
+    const SaveQueue former{queue.items, queue.index, queue.position_ms, queue.changed_by,
+                           queue.list};
+    event.change = to_wire({former, event.change.id});
+  }
+  for (const auto& former : entry->marks) {
+    const auto ref = items.find(former.item);
+    const auto marks = ref ? items.marks(*ref) : data.marks_of(former.item);
+    if (marks != former.marks && (ref || items.find_missing(former.item))) {
+      event.replaced.push_back(
+          {former.item, marks_put_back(marks, former, entry->step.kind, order)});
+    }
+  }
+  return {};
+}
+
+SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items) {
+  // Play on a file or on the saved queue names that in place of a list.
+  const auto list = queue.list.is_zero() ? std::nullopt : items.find(queue.list);
+  if (!list || items.is_media(*list) || queue.list == view_id(View::queue)) {
+    const auto book = book_of(items, queue.list);
+    queue.list = list && book != no_slot ? items.groups().at(book).id : ItemId{};
+  }
+  if (const auto& former = items.view().personal().queue();
+      queue.list.is_zero() && !replaces_queue(former, queue)) {
+    queue.list = former.list;
+  }
+  return queue;
+}
+
+}  // namespace hearth::home

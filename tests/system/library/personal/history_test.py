@@ -1,0 +1,213 @@
+"""The home keeps a short history for each person, from which any jump or tick can be undone."""
+
+import itertools
+import unittest
+from typing import Any
+
+from library.personal.works_test import WorksSite
+from web.page_music_library import song
+
+Json = dict[str, Any]
+HOUR = 3_600_000
+
+
+class HistorySite(WorksSite):
+    def setUp(self) -> None:
+        super().setUp()
+        for number in (1, 2, 3):
+            song(self.music / f"Audiobooks/Saga/{number}.flac", "anullsrc=r=8000:cl=mono:d=300",
+                 title=f"Part {number}", album="Saga", artist="Ben", track=number)
+            self.write(f"Series/Tides/Tides S01E0{number}.mkv")
+        for title, album in (("Anchor", "Shore"), ("Daisy", "Meadow")):
+            self.write(f"Songs/{title}.flac", title=title, album=album, artist="Ann")
+        self.add("Films/Salt (2010).mkv")
+        self.ids = {each["title"]: each["id"] for each in self.everything()}
+        self.numbers = itertools.count(1)
+
+    def everything(self) -> list[Json]:
+        views = ("tracks", "albums", "films", "series", "episodes")
+        return [each for name in views for each in self.pc.view(name)]
+
+    def change(self, title: str, what: str, body: Json | None = None, age_ms: int = 0) -> str:
+        """`what` is a method and the last part of a path. Returns the change's id."""
+        method, path = what.split()
+        change = f"{'d0' * 8}{next(self.numbers):016x}"
+        query = f"changeId={change}" + (f"&ageMs={age_ms}" if age_ms else "")
+        self.pc.call(method, f"items/{self.ids[title]}/{path}?{query}", body)
+        return change
+
+    def place(self, title: str, seconds: int, age_ms: int = 0) -> str:
+        return self.change(title, "PUT position", {"positionMs": 1000 * seconds}, age_ms)
+
+    def queue(self, *titles: str, query: str = "", **more: int) -> None:
+        items = [self.ids[each] for each in titles]
+        self.pc.call("PUT", f"queue?{query}", {"items": items, **more})
+
+    def history(self) -> list[Json]:
+        entries: list[Json] = self.pc.call("GET", "history?limit=500")["entries"]
+        return entries
+
+    def story(self) -> list[tuple[str, str]]:
+        return [(each["kind"], each["item"]["title"]) for each in self.history()]
+
+    def undo(self, entry: Json) -> None:
+        self.pc.call("POST", f"items/{entry['item']['id']}/undo", {"change": entry["id"]})
+
+    def marks(self) -> dict[str, list[object]]:
+        names = ("playCount", "playedAt", "positionMs", "favouriteAt", "rating", "hiddenFromNextUp")
+        return {each["title"]: [each.get(name) for name in names] for each in self.everything()}
+
+    def titles(self, view: str) -> list[str]:
+        return [each["title"] for each in self.pc.view(view)]
+
+
+class UndoTest(HistorySite):
+    def test_a_book_returns_to_its_part_and_the_saved_queue_follows(self) -> None:
+        self.place("Part 3", 120)
+        before = self.marks()
+        self.queue("Part 1", "Part 2", "Part 3")
+        self.place("Part 1", 3)
+        jump = self.history()[0]
+        self.assertEqual((jump["kind"], jump["item"]["title"], jump["file"]["title"],
+                          jump["positionMs"]), ("jump", "Saga", "Part 3", 120_000))
+        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.undo(jump)
+        self.assertEqual(self.marks(), before)
+        queue = self.pc.call("GET", "queue")
+        self.assertEqual((queue["index"], queue["positionMs"]), (2, 120_000))
+
+    def test_every_pair_of_changes_is_undone_exactly_and_so_is_an_undo(self) -> None:
+        changes: list[tuple[str, str, Json | None]] = [
+            ("Tides", "PUT watched", None), ("Tides", "DELETE watched", None),
+            ("Episode 2", "POST plays", None), ("Episode 2", "PUT position", {"positionMs": 0}),
+            ("Episode 3", "PUT position", {"positionMs": 90_000}), ("Tides", "DELETE hidden", None),
+            ("Tides", "DELETE favourite", None), ("Tides", "PUT rating", {"rating": 1}),
+            ("Saga", "PUT watched", None), ("Part 1", "PUT position", {"positionMs": 2000})]
+        self.change("Episode 1", "POST plays")
+        self.place("Episode 2", 60)
+        self.place("Part 3", 120)
+        for what, body in (("hidden", None), ("favourite", None), ("rating", {"rating": 4})):
+            self.change("Tides", f"PUT {what}", body)
+        before = self.marks()
+        for pair in itertools.combinations(changes, 2):
+            known = {each["id"] for each in self.history()}
+            for each in pair:
+                self.change(*each)
+            after = self.marks()
+            due = [each for each in self.history() if each["id"] not in known]
+            for entry in due:
+                self.undo(entry)
+            self.assertEqual(self.marks(), before, pair)
+        for entry in self.history()[:len(due)]:
+            self.undo(entry)
+        self.assertEqual(self.marks(), after)
+
+    def test_an_undo_leaves_other_marks_and_a_later_place_alone(self) -> None:
+        self.place("Salt", 600, 3 * HOUR)
+        tick = self.change("Salt", "PUT watched", age_ms=2 * HOUR)
+        self.pc.call("PUT", f"items/{self.ids['Salt']}/position", {"positionMs": 900_000})
+        self.change("Salt", "PUT rating", {"rating": 5})
+        self.change("Salt", "POST undo", {"change": tick}, HOUR)
+        count, _, position, _, rating, _ = self.marks()["Salt"]
+        self.assertEqual((count, position, rating), (None, 900_000, 5))
+
+    def test_a_replaced_queue_returns_with_its_list(self) -> None:
+        morning = self.playlist({"id": self.ids["Daisy"]}, {"id": self.ids["Anchor"]})
+        self.queue("Daisy", "Anchor", query=f"list={morning}")
+        self.queue("Daisy", "Anchor", index=1, positionMs=500)
+        self.queue("Part 1")
+        lists = [each.get("list", {}).get("id") for each in self.history()]
+        self.assertEqual(lists, [None, morning])
+        self.undo(self.history()[0])
+        self.assertEqual(self.titles("queue"), ["Daisy", "Anchor"])
+        self.assertEqual(self.pc.call("GET", "queue")["index"], 1)
+        self.assertEqual(self.history()[0]["list"]["id"], morning)
+
+    def test_a_book_that_is_marked_as_finished_begins_anew(self) -> None:
+        self.change("Part 3", "POST plays", age_ms=HOUR)
+        self.place("Part 2", 100)
+        self.change("Saga", "PUT watched")
+        queued = self.pc.call("GET", f"items/{self.ids['Saga']}/queue")
+        self.assertEqual((queued["index"], queued["positionMs"]), (0, 0))
+        self.assertEqual(self.titles("continue"), [])
+
+
+class BoundsTest(HistorySite):
+    def test_playing_on_adds_nothing(self) -> None:
+        for step, seconds in enumerate(range(250, 300, 10)):
+            self.place("Part 1", seconds, 60_000 - 10_000 * step)
+        self.change("Part 1", "POST plays", age_ms=10_000)
+        self.place("Part 2", 10)
+        self.change("Anchor", "POST plays")
+        self.assertEqual(self.story(), [("start", "Saga")])
+
+    def test_it_keeps_200_entries_and_gives_them_in_pages(self) -> None:
+        changes = [self.change("Anchor", "PUT rating", {"rating": at % 5}) for at in range(205)]
+        first = self.pc.call("GET", "history?limit=150")
+        rest = self.pc.call("GET", f"history?limit=150&cursor={first['next']}")
+        listed = [each["id"] for each in first["entries"] + rest["entries"]]
+        self.assertEqual(listed, changes[:4:-1])
+        self.assertNotIn("next", rest)
+        undo = f"items/{self.ids['Anchor']}/undo"
+        self.pc.call("POST", undo, {"change": changes[0]}, 404)
+        self.pc.call("POST", undo, {"change": "soon"}, 400)
+        self.pc.call("GET", "history?cursor=soon", status=400)
+
+    def test_favourites_that_are_removed_together_return_together(self) -> None:
+        for what, age_ms in (("PUT", 2 * HOUR), ("DELETE", HOUR)):
+            for title in ("Anchor", "Daisy", "Salt"):
+                self.change(title, f"{what} favourite", age_ms=age_ms)
+        self.assertEqual(self.history()[0]["others"], 2)
+        self.undo(self.history()[0])
+        self.assertEqual(sorted(self.titles("favourites")), ["Anchor", "Daisy", "Salt"])
+
+    def test_it_is_private_keeps_to_the_folders_and_is_erased(self) -> None:
+        ben = self.limit_ben("Films", "Series")
+        own = self.change("Salt", "PUT watched")
+        self.assertEqual(ben("history"), {"entries": []})
+        self.assertEqual(ben(f"items/{self.ids['Salt']}/undo", {"change": own})["status"], 404)
+        for title in ("Salt", "Episode 1"):
+            ben(f"items/{self.ids[title]}/plays", {"playedAt": "2020-01-01T00:00:00Z"})
+        self.assertEqual((len(ben("history")["entries"]), len(self.history())), (2, 1))
+        self.pc.ask("person", "limit", "Ben", "--folder", self.music / "Films")
+        for entries in (ben("history")["entries"], ben("personal")["history"]):
+            self.assertEqual([each["item"]["title"] for each in entries], ["Salt"])
+        self.pc.call("POST", "persons/erase", {"name": "Ben"}, 204)
+        self.assertEqual(ben("history"), {"entries": []})
+
+    def test_an_export_with_a_history_is_imported_without_a_remark(self) -> None:
+        self.place("Salt", 60)
+        exported = self.pc.call("GET", "personal")
+        self.assertEqual([each["kind"] for each in exported["history"]], ["start"])
+        self.assertEqual(self.pc.call("POST", "personal", exported), {"missing": []})
+
+    def test_it_follows_a_renamed_folder(self) -> None:
+        self.place("Episode 2", 60)
+        before = self.marks()["Episode 2"]
+        self.change("Tides", "DELETE watched")
+        self.move("Series", "Shows")
+        self.undo(self.history()[0])
+        self.assertEqual(self.marks()["Episode 2"], before)
+
+
+class ContinueTest(HistorySite):
+    def test_the_latest_thing_is_first(self) -> None:
+        self.change("Anchor", "POST plays", age_ms=3 * HOUR)
+        self.place("Salt", 60, 2 * HOUR)
+        self.change("Episode 1", "POST plays", age_ms=HOUR)
+        self.assertEqual(self.titles("continue"), ["Episode 2", "Salt", "Shore"])
+        self.place("Salt", 70)
+        self.assertEqual(self.titles("continue"), ["Salt", "Episode 2", "Shore"])
+
+    def test_a_playlist_is_offered_in_place_of_the_albums_of_its_songs(self) -> None:
+        morning = self.playlist({"id": self.ids["Daisy"]})
+        self.queue("Daisy", query=f"list={morning}&ageMs={HOUR}")
+        self.change("Daisy", "POST plays", age_ms=HOUR - 60_000)
+        self.queue("Anchor", query=f"list={self.ids['Shore']}")
+        self.assertEqual(self.titles("continue"), ["Shore", "List"])
+        self.change("Daisy", "POST plays")
+        self.assertEqual(self.titles("continue"), ["Meadow", "Shore", "List"])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
