@@ -11,6 +11,7 @@ import { keepOutputChosen } from "./player/choice";
 import { redirectFilms } from "./player/commands";
 import { connectMediaSession, film } from "./player/media_session";
 import { keepMixFilled } from "./player/mix";
+import { current } from "./player/output";
 import * as player from "./player/player";
 import { queueOf } from "./play_rules/queue";
 import { keepQueueAtHome } from "./player/saved_queue";
@@ -131,6 +132,7 @@ const loadOfflineParts = () =>
 
 effect(() => void (usesStore.value && !linkSecret && import("./keeping/main").catch(() => {})));
 effect(() => void (hasKeeps.value && isConfirmed.value && loadOfflineParts().catch(() => {})));
+effect(() => void (current.value?.resumeFromMs && import("./player/way_back").catch(() => {})));
 effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectViewer(openViewer);

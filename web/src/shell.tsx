@@ -32,6 +32,8 @@ const PhotosScreen = lazy(async () => (await import("./pages/photos")).PhotosScr
 const SearchScreen = lazy(async () => (await import("./pages/search")).SearchScreen);
 const FoundScreen = lazy(async () => (await import("./pages/search")).FoundScreen);
 
+const HistoryScreen = lazy(async () => (await import("./pages/history")).HistoryScreen);
+
 const KeptScreen = lazy(async () => (await import("./pages/kept")).KeptScreen);
 
 function NoHome() {
@@ -64,6 +66,7 @@ function Screen() {
   if (name === "" || name === "signin") return <StartScreen />;
   if (name === "music" || name === "library") return <MusicScreen />;
   if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
+  if (name === "undo") return <HistoryScreen home={homeId.value} />;
   if (name === "photos") return <PhotosScreen part={id} />;
   if (id && (name === "top" || name === "similar"))
     return <SongsScreen home={homeId.value} id={id} isTop={name === "top"} />;

@@ -19,7 +19,7 @@ import {
   until,
 } from "./browser";
 import { checkLayout, layoutChanges } from "./layout";
-import { longTest } from "./suite";
+import { isLong, longTest } from "./suite";
 import { Tour } from "./tour";
 
 const upright = { width: 412, height: 915 };
@@ -67,14 +67,8 @@ async function offerOfUndo(act: () => Promise<unknown>): Promise<() => Promise<v
 test("a phone's first screen has six things to go on with, and the time left", async () => {
   await visit("#/");
   const entries = main.locator(".continue li");
-  assert.deepEqual((await entries.locator(".title").allInnerTexts()).sort(), [
-    "Harbour",
-    "Meadow",
-    "Salt",
-    "Tides",
-    "Voyage",
-    "Wood",
-  ]);
+  const latestFirst = ["Tides", "Voyage", "Salt", "Wood", "Meadow", "Harbour"];
+  assert.deepEqual(await entries.locator(".title").allInnerTexts(), latestFirst);
   assert.equal(await entries.getByText("8 min left").count(), 3);
   assert.ok(((await entries.last().boundingBox())?.y ?? Infinity) < 400);
   await inspect(page, "start");
@@ -150,6 +144,17 @@ test("a tick on a series or a begun film is undone exactly", async () => {
     await undo();
     await until("the marks are back", async () => (await progress()) === before);
   }
+  // After a second tap, Ctrl+Z undoes both.
+  await visit(pageOf("Tides"));
+  for (const mark of ["watched", "unwatched"]) {
+    await button(main, "Watched").click();
+    await says(page, `is marked as ${mark}`);
+    await tour.call("look");
+  }
+  await button(page, "Undo").focus();
+  if (isLong) await page.waitForTimeout(11_000); // The offer waits while it has the focus.
+  await page.keyboard.press("Control+z");
+  await until("the marks are back", async () => (await progress()) === before);
 });
 
 test("a film that was started over returns to its place", async () => {
@@ -238,6 +243,18 @@ test("a book lists its chapters, and a jump to one can be undone", async () => {
   assert.ok((await plays(page)).time < 120);
   await undo();
   await plays(page, 120);
+});
+
+test("a book that was marked as finished gets its place back from the history", async () => {
+  await tour.follow({ hash: pageOf("Voyage"), labels: ["More for Voyage", "Mark as finished"] });
+  await says(page, "You have finished this book.");
+  await visit("#/");
+  await main.getByRole("link", { name: "History" }).click();
+  const undo = button(main, /^Undo: Voyage, Marked as finished/);
+  await undo.waitFor();
+  await inspect(page, "history");
+  await undo.click();
+  await until("it is begun", async () => (await titlesIn("resume")).includes("Voyage, read aloud"));
 });
 
 test("cast music comes from URLs that need no login, also after the first song", async () => {
@@ -336,6 +353,16 @@ test("an album is ordered by hand, and by time again", async () => {
   await showsTiles("12356");
   await undo();
   await showsTiles("23615");
+});
+
+test("a playlist that was played leads the start screen", async () => {
+  const items = ["Fern", "Daisy"].map(idOf);
+  const { id } = await ask<Item>(page, `${home}/playlists`, "POST", { name: "Morning", items });
+  await tour.follow({ hash: `#/item/${id}`, labels: ["Play"] });
+  await until("it is saved", async () => (await titlesIn("continue")).includes("Morning"));
+  await tour.follow({ hash: "#/", labels: ["Pause"] });
+  assert.equal(await main.locator(".continue .title").first().innerText(), "Morning");
+  await ask(page, `${home}/playlists/${id}`, "DELETE");
 });
 
 test("a photo's caption is its day, or else its folder", async () => {

@@ -47,8 +47,8 @@ const script = buildSync({
 /** These need a real display or receiver, or only leave. */
 const neverPressed =
   /Full screen|Picture in picture|Chromecast|^\W*(Back|Close|Skip to the content)\b/;
-/** Their buttons change the computer or reach other servers, so they have tests of their own. */
-const onlyLookedAt = /^#\/(settings|screens|pair)/;
+/** Their buttons change the computer, reach other servers or undo, and have tests of their own. */
+const onlyLookedAt = /^#\/(settings|screens|pair|undo)/;
 
 const isMenuButton = (label = ""): boolean => label.includes("More for");
 

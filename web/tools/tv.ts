@@ -1,4 +1,5 @@
 // A Vite plugin that builds src/tv into classic scripts for the browsers of TVs from 2018.
+// A spread in an object would add 500 bytes of helpers to a script, so they use `Object.assign`.
 // esbuild rewrites newer syntax or fails, and tests/old_browsers.test.ts checks the APIs.
 
 import { buildSync, transformSync } from "esbuild";
@@ -58,6 +59,8 @@ export function tvPage(): Plugin {
         this.emitFile({ type: "asset", fileName: script, source });
         all += bytes;
       }
+      const history = classicScript("src/tv/history.ts"); // It is loaded on demand.
+      this.emitFile({ type: "asset", fileName: "tv-history.js", source: history });
       if (all > allBytesMax) this.error(`the TV loads ${all} bytes of at most ${allBytesMax}`);
       this.info(`the TV loads ${all} bytes`);
     },

@@ -10,7 +10,7 @@ import {
 import { useEffect, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
-import { about, clock } from "../text/format";
+import { about, clock, timeLeft } from "../text/format";
 import { playListed, playOne } from "../player/commands";
 import { current, isRemote } from "../player/output";
 import { attempt } from "../state/notices";
@@ -43,7 +43,8 @@ export interface ItemProps {
   within?: Item;
 }
 
-const isToContinue = ({ listing }: PagedList) => ["resume", "next-up"].includes(listing.view ?? "");
+const isToContinue = ({ listing }: PagedList) =>
+  /^(continue|resume|next-up)$/.test(listing.view ?? "");
 
 /** Containers and films have screens of their own. Tracks play, and photos open in the viewer. */
 export function Opener({
@@ -115,9 +116,13 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
   const playlist = ownPlaylist(within);
   const place = playlist && { playlist, index, isLast };
   const caption = useAbout(item);
-  const text = !album ? caption : item.artist === album.artist ? "" : item.artist;
+  const text = !album
+    ? caption
+    : timeLeft(item) || (item.artist === album.artist ? "" : item.artist);
+  // The file at which a book was left.
+  const isLeft = !!album && !!item.positionMs && current.value?.albumId !== album.id;
   return (
-    <EditableRow index={index} isCurrent={isCurrent}>
+    <EditableRow index={index} isCurrent={isCurrent || isLeft}>
       <Opener {...props} class="row-main">
         {album ? (
           <span class="number" aria-hidden="true">

@@ -71,6 +71,7 @@ export function notFetched(): never {
 
 export const dialogs = () => import("./dialogs").catch(notFetched);
 const progress = () => import("../library/progress").catch(notFetched);
+const wayBack = () => import("../player/way_back").catch(notFetched);
 export const keeping = () => import("./keep_dialog").catch(notFetched);
 
 /** Where an item stands in one of the account's own playlists. */
@@ -152,6 +153,7 @@ function progressChoices(item: Item): (Choice | false)[] {
   const canWatch = isFeature(item) || item.kind === "video";
   const isPartlyWatched = !!item.playCount || (item.unwatchedCount ?? 0) < (item.episodeCount ?? 0);
   const mark = (wanted: boolean) => async () => (await progress()).setWatched(item, wanted);
+  const finish = (wanted: boolean) => async () => (await wayBack()).markBook(item, wanted);
   return [
     !!item.positionMs && {
       text: t("Remove from “Continue playing”"),
@@ -166,6 +168,17 @@ function progressChoices(item: Item): (Choice | false)[] {
       },
     canWatch &&
       isPartlyWatched && { text: t("Mark as unwatched"), icon: mdiEyeOffOutline, run: mark(false) },
+    !!item.audiobook && {
+      text: t("Mark as finished"),
+      icon: mdiCheckCircleOutline,
+      run: finish(true),
+    },
+    !!item.audiobook &&
+      isPartlyWatched && {
+        text: t("Mark as not begun"),
+        icon: mdiEyeOffOutline,
+        run: finish(false),
+      },
     hidingChoice(item),
   ];
 }

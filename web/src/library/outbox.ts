@@ -20,6 +20,8 @@ export const outbox = signal<Change[]>([]);
 export const lateDeliveries = signal(0);
 
 const retryMs = 10_000;
+/** A hidden page saves once a minute, and a book may play at 2.5 times its speed. */
+const playedOnMsMax = 180_000;
 
 /** Who waits for the first attempt at a change, by the change's id. */
 const callers = new Map<string, (refusal?: ApiError) => void>();
@@ -160,19 +162,26 @@ async function flush(fresh?: Change): Promise<void> {
   retryLater();
 }
 
+/** Such a position replaces the one before. The home's history needs the place before a jump. */
+function playsOn(...changes: Change[]): boolean {
+  const [from = 0, to = 0] = changes.map(({ body }) => (body as Partial<Item>)?.positionMs);
+  return from > 0 && to >= from && to < from + playedOnMsMax;
+}
+
 /**
  * Settles when the home has the change, or when it is clear that the change must wait. It fails if
- * the home refuses. `isAsked`: a person has asked for it, and is told of a full disk as a refusal.
+ * the home refuses, and otherwise gives the change's id. `isAsked`: a person has asked for it, and
+ * is told of a full disk as a refusal.
  */
 export async function record(
   { id, home, title }: Item,
   [method, what]: [method: string, what: string],
   body?: unknown,
   isAsked = true,
-): Promise<void> {
+): Promise<string> {
   const path = `items/${id}/${what}`;
   const change = { id: nextId(), home, method, path, body, title, ...momentNow() };
-  const replaced = what === "position" ? outbox.peek().filter((one) => one.path === path) : [];
+  const replaced = outbox.peek().filter((one) => one.path === path && playsOn(one, change));
   replaced.forEach((one) => callers.get(one.id)?.());
   const written = store(change, replaced);
   const attempt = new Promise<ApiError | undefined>((settle) => callers.set(change.id, settle));
@@ -180,7 +189,7 @@ export async function record(
   const error = isConfirmed.peek() ? await unlessOffline(attempt) : undefined;
   callers.delete(change.id);
   if (outbox.peek().some(({ id }) => id === change.id)) await written;
-  if (!error || (!isRefusal(error) && !(isAsked && error.status === 507))) return;
+  if (!error || (!isRefusal(error) && !(isAsked && error.status === 507))) return change.id;
   void store(undefined, [change]);
   throw error;
 }

@@ -1,70 +1,92 @@
-// Changes that overwrite plays and places. Each notes what was there, and offers to put it back.
+// Changes that overwrite plays and places. The home's history keeps what was there, so an undo only
+// names its change, and waits behind that in the outbox if there is no network.
 
 import type { Item } from "../api/types";
-import { childrenOf, fetchFiles, fetchItem } from "../requests/library";
-import { offerUndo, tell } from "../state/notices";
+import { notice, offerUndo, tell } from "../state/notices";
 import { revision } from "../state/session";
 import { keptFiles, markKept, withMarks } from "../store/keeps";
-import { setHidden } from "./changes";
 import { record } from "./outbox";
 import { t } from "../words/words";
 
-/** The most files that the home marks at once, and that it restores in one request. */
-const [markedMax, restoredMax] = [10_000, 200];
-
-/** Another device may have played on since the screen has read `item`. */
-async function filesOf(item: Item): Promise<Item[]> {
-  if (item.kind === "container") return fetchFiles(childrenOf(item), markedMax, () => true);
-  return [await fetchItem(item.home, item.id).catch(() => item)];
+interface Offer {
+  /** Successive offers with one key are undone together. */
+  key: string;
+  text: string;
+  undo: () => unknown;
+  /** The offer that this one has covered, and that returns after its undo. */
+  covered?: Offer;
 }
 
-const progressOf = ({ playCount, playedAt, positionMs }: Item) => ({
-  playCount,
-  playedAt,
-  positionMs,
-});
+let last: [offer: Offer, shown: unknown] | undefined;
 
-async function restore(item: Item, before: Item[]): Promise<void> {
-  const files = before.map((file) => ({ id: file.id, ...progressOf(file) }));
-  while (files.length > 0)
-    await record(item, ["PUT", "progress"], { files: files.splice(0, restoredMax) });
-  for (const file of before) markKept(file, progressOf(file));
-  revision.value += 1;
-}
+/** The offer that is on the screen. */
+export const shownOffer = (): Offer | undefined =>
+  last?.[1] === notice.peek() ? last?.[0] : undefined;
 
-/** Marks a film, or all episodes of a season or series. Their positions are cleared. */
-export async function setWatched(item: Item, wanted: boolean): Promise<void> {
-  const { home, seriesId, title } = item;
-  const [before, series] = await Promise.all([
-    filesOf(item),
-    seriesId ? fetchItem(home, seriesId).catch(() => undefined) : undefined,
-  ]);
-  await record(item, [wanted ? "PUT" : "DELETE", "watched"]);
-  for (const file of keptFiles(item)) {
-    const playCount = wanted ? withMarks(file).playCount || 1 : undefined;
-    markKept(file, { playCount, positionMs: undefined });
-  }
-  revision.value += 1;
-  // A second tap takes back the tick of one new film, so nothing is lost.
-  const isHidden = series?.hiddenFromNextUp;
-  if (wanted && before.length === 1 && !before[0]?.playedAt && !isHidden) return;
-  tell(
-    wanted
-      ? t("“{title}” is marked as watched.", { title })
-      : t("“{title}” is marked as unwatched.", { title }),
-  );
+export function offer(made: Offer): void {
+  tell(made.text);
   offerUndo(async () => {
-    await restore(item, before);
-    if (isHidden) await setHidden(home, series.id, true);
+    await made.undo();
+    if (made.covered) offer(made.covered);
   });
+  last = [made, notice.peek()];
+}
+
+/** Has the home put back what the change with this id has overwritten. */
+export const undoAtHome = (item: Item, change: string): Promise<unknown> =>
+  record(item, ["POST", "undo"], { change });
+
+/** `after` gives the marks that this device shows on a kept file until the home describes it. */
+async function overwrite(
+  item: Item,
+  send: () => Promise<string>,
+  after: (file: Item) => Partial<Item>,
+  text: string,
+): Promise<void> {
+  const before = keptFiles(item).map(withMarks);
+  const change = await send();
+  for (const file of before) markKept(file, after(file));
+  revision.value += 1;
+  const shown = shownOffer();
+  const earlier = shown?.key === item.id ? shown : undefined;
+  const undo = async () => {
+    await undoAtHome(item, change);
+    for (const { playCount, playedAt, positionMs, ...file } of before)
+      markKept(file, { playCount, playedAt, positionMs });
+    await earlier?.undo();
+    revision.value += 1;
+  };
+  offer({ key: item.id, text, undo, covered: earlier ? earlier.covered : shown });
+}
+
+/** Marks a film, a book, or all episodes of a season or series. Their positions are cleared. */
+export function setWatched(item: Item, wanted: boolean): Promise<void> {
+  const { title, audiobook } = item;
+  const [ofBook, ofFilm] = wanted
+    ? [t("“{title}” is finished.", { title }), t("“{title}” is marked as watched.", { title })]
+    : [
+        t("“{title}” is marked as not begun.", { title }),
+        t("“{title}” is marked as unwatched.", { title }),
+      ];
+  const playedAt = wanted ? new Date().toISOString() : undefined;
+  return overwrite(
+    item,
+    () => record(item, [wanted ? "PUT" : "DELETE", "watched"]),
+    ({ playCount }) => ({
+      playCount: wanted ? playCount || 1 : undefined,
+      positionMs: undefined,
+      ...(audiobook && { playedAt }),
+    }),
+    audiobook ? ofBook : ofFilm,
+  );
 }
 
 /** Takes an item off "Continue playing". */
-export async function forgetPosition(item: Item): Promise<void> {
-  const before = await filesOf(item);
-  await record(item, ["PUT", "position"], { positionMs: 0 });
-  markKept(item, { positionMs: undefined });
-  revision.value += 1;
-  tell(t("Your place in “{title}” is forgotten.", { title: item.title }));
-  offerUndo(() => restore(item, before));
+export function forgetPosition(item: Item): Promise<void> {
+  return overwrite(
+    item,
+    () => record(item, ["PUT", "position"], { positionMs: 0 }),
+    () => ({ positionMs: undefined }),
+    t("Your place in “{title}” is forgotten.", { title: item.title }),
+  );
 }

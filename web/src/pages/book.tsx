@@ -5,26 +5,18 @@ import type { Item } from "../api/types";
 import type { PagedList } from "../library/paged_list";
 import { queueOf } from "../play_rules/queue";
 import { undoably } from "../player/undo";
+import "../player/way_back";
 import { bookProgress } from "../play_rules/chapters";
 import { current, output, position } from "../player/output";
 import { Chapters } from "../player_controls/film_chapters";
-import { complain, offerUndo, tell } from "../state/notices";
-import { clock, timeLeft } from "../text/format";
+import { complain } from "../state/notices";
+import { timeLeft } from "../text/format";
 import { entriesOf } from "./music";
 import { t } from "../words/words";
 
-/** Plays a book's `files` from `seconds` of `file`, and offers the way back to its last place. */
-async function playAt(files: Item[], file: Item, seconds: number): Promise<void> {
-  const indexOf = (one?: Item) => files.findIndex(({ id }) => id === one?.id);
-  const start = (index: number, from: number) =>
-    undoably(() => output.value.start(queueOf(files, index), from));
-  const heard = indexOf(current.value);
-  const last = heard < 0 ? files.findIndex(({ positionMs }) => positionMs) : heard;
-  const place = heard < 0 ? (files[last]?.positionMs ?? 0) / 1000 : position.value;
-  await start(indexOf(file), seconds);
-  if (!place) return;
-  tell(t("You were at {time}.", { time: clock(place) }));
-  offerUndo(() => start(last, place));
+function playAt(files: Item[], { id, albumId }: Item, seconds: number): Promise<void> {
+  const index = files.findIndex((file) => file.id === id);
+  return undoably(() => output.value.start(queueOf(files, index, albumId), seconds));
 }
 
 /** How far a book has been heard, and the chapters within its files. */
@@ -35,9 +27,12 @@ export function BookContents({ list }: { list: PagedList }): JSX.Element {
     heard ? { ...file, positionMs: file === heard ? position.value * 1000 : 0 } : file,
   );
   const whole = bookProgress(files);
+  const isFinished =
+    listed.length > 0 && listed.every(({ playCount, positionMs }) => playCount && !positionMs);
   return (
     <div class="book">
-      {whole.positionMs > 0 && (
+      {isFinished && <p class="about">{t("You have finished this book.")}</p>}
+      {whole.positionMs > 0 && !isFinished && (
         <p class="about">
           <progress value={whole.positionMs} max={whole.durationMs} aria-hidden="true" />
           {timeLeft(whole)}

@@ -1,4 +1,4 @@
-// The top of the start screen: what has been begun, the next episodes, and the last albums.
+// The top of the start screen: what has been begun, the next episodes, albums and playlists.
 
 import { Cover } from "../items/cover";
 import { Opener, SectionHead, type ItemProps } from "../items/items";
@@ -8,24 +8,23 @@ import type { PagedList } from "../library/paged_list";
 import { bookProgress } from "../play_rules/chapters";
 import { playListed } from "../player/commands";
 import { fetchAll } from "../requests/library";
-import { episodeNumber, length, timeLeft } from "../text/format";
+import { about, episodeNumber, length, timeLeft } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { t } from "../words/words";
 
 const shownMax = 8;
 
-/** The lists take turns, so that many begun films leave room for music. A series appears once. */
+/**
+ * The home gives all in the first list, in the order of last use. The next episodes follow that for
+ * the sake of an older home, and of what is kept here. The queue has the player's bar.
+ */
 function choose(lists: PagedList[]): ItemProps[] {
-  const all = lists.flatMap((list) =>
-    list
-      .firstPage()
-      .slice(0, 2 * shownMax)
-      .map((item, index) => ({ item, list, index })),
-  );
+  const all = lists
+    .flatMap((list) => list.firstPage().map((item, index) => ({ item, list, index })))
+    .filter(({ item }) => item.collection !== "view");
   const workOf = ({ item }: ItemProps) => item.seriesId ?? item.albumId ?? item.id;
   return all
     .filter((one) => one === all.find((other) => workOf(other) === workOf(one)))
-    .sort((one, other) => one.index - other.index)
     .slice(0, shownMax);
 }
 
@@ -49,7 +48,7 @@ function Entry(props: ItemProps) {
           </span>
           {!!item.episode && <span class="about">{episodeNumber(item)}</span>}
           <span class="about" dir="auto">
-            {obstacleOf(item) ?? (isAlbum ? item.artist : left)}
+            {obstacleOf(item) ?? (isAlbum ? (item.artist ?? about(item)) : left)}
           </span>
         </span>
       </Opener>
@@ -62,7 +61,8 @@ export function Continue({ lists }: { lists: PagedList[] }) {
   const entries = choose(lists);
   const first = entries[0];
   if (!first) return null;
-  const more = first.item.kind === "container" ? "history" : first.list.listing.view;
+  const { kind, positionMs } = first.item;
+  const more = kind === "container" ? "history" : positionMs ? "resume" : "next-up";
   return (
     <section class="continue">
       <SectionHead title={t("Continue playing")} more={`#/${more}`} />

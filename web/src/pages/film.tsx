@@ -9,7 +9,7 @@ import type { Item, Version } from "../api/types";
 import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../text/film_format";
 import { bytes, clock, count, episodeNumber, facts, length, timeLeft } from "../text/format";
 import { useFresh } from "../library/use_fresh";
-import { isWatched, rereadWhenSaved, savePosition } from "../library/changes";
+import { isWatched } from "../library/changes";
 import { setWatched } from "../library/progress";
 import { Cover } from "../items/cover";
 import { CardRow } from "../items/items";
@@ -21,11 +21,9 @@ import { needsHlsLibrary } from "../player/abilities";
 import { fetchHlsLibrary, prepareFilm } from "../player/film";
 import { freshMs } from "../player/film_lookahead";
 import { Chapters } from "../player_controls/film_chapters";
-import { unlockVideo, video } from "../player/film_element";
+import { unlockVideo } from "../player/film_element";
 import { asVersion, chosenVersions, VersionChoice } from "../player/film_versions";
-import { playRemotely } from "../player/commands";
-import { current, isRemote, position } from "../player/output";
-import { offerUndo, tell } from "../state/notices";
+import "../player/way_back";
 import { go, replace, route, useKeptScroll } from "../state/router";
 import { hrefOf, tapped } from "../state/session";
 import { Button, Icon } from "../ui/controls";
@@ -167,14 +165,6 @@ function Streams({ item }: { item: Item }) {
   );
 }
 
-/** Undoes "Start over", whether the film plays here, on a TV, or no longer. */
-function returnTo(item: Item, seconds: number): unknown {
-  if (isRemote.value) return playRemotely(item, { positionMs: Math.round(seconds * 1000) });
-  if (route.value.parts.join() === `watch,${item.id}`) return (video.currentTime = seconds);
-  savePosition(item, seconds);
-  return rereadWhenSaved();
-}
-
 export function FilmScreen({ item }: { item: Item }) {
   const version = asVersion(item, chosenVersions.value[item.id]);
   useEffect(() => prepareFilm(item), [item.id, version.id]);
@@ -183,12 +173,6 @@ export function FilmScreen({ item }: { item: Item }) {
   const { positionMs, durationMs, channels = 0 } = version;
   const pictures = (version === item && !item.cardId && item.versions) || [version];
   const details = facts(episodeNumber(item), item.year, length(durationMs), item.genre);
-  const offerWayBack = () => {
-    const isOnTv = isRemote.value && current.value?.id === version.id;
-    const seconds = (isOnTv && position.value) || (positionMs ?? 0) / 1000;
-    tell(t("You were at {time}.", { time: clock(seconds) }));
-    offerUndo(() => returnTo(item, seconds));
-  };
   const surround = channels > 5 ? `${channels - 1}.1` : "";
   const rangeOf = (each: Version) =>
     each.needsDolbyVision ? t("Needs Dolby Vision") : each.hdr && "HDR";
@@ -214,7 +198,6 @@ export function FilmScreen({ item }: { item: Item }) {
             href={withQuery(hrefOf(item, "watch"), { from: 0 })}
             aria-label={t("Start over")}
             title={t("Start over")}
-            onClick={offerWayBack}
           >
             <Icon path={mdiReplay} />
           </a>

@@ -7,6 +7,7 @@ import {
   mdiChevronRight,
   mdiCog,
   mdiFolder,
+  mdiHistory,
   mdiInfinity,
   mdiPause,
   mdiPlay,
@@ -267,9 +268,8 @@ function MixButton() {
 
 /** Those without a title make up "Continue playing". */
 const shelves = [
-  ["resume"],
+  ["continue"],
   ["next-up"],
-  ["played-albums"],
   ["recent-albums", t("Recently added")],
   ["history", t("Recently played")],
   ["playlists", t("Playlists")],
@@ -307,8 +307,7 @@ export function StartScreen() {
   const lists = useShelves();
   // A home without series is not so old that it needs a warning.
   const known = lists.filter(
-    ({ view, list }) =>
-      !(["next-up", "series", "played-albums"].includes(view) && lacksView(list.error)),
+    ({ view, list }) => !(["next-up", "series"].includes(view) && lacksView(list.error)),
   );
   const error = known.find(({ list }) => list.error)?.list.error;
   const isLoading = !error && known.some(({ list }) => list.total === undefined);
@@ -327,6 +326,11 @@ export function StartScreen() {
         <div class="narrow-only">
           <HomeChooser />
         </div>
+        {!isOffline.value && (
+          <a class="icon-button" href="#/undo" aria-label={t("History")} title={t("History")}>
+            <Icon path={mdiHistory} />
+          </a>
+        )}
         <a class="icon-button narrow-only" href="#/settings" aria-label={t("Settings")}>
           <Icon path={mdiCog} />
         </a>

@@ -16,6 +16,8 @@ export interface Queue<T> {
   unshuffled?: Entry<T>[];
   /** Similar songs are added before it runs out. */
   isEndless?: boolean;
+  /** The id of the playlist or other container from which it was started. */
+  list?: string;
 }
 
 export type Repeat = "off" | "all" | "one";
@@ -26,8 +28,8 @@ function entriesOf<T>(items: T[]): Entry<T>[] {
   return items.map((item) => ({ key: (keys += 1), item }));
 }
 
-export function queueOf<T>(items: T[], index = 0): Queue<T> {
-  return { entries: entriesOf(items), index };
+export function queueOf<T>(items: T[], index = 0, list?: string): Queue<T> {
+  return { entries: entriesOf(items), index, list };
 }
 
 function reordered<T>(queue: Queue<T>, entries: Entry<T>[]): Queue<T> {

@@ -39,7 +39,7 @@ export const backoffMs = (tries: number): number => Math.min(500 * 2 ** tries, 4
 export function recovery(before: Failures, { cause, seconds, hasFallback }: Failure): Recovery {
   const past = Math.abs(seconds - before.seconds) > nearSeconds ? noFailures : before;
   const count = past[cause] + 1;
-  const failures = { ...past, [cause]: count, seconds };
+  const failures = Object.assign({}, past, { [cause]: count, seconds });
   if (cause === "format" && hasFallback && count >= formatTries)
     return { step: "fallback", delayMs: 0, failures: noFailures };
   if (count > (cause === "format" ? formatTries : connectionTries))

@@ -57,23 +57,27 @@ async function tracksOf(listing: Listing, query?: Query, isWanted = isTrack) {
  * Plays `first` among the entries that `neighbours` fetches. This device starts before they have
  * come. Another output gets all in one order, because the phone may sleep after the tap.
  */
-function playAmong(first: Item, neighbours: () => Promise<[Item[], Item[]]>): Promise<void> {
+function playAmong(
+  { parent }: Listing,
+  first: Item,
+  neighbours: () => Promise<[Item[], Item[]]>,
+): Promise<void> {
   const mine = (wish += 1);
   return undoably(async () => {
     const output = player.output.value;
     const startsAtOnce = !player.isRemote.value;
-    if (startsAtOnce) void output.start(queueOf([first]));
+    if (startsAtOnce) void output.start(queueOf([first], 0, parent));
     const [before, after] = await neighbours();
     if (mine !== wish) return;
     if (startsAtOnce)
       await player.edit((queue) => insert(insert(queue, before, "first"), after, "last"));
-    else await player.start(queueOf([...before, first, ...after], before.length));
+    else await player.start(queueOf([...before, first, ...after], before.length, parent));
   });
 }
 
 /** Plays `first` within what the home queues for `listing`. */
 function playInQueueOf(listing: Listing, first: Item): Promise<void> {
-  return playAmong(first, async () => {
+  return playAmong(listing, first, async () => {
     const { tracks, index } = await tracksOf(listing, { from: first.id });
     return [tracks.slice(0, index), tracks.slice(index + 1)];
   });
@@ -84,7 +88,7 @@ async function playFrom(listing: Listing, index: number, item: Item): Promise<vo
   if (item.audiobook && !listing.parent) return playOne(item);
   const fits = listing.parent ? isTrack : isSong;
   const most = listing.parent ? tracksMax : 500;
-  await playAmong(item, async () => {
+  await playAmong(listing, item, async () => {
     const offset = Math.max(0, index - 100);
     const items = await fetchAll(listing, most, offset);
     const isSame = (one?: Item) => one?.id === item.id;
@@ -209,7 +213,7 @@ export function shuffleAll(listing: Listing, total = 0): Promise<void> {
     const drawn = total > tracksMax ? await sample(listing, total) : [];
     const tracks = drawn.length > 0 ? drawn : (await tracksOf(listing, {}, isSong)).tracks;
     const first = Math.floor(Math.random() * tracks.length);
-    if (mine === wish) await player.start(shuffle(queueOf(tracks, first)));
+    if (mine === wish) await player.start(shuffle(queueOf(tracks, first, listing.parent)));
   });
 }
 

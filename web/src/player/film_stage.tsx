@@ -10,6 +10,7 @@ import { video } from "./film_element";
 import { film as filmOnScreen } from "./media_session";
 import * as player from "./player";
 import { keepDelayFor } from "./subtitle_style";
+import "./way_back";
 import { homeWords, t } from "../words/words";
 
 interface StageOptions {

@@ -113,7 +113,7 @@ export class Remote implements Output {
     const place = seconds === undefined ? { resume: true } : { positionMs: inMs(seconds) };
     const isFromStart = seconds === undefined && item?.resumeFromMs === undefined;
     const wish = { home: item?.home, ...fieldsOf(next), ...(!isFromStart && place), ...more };
-    await this.play(wish, next, seconds);
+    await this.play({ ...wish, list: next.list }, next, seconds);
   }
 
   /** Has the output fetch its place while it is paused, and resumes it after `delayMs`. */

@@ -101,7 +101,7 @@ export function followHeirs(heirs: Map<string, Item>): void {
 }
 
 async function write(): Promise<void> {
-  const { entries, index } = player.queue.peek();
+  const { entries, index, list } = player.queue.peek();
   const home = (queueHome = entries[index]?.item.home ?? queueHome);
   if (!home) isUnsaved = false;
   if (!home || !isUnsaved || !isConfirmed.peek() || isOffline.peek()) return;
@@ -112,7 +112,7 @@ async function write(): Promise<void> {
   // A save that has had to wait must not undo what another device has played since.
   const ageMs = Math.abs(Date.now() - sent.at) > freshMs ? ageOf(sent) : undefined;
   try {
-    const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, { ageMs }), {
+    const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, { ageMs, list }), {
       items: idsAtHome(entries),
       index: idsAtHome(entries.slice(0, index)).length,
       positionMs: Math.round(player.position.peek() * 1000),
@@ -128,7 +128,7 @@ async function write(): Promise<void> {
 }
 
 /** Saves go out one after the other, so that an older one cannot arrive last. */
-function saveQueue(): Promise<void> {
+export function saveQueue(): Promise<void> {
   clearTimeout(timer);
   player.savePlace();
   const done = saving.then(write);

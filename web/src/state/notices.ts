@@ -27,8 +27,25 @@ addEventListener("hashchange", () => {
 function show(shown: Notice, forMs: number): void {
   clearTimeout(timer);
   notice.value = shown;
-  timer = window.setTimeout(() => (notice.value = undefined), forMs);
+  const end = () => {
+    const isInUse = shown.undo && document.querySelector(".notice:hover, .notice:focus-within");
+    if (isInUse && notice.peek() === shown) show(shown, forMs);
+    else notice.value = undefined;
+  };
+  timer = window.setTimeout(end, forMs);
 }
+
+// An offer to undo waits for somebody who is on the way to it with Tab. Ctrl+Z takes it at once.
+addEventListener("keydown", (event) => {
+  const { key, ctrlKey, metaKey, shiftKey, target } = event;
+  const shown = notice.peek();
+  if (!shown?.undo) return;
+  if (key === "Tab") show(shown, undoMs);
+  const isTyping = (target as Element).matches("textarea, input:read-write");
+  if (key !== "z" || !(ctrlKey || metaKey) || shiftKey || isTyping) return;
+  event.preventDefault();
+  Promise.resolve(shown.undo()).catch(complain);
+});
 
 export function tell(text: string): void {
   show({ text, isFailure: false }, 3000 + text.length * 50);

@@ -33,6 +33,7 @@ const views: Record<string, (item: Item) => unknown> = {
   history: (item) => isAudio(item) && item.playedAt,
   "most-played": (item) => isAudio(item) && item.playCount,
   resume: ({ positionMs }) => positionMs,
+  continue: ({ positionMs }) => positionMs,
 };
 
 const byLastPlay = (one: Item, other: Item) =>
@@ -159,7 +160,7 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
     .filter((item) => item.home === home && !item.missing && !(isMusic && item.audiobook))
     .filter((item) => !words || fits(item))
     .map(shown);
-  if (view === "resume" || view === "history") return found.sort(byLastPlay);
+  if (/^(continue|resume|history)$/.test(view ?? "")) return found.sort(byLastPlay);
   if (view === "most-played")
     return found.sort((one, other) => (other.playCount ?? 0) - (one.playCount ?? 0));
   return isChosen ? found : found.sort((one, other) => one.title.localeCompare(other.title));
@@ -172,7 +173,7 @@ function startIn(root: Item | undefined, files: Item[]): number {
       0,
       files.findIndex(({ id }) => id === root?.nextId),
     );
-  const [last] = [...files].sort(byLastPlay);
+  const [last] = [...files].reverse().sort(byLastPlay);
   const wasFinished = !!last?.playedAt && !last.positionMs;
   return last ? (files.indexOf(last) + (wasFinished ? 1 : 0)) % files.length : 0;
 }

@@ -110,7 +110,7 @@ export function homeName(home: Home | undefined): string {
 }
 
 /** Such as "S1 E2", or nothing for what is no episode. */
-export function episodeNumber({ season, episode, lastEpisode }: Item): string {
+export function episodeNumber({ season, episode, lastEpisode }: Partial<Item>): string {
   if (!episode) return "";
   const numbers = lastEpisode ? `${episode}–${lastEpisode}` : `${episode}`;
   return season

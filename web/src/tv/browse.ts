@@ -61,6 +61,7 @@ class TvLibrary implements Library {
     this.menuBox.setAttribute("aria-label", t("Menu"));
     this.places = placesOf({
       get: (verb) => read(fetch(screen.path(this.viewers.named(verb)))),
+      post: (verb, body) => this.post(verb, body),
       play: (wish) => this.play(wish),
       open: (page) => {
         this.isOnTabs = false;
@@ -241,9 +242,13 @@ class TvLibrary implements Library {
     );
   }
 
-  private play(wish: PlayWish): void {
+  private post(verb: string, body: object): Promise<unknown> {
+    return read(post(this.screen.path(this.viewers.named(verb)), body));
+  }
+
+  private play(wish: PlayWish): Promise<unknown> {
     this.isStarting = true;
-    read(post(this.screen.path(this.viewers.named("play")), wish)).catch(({ message }: Error) => {
+    return this.post("play", wish).catch(({ message }: Error) => {
       this.isStarting = false;
       if (!this.root.hidden) this.hero.say([t("This cannot be played"), "", message]);
     });

@@ -51,10 +51,10 @@ function abilities() {
       .split(" ")
       .filter(plays),
     codecs: [
-      { codec: "h264", profiles: ["baseline", "main", "high"], ...picture },
+      Object.assign({ codec: "h264", profiles: ["baseline", "main", "high"] }, picture),
       { codec: "aac" },
       { codec: "mp3" },
-      ...known('video/webm; codecs="vp9"', { codec: "vp9", ...picture }),
+      ...known('video/webm; codecs="vp9"', Object.assign({ codec: "vp9" }, picture)),
       ...known("audio/flac", { codec: "flac" }),
       ...known('audio/ogg; codecs="opus"', { codec: "opus" }),
       ...known('audio/ogg; codecs="vorbis"', { codec: "vorbis" }),
@@ -75,7 +75,7 @@ interface Answer {
 async function tell(path: string, body?: unknown): Promise<Answer> {
   try {
     const answer = await post(path, body);
-    return { ...((await answer.json()) as object), status: answer.status };
+    return Object.assign((await answer.json()) as object, { status: answer.status });
   } catch {
     return { status: 0 };
   }
@@ -96,7 +96,7 @@ async function report(wish?: Wish): Promise<void> {
   const blocked = t("Press OK or click, so that this browser may play sound.");
   showNotice(state === "blocked" ? blocked : deck.problem || homeWords(track?.warning ?? ""));
   const told = { version: orders?.version ?? 0, state, url: track?.url, positionMs: deck.streamMs };
-  const { status } = await tell(path("report"), { ...told, ...wish });
+  const { status } = await tell(path("report"), Object.assign(told, wish));
   if (status === 403) isApproved = false;
   else if (status !== 200) showNotice(noAnswer);
 }

@@ -1,6 +1,6 @@
 // What the household's TV lists: shelves, and the grid of a view or a container.
 
-import type { Item } from "../api/types";
+import type { History, Item } from "../api/types";
 import { clock, episodeNumber } from "../text/format";
 import { t } from "../words/words";
 import { alphabet, alphabetKey, keys, offsetOf } from "./letters";
@@ -23,7 +23,8 @@ export interface PlayWish {
 
 export interface Actions {
   get<T>(verb: string): Promise<T>;
-  play(wish: PlayWish): void;
+  post(verb: string, body: object): Promise<unknown>;
+  play(wish: PlayWish): unknown;
   open(page: Page): void;
   back(): void;
   /** Makes the open page anew. */
@@ -45,6 +46,13 @@ interface Listing {
   total: number;
 }
 
+declare global {
+  interface Window {
+    historyPage?: (actions: Actions) => Page;
+  }
+}
+
+export const queueId = "0000000000000000000000000000000f";
 export const nothingHere = t("There is nothing here in the folders that this TV sees.");
 
 const castMax = 8;
@@ -153,18 +161,18 @@ export class Pages {
 
   /** A film, or an episode that was begun, with its whole plot and its credits. */
   private film(id: string): Page {
-    // The place that "Play from the beginning" has overwritten stays on offer.
-    let formerMs = 0;
     return async (rows) => {
       const item = await this.item(id);
       const { positionMs = 0 } = item;
-      const play = (wish: PlayWish) => this.actions.play({ item: id, ...wish });
+      // The place that "Play from the beginning" has overwritten stays on offer.
+      const [last] = (await this.actions.get<History>(`history?limit=1&item=${id}`)).entries;
+      const formerMs = (last && last.kind !== "watched" && last.positionMs) || 0;
+      const play = (wish: PlayWish) => this.actions.play(Object.assign(wish, { item: id }));
       const goOn = (ms: number, wish: PlayWish) =>
         pill(t("Continue at {place}", { place: clock(ms / 1000) }), () => play(wish));
-      const again = pill(positionMs ? t("Play from the beginning") : t("Play"), () => {
-        formerMs = Math.max(formerMs, positionMs);
-        play({ resume: false });
-      });
+      const again = pill(positionMs ? t("Play from the beginning") : t("Play"), () =>
+        play({ resume: false }),
+      );
       const resume = positionMs ? [goOn(positionMs, { resume: true })] : [];
       if (formerMs > positionMs) resume.push(goOn(formerMs, { positionMs: formerMs }));
       this.addButtons(rows, [...resume, again], () =>

@@ -1,10 +1,11 @@
 // The tabs of the household's TV, and the three pages that are made of shelves.
 
 import type { Item } from "../api/types";
+import { episodeNumber, facts } from "../text/format";
 import { chooseLanguage, languages } from "../words/languages";
 import { filteredPage } from "./filters";
 import { alphabet, alphabetKey, keys } from "./letters";
-import { Pages, type Actions, type Page } from "./pages";
+import { Pages, queueId, type Actions, type Page } from "./pages";
 import { pause } from "./protocol";
 import { onFocus, pill } from "./rows";
 import { t, tAs } from "../words/words";
@@ -14,7 +15,6 @@ export type Place = [name: string, page: () => Page];
 type View = [view: string, title: string];
 
 const typingMs = 250;
-const queueId = `${"0".repeat(31)}f`;
 
 const newAlbums: View = ["recent-albums&music=1", t("New albums")];
 const series: View = ["series", t("Series")];
@@ -44,22 +44,33 @@ export function placesOf(actions: Actions): Place[] {
     [t("Music"), () => musicPage(pages, actions)],
     [t("Photos"), () => photosPage(pages, actions)],
     [t("Folders"), () => pages.list("")],
+    [t("History"), () => historyPage(actions)],
   ];
 }
 
-/** The song at which the saved queue was left. What keeps a place of its own is offered anyway. */
-async function leftSong(pages: Pages): Promise<Item[]> {
-  const { index = 0, positionMs, playedAt } = await pages.item(queueId);
-  const [song] = index || positionMs ? await pages.first(`items?view=queue&offset=${index}`) : [];
-  return song?.kind === "audio" && !song.resumeFromMs ? [Object.assign(song, { playedAt })] : [];
+function load(source: string): Promise<unknown> {
+  const script = document.createElement("script");
+  script.dataset.tag = document.documentElement.lang;
+  return new Promise((onload, fail) => {
+    const onerror = () => fail(new Error(t("The home does not answer.")));
+    document.head.appendChild(Object.assign(script, { src: source, onload, onerror }));
+  });
+}
+
+/** The history is fetched when it is first opened, and with it the app's words. */
+function historyPage(actions: Actions): Page {
+  return async (rows) => {
+    const words = document.querySelector<HTMLScriptElement>("[data-tag]");
+    if (!window.historyPage && words) await load(words.src.replace("/tv-", "/app-"));
+    if (!window.historyPage) await load("/tv-history.js");
+    await window.historyPage!(actions)(rows);
+  };
 }
 
 function startPage(pages: Pages, actions: Actions): Page {
   return async (rows) => {
-    const [[song], begun, upNext, addShelves] = await Promise.all([
-      leftSong(pages),
-      pages.first("items?view=resume"),
-      pages.first("items?view=next-up"),
+    const [due, addShelves] = await Promise.all([
+      pages.first("items?view=continue"),
       pages.shelves("items?view=", [
         ["films&sort=-added", t("New films")],
         series,
@@ -67,17 +78,19 @@ function startPage(pages: Pages, actions: Actions): Page {
         ["months", t("Photos")],
       ]),
     ]);
-    const due = begun.concat(upNext.filter(({ id }) => !begun.some((item) => item.id === id)));
-    if (song) due.splice(begun.filter((one) => one.playedAt! > song.playedAt!).length, 0, song);
-    const resume = (item: Item) =>
-      actions.play({ item: item === song ? queueId : item.id, resume: true });
-    // The focus stays with a series when its next episode takes the place of the last.
-    const cells = due.map((item) =>
-      Object.assign(
-        pages.cell(item, "wide", () => resume(item)),
-        { id: item.seriesId ?? item.id },
-      ),
-    );
+    // The saved queue is shown as the song at which it was left, which stands for its album too.
+    const queue = due.filter(({ id }) => id === queueId)[0];
+    const [song] = queue ? await pages.first(`items?view=queue&offset=${queue.index ?? 0}`) : [];
+    const cellOf = (item: Item) => {
+      const { id, series, seriesId } = item;
+      const shown = (item === queue && song) || item;
+      const resume = () => actions.play({ item: id, resume: true });
+      const title = facts(series, episodeNumber(item), item.title);
+      const named = Object.assign({}, shown, series && { title, episode: 0 });
+      // The focus stays with a series when its next episode takes the place of the last.
+      return Object.assign(pages.cell(named, "wide", resume, shown), { id: seriesId ?? id });
+    };
+    const cells = due.filter(({ collection }) => collection !== "album").map(cellOf);
     actions.addViewers(rows);
     const firstShelf = rows.length;
     rows.add(cells, { title: tAs("playback", "Continue") });

@@ -39,7 +39,7 @@ export function factsOf(item: Item): string {
   const { kind, role, durationMs } = item;
   if (kind === "image" && titleOf(item) !== item.title) return item.title;
   return facts(
-    about({ ...item, artist: item.artist && madeUp(item.artist) }),
+    about(Object.assign({}, item, { artist: item.artist && madeUp(item.artist) })),
     role === "episode" && length(durationMs),
     kind === "video" && item.genre,
     item.ageRating,
@@ -58,7 +58,7 @@ function markOf(item: Item): string {
 
 function song(item: Item, isInAlbum: boolean): HTMLElement {
   const element = make("button", "song");
-  make("span", "time", clock((item.durationMs ?? 0) / 1000), element);
+  make("span", "time", timeLeft(item) || clock((item.durationMs ?? 0) / 1000), element);
   const number = isInAlbum && item.track ? `${item.track}.  ` : "";
   make("span", "name", number + facts(item.title, !isInAlbum && listed(item.artist)), element);
   return element;
