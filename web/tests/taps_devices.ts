@@ -68,6 +68,7 @@ export async function calmTv(): Promise<void> {
   await until("the TV is calm", () => (quiet = pending.size > 0 ? 0 : quiet + 1) > 2);
 }
 
+const backKey = 27;
 export const remoteKeys = { left: 37, up: 38, right: 39, next: 176, previous: 177, stop: 413 };
 
 export async function pressOnTv(keyCode: number): Promise<void> {
@@ -131,6 +132,11 @@ export const onTv: Device = {
     return labels[at]?.replace(/\s+/g, " ");
   },
   async undo(index) {
+    // Back closes a menu, stops a film, and leaves a book in the player.
+    await until("the library is open", async () => {
+      if (await tv.locator("#library").isHidden()) await pressOnTv(backKey);
+      return tv.locator("#library").isVisible();
+    });
     await pressPill(".tabs", "History");
     const undone = tv.waitForResponse(/\/undo/);
     await tv.locator(".page .song").nth(index).dispatchEvent("click");
