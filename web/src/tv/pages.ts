@@ -165,8 +165,8 @@ export class Pages {
       const item = await this.item(id);
       const { positionMs = 0 } = item;
       // The place that "Play from the beginning" has overwritten stays on offer.
-      const [last] = (await this.actions.get<History>(`history?limit=1&item=${id}`)).entries;
-      const formerMs = (last && last.kind !== "watched" && last.positionMs) || 0;
+      const { entries } = await this.actions.get<History>(`history?limit=3&item=${id}`);
+      const formerMs = entries.filter(({ kind }) => kind === "jump")[0]?.positionMs || 0;
       const play = (wish: PlayWish) => this.actions.play(Object.assign(wish, { item: id }));
       const goOn = (ms: number, wish: PlayWish) =>
         pill(t("Continue at {place}", { place: clock(ms / 1000) }), () => play(wish));
