@@ -59,10 +59,13 @@ function Entry(props: ItemProps) {
 
 export function Continue({ lists }: { lists: PagedList[] }) {
   const entries = choose(lists);
-  const first = entries[0];
-  if (!first) return null;
-  const { kind, positionMs } = first.item;
-  const more = kind === "container" ? "history" : positionMs ? "resume" : "next-up";
+  if (entries.length === 0) return null;
+  const files = entries.filter(({ item }) => item.kind !== "container");
+  const more = files.some(({ item }) => item.positionMs)
+    ? "resume"
+    : files[0]
+      ? "next-up"
+      : "history";
   return (
     <section class="continue">
       <SectionHead title={t("Continue playing")} more={`#/${more}`} />

@@ -60,7 +60,7 @@ export async function movePlayerTo({ item, seconds }: Place): Promise<void> {
   else await output[player.isPlaying.peek() ? "start" : "load"]({ ...queue, index }, seconds);
 }
 
-function offerWayBack(place: Place): void {
+function offerWayBack(place: Place, now: Place): void {
   const key = `place in ${workOf(place.item)}`;
   const shown = shownOffer();
   const undo = async () => {
@@ -68,7 +68,11 @@ function offerWayBack(place: Place): void {
     savePosition(place.item, place.seconds);
     rereadWhenSaved();
   };
-  const text = t("You were at {time}.", { time: clock(place.seconds) });
+  const [time, { title }] = [clock(place.seconds), place.item];
+  const text =
+    place.item.id === now.item.id
+      ? t("You were at {time}.", { time })
+      : t("You were in “{title}”, at {time}.", { title, time });
   offer(shown?.key === key ? shown : { key, text, undo, covered: shown });
 }
 
@@ -82,7 +86,7 @@ function check(): void {
   const isSameWork = workOf(before?.item) === workOf(now.item);
   const left = isSameWork ? before : savedPlace(now.item);
   if (left) before = now;
-  if (left && isFar(left, now)) offerWayBack(left);
+  if (left && isFar(left, now)) offerWayBack(left, now);
 }
 
 function onTap({ target }: Event): void {

@@ -48,6 +48,8 @@ interface Report extends Job {
 
 /** Reading a file as text drops its byte order mark. The home checks what is in the pieces. */
 async function readFile(file: File): Promise<ImportedFile> {
+  if ((await file.slice(0, 13).text()) === "SQLite format")
+    throw new Error(t("This is a database. The owner imports it with “From Plex or Jellyfin”."));
   if (file.size > fileBytesMax) throw new Error(t("This file has more than 256 MiB."));
   const text = await file.text();
   if (/^\s*</.test(text)) return readItunesLibrary(text);
