@@ -63,6 +63,14 @@ test("what the scan says of playlist files is explained", async () => {
   await says(page, "the words of lyrics cannot be searched");
 });
 
+test("a database that is given as a file is pointed to its own import", async () => {
+  const buffer = Buffer.from("SQLite format 3\0");
+  const file = { name: "jellyfin.db", mimeType: "application/octet-stream", buffer };
+  await go(page, "#/settings/data");
+  await page.locator("input[type=file]").setInputFiles(file);
+  await says(page, "This is a database.");
+});
+
 test("a server that does not answer is named", async () => {
   await go(page, "#/settings/data");
   await button(page, "From a server").click();

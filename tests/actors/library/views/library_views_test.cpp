@@ -142,7 +142,7 @@ TEST_F(LibraryViews, SearchForgivesWhatPeopleTypeDifferently) {
                                                         {"Ænima", "aenima"},
                                                         {"Işık İz", "isik iz"},
                                                         {"ＡＢＣ１", "abc1"},
-                                                        {"Ü 1984", "ü ١٩٨٤", "u ۱۹۸۴", "u १९८४"},
+                                                        {"Ü 84", "ü ٨٤", "u ۸۴", "u ८४"},
                                                         {"ガール", "がーる", "ｶﾞｰﾙ"},
                                                         {"AC/DC", "acdc"},
                                                         {"R.E.M.", "rem"},
