@@ -137,7 +137,7 @@ test("a book resumes in the file and at the place that were reached on a dead li
   await until("the home has that place", async () => (await api("queue")).index === 0);
   await setLine(phone, "dead");
   await button(page, /^Open the player/).click();
-  await page.getByRole("dialog").getByText("Leg2").click();
+  await page.getByRole("dialog").getByText("Leg2", { exact: true }).click();
   await button(page, "Close the player").click();
   await hears(page, "Leg2");
   await seek(page, 600);

@@ -83,7 +83,7 @@ async function leave(): Promise<void> {
   await page.locator("video").waitFor({ state: "detached" });
   if ((await playback(page)).isPlaying) {
     const saved = page.waitForResponse(
-      (answer) => answer.request().method() === "PUT" && answer.url().endsWith("/queue"),
+      (answer) => answer.request().method() === "PUT" && /\/queue\b/.test(answer.url()),
     );
     await button(bar, "Pause").click();
     await saved;
