@@ -57,6 +57,12 @@ class Machine:
             return re.search(pattern, log)
         return wait_for(pattern, found)
 
+    def await_roles(self):
+        """The roles start together, so each may have to dial the directory a second time."""
+        status = ("node", "status", "--json", "--data", self.data)
+        wait_for("roles that have found each other",
+                 lambda: json.loads(self.attempt(*status).stdout)["healthy"], pause=0.2)
+
     def stop(self):
         if self.process and self.process.poll() is None:
             self.process.terminate()
@@ -255,6 +261,7 @@ class ServeTest(unittest.TestCase):
         self.assertEqual(json.loads(new.operate("cluster", "quota", "ann", "--json"))["quota"],
                          777000)
         self.assertIn("was replaced", self.sign_up("late", "--join", self.invitation, code=AUTH))
+        new.await_roles()
         self.assertIn("has not exported", new.operate("cluster", "check"))
         new.stop()
         listed = (new.data / "node_list").read_bytes()

@@ -86,6 +86,7 @@ class ServerMachineTest(unittest.TestCase):
         self.machine("ann").run("account", "create", "ann", "--recovery-key-file", "key", "--join",
                                 self.server.operate("invite"))
         wait_for("the edge's directory", lambda: servers_reached() == 2, pause=0.2)
+        self.server.await_roles()
         self.assertEqual(self.server.operate("cluster", "check").count("NAT loopback"), 2)
 
     def test_the_records_come_from_dns_and_not_from_the_hosts_file(self):
