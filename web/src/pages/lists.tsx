@@ -303,6 +303,24 @@ function useShelves() {
   return lists;
 }
 
+function StartButtons() {
+  return (
+    <>
+      <div class="narrow-only">
+        <HomeChooser />
+      </div>
+      {!isOffline.value && (
+        <a class="icon-button" href="#/undo" aria-label={t("History")} title={t("History")}>
+          <Icon path={mdiHistory} />
+        </a>
+      )}
+      <a class="icon-button narrow-only" href="#/settings" aria-label={t("Settings")}>
+        <Icon path={mdiCog} />
+      </a>
+    </>
+  );
+}
+
 export function StartScreen() {
   const lists = useShelves();
   // A home without series is not so old that it needs a warning.
@@ -323,17 +341,7 @@ export function StartScreen() {
     <>
       <Heading title={isNamed ? homeName(home.value) : tAs("the start screen", "Home")} isTop>
         {has("recent-albums") && <MixButton />}
-        <div class="narrow-only">
-          <HomeChooser />
-        </div>
-        {!isOffline.value && (
-          <a class="icon-button" href="#/undo" aria-label={t("History")} title={t("History")}>
-            <Icon path={mdiHistory} />
-          </a>
-        )}
-        <a class="icon-button narrow-only" href="#/settings" aria-label={t("Settings")}>
-          <Icon path={mdiCog} />
-        </a>
+        <StartButtons />
       </Heading>
       {(signedIn()?.kind === "guest" || owner) && (
         <p class="about with-avatar">
