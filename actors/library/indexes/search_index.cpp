@@ -23,22 +23,27 @@ namespace hearth::home {
 
 namespace {
 
+/// Moves `at` past one code point, and returns it. It is negative where `text` is not UTF-8.
+UChar32 take_code_point(std::string_view text, std::size_t& at) {
+  const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
+  UChar32 point = 0;
+  U8_NEXT(bytes, at, text.size(), point);
+  return point;
+}
+
 /// Also turns the digits of every script into 0 to 9. `fold_letters` must not, because the ids of
 /// films and series are made from what it returns.
 std::string fold_for_search(std::string_view text) {
   auto folded = fold_letters(text);
-  auto* bytes = reinterpret_cast<std::uint8_t*>(folded.data());
   std::size_t written = 0;
   for (std::size_t at = 0; at < folded.size();) {
     auto start = at;
-    UChar32 point = 0;
-    U8_NEXT(bytes, at, folded.size(), point);
-    if (point >= 0x80 && u_isdigit(point) != 0) {
-      bytes[written++] = static_cast<std::uint8_t>('0' + u_charDigitValue(point));
+    if (const auto point = take_code_point(folded, at); point >= 0x80 && u_isdigit(point) != 0) {
+      folded[written++] = static_cast<char>('0' + u_charDigitValue(point));
       continue;
     }
     while (start < at) {
-      bytes[written++] = bytes[start++];
+      folded[written++] = folded[start++];
     }
   }
   folded.resize(written);

@@ -25,7 +25,7 @@ namespace {
 /// So many of each kind are offered to go on with.
 constexpr std::size_t continued_max = 40;
 /// A TV saves its queue when a song begins, and counts the song up to four minutes later.
-constexpr std::int64_t count_after_save_ms = 5 * 60'000;
+constexpr std::int64_t count_after_save_ms = 300'000;
 /// More than a step takes in an envelope.
 constexpr std::size_t history_step_bytes = 256;
 
