@@ -321,12 +321,13 @@ EdgeEffects EdgeEngineMachine::refused(std::uint64_t attempt, ErrorCode why, Ins
     return {SuperPeerTried{trial.mapped(), why == ErrorCode::home_offline}};
   }
   const auto found = browser_by_attempt_.find(attempt);
-  if (found != browser_by_attempt_.end() && !shows_an_absent_home(why)) {
+  if (found != browser_by_attempt_.end()) {
     auto& browser = browsers_.at(found->second);
-    auto& route = browser.pending->route;
     // A later refusal may come from a home that has attached again, and is still starting.
-    if (route && std::ranges::count(route->tried, browser.super_peer) == 1) {
-      route->was_turned_away = true;
+    if (auto& route = browser.pending->route;
+        route && std::ranges::count(route->tried, browser.super_peer) == 1) {
+      route->was_turned_away = route->was_turned_away || !shows_an_absent_home(why);
+      route->was_cut_off = why == ErrorCode::unreachable;
     }
   }
   // Another super-peer may not have heard yet of a used-up quota or of a suspension.

@@ -395,7 +395,13 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
       best = server;
     }
   }
-  return best;
+  // One late packet makes a home decline. Asking once more beats a server that is known to be poor.
+  const auto first = wanted.was_cut_off && wanted.tried.size() == 1
+                         ? servers_.find(wanted.tried.front())
+                         : servers_.end();
+  const bool repeats = best != nullptr && fitness_.is_avoided(best->info.node, now) &&
+                       first != servers_.end() && !fitness_.is_avoided(first->first, now);
+  return repeats ? &first->second : best;
 }
 
 /// Asks the nearest of the directories that have gone longest without failing.

@@ -21,6 +21,7 @@ struct RouteWanted {
   HomeLabel label;
   std::vector<NodeId> tried = {};  ///< The super-peers that have failed this browser, in order.
   bool was_turned_away = false;    ///< One of them gave a reason that waiting does not cure.
+  bool was_cut_off = false;        ///< The last one lost a connection, as when a home declines.
 };
 
 struct RouteFound {

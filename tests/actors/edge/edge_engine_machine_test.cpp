@@ -207,6 +207,9 @@ TEST_F(EdgeEngine, TellsAnAbsentHomeFromOneThatRefuses) {
   EXPECT_FALSE(wanted.back().was_turned_away) << "it is back, and still starting";
   answer(dial(browser, second), ErrorCode::not_allowed);
   EXPECT_TRUE(wanted.back().was_turned_away);
+  EXPECT_FALSE(wanted.back().was_cut_off);
+  answer(dial(greet(), first), ErrorCode::unreachable);
+  EXPECT_TRUE(wanted.back().was_cut_off && !wanted.back().was_turned_away);
 }
 
 TEST_F(EdgeEngine, HoldsABrowserForTwentySecondsAtMost) {

@@ -28,9 +28,23 @@ class EdgeRoutes : public RelayTest {
   void want(std::vector<NodeId> tried = {}) {
     last = machine.step(edge::RouteWanted{1, edge::label_of(home.id), std::move(tried)}, now);
   }
-  void locate() {
-    const edge::HomeLocated located{home.id, {self.id}};
+  void locate() { locate({self.id}); }
+  void locate(std::vector<NodeId> super_peers) {
+    const edge::HomeLocated located{home.id, std::move(super_peers)};
     last = machine.step(Answered{last.asks.at(0).token, envelope(directory, located)}, now);
+  }
+  void connect_two_super_peers() {
+    auto list = nodes();
+    auto far = *list.find(far_directory.id);
+    far.role = Role::super_peer;
+    std::ranges::replace(list.nodes.edit(), *list.find(far_directory.id), far);
+    static_cast<void>(machine.step(NodesListed{list}, now));
+    connect(directory, Role::directory);
+    connect(far_directory, Role::super_peer, 80ms);
+    connect(self, Role::super_peer);
+  }
+  [[nodiscard]] NodeId chosen() const {
+    return only<edge::RouteFound>(only<edge::EdgeCommand>(last.commands)).at(0).super_peer;
   }
   template <class What>
   [[nodiscard]] std::size_t ordered() const {
@@ -57,28 +71,34 @@ TEST_F(EdgeRoutes, AsksOnceForManyBrowsers) {
 }
 
 TEST_F(EdgeRoutes, TakesADrainingSuperPeerLast) {
-  auto list = nodes();
-  auto far = *list.find(far_directory.id);
-  far.role = Role::super_peer;
-  std::ranges::replace(list.nodes.edit(), *list.find(far_directory.id), far);
-  static_cast<void>(machine.step(NodesListed{list}, now));
-  connect(directory, Role::directory);
-  connect(far_directory, Role::super_peer, 80ms);
-  connect(self, Role::super_peer);
+  connect_two_super_peers();
   for (const auto& asked : machine.step(TimerFired{1}, now += 2s).asks) {
     if (asked.to == self.id) {
       last = machine.step(Answered{asked.token, Error{ErrorCode::stopping, ""}}, now);
     }
   }
-  const auto chosen = [this] {
-    return only<edge::RouteFound>(only<edge::EdgeCommand>(last.commands)).at(0).super_peer;
-  };
   want();
-  const edge::HomeLocated both{home.id, {self.id, far_directory.id}};
-  last = machine.step(Answered{last.asks.at(0).token, envelope(directory, both)}, now);
+  locate({self.id, far_directory.id});
   EXPECT_EQ(chosen(), far_directory.id);
   want({far_directory.id});
   EXPECT_EQ(chosen(), self.id);
+}
+
+TEST_F(EdgeRoutes, AsksASoundSuperPeerOnceMoreBeforeAPoorOne) {
+  connect_two_super_peers();
+  want();
+  locate({self.id, far_directory.id});
+  const auto after = [this](std::vector<NodeId> tried, bool was_cut_off) {
+    last = machine.step(
+        edge::RouteWanted{1, edge::label_of(home.id), std::move(tried), false, was_cut_off}, now);
+    return chosen();
+  };
+  EXPECT_EQ(after({far_directory.id}, true), self.id) << "a sound other one comes first";
+  last = machine.step(TimerFired{1}, now);
+  last = machine.step(edge::SuperPeerTried{far_directory.id, false}, now);
+  EXPECT_EQ(after({self.id}, true), self.id);
+  EXPECT_EQ(after({self.id, self.id}, true), far_directory.id);
+  EXPECT_EQ(after({self.id}, false), far_directory.id) << "silence is not waited for twice";
 }
 
 TEST_F(EdgeRoutes, AnswersANameOnceWhateverTheDirectoriesSay) {
