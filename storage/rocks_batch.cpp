@@ -71,7 +71,10 @@ Result<WriteBatch*> RocksBatchWriter::build(const Batch& batch) {
     }
   }
   for (const auto& [stream, change] : changed_) {
-    if (!change.gone) {
+    // Rows alone leave the head as it is stored.
+    const auto stored = heads_.find(stream);
+    if (!change.gone &&
+        (change.deletes || stored == heads_.end() || stored->second != change.head)) {
       put(write_, view(head_key(stream)), encode_head(change.head));
     }
   }
@@ -84,7 +87,11 @@ void RocksBatchWriter::commit() {
     heads_.clear();
   }
   for (const auto& [stream, change] : changed_) {
-    heads_.insert_or_assign(stream, change.head);
+    if (change.gone) {
+      heads_.erase(stream);
+    } else {
+      heads_.insert_or_assign(stream, change.head);
+    }
   }
 }
 

@@ -278,8 +278,13 @@ Result<void> RocksEventLog::rows(StreamId stream, std::string_view prefix,
   begin.append(prefix);
   rocksdb::ReadOptions how;
   how.fill_cache = !prefix.empty();  // A whole projection would only push out what is in use.
+  // Without a bound, the last step would pass over all that was deleted behind these rows.
+  auto end = begin.substr(0, begin.find_last_not_of('\xff') + 1);
+  ++end.back();
+  const rocksdb::Slice bound(end);
+  how.iterate_upper_bound = &bound;
   const std::unique_ptr<rocksdb::Iterator> rows(core_->db().NewIterator(how));
-  for (rows->Seek(begin); rows->Valid() && rows->key().starts_with(begin); rows->Next()) {
+  for (rows->Seek(begin); rows->Valid(); rows->Next()) {
     const auto key = view_of(rows->key());
     const auto value = open_value(key, view_of(rows->value()));
     if (!value) {

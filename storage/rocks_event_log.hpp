@@ -36,6 +36,9 @@ struct RocksOptions {
   /// 0: nothing is cached.
   std::size_t write_buffer_bytes = std::size_t{20} << 20U;
   std::size_t cache_bytes = std::size_t{16} << 20U;
+  /// So many flushed buffers start a compaction, which rewrites most of the log. Each of them slows
+  /// reading down until then.
+  int tables_before_compaction = 12;
 
   /// Flushes and compactions run on threads that end with the log. Otherwise they run on RocksDB's
   /// global pool, which lives as long as the process. Only without `env`.

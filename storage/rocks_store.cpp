@@ -50,11 +50,14 @@ rocksdb::Options rocks_options(const RocksOptions& options) {
   // memory allocator rounds. Large ones have blocks as by default.
   rocks.arena_block_size = std::min(options.write_buffer_bytes, std::size_t{1} << 20U);
   rocks.max_write_buffer_number = 3;
+  // A replica looks for the former value of every row that it writes, and new rows have none.
+  rocks.memtable_whole_key_filtering = true;
+  rocks.memtable_prefix_bloom_size_ratio = 0.01;
   // Small buffers make small tables: compact as seldom as with large ones, and let no compaction
   // keep the disk from syncing commits for long.
-  rocks.level0_file_num_compaction_trigger = 12;
-  rocks.level0_slowdown_writes_trigger = 32;
-  rocks.level0_stop_writes_trigger = 48;
+  rocks.level0_file_num_compaction_trigger = options.tables_before_compaction;
+  rocks.level0_slowdown_writes_trigger = options.tables_before_compaction + 20;
+  rocks.level0_stop_writes_trigger = options.tables_before_compaction + 36;
   if (options.env != nullptr) {
     // Its background work is done by the thread that writes, later: a write must not wait for it.
     rocks.max_write_buffer_number = 1024;

@@ -16,6 +16,7 @@ namespace hearth::cli {
     // It keeps its catalogue in memory, and may live in the process of another program.
     options.write_buffer_bytes = std::size_t{4} << 20U;
     options.cache_bytes = std::size_t{1} << 20U;
+    options.tables_before_compaction = 60;  // As seldom as with a directory's large buffers.
     options.has_own_threads = true;
   } else if (role == "super-peer") {
     // Bills and events are deleted within seconds, but fill the write buffer until it is flushed.
