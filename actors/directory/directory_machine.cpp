@@ -98,6 +98,11 @@ Effects<ToGroup> DirectoryMachine::step(const TimerFired& input, Instant now) {
   Effects<Command> effects;
   review_service(now, effects);
   wakes_.tick(presence_, effects.link);
+  for (const auto& [account, is_due] : std::exchange(woken_, {})) {
+    if (is_due) {
+      wake_homes(account, effects);
+    }
+  }
   effects.timers.push_back({expiry_timer, expiry_period});
   return effects;
 }

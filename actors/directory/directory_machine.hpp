@@ -199,6 +199,7 @@ class DirectoryMachine {
   ServiceAgreement agreement_{config_.self.id, config_.service};
   EdgeRequests edges_{agreement_};
   WakeRounds wakes_;
+  std::map<AccountId, bool> woken_;  ///< Since the last tick. True: another event has followed.
   RecentAccounts known_;
   GuessLimit<NodeId> wrong_by_device_{wrong_names_per_device_max};  ///< Of names of accounts.
   GuessLimit<AccountId> wrong_by_account_{wrong_names_per_account_max};

@@ -158,8 +158,13 @@ Result<HomesListed> DirectoryMachine::list_homes(const chain::AccountChain& acco
 }
 
 /// The homes of an account and those shared with it follow its chain. They are woken before an
-/// event is committed, because it may remove them from the list, and this directory may fail.
+/// event is committed, because it may remove them from the list, and this directory may fail. They
+/// then look out for news far longer than a tick, so the events of one tick share one more wake.
 void DirectoryMachine::wake_homes(const AccountId& id, Effects<Command>& effects) {
+  if (const auto [woken, is_first] = woken_.try_emplace(id, false); !is_first) {
+    woken->second = true;
+    return;
+  }
   if (!config_.groups.contains(config_.map->get()->group_of(bucket_of(id.view())))) {
     return;
   }

@@ -138,6 +138,7 @@ class DirectoryPlace {
       }
     }
     std::move(from.tells.begin(), from.tells.end(), std::back_inserter(effects.tells));
+    std::move(from.link.begin(), from.link.end(), std::back_inserter(effects.link));
     effects.stop = from.stop ? from.stop : effects.stop;
   }
   void take_front(Effects<ToGroup> from) {

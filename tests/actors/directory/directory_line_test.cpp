@@ -6,6 +6,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <string>
+#include <variant>
 #include <vector>
 
 namespace hearth::directory {
@@ -137,6 +140,32 @@ TEST_F(DirectoryLine, WhoFindsNoLeaderHoldsNobodyUp) {
   EXPECT_EQ(place.effects.replies.size(), 2U) << "the second finds nobody to ask";
   place.step(LeadershipChanged{4, false, other_directory.id});
   EXPECT_EQ(hand_in(DeviceRenamed{owner.id, "table"}).size(), 1U);
+}
+
+TEST_F(DirectoryLine, TheFurtherEventsOfOneSecondShareOneWakeOfTheHomes) {
+  const auto home = identity_of(20);
+  place.step(leads);
+  hand_in(DeviceEnrolled{device(home, DeviceKind::home, "home")});
+  place.step(follows);
+  const auto wakes = [this] {
+    return std::ranges::count_if(place.effects.link, [](const LinkOrder& order) {
+      return std::holds_alternative<WakeHome>(order);
+    });
+  };
+  const auto rename = [&] {
+    hand_in(DeviceRenamed{owner.id, "desk " + std::to_string(correlation)});
+    return wakes();
+  };
+  const auto tick = [&] {
+    place.step(TimerFired{1});
+    return wakes();
+  };
+  tick();
+  tick();
+  const ReportPresence report{1, true, {home.id}, {}};
+  ASSERT_TRUE(place.ask(super_peer.id, Role::super_peer, envelope(super_peer, report)).ok());
+  const std::vector<std::ptrdiff_t> woken{rename(), rename(), rename(), tick(), tick(), rename()};
+  EXPECT_EQ(woken, (std::vector<std::ptrdiff_t>{1, 0, 0, 1, 0, 1}));
 }
 
 TEST_F(DirectoryLine, NobodyWaitsForALeaderThatIsGone) {
