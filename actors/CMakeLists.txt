@@ -48,6 +48,7 @@ hearth_layer(machines FOLDER actors
     library/entries/motion_photos.cpp library/entries/music_tags.cpp library/entries/photo_shots.cpp
     library/entries/scan_scope.cpp library/entries/slot_index.cpp library/entries/tag_values.cpp
     library/entries/text_pool.cpp
+    library/indexes/album_links.cpp
     library/indexes/album_lists.cpp library/indexes/film_groups.cpp library/indexes/folder_facts.cpp
     library/indexes/index_image.cpp library/indexes/library_groups.cpp
     library/indexes/library_view.cpp library/indexes/namesakes.cpp
@@ -154,6 +155,7 @@ hearth_layer(machines FOLDER actors
     library/entries/music_tags.hpp library/entries/photo_shots.hpp library/entries/scan_scope.hpp
     library/entries/slot_index.hpp library/entries/slot_sets.hpp library/entries/tag_names.hpp
     library/entries/tag_values.hpp library/entries/text_pool.hpp library/entries/work_budget.hpp
+    library/indexes/album_links.hpp library/indexes/entry_texts.hpp
     library/indexes/album_lists.hpp library/indexes/film_groups.hpp library/indexes/folder_facts.hpp
     library/indexes/index_image.hpp library/indexes/library_groups.hpp
     library/indexes/library_view.hpp library/indexes/namesakes.hpp

@@ -125,11 +125,8 @@ bool LibraryMachine::prepare(const LibraryQuestion& question, const LibraryCalle
            index_.prepare(*query, personal_.view_for(caller, catalogue_), budget);
   }
   if (const auto* query = std::get_if<SearchItems>(&question)) {
-    // Many matches take their order from the view, which must not be sorted all at once.
-    const BrowseItems list{query->parent, "", 1, query->options, query->within};
     return has_smart_songs(query->parent, query->within) && is_current() &&
-           (!view_with_id(query->parent) ||
-            index_.prepare(list, personal_.view_for(caller, catalogue_), budget));
+           index_.prepare(*query, personal_.view_for(caller, catalogue_), budget);
   }
   if (const auto* query = std::get_if<ShowItem>(&question)) {
     return has_smart_songs(query->item, query->within) && is_current();

@@ -16,11 +16,20 @@ LibraryMachine::LibraryMachine(std::string home_name, std::vector<std::string> m
       folders_(folder_key) {}
 
 Result<void> LibraryMachine::recover(const storage::LogReader& log) {
-  if (auto recovered = index_file_.recover(log, log_, catalogue_, index_); !recovered) {
+  const auto stamp = PersonalLog::stamp_in(log);
+  const auto personal = personal_part(stamp ? std::optional(stamp.value()) : std::nullopt);
+  if (auto recovered = index_file_.recover(log, log_, catalogue_, index_, personal); !recovered) {
     return recovered;
   }
   folders_.restore(catalogue_);
   return personal_.recover(log, catalogue_.store());
+}
+
+PersonalPart LibraryMachine::personal_part(std::optional<std::uint64_t> stamp) {
+  return {stamp, [this](ImageStream& image) {
+            personal_.transfer_tracker(image);
+            index_.transfer_marked_lists(image);
+          }};
 }
 
 void LibraryMachine::set_id_salt(std::string salt) {
@@ -108,12 +117,12 @@ void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
       events.clear();
     }
   };
-  const auto write = [&](const CatalogueEvent& event) {
+  const auto write = [&](CatalogueEvent event) {
     personal_.note(event, catalogue_.store());
     arrivals_.note(event, catalogue_.store());
     catalogue_.apply(event);
     folders_.apply(event);
-    events.push_back(event);
+    events.push_back(std::move(event));
     if (events.size() == events_per_append) {
       flush();
     }

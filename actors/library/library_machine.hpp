@@ -46,7 +46,9 @@ class LibraryMachine {
   /// Errors: those of the log and of the codecs.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   /// Saves the index for the next start. It takes long, so it is for a home that has stopped.
-  void save_index() { index_file_.save(log_, catalogue_, index_); }
+  void save_index() {
+    index_file_.save(log_, catalogue_, index_, personal_part(personal_.stamp()));
+  }
   void set_id_salt(std::string salt);
 
   /// Starts a run, or another one after that which goes on: it may be past what changed since.
@@ -118,6 +120,7 @@ class LibraryMachine {
   [[nodiscard]] bool has_folder(const FolderId& id) const { return folders_.find(id) != nullptr; }
 
  private:
+  [[nodiscard]] PersonalPart personal_part(std::optional<std::uint64_t> stamp);
   [[nodiscard]] ScanShown shown() const { return scan_.shown(); }
   [[nodiscard]] bool catch_up(const LibraryQuestion& question, const LibraryCaller& caller,
                               const PersonalStep& step, WorkBudget& budget);

@@ -49,8 +49,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(std::abs(home::replay_gain_of(details).track_gain_db.value_or(0)) <= 64);
   const auto date = home::tagged_date(details, "date");
   HEARTH_CHECK(date.year <= 9999 && date.month <= 12 && date.day <= 31);
-  for (const auto& credit :
-       home::credits_in(answer.value().artist, details.album_artist, details)) {
+  home::Item track;
+  track.artist = answer.value().artist;
+  track.details = details;
+  track.kind = home::ItemKind::audio;
+  for (const auto& credit : home::credits_of(track)) {
     HEARTH_CHECK(!credit.name.empty() && hearth::is_utf8(credit.name) &&
                  hearth::is_utf8(credit.instrument) && hearth::is_utf8(credit.sort_name));
   }

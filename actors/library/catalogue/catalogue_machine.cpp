@@ -318,17 +318,13 @@ void CatalogueMachine::apply(const CatalogueEvent& event) {
   std::visit([&](const auto& body) { apply_one(body); }, event);
 }
 
-void CatalogueMachine::apply_one(const ItemAdded& event) {
-  put_with_cue_tracks(store_, event.entry);
-  forget_gone(event.entry.item.id);
+void CatalogueMachine::put(const CatalogueEntry& entry) {
+  put_with_cue_tracks(store_, entry);
+  forget_gone(entry.item.id);
   if (!store_.rejected().empty()) {
-    store_.erase_rejected(event.entry.item.id);  // As earlier versions named it.
-    store_.erase_rejected(rejection_id(event.entry.folder, event.entry.path));
+    store_.erase_rejected(entry.item.id);  // As earlier versions named it.
+    store_.erase_rejected(rejection_id(entry.folder, entry.path));
   }
-}
-
-void CatalogueMachine::apply_one(const ItemChanged& event) {
-  apply_one(ItemAdded{event.entry});
 }
 
 void CatalogueMachine::apply_one(const ItemRemoved& event) {

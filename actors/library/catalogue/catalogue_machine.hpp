@@ -82,8 +82,9 @@ class CatalogueMachine {
   void decide_on(const FileBroken& broken, ScanOutcome& outcome) const;
   void decide_on(const CoverSeen& cover, ScanOutcome& outcome) const;
 
-  void apply_one(const ItemAdded& event);
-  void apply_one(const ItemChanged& event);
+  void put(const CatalogueEntry& entry);
+  void apply_one(const ItemAdded& event) { put(event.entry); }
+  void apply_one(const ItemChanged& event) { put(event.entry); }
   void apply_one(const ItemRemoved& event);
   void apply_one(const FileRejected& event);
   void remember_gone(const GoneItem& gone);

@@ -342,8 +342,8 @@ bool LibraryScan::put(const Run& run, FileProbed probed, ScanStep& step) {
   const auto added = time_added(probed.file, run.first_scan_ms, step.now);
   ScanBatch one;
   one.probed.push_back(std::move(probed));
-  for (const auto& event : step.catalogue.decide(one, added).events) {
-    write(event);
+  for (auto& event : step.catalogue.decide(one, added).events) {
+    write(std::move(event));
   }
   return is_new;
 }
@@ -410,7 +410,7 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
 }
 
 WriteEvent LibraryScan::counting_writer(ScanStep& step) {
-  return [this, &step](const CatalogueEvent& event) {
+  return [this, &step](CatalogueEvent event) {
     const auto note = [this](const Item& item, bool was_listed, bool is_listed) {
       if (item.kind != ItemKind::container) {
         since_scan_.note(item.id, was_listed, is_listed);
@@ -437,7 +437,7 @@ WriteEvent LibraryScan::counting_writer(ScanStep& step) {
         moved_.push_back(removed->item);
       }
     }
-    step.write(event);
+    step.write(std::move(event));
   };
 }
 

@@ -15,7 +15,7 @@
 namespace hearth::home {
 
 /// Applies an event to the catalogue at once, and has it logged.
-using WriteEvent = std::function<void(const CatalogueEvent&)>;
+using WriteEvent = std::function<void(CatalogueEvent)>;
 
 /// MoveTracker decides which item a file or folder is, by the rules in
 /// docs/dev/formats/catalogue.md. For each run call `begin`, then `identify` for each finding, then

@@ -4,6 +4,7 @@
 #include "actors/library/changes/earlier_relinks.hpp"
 #include "actors/library/changes/import_index.hpp"
 #include "actors/library/changes/inheritance.hpp"
+#include "actors/library/indexes/index_image.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/followed_files.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
@@ -74,6 +75,18 @@ Result<void> PersonalLibrary::recover(const storage::LogReader& log, const Catal
     }
   }
   return recovered;
+}
+
+std::optional<std::uint64_t> PersonalLibrary::stamp() const {
+  return has_begun_ && tracker_.known().is_written() ? std::optional(log_.stamp()) : std::nullopt;
+}
+
+void PersonalLibrary::transfer_tracker(ImageStream& image) {
+  transfer(image, tracker_.known().image());
+  transfer(image, tracker_.recordings());
+  if (image.is_reading() && !image.is_good()) {
+    tracker_ = {};
+  }
 }
 
 LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
@@ -427,8 +440,7 @@ void PersonalLibrary::forget_unreferenced(const PersonalStep& step) {
 
 /// Records and descriptions share one append, so that no crash can separate them.
 void PersonalLibrary::write(const PersonalStep& step) {
-  auto append = log_.take_append();
-  append.rows = tracker_.known().take_rows();
+  auto append = log_.take_append(tracker_.known().take_rows());
   if (!append.records.empty() || !append.rows.empty()) {
     step.appends.push_back(std::move(append));
   }

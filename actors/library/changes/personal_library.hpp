@@ -6,7 +6,9 @@
 #include "actors/library/marks/personal_budget.hpp"
 #include "actors/library/marks/personal_log.hpp"
 
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace hearth::home {
@@ -36,6 +38,10 @@ class PersonalLibrary {
  public:
   /// Errors: those of the log and of the codecs.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const CatalogueStore& store);
+  /// That of the log, or nothing while some of the state is not on its way there.
+  [[nodiscard]] std::optional<std::uint64_t> stamp() const;
+  /// Saves the descriptions and the index of recordings, or loads them before `recover`.
+  void transfer_tracker(ImageStream& image);
   [[nodiscard]] LibraryView view_for(const LibraryCaller& caller,
                                      const CatalogueMachine& catalogue) const;
   [[nodiscard]] const CatalogueStore& known() const { return tracker_.known().store(); }

@@ -31,6 +31,7 @@ std::string media_folder_named(std::string folder) {
 
 ItemId item_id_of(std::string_view folder, std::string_view path) {
   Bytes place;
+  place.reserve(32 + folder.size() + path.size());
   add(place, "hearth item 1");
   add(place, folder.size(), 4);
   add(place, folder);

@@ -22,8 +22,12 @@ std::string_view value_in(const TextTags& tags, std::string_view name) {
 
 /// ID3v2.3 joins several names with "/", which is also part of short names such as "AC/DC".
 NameViews people_in(std::string_view tag) {
+  auto names = split_tag(tag, {";", " / "});
+  if (names.size() == 1 && names.front().find('/') == std::string_view::npos) {
+    return names;
+  }
   NameViews people;
-  for (const auto name : split_tag(tag, {";", " / "})) {
+  for (const auto name : names) {
     auto parts = split_tag(name, {"/"});
     const auto is_no_name = [](std::string_view part) {
       return part.size() <= 2 || std::ranges::count(part, '(') != std::ranges::count(part, ')');
@@ -110,27 +114,36 @@ std::vector<std::string_view> performers_in(std::string_view credit, std::string
   return names.empty() ? artists_in(credit) : names;
 }
 
-std::vector<ArtistCredit> credits_in(std::string_view artist, std::string_view album_artist,
-                                     const ItemDetails& details) {
-  const auto& tags = details.tags;
+std::vector<RoleTags> role_tags(std::string_view artist, std::string_view album_artist,
+                                std::string_view tagged,
+                                const std::function<std::string_view(std::string_view)>& tag) {
+  std::vector<RoleTags> roles;
+  roles.reserve(artist_role_names.size());
+  roles.push_back(
+      {ArtistRole::artist, artist, tag("artists"), tag("artistsort"), tag("musicbrainz_artistid")});
+  roles.push_back({ArtistRole::album_artist, album_artist});
   // The album may have another artist than this track's tags describe.
-  const bool is_described = details.album_artist.empty() ? album_artist != various_artists
-                                                         : details.album_artist == album_artist;
-  const auto of_album = [&](std::string_view name) {
-    return is_described ? value_in(tags, name) : std::string_view();
-  };
-  std::vector<ArtistCredit> credits;
-  add_credited(ArtistRole::artist, performers_in(artist, value_in(tags, "artists")),
-               value_in(tags, "artistsort"), value_in(tags, "musicbrainz_artistid"), credits);
-  add_credited(ArtistRole::album_artist, performers_in(album_artist, of_album("albumartists")),
-               of_album("albumartistsort"), of_album("musicbrainz_albumartistid"), credits);
-  for (auto at = static_cast<std::size_t>(ArtistRole::composer);
-       at < artist_role_names.size() && !tags.empty(); ++at) {
+  if (tagged.empty() ? album_artist != various_artists : tagged == album_artist) {
+    roles.back() = {ArtistRole::album_artist, album_artist, tag("albumartists"),
+                    tag("albumartistsort"), tag("musicbrainz_albumartistid")};
+  }
+  for (auto at = roles.size(); at < artist_role_names.size(); ++at) {
     const auto role = static_cast<ArtistRole>(at);
-    if (const auto tag = value_in(tags, role_name(role)); !tag.empty()) {
-      add_credited(role, people_in(tag),
-                   role == ArtistRole::composer ? value_in(tags, "composersort") : "", {}, credits);
+    if (const auto names = tag(role_name(role)); !names.empty()) {
+      roles.push_back({role, names, {}, role == ArtistRole::composer ? tag("composersort") : ""});
     }
+  }
+  return roles;
+}
+
+std::vector<ArtistCredit> credits_in(const std::vector<RoleTags>& roles) {
+  std::vector<ArtistCredit> credits;
+  credits.reserve(roles.size() + 2);
+  for (const auto& each : roles) {
+    add_credited(each.role,
+                 each.role <= ArtistRole::album_artist ? performers_in(each.credit, each.list)
+                                                       : people_in(each.credit),
+                 each.sort_names, each.musicbrainz_ids, credits);
   }
   return credits;
 }
@@ -153,16 +166,18 @@ std::vector<ArtistCredit> credits_of(const Item& item) {
   const auto& album_artist =
       context.album_artist.empty() ? item.details.album_artist : context.album_artist;
   const std::string_view artist = item.artist.empty() ? album_artist : item.artist;
-  auto credits = credits_in(is_track ? artist : std::string_view(), album_artist, item.details);
+  auto credits = credits_in(
+      role_tags(is_track ? artist : std::string_view(), album_artist, item.details.album_artist,
+                [&item](std::string_view name) { return value_in(item.details.tags, name); }));
   // An older home names no album artist, and has no artists in other roles. A link opens none.
   const auto last_role =
       context.album_artist.empty() ? ArtistRole::album_artist : ArtistRole::narrator;
-  const ArtistCredit* previous = nullptr;
-  for (auto& credit : credits) {
-    if (!context.artist.is_zero() && credit.role <= last_role) {
-      const bool is_repeated = previous != nullptr && previous->name == credit.name;
-      credit.id = is_repeated ? previous->id : group_id(Collection::artist, credit.name);
-      previous = &credit;
+  constexpr std::ptrdiff_t compared_max = 16;  // Hashing a name costs more than that.
+  for (auto at = credits.begin(); at != credits.end(); ++at) {
+    if (!context.artist.is_zero() && at->role <= last_role) {
+      const auto same = std::ranges::find(at - std::min(at - credits.begin(), compared_max), at,
+                                          at->name, &ArtistCredit::name);
+      at->id = same != at ? same->id : group_id(Collection::artist, at->name);
     }
   }
   if (!context.namesakes.empty()) {

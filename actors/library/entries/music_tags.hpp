@@ -4,7 +4,9 @@
 #include "messages/home/home_messages.hpp"
 
 #include <array>
+#include <compare>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -69,10 +71,23 @@ struct ArtistCredit {
 
 /// The credits of a track or an album, by role. An album has only album artists.
 [[nodiscard]] std::vector<ArtistCredit> credits_of(const Item& item);
-/// The same from a track's tags, without ids. `album_artist` is that of the album that lists it.
-[[nodiscard]] std::vector<ArtistCredit> credits_in(std::string_view artist,
-                                                   std::string_view album_artist,
-                                                   const ItemDetails& details);
+
+/// The tags that name the artists of one role. It refers to them.
+struct RoleTags {
+  ArtistRole role = ArtistRole::artist;
+  std::string_view credit;
+  std::string_view list = {};  ///< See `performers_in`.
+  std::string_view sort_names = {};
+  std::string_view musicbrainz_ids = {};
+  friend auto operator<=>(const RoleTags&, const RoleTags&) = default;
+};
+/// Those of a track. `album_artist` is that of the album that lists it, and `tagged` is its own.
+[[nodiscard]] std::vector<RoleTags> role_tags(
+    std::string_view artist, std::string_view album_artist, std::string_view tagged,
+    const std::function<std::string_view(std::string_view)>& tag);
+/// The credits that these tags name, without ids.
+[[nodiscard]] std::vector<ArtistCredit> credits_in(const std::vector<RoleTags>& roles);
+
 /// The artists of `credit`. `list` is the tag "artists" or "albumartists", which names each by
 /// itself. The result refers to them.
 [[nodiscard]] std::vector<std::string_view> performers_in(std::string_view credit,

@@ -44,32 +44,32 @@ std::uint32_t disc_in_name(const StoredEntry& track) {
   return number != 0 && number == track.track ? disc : 0;
 }
 
+/// Where the first separator from `at` on begins and ends. Each begins with a space or punctuation.
+std::pair<std::size_t, std::size_t> next_separator(
+    std::string_view tag, std::size_t at, std::initializer_list<std::string_view> separators) {
+  const auto is_same = [](char own, char other) { return ascii_lower(own) == other; };
+  for (; at < tag.size(); ++at) {
+    if (static_cast<unsigned char>(tag[at]) > ';') {
+      continue;
+    }
+    for (const auto separator : separators) {
+      if (tag[at] == separator.front() &&
+          std::ranges::equal(tag.substr(at, separator.size()), separator, is_same)) {
+        return {at, at + separator.size()};
+      }
+    }
+  }
+  return {at, at};
+}
+
 }  // namespace
 
 std::vector<std::string_view> split_tag(std::string_view tag,
                                         std::initializer_list<std::string_view> separators) {
-  if (tag.empty()) {
-    return {};
-  }
-  const auto lower = ascii_lower(tag);
   const auto bracket = tag.find('(');
   std::vector<std::string_view> values;
-  // Each separator's next place is kept, so that a tag of many values is searched only once.
-  std::vector<std::size_t> places(separators.size());
   for (std::size_t at = 0; at < tag.size();) {
-    auto end = tag.size();
-    auto next = end;
-    auto place = places.begin();
-    for (const auto separator : separators) {
-      auto& found = *place++;
-      if (found <= at) {
-        found = lower.find(separator, at);
-      }
-      if (found < end) {
-        end = found;
-        next = found + separator.size();
-      }
-    }
+    const auto [end, next] = next_separator(tag, at, separators);
     auto value = tag.substr(at, end - at);
     // "A (feat. B)" leaves a closing parenthesis after B.
     const bool is_bracketed = bracket < at && value.find('(') == std::string_view::npos;
@@ -119,6 +119,9 @@ DiscName split_disc(std::string_view name) {
     if (const auto side = split_side(name); side.disc != 0 && side.rest.empty()) {
       return side;
     }
+  }
+  if (std::ranges::none_of(name, [](char c) { return c >= '1' && c <= '9'; })) {
+    return {name, 0};
   }
   const auto lower = ascii_lower(name);
   for (const std::string_view word : {"cd", "disc", "disk", "disque"}) {
@@ -188,8 +191,10 @@ std::string month_of(const StoredEntry& entry, std::int32_t utc_offset_min) {
 }
 
 ItemId group_id(Collection collection, std::string_view name, std::string_view artist) {
-  std::string input = "hearth group 1";
-  input.append(1, static_cast<char>(collection))
+  std::string input;
+  input.reserve(16 + name.size() + artist.size());
+  input.append("hearth group 1")
+      .append(1, static_cast<char>(collection))
       .append(caseless(name))
       .append(1, '\n')
       .append(caseless(artist));

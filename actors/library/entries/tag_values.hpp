@@ -11,7 +11,8 @@
 
 namespace hearth::home {
 
-/// The values in a tag, without outer spaces. `separators` are in lower case.
+/// The values in a tag, without outer spaces. `separators` are in lower case, and begin with a
+/// space or with punctuation up to ";".
 [[nodiscard]] std::vector<std::string_view> split_tag(
     std::string_view tag, std::initializer_list<std::string_view> separators);
 /// The artists in a tag, divided at ";", " / " and "feat.". Commas, "&" and a bare "/" occur in

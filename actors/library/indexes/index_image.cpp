@@ -2,6 +2,7 @@
 
 #include "actors/library/indexes/library_groups.hpp"
 #include "actors/library/indexes/search_index.hpp"
+#include "actors/library/works/recording_index.hpp"
 #include "storage/crc32c.hpp"
 
 #include <algorithm>
@@ -41,9 +42,11 @@ struct ImageMembers {
   static auto of(PhotoCopies& value) { HEARTH_MEMBERS(states, by_bytes, unsettled); }
   static auto of(LibraryGroups& value) {
     HEARTH_MEMBERS(groups, free, by_id, files, credits, namesakes, stale, stale_holders, undivided,
-                   later_editions, first_editions, by_other_id, other_ids, copies, is_frozen);
+                   later_editions, first_editions, by_other_id, other_ids, copies, is_frozen,
+                   whole);
   }
   static auto of(SearchIndex& value) { HEARTH_MEMBERS(records, names, name_filters, last); }
+  static auto of(RecordingIndex& value) { HEARTH_MEMBERS(buckets, unread, touches_left); }
 
   using SearchRecord = SearchIndex::Record;
   using SearchResults = decltype(SearchIndex::last_);
@@ -86,6 +89,7 @@ class ImageCopier {
   }
 
   void copy(ImageMembers::SearchResults& /*cache*/) {}
+  void copy(const LibraryGroups*& /*whole*/) {}
 
   void copy(ImageMembers::SearchRecord& record) {
     auto [filter, words, name_count, title_at, title_bytes] = boost::pfr::structure_tie(record);
@@ -260,10 +264,19 @@ void transfer(ImageStream& image, SearchIndex& texts) {
 }
 
 void transfer(ImageStream& image, Refs& refs) {
-  auto count = refs.size();
-  image.bytes(&count, sizeof count);
-  refs.resize(image.is_good() ? count : 0, Ref::root());
-  image.bytes(refs.data(), refs.size() * sizeof(Ref));
+  ImageCopier(image).copy(refs);
+}
+
+void transfer(ImageStream& image, ListCache& lists) {
+  auto saved = image.is_reading() ? std::vector<ListCache::Saved>() : lists.save();
+  ImageCopier(image).copy(saved);
+  if (image.is_reading() && image.is_good()) {
+    lists.load(std::move(saved));
+  }
+}
+
+void transfer(ImageStream& image, RecordingIndex& recordings) {
+  ImageCopier(image).copy(recordings);
 }
 
 void transfer(ImageStream& image,

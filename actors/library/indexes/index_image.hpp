@@ -17,6 +17,7 @@ namespace hearth::home {
 
 class CatalogueStore;
 class LibraryGroups;
+class RecordingIndex;
 class SearchIndex;
 
 /// ImageStream reads or writes an image in blocks with checksums, so that one function does both
@@ -49,6 +50,8 @@ void transfer(ImageStream& image, CatalogueStore& store);
 void transfer(ImageStream& image, LibraryGroups& groups);
 void transfer(ImageStream& image, SearchIndex& texts);
 void transfer(ImageStream& image, Refs& refs);
+void transfer(ImageStream& image, ListCache& lists);
+void transfer(ImageStream& image, RecordingIndex& recordings);
 void transfer(ImageStream& image,
               std::unordered_map<Slot, std::pair<std::string, std::string>>& texts);
 

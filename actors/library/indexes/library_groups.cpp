@@ -6,10 +6,9 @@
 #include "actors/library/indexes/film_groups.hpp"
 #include "actors/library/indexes/library_view.hpp"
 #include "actors/library/names/packed_tags.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/album_editions.hpp"
-
-#include <range/v3/view/take.hpp>
 
 #include <algorithm>
 #include <iterator>
@@ -17,23 +16,6 @@
 #include <utility>
 
 namespace hearth::home {
-
-namespace {
-
-std::vector<std::string_view> tag_texts(const CatalogueStore& store, const StoredEntry& entry) {
-  const auto parts = store.tag_parts(entry);
-  std::vector<std::string_view> texts(parts.size());
-  for (std::size_t at = 0; at < parts.size(); ++at) {
-    texts[at] = store.text(parts[at]);
-  }
-  return texts;
-}
-
-bool is_about_album_artist(std::string_view tag_name) {
-  return tag_name.find("albumartist") != std::string_view::npos;
-}
-
-}  // namespace
 
 Slot LibraryGroups::find(const ItemId& id) const {
   auto found = find_exactly(id);
@@ -176,12 +158,18 @@ void LibraryGroups::divide(const CatalogueStore& store, const LibraryScope& scop
 }
 
 std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const LibraryScope& scope,
-                                           WorkBudget& budget) {
+                                           const StampOf& stamp_of, WorkBudget& budget) {
   constexpr std::size_t units_each = 12;
   std::vector<Slot> changed;
   auto waiting = std::exchange(stale_, {});
   while (!waiting.empty() && budget.has_room()) {
-    const auto slot = changed.emplace_back(waiting.extract(waiting.begin()).value());
+    const auto slot = waiting.extract(waiting.begin()).value();
+    const auto digest = digest_of(store, slot, stamp_of);
+    if (digest != 0 && digest == groups_[slot].digest) {  // Its folder was only renamed.
+      budget.spend(files(slot).size());
+      continue;
+    }
+    changed.push_back(slot);
     budget.spend(units_each * (1 + files(slot).size()));
     if (groups_[slot].collection == Collection::season) {
       link_season(store, scope, slot);
@@ -189,6 +177,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
     }
     summarise_files(store, scope, slot);
     if (groups_[slot].collection == Collection::album) {
+      groups_[slot].digest = digest;
       link_album(store, slot);
       note_other_ids(store, slot);
     }
@@ -215,6 +204,23 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
     }
   }
   return changed;
+}
+
+std::uint64_t LibraryGroups::digest_of(const CatalogueStore& store, Slot album,
+                                       const StampOf& stamp_of) const {
+  std::uint64_t sum = 0;
+  for (const auto file : files(album)) {
+    const auto stamp = stamp_of(file);
+    if (stamp == 0) {
+      return 0;
+    }
+    // A summary keeps slots and the ids of texts.
+    const auto own = stable_hash((std::uint64_t{stamp} << 32U) | file,
+                                 static_cast<std::int64_t>(store.at(file).genre));
+    sum += stable_hash(credits_.credit(store, file),
+                       stable_hash(credits_.own_credit(store, file), own));
+  }
+  return sum;
 }
 
 /// The result must not depend on the order of slots, which differs after a restart.
@@ -282,67 +288,42 @@ void LibraryGroups::link_album(const CatalogueStore& store, Slot album) {
     groups_[holder].albums.erase(album);
     stale_.insert(holder);
   }
-  // Tracks with the same tags are read once, and in an order that does not depend on their slots.
-  using Texts = std::tuple<std::string_view, std::string_view, std::string_view,
-                           std::vector<std::string_view>>;
-  std::map<Texts, Slot> credited;
-  std::map<std::string_view, std::uint32_t> genres;
-  for (const auto file : files(album)) {
-    const auto& entry = store.at(file);
-    credited.try_emplace({store.text(entry.artist), credits_.credit(store, file),
-                          store.text(entry.album_artist), tag_texts(store, entry)},
-                         file);
-    ++genres[store.text(entry.genre)];
+  if (!copy_links(album)) {
+    AlbumLinks(store, credits_)
+        .read(files(album), [&](Collection collection, std::string_view name) -> AlbumLink& {
+          return link(album, collection, name);
+        });
   }
-  for (const auto& [texts, track] : credited) {
-    link_artists(store, album, track);
+}
+
+bool LibraryGroups::copy_links(Slot album) {
+  const auto digest = groups_[album].digest;
+  const auto same =
+      whole_ == nullptr || digest == 0 ? no_slot : whole_->group_of(files(album).front());
+  if (same == no_slot || whole_->at(same).digest != digest) {
+    return false;
   }
-  for (const auto& [tag, tracks] : genres) {
-    std::set<const AlbumLink*> counted;  // A tag may name a genre twice.
-    for (const auto name : genres_in(tag)) {
-      auto& linked = link(album, Collection::genre, name);
-      linked.tracks += counted.insert(&linked).second ? tracks : 0;
-    }
+  for (const auto slot : whole_->at(same).holders) {
+    const auto& holder = whole_->at(slot);
+    const auto& linked = holder.albums.at(same);
+    // Whether an artist has a namesake depends on the scope.
+    const auto own =
+        find_or_add(holder.collection, whole_->namesakes_.first_of(slot) == slot
+                                           ? holder.id
+                                           : group_id(holder.collection, linked.spelling));
+    groups_[own].albums.emplace(album, linked);
+    groups_[album].holders.push_back(own);
   }
+  return true;
 }
 
 AlbumLink& LibraryGroups::link(Slot album, Collection collection, std::string_view name) {
-  auto& holders = groups_[album].holders;
-  // Hashing a name costs more than comparing it with a few.
-  for (const auto holder : holders | ranges::views::take(8)) {
-    auto& known = groups_[holder].albums.at(album);
-    if (groups_[holder].collection == collection && known.spelling == name) {
-      return known;
-    }
-  }
   const auto holder = find_or_add(collection, group_id(collection, name));
   const auto [at, is_new] = groups_[holder].albums.try_emplace(album, AlbumLink{std::string(name)});
   if (is_new) {
-    holders.push_back(holder);
+    groups_[album].holders.push_back(holder);
   }
   return at->second;
-}
-
-void LibraryGroups::link_artists(const CatalogueStore& store, Slot album, Slot track) {
-  for (const auto& credit : credits(store, track)) {
-    auto& known = link(album, Collection::artist, credit.name);
-    known.roles |= role_bit(credit.role);
-    if (known.identity == 0) {
-      known.identity = artist_identity(credit.musicbrainz_id);
-    }
-    const bool has_sort_name = !credit.sort_name.empty();
-    if (!known.has_sort_name && (has_sort_name || !credit.musicbrainz_id.empty())) {
-      known.witness = track;
-      known.has_sort_name = has_sort_name;
-    }
-  }
-  // These keep their ids where other tags divide or replace them.
-  const std::string_view artist = store.text(store.at(track).artist);
-  for (const auto tag : {artist, credits_.own_credit(store, track)}) {
-    for (const auto name : artists_in(tag)) {
-      link(album, Collection::artist, name);
-    }
-  }
 }
 
 void LibraryGroups::divide_artists() {
@@ -425,29 +406,6 @@ void LibraryGroups::summarise_albums(LibraryGroup& group) const {
                     return each.second;
                   })->first;
   }
-}
-
-std::string_view LibraryGroups::album_artist(const CatalogueStore& store, Slot track) const {
-  const auto credit = credits_.credit(store, track);
-  return main_artist(credit).empty() ? unknown_artist : credit;
-}
-
-std::vector<ArtistCredit> LibraryGroups::credits(const CatalogueStore& store, Slot track) const {
-  const auto& entry = store.at(track);
-  ItemDetails details;
-  details.album_artist = store.text(entry.album_artist);
-  // Copying all tags would cost more than the rest. Those of one track alone name nobody.
-  const auto parts = store.tag_parts(entry);
-  for (std::size_t at = 0; at < parts.size(); ++at) {
-    for (PackedTags packed(store.text(parts[at])); packed.has_next();) {
-      if (const auto tag = packed.next(); at != 0 || is_about_album_artist(tag.name)) {
-        details.tags.emplace(tag.name, tag.value);
-      }
-    }
-  }
-  const auto credit = album_artist(store, track);
-  const std::string_view artist = store.text(entry.artist);
-  return credits_in(artist.empty() ? credit : artist, credit, details);
 }
 
 TextTags LibraryGroups::tags(const CatalogueStore& store, const LibraryGroup& group) const {

@@ -3,6 +3,7 @@
 #include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/entries/slot_sets.hpp"
 #include "actors/library/entries/work_budget.hpp"
+#include "actors/library/indexes/album_links.hpp"
 #include "actors/library/indexes/namesakes.hpp"
 #include "actors/library/indexes/time_zones.hpp"
 #include "actors/library/works/album_credits.hpp"
@@ -10,6 +11,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -18,17 +20,6 @@
 #include <vector>
 
 namespace hearth::home {
-
-/// How an artist or a genre appears on one album.
-struct AlbumLink {
-  std::string spelling;
-  /// Bits of `ArtistRole`. An artist has none if the tag "artists" divides this name further.
-  std::uint32_t roles = 0;
-  Slot witness = no_slot;      ///< A track that has the artist's sort name or MusicBrainz id.
-  std::uint32_t identity = 0;  ///< See `artist_identity`.
-  bool has_sort_name = false;
-  std::uint32_t tracks = 0;  ///< Of a genre: so many of the album's tracks have it.
-};
 
 /// An album, a month or a season, which holds files, or an artist or a genre, which holds albums.
 /// A series holds its seasons in `albums`.
@@ -46,7 +37,8 @@ struct LibraryGroup {
   Slot picture = no_slot;
   std::int64_t added_at_ms = 0;  ///< Of its newest file.
   std::uint64_t duration_ms = 0;
-  std::string title;  ///< Empty for the album of an artist's tracks that have no album tag.
+  std::uint64_t digest = 0;  ///< Of all that an album was summarised from. Zero: unknown.
+  std::string title;         ///< Empty for the album of an artist's tracks that have no album tag.
   std::string artist;
   std::vector<Slot> holders;  ///< The artists and genres that list this album.
   std::map<Slot, AlbumLink> albums;
@@ -60,6 +52,10 @@ struct LibraryGroup {
 /// `group_of`, `files` and the ids of albums current. All else is valid only without a backlog.
 class LibraryGroups {
  public:
+  /// `whole` are the groups of the whole library. They outlive these, and save reading an album
+  /// again of which this scope has exactly the same.
+  explicit LibraryGroups(const LibraryGroups* whole = nullptr) : whole_(whole) {}
+
   /// While they are frozen, `update` does nothing: groups from an image have all files already.
   void set_frozen(bool is_frozen) { is_frozen_ = is_frozen; }
   [[nodiscard]] bool is_frozen() const { return is_frozen_; }
@@ -68,9 +64,11 @@ class LibraryGroups {
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            const TimeZones& zones, const std::vector<Slot>& present,
                            const std::vector<Slot>& absent);
+  /// A hash of all that a summary reads of an entry, or zero if there is none.
+  using StampOf = std::function<std::uint32_t(Slot)>;
   /// Works off some of the `backlog`, and returns the groups that were added, changed or removed.
   std::vector<Slot> summarise(const CatalogueStore& store, const LibraryScope& scope,
-                              WorkBudget& budget);
+                              const StampOf& stamp_of, WorkBudget& budget);
   [[nodiscard]] std::size_t backlog() const { return stale_.size() + stale_holders_.size(); }
 
   /// An album is also found by the id that a track's own tags give, if no other album has that.
@@ -81,8 +79,12 @@ class LibraryGroups {
   [[nodiscard]] Slot group_of(Slot file) const { return files_.set_of(file); }
   [[nodiscard]] const std::vector<Slot>& files(Slot group) const { return files_.members(group); }
   /// The artist of a track's album. It is never empty, and is valid without `summarise`.
-  [[nodiscard]] std::string_view album_artist(const CatalogueStore& store, Slot track) const;
-  [[nodiscard]] std::vector<ArtistCredit> credits(const CatalogueStore& store, Slot track) const;
+  [[nodiscard]] std::string_view album_artist(const CatalogueStore& store, Slot track) const {
+    return AlbumLinks(store, credits_).album_artist(track);
+  }
+  [[nodiscard]] std::vector<ArtistCredit> credits(const CatalogueStore& store, Slot track) const {
+    return credits_in(AlbumLinks(store, credits_).roles_of(track));
+  }
   [[nodiscard]] ItemId artist_id(const ArtistCredit& credit) const;
   [[nodiscard]] const Namesakes& namesakes() const { return namesakes_; }
   /// The text tags of an album or an artist.
@@ -110,8 +112,10 @@ class LibraryGroups {
   void summarise_albums(LibraryGroup& group) const;
   void link_season(const CatalogueStore& store, const LibraryScope& scope, Slot slot);
   void link_album(const CatalogueStore& store, Slot album);
+  [[nodiscard]] bool copy_links(Slot album);
   AlbumLink& link(Slot album, Collection collection, std::string_view name);
-  void link_artists(const CatalogueStore& store, Slot album, Slot track);
+  [[nodiscard]] std::uint64_t digest_of(const CatalogueStore& store, Slot album,
+                                        const StampOf& stamp_of) const;
   void divide_artists();
   void note_other_ids(const CatalogueStore& store, Slot album);
 
@@ -131,6 +135,7 @@ class LibraryGroups {
   std::map<Slot, std::set<ItemId>> other_ids_;
   PhotoCopies copies_;
   bool is_frozen_ = false;
+  const LibraryGroups* whole_;
 };
 
 }  // namespace hearth::home

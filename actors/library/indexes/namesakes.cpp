@@ -52,7 +52,9 @@ void Namesakes::divide(std::deque<LibraryGroup>& groups, Slot first, const Artis
     const auto id = namesake_id(link->second.spelling, identity);
     const auto slot = slot_of(id);
     if (groups[slot].albums.empty()) {
-      later_.push_back({id, first, slot, identity});
+      // In the order of their ids, so that no answer depends on the order of past changes.
+      later_.insert(std::ranges::upper_bound(later_, id, {}, &Later::id),
+                    {id, first, slot, identity});
     }
     link = pass_album_on(groups, link, first, slot);
   }

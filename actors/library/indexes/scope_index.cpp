@@ -35,7 +35,8 @@ std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope
       entry.duration_ms, entry.size);
   if (scope.contains(store.text(entry.folder), store.text(entry.directory))) {
     // The name of its folder may give a track its disc.
-    mix(id_hash(entry.parent.view()), hash(split_path(store.text(entry.directory)).second));
+    mix(id_hash(entry.parent.view()),
+        entry.is_folder() ? 0 : hash(split_path(store.text(entry.directory)).second));
   }
   if (has_cover(store, scope, entry)) {
     mix(hash(split_path(store.text(entry.art_path)).second));
@@ -177,9 +178,18 @@ bool ScopeIndex::catch_up(const CatalogueStore& store, WorkBudget& budget) {
     return true;
   }
   std::vector<Slot> slots;
+  std::optional<std::pair<TextId, TextId>>
+      outside;  // Neighbouring files mostly share their directory.
   for (auto& slot = *next_unread_; slot < store.slot_count() && budget.has_room(); ++slot) {
     budget.spend(1);
-    if (store.is_used(slot) && store.is_in(scope_, slot)) {
+    const auto& entry = store.at(slot);
+    const std::pair place(entry.folder, entry.directory);
+    if (!store.is_used(slot) || (!entry.is_folder() && place == outside)) {
+      continue;
+    }
+    if (!store.is_in(scope_, slot)) {
+      outside = place;
+    } else {
       budget.spend(entry_units);
       slots.push_back(slot);
     }
@@ -219,7 +229,7 @@ void ScopeIndex::touch_lists(Ref ref) {
 }
 
 void ScopeIndex::save(const CatalogueStore& store, ImageStream& image) {
-  groups(store);
+  group_texts(store);
   transfer(image, groups_);
   transfer(image, group_texts_);
   transfer(image, artist_tags_);
@@ -257,11 +267,18 @@ const LibraryGroups& ScopeIndex::groups(const CatalogueStore& store) {
   return groups_;
 }
 
+std::uint32_t ScopeIndex::whole_stamp(const CatalogueStore& store, Slot slot) const {
+  return is_told_by_stamp(store.at(slot)) ? stamp(slot) : 0;
+}
+
 TextTags ScopeIndex::group_tags(const CatalogueStore& store, Slot group) {
   const auto& described = groups(store).at(group);
-  const auto kept = artist_tags_.find(group);
-  if (kept == artist_tags_.end()) {
+  if ((described.roles & main_roles) == 0) {
     return groups_.tags(store, described);
+  }
+  const auto [kept, is_new] = artist_tags_.try_emplace(group);
+  if (is_new) {
+    kept->second = sort_name_and_id(groups_.tags(store, described));
   }
   TextTags tags;
   const auto& [sort_name, id] = kept->second;
@@ -278,18 +295,34 @@ bool ScopeIndex::summarise(const CatalogueStore& store, WorkBudget& budget) {
   if (zones_.may_change_months()) {
     zones(store);
   }
-  for (const auto slot : groups_.summarise(store, scope_, budget)) {
-    const auto& group = groups_.at(slot);
+  const auto stamp_of = [&](Slot slot) { return whole_stamp(store, slot); };
+  for (const auto slot : groups_.summarise(store, scope_, stamp_of, budget)) {
     artist_tags_.erase(slot);
+    without_texts_.insert(slot);
+    touch_lists({Ref::Table::groups, slot});
+  }
+  return groups_.backlog() == 0;
+}
+
+const SearchIndex& ScopeIndex::group_texts(const CatalogueStore& store) {
+  auto budget = WorkBudget::unlimited();
+  static_cast<void>(make_group_texts(store, budget));
+  return group_texts_;
+}
+
+bool ScopeIndex::make_group_texts(const CatalogueStore& store, WorkBudget& budget) {
+  constexpr std::size_t units_each = 8;
+  if ((groups_.backlog() != 0 || zones_.may_change_months()) && !summarise(store, budget)) {
+    return false;
+  }
+  for (auto count = budget.take(without_texts_.size(), units_each); count != 0; --count) {
+    const auto slot = without_texts_.extract(without_texts_.begin()).value();
+    const auto& group = groups_.at(slot);
     SearchText text;
     SearchText names;
     text.add_title(group.title);
     names.add(group.artist);
-    const auto tags = groups_.tags(store, group);
-    if ((group.roles & main_roles) != 0) {
-      artist_tags_.emplace(slot, sort_name_and_id(tags));
-    }
-    for (const auto& [name, value] : tags) {
+    for (const auto& [name, value] : group_tags(store, slot)) {
       if (name == "artistsort" || name == "albumsort" || name == "albumversion") {
         text.add(value);
       }
@@ -297,9 +330,8 @@ bool ScopeIndex::summarise(const CatalogueStore& store, WorkBudget& budget) {
     text.add(store.text(group.genre));
     text.add_year(group.year);
     group_texts_.put(slot, text, names.joined());
-    touch_lists({Ref::Table::groups, slot});
   }
-  return groups_.backlog() == 0;
+  return without_texts_.empty();
 }
 
 const TimeZones& ScopeIndex::zones(const CatalogueStore& store) {

@@ -14,6 +14,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -42,6 +43,11 @@ struct ScopeLists {
 class ScopeIndex {
  public:
   explicit ScopeIndex(LibraryScope scope) : scope_(std::move(scope)) {}
+  /// For a part of the library. `whole` outlives it.
+  ScopeIndex(LibraryScope scope, const ScopeIndex& whole)
+      : scope_(std::move(scope)), groups_(&whole.groups_) {
+    lists_.smart = whole.lists_.smart;
+  }
 
   /// `changed` may hold any slots of the store.
   void update(const CatalogueStore& store, const std::vector<Slot>& changed);
@@ -62,6 +68,10 @@ class ScopeIndex {
   [[nodiscard]] bool lists(const CatalogueStore& store, Slot slot) const {
     return folders_.splits().is_listed(store, slot) && !store.at(slot).is_lone_folder();
   }
+  /// A hash of the entry. Zero: it is not in the scope.
+  [[nodiscard]] std::uint32_t stamp(Slot slot) const { return stamps_.get(slot); }
+  /// The same if it covers all that indexes know of the entry except its path, and otherwise zero.
+  [[nodiscard]] std::uint32_t whole_stamp(const CatalogueStore& store, Slot slot) const;
   /// A hash of the entries and their availability. It is the same after a restart.
   [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }
 
@@ -72,13 +82,16 @@ class ScopeIndex {
   /// The source of `ScopeLists::tree`.
   [[nodiscard]] ListSource tree(const CatalogueStore& store) const;
 
-  /// The groups, with their summaries and `group_texts` brought up to date.
+  /// The groups, with their summaries brought up to date.
   const LibraryGroups& groups(const CatalogueStore& store);
   /// Does a step of the work of `groups`, and returns whether nothing is left.
   [[nodiscard]] bool summarise(const CatalogueStore& store, WorkBudget& budget);
   /// As `LibraryGroups::tags`, but quick for artists.
   [[nodiscard]] TextTags group_tags(const CatalogueStore& store, Slot group);
-  [[nodiscard]] const SearchIndex& group_texts() const { return group_texts_; }
+  /// Brought up to date. Lists that are not searched do not wait for them.
+  const SearchIndex& group_texts(const CatalogueStore& store);
+  /// Does a step of the work of `group_texts`, and returns whether nothing is left.
+  [[nodiscard]] bool make_group_texts(const CatalogueStore& store, WorkBudget& budget);
   /// Brought up to date. Call it before a list that is ordered by it is read.
   const TimeZones& zones(const CatalogueStore& store);
   [[nodiscard]] const FilmCards& cards() const { return cards_; }
@@ -97,12 +110,13 @@ class ScopeIndex {
   void touch_lists(Ref ref);
 
   LibraryScope scope_;
-  SparseSlots<std::uint32_t> stamps_;  ///< A hash of each entry. Zero: it is not in the scope.
+  SparseSlots<std::uint32_t> stamps_;
   std::uint64_t stamp_sum_ = 0;
   std::size_t size_ = 0;
   FilmCards cards_;
   LibraryGroups groups_;
   SearchIndex group_texts_;
+  std::set<Slot> without_texts_;  ///< The groups that have changed since their texts were made.
   /// The sort name and the MusicBrainz id of the artists that have been asked for.
   std::unordered_map<Slot, std::pair<std::string, std::string>> artist_tags_;
   std::optional<Slot> next_unread_ = 0;  ///< Nothing: `catch_up` has finished.

@@ -186,7 +186,8 @@ struct SpelledWord {
   }
   [[nodiscard]] bool is_in(const char* text, std::string_view /*ranked*/) const {
     return std::ranges::any_of(spellings, [&](const auto& each) {
-      return std::strstr(text, each.text.c_str()) != nullptr;
+      return (each.text.size() == 1 ? std::strchr(text, each.text.front())
+                                    : std::strstr(text, each.text.c_str())) != nullptr;
     });
   }
 };
@@ -391,6 +392,18 @@ void SearchIndex::narrow_to_similar(const SearchQuery& query,
   }
   flags.resize(records_.size());
   clear_all_but(*similar, flags);
+}
+
+/// The records are read once and in their order, which is much faster than in that of a list.
+std::vector<Slot> SearchIndex::titled(const SearchQuery& query) const {
+  auto& titled = results_of(query).titled;
+  if (!titled) {
+    titled = slots();
+    std::erase_if(*titled, [&](Slot each) {
+      return !records_[each].words || records_[each].title() != query.rank().phrase();
+    });
+  }
+  return *titled;
 }
 
 /// A name that resembles no word adds nothing to a rank, and most names do not.

@@ -89,7 +89,8 @@ class SearchIndex {
   void narrow_to_similar(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
   /// See `SearchRank::of`.
   [[nodiscard]] std::uint8_t rank(const SearchQuery& query, Slot slot) const;
-  [[nodiscard]] std::string_view title(Slot slot) const { return records_[slot].title(); }
+  /// The slots whose title is the query, ascending.
+  [[nodiscard]] std::vector<Slot> titled(const SearchQuery& query) const;
   [[nodiscard]] std::size_t slot_count() const { return records_.size(); }
 
  private:
@@ -114,6 +115,7 @@ class SearchIndex {
     std::string phrase;
     std::optional<std::vector<Slot>> matches = {};
     std::optional<std::vector<Slot>> similar = {};
+    std::optional<std::vector<Slot>> titled = {};           ///< Ascending.
     std::vector<std::optional<std::uint8_t>> ranks = {};    ///< By slot.
     std::vector<std::optional<bool>> name_is_similar = {};  ///< To any of the words.
   };

@@ -1,5 +1,7 @@
 #include "actors/library/indexes/sorted_list.hpp"
 
+#include <range/v3/view/reverse.hpp>
+
 #include <algorithm>
 #include <bitset>
 #include <numeric>
@@ -326,6 +328,26 @@ void ListCache::touch(Ref ref, std::string_view name_prefix) {
     if (name.starts_with(name_prefix)) {
       list->touch(ref);
     }
+  }
+}
+
+std::vector<ListCache::Saved> ListCache::save() const {
+  const auto has_lasting_slot = [](Ref ref) { return ref.is_entry() || ref.is_group(); };
+  std::vector<Saved> saved;
+  for (const auto& [name, list] : lists_ | ranges::views::reverse) {
+    if (list->is_sorted() && std::ranges::all_of(list->refs_, has_lasting_slot) &&
+        std::ranges::all_of(list->touched_, has_lasting_slot)) {
+      saved.push_back({name, list->refs_, list->touched_});
+    }
+  }
+  return saved;
+}
+
+void ListCache::load(std::vector<Saved> lists) {
+  for (auto& each : lists) {
+    const auto list = get(each.name);
+    list->assume_sorted(std::move(each.sorted));
+    list->touched_ = std::move(each.touched);
   }
 }
 

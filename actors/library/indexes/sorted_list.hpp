@@ -26,6 +26,7 @@ class Ref {
     missing,    ///< A slot of the `KnownItems`.
   };
 
+  Ref() : Ref(root()) {}
   Ref(Table table, Slot slot) : bits_(static_cast<std::uint32_t>(table) << slot_bits | slot) {}
   [[nodiscard]] static Ref root() { return {Table::views, 0}; }
 
@@ -84,6 +85,7 @@ class SortedList {
   [[nodiscard]] std::size_t backlog() const { return touched_.size(); }
 
  private:
+  friend class ListCache;
   class Build;
 
   void patch(const ListSource& source, std::size_t count_max = SIZE_MAX);
@@ -107,6 +109,15 @@ class ListCache {
   [[nodiscard]] std::shared_ptr<SortedList> get(const std::string& name);
   void touch(Ref ref, std::string_view name_prefix = {});
   void forget(std::string_view name_prefix);
+
+  struct Saved {
+    std::string name;
+    Refs sorted;
+    Refs touched;
+  };
+  /// The sorted lists that hold only files and groups, whose slots a saved index keeps.
+  [[nodiscard]] std::vector<Saved> save() const;
+  void load(std::vector<Saved> lists);
 
  private:
   std::size_t lists_max_;

@@ -3,6 +3,7 @@
 #include "actors/library/entries/artwork.hpp"
 #include "actors/library/entries/kept_pictures.hpp"
 #include "actors/library/entries/motion_photos.hpp"
+#include "actors/library/indexes/entry_texts.hpp"
 #include "actors/library/indexes/index_image.hpp"
 #include "actors/library/indexes/scope_index.hpp"
 #include "actors/library/indexes/search_index.hpp"
@@ -14,11 +15,11 @@
 #include "actors/library/lists/list_search.hpp"
 #include "actors/library/lists/smart_lists.hpp"
 #include "actors/library/names/catalogue_order.hpp"
-#include "actors/library/names/packed_tags.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
+
+#include <range/v3/view/zip.hpp>
 
 #include <algorithm>
 #include <array>
@@ -26,7 +27,6 @@
 #include <list>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <utility>
 
 namespace hearth::home {
@@ -36,70 +36,6 @@ namespace {
 /// The indexes of guests are dropped, least recently used first, beyond so many scopes or entries.
 constexpr std::size_t guest_scopes_max = 64;
 constexpr std::size_t guest_entries_max = 500'000;
-
-/// EntryTexts makes search texts. It folds the tags that neighbouring files share only once.
-class EntryTexts {
- public:
-  void put(const CatalogueStore& store, Slot slot, SearchIndex& index) {
-    const auto& entry = store.at(slot);
-    std::vector<std::string_view> names;
-    for (const auto tag : {entry.artist, entry.album, entry.album_artist, entry.genre}) {
-      names.push_back(folded(tag, [&](SearchText& name) { name.add(store.text(tag)); }));
-    }
-    const auto parts = store.tag_parts(entry);
-    for (std::size_t at = 0; at < parts.size(); ++at) {
-      const PackedTags part(store.text(parts[at]));
-      names.push_back(folded(parts[at], [&](SearchText& name) { add_searched(part, name); }));
-    }
-    SearchText text;
-    if (!entry.is_folder()) {
-      // Folding normalises by itself, so only names in a legacy code page are converted.
-      const auto name = entry.name();
-      text.add_file_name(is_utf8(name) ? std::string(name) : display_name(name));
-    }
-    text.add_title(entry.title());
-    text.add(entry.keywords());
-    add_searched(PackedTags(entry.own_tags()), text);
-    text.add_year(entry.year);
-    index.put(slot, text, names);
-    if (folded_.size() > folded_max) {
-      folded_.clear();
-    }
-  }
-
- private:
-  static void add_searched(PackedTags tags, SearchText& text) {
-    while (tags.has_next()) {
-      if (const auto tag = tags.next(); tag.row == nullptr || tag.row->is_searched) {
-        text.add(tag.value);
-      }
-    }
-  }
-
-  template <class Fill>
-  std::string_view folded(TextId text, const Fill& fill) {
-    const auto [known, is_new] = folded_.try_emplace(text);
-    if (is_new) {
-      SearchText name;
-      fill(name);
-      known->second = name.joined();
-    }
-    return known->second;
-  }
-
-  static constexpr std::size_t folded_max = 1024;
-  std::unordered_map<TextId, std::string> folded_;
-};
-
-/// Visits the lists in which the app searches. The first search must not wait for their order.
-template <class Visit>
-void visit_searched_lists(const LibraryItems& items, const Visit& visit) {
-  visit(open_list(items, {.container = Ref::root(), .is_recursive = true}));
-  for (const auto view : {View::artists, View::albums, View::tracks, View::series, View::films,
-                          View::episodes, View::photos, View::clips}) {
-    visit(open_list(items, {Ref(Ref::Table::views, static_cast<Slot>(view))}));
-  }
-}
 
 /// A validated request for a page.
 struct PageRequest {
@@ -272,18 +208,21 @@ void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>
       guest.update(store, slots);
     }
   };
+  std::vector<std::uint32_t> stamps(changed.size());
+  std::ranges::transform(changed, stamps.begin(),
+                         [this](Slot slot) { return state_->whole.stamp(slot); });
   update_scopes(changed);
   state_->whole.lists().smart->touch(changed);
   if (const auto reversed = state_->images.update(store, changed); !reversed.empty()) {
     update_scopes(reversed);
   }
   EntryTexts texts;
-  for (const auto slot : changed) {
+  for (const auto [slot, before] : ranges::views::zip(changed, stamps)) {
     state_->untagged.update(store, slot);
-    if (store.is_used(slot)) {
-      texts.put(store, slot, state_->texts);
-    } else {
+    if (!store.is_used(slot)) {
       state_->texts.erase(slot);
+    } else if (before == 0 || before != state_->whole.whole_stamp(store, slot)) {
+      texts.put(store, slot, state_->texts);
     }
   }
 }
@@ -294,19 +233,27 @@ void CatalogueIndex::restore(const CatalogueMachine& machine) {
 }
 
 void CatalogueIndex::sort_searched_lists(const CatalogueMachine& machine) {
-  const LibraryView view(machine);
-  visit_searched_lists(items(view), [](const OpenList& list) { static_cast<void>(list.sorted()); });
+  const LibraryView whole(machine);
+  const auto all = items(whole);
+  static_cast<void>(open_list(all, {.container = Ref::root(), .is_recursive = true}).sorted());
+  for (const auto view : {View::artists, View::albums, View::tracks, View::series, View::films,
+                          View::episodes, View::photos, View::clips}) {
+    static_cast<void>(open_list(all, {Ref(Ref::Table::views, static_cast<Slot>(view))}).sorted());
+  }
 }
 
 void CatalogueIndex::save(const CatalogueMachine& machine, ImageStream& image) {
   sort_searched_lists(machine);
   transfer(image, state_->texts);
   state_->whole.save(machine.store(), image);
-  const LibraryView view(machine);
-  visit_searched_lists(items(view), [&image](const OpenList& list) {
-    auto order = list.sorted();
-    transfer(image, order);
-  });
+  auto& lists = state_->whole.lists();
+  auto tree = lists.tree->sorted(state_->whole.tree(machine.store()));
+  transfer(image, tree);
+  transfer(image, lists.views);
+}
+
+void CatalogueIndex::transfer_marked_lists(ImageStream& image) {
+  transfer(image, state_->whole.lists().marked);
 }
 
 void CatalogueIndex::load(const CatalogueMachine& machine, ImageStream& image) {
@@ -322,12 +269,13 @@ void CatalogueIndex::load(const CatalogueMachine& machine, ImageStream& image) {
   for (const auto slot : slots) {
     state_->untagged.update(store, slot);
   }
-  const LibraryView view(machine);
-  visit_searched_lists(items(view), [&image](const OpenList& list) {
-    Refs order;
-    transfer(image, order);
-    list.cached->assume_sorted(std::move(order));
-  });
+  // These touch the lists, so they come first.
+  state_->whole.zones(store);
+  state_->whole.groups(store);
+  Refs tree;
+  transfer(image, tree);
+  state_->whole.lists().tree->assume_sorted(std::move(tree));
+  transfer(image, state_->whole.lists().views);
 }
 
 void CatalogueIndex::forget_personal(const AccountId& account) {
@@ -363,7 +311,7 @@ ScopeIndex* CatalogueIndex::index_of(const LibraryView& view, WorkBudget& budget
       found != guests.end()) {
     guests.splice(guests.begin(), guests, found);
   } else {
-    guests.emplace_front(view.scope()).lists().smart = state_->whole.lists().smart;
+    guests.emplace_front(view.scope(), state_->whole);
   }
   const bool is_complete = guests.front().catch_up(view.store(), budget);
   std::size_t entries = 0;
@@ -402,9 +350,19 @@ bool CatalogueIndex::prepare(const BrowseItems& query, const LibraryView& view,
   return !request || open_list(items, request.value().choice).advance(budget);
 }
 
+bool CatalogueIndex::prepare(const SearchItems& query, const LibraryView& view,
+                             WorkBudget& budget) const {
+  // Many matches take their order from the view, which must not be sorted all at once.
+  const BrowseItems list{query.parent, "", 1, query.options, query.within};
+  return (!view_with_id(query.parent) || prepare(list, view, budget)) &&
+         (is_plain_subject(view.store(), query.parent) ||
+          index_of(view.within(query.within)).make_group_texts(view.store(), budget));
+}
+
 bool CatalogueIndex::warm(const LibraryView& view, WorkBudget& budget) const {
   const auto is_ready = [&](const BrowseItems& query) { return prepare(query, view, budget); };
   return std::ranges::all_of(opening_lists(), is_ready) &&
+         index_of(view).make_group_texts(view.store(), budget) &&
          index_of(view).folders().advance(view.store(), view.scope(), budget);
 }
 

@@ -27,10 +27,13 @@ class CatalogueIndex {
   CatalogueIndex& operator=(CatalogueIndex&& other) noexcept;
   ~CatalogueIndex();
 
+  /// The app's first search must not wait for their order.
   void sort_searched_lists(const CatalogueMachine& machine);
   void save(const CatalogueMachine& machine, ImageStream& image);
   /// As `restore`. If `image` is not good afterwards, only `restore` may follow.
   void load(const CatalogueMachine& machine, ImageStream& image);
+  /// Saves or loads the lists that follow from marks. They fit only the same personal data.
+  void transfer_marked_lists(ImageStream& image);
 
   void update(const CatalogueStore& store, const std::vector<Slot>& changed);
   /// Takes the place of all that was applied before.
@@ -48,6 +51,8 @@ class CatalogueIndex {
   /// For `show` of the item, or a search in it.
   [[nodiscard]] bool prepare(const ItemId& item, const LibraryView& view, WorkBudget& budget) const;
   [[nodiscard]] bool prepare(const BrowseItems& query, const LibraryView& view,
+                             WorkBudget& budget) const;
+  [[nodiscard]] bool prepare(const SearchItems& query, const LibraryView& view,
                              WorkBudget& budget) const;
   /// For the albums, artists and other groups of the view.
   [[nodiscard]] bool prepare_groups(const LibraryView& view, WorkBudget& budget) const;

@@ -2,6 +2,7 @@
 
 #include "actors/library/indexes/index_image.hpp"
 
+#include <array>
 #include <istream>
 #include <ostream>
 
@@ -14,17 +15,28 @@ void transfer_position(ImageStream& image, CatalogueLog::Position& position) {
   image.bytes(&position.record_checksum, sizeof position.record_checksum);
 }
 
+void transfer_stamp(ImageStream& image, std::optional<std::uint64_t>& stamp) {
+  std::array<std::uint64_t, 2> stored{stamp ? 1U : 0U, stamp.value_or(0)};
+  image.bytes(stored.data(), sizeof stored);
+  stamp = stored[0] != 0 ? std::optional(stored[1]) : std::nullopt;
+}
+
 }  // namespace
 
 Result<void> IndexFile::recover(const storage::LogReader& disk, CatalogueLog& log,
-                                CatalogueMachine& catalogue, CatalogueIndex& index) {
-  const auto file = port_.program.empty() ? nullptr : port_.read();
-  if (file && load(*file, catalogue, index) && log.catch_up(disk, saved_, catalogue)) {
-    index.update(catalogue.store(), catalogue.take_changes().slots);
-    index.sort_searched_lists(catalogue);
-    return {};
-  }
-  if (file) {
+                                CatalogueMachine& catalogue, CatalogueIndex& index,
+                                const PersonalPart& personal) {
+  if (const auto file = port_.program.empty() ? nullptr : port_.read()) {
+    ImageStream image(*file, port_.program);
+    if (load(image, catalogue, index) && log.catch_up(disk, saved_, catalogue)) {
+      if (personal.stamp && personal.stamp == saved_stamp_ && log.position() == saved_) {
+        personal.transfer(image);
+        saved_stamp_ = image.is_good() ? saved_stamp_ : std::nullopt;
+      }
+      index.update(catalogue.store(), catalogue.take_changes().slots);
+      index.sort_searched_lists(catalogue);
+      return {};
+    }
     static_cast<void>(port_.write());  // It must not come to fit another history of the log.
   }
   saved_ = {};
@@ -39,9 +51,9 @@ Result<void> IndexFile::recover(const storage::LogReader& disk, CatalogueLog& lo
   return {};
 }
 
-bool IndexFile::load(std::istream& file, CatalogueMachine& catalogue, CatalogueIndex& index) {
-  ImageStream image(file, port_.program);
+bool IndexFile::load(ImageStream& image, CatalogueMachine& catalogue, CatalogueIndex& index) {
   transfer_position(image, saved_);
+  transfer_stamp(image, saved_stamp_);
   CatalogueStore store;
   transfer(image, store);
   if (image.is_good()) {
@@ -52,18 +64,25 @@ bool IndexFile::load(std::istream& file, CatalogueMachine& catalogue, CatalogueI
 }
 
 void IndexFile::save(const CatalogueLog& log, const CatalogueMachine& catalogue,
-                     CatalogueIndex& index) {
+                     CatalogueIndex& index, const PersonalPart& personal) {
+  const bool is_current = log.position() == saved_ && personal.stamp == saved_stamp_;
   // The log does not know of a missing drive, so the index of such a time is not that of the log.
-  if (port_.program.empty() || log.position() == saved_ || catalogue.store().has_unavailable()) {
+  if (port_.program.empty() || is_current || log.position().sequence == 0 ||
+      catalogue.store().has_unavailable()) {
     return;
   }
   index.sort_searched_lists(catalogue);
   if (const auto file = port_.write()) {
     ImageStream image(*file, port_.program);
     saved_ = log.position();
+    saved_stamp_ = personal.stamp;
     transfer_position(image, saved_);
+    transfer_stamp(image, saved_stamp_);
     transfer(image, const_cast<CatalogueStore&>(catalogue.store()));  // Writing changes nothing.
     index.save(catalogue, image);
+    if (personal.stamp) {
+      personal.transfer(image);
+    }
     image.flush();
     saved_ = image.is_good() ? saved_ : CatalogueLog::Position();
   }

@@ -28,7 +28,9 @@ Refs ListSearch::ordered(bool forgives) const {
   if (members.empty()) {
     return {};
   }
-  const auto& group_texts = items_.index().group_texts();
+  const auto has_groups = std::ranges::any_of(members, &Ref::is_group);
+  const SearchIndex none;
+  const auto& group_texts = has_groups ? items_.index().group_texts(items_.store()) : none;
   std::vector<std::uint8_t> entries(texts_.entries.slot_count());
   std::vector<std::uint8_t> groups(group_texts.slot_count());
   for (const auto ref : members) {
@@ -88,11 +90,15 @@ std::uint8_t ListSearch::place(Ref ref, std::size_t count) const {
   if (ref.table() == Ref::Table::playlists) {
     return UINT8_MAX - rank.of({playlist_text(items_, ref).title(), {}});
   }
-  const auto& index = ref.is_entry() ? texts_.entries : items_.index().group_texts();
+  const auto& index = ref.is_entry() ? texts_.entries : items_.index().group_texts(items_.store());
   if (count <= ranked_matches_max) {
     return UINT8_MAX - index.rank(query_, ref.slot());
   }
-  return index.title(ref.slot()) == rank.phrase() ? 0 : UINT8_MAX;
+  auto& titled = ref.is_entry() ? titled_entries_ : titled_groups_;
+  if (!titled) {
+    titled = index.titled(query_);
+  }
+  return std::ranges::binary_search(*titled, ref.slot()) ? 0 : UINT8_MAX;
 }
 
 /// This is a counting sort, which keeps the order of equals.

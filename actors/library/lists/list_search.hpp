@@ -6,6 +6,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <vector>
 
 namespace hearth::home {
 
@@ -37,6 +39,8 @@ class ListSearch {
   const OpenList& list_;
   Texts texts_;
   const SearchQuery& query_;
+  mutable std::optional<std::vector<Slot>> titled_entries_;
+  mutable std::optional<std::vector<Slot>> titled_groups_;
 };
 
 }  // namespace hearth::home

@@ -12,6 +12,10 @@
 namespace hearth::home {
 
 Result<void> KnownItems::recover(const storage::LogReader& log, storage::StreamId stream) {
+  constexpr std::size_t checked_rows_max = 2000;  // Reading them finds damage at the start.
+  if (store_.size() > checked_rows_max) {
+    return {};
+  }
   auto read = log.rows(stream, "k", [this](std::string_view, BytesView value) -> Result<void> {
     const auto row = decode<CatalogueSnapshot>(value);
     if (!row) {

@@ -14,9 +14,12 @@ class KnownItems {
   /// What `put` and the writing of its row cost a `WorkBudget`.
   static constexpr std::size_t put_units = 25;
 
-  /// Errors: those of the log and of the codec.
+  /// Reads the rows, unless a saved index has brought many. Errors: those of the log and the codec.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, storage::StreamId stream);
   [[nodiscard]] const CatalogueStore& store() const { return store_; }
+  /// For the saved index alone.
+  [[nodiscard]] CatalogueStore& image() { return store_; }
+  [[nodiscard]] bool is_written() const { return changed_.empty(); }
 
   /// Keeps only those fields of `entry` that tell what it is.
   void put(CatalogueEntry entry);

@@ -1,6 +1,9 @@
 #include "actors/library/marks/personal_log.hpp"
 
+#include "actors/library/names/stable_hash.hpp"
+#include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
+#include "storage/crc32c.hpp"
 
 #include <utility>
 
@@ -10,13 +13,40 @@ namespace {
 
 constexpr std::size_t personal_snapshot_after_bytes = std::size_t{4} << 20U;
 
+constexpr auto personal_stamp_key = "s";
+
+std::uint64_t stamp_after(std::uint64_t stamp, const storage::Append& append) {
+  for (const auto& record : append.records) {
+    stamp = stable_hash(stamp, storage::crc32c(record));
+  }
+  for (const auto& [key, value] : append.rows) {
+    stamp = stable_hash(key, stable_hash(stamp, value ? storage::crc32c(*value) : 0));
+  }
+  return stamp;
+}
+
 }  // namespace
+
+/// The sequence counts too, because an earlier release adds records and leaves the row alone.
+Result<std::uint64_t> PersonalLog::stamp_in(const storage::LogReader& log) {
+  const auto row = log.row(stream, personal_stamp_key);
+  const auto last = row ? log.last_sequence(stream) : row.error();
+  if (!last) {
+    return last.error();
+  }
+  const auto& value = row.value();
+  const auto stored =
+      value && value->size() == sizeof stamp_ ? get_le<std::uint64_t>(value->data()) : 0;
+  return stable_hash(stored, static_cast<std::int64_t>(last.value()));
+}
 
 Result<void> PersonalLog::recover(const storage::LogReader& log, const Migration& migrate) {
   const auto snapshot = log.snapshot(stream);
-  if (!snapshot) {
-    return snapshot.error();
+  const auto stamp = snapshot ? stamp_in(log) : snapshot.error();
+  if (!stamp) {
+    return stamp.error();
   }
+  stamp_ = stamp.value();
   if (snapshot.value()) {
     auto state = decode<PersonalSnapshot>(snapshot.value()->state);
     if (!state) {
@@ -54,12 +84,19 @@ void PersonalLog::add(const PersonalChanged& event) {
   bytes_since_snapshot_ += unwritten_.emplace_back(encode(event)).size();
 }
 
-storage::Append PersonalLog::take_append() {
+storage::Append PersonalLog::take_append(std::vector<storage::Row> rows) {
   if (std::exchange(holds_migrated_, false)) {
     add({.change = neutral_change(), .replaced = {MarkedItem{}}});  // A snapshot needs a record.
     bytes_since_snapshot_ = personal_snapshot_after_bytes;
   }
-  storage::Append append{stream, 0, std::exchange(unwritten_, {}), {}, {}, 0};
+  storage::Append append{stream, 0, std::exchange(unwritten_, {}), std::move(rows), {}, 0};
+  if (!append.records.empty() || !append.rows.empty()) {
+    const auto next = stamp_after(stamp_, append);
+    stamp_ = stable_hash(next, static_cast<std::int64_t>(sequence_));
+    Bytes stored(sizeof next);
+    put_le(stored.data(), next);
+    append.rows.push_back({personal_stamp_key, std::move(stored)});
+  }
   if (!append.records.empty() &&
       (holds_erased_ || bytes_since_snapshot_ >= personal_snapshot_after_bytes)) {
     add_snapshot(append);

@@ -25,8 +25,13 @@ class PersonalLog {
   [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const { return accounts_; }
   /// Applies a change. Precondition: as for `PersonalData::apply`.
   void add(const PersonalChanged& event);
-  /// Returns what makes the changes since the last call durable.
-  [[nodiscard]] storage::Append take_append();
+  /// Returns what makes the changes since the last call durable, together with `rows`.
+  [[nodiscard]] storage::Append take_append(std::vector<storage::Row> rows = {});
+
+  /// A hash of all appends so far, by which a saved index knows that it still fits.
+  [[nodiscard]] std::uint64_t stamp() const { return stamp_; }
+  /// The same of what is stored. Errors: those of the log.
+  [[nodiscard]] static Result<std::uint64_t> stamp_in(const storage::LogReader& log);
 
  private:
   void add_snapshot(storage::Append& append);
@@ -35,6 +40,7 @@ class PersonalLog {
   std::vector<Bytes> unwritten_;
   storage::Sequence sequence_ = 0;
   storage::Sequence snapshot_at_ = 0;
+  std::uint64_t stamp_ = 0;
   std::size_t bytes_since_snapshot_ = 0;
   bool holds_migrated_ = false;  ///< Only a snapshot keeps the result of a `Migration`.
   bool holds_erased_ = false;    ///< The log has records of data that has been erased since.

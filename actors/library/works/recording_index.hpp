@@ -25,6 +25,8 @@ class RecordingIndex {
                                  const LibraryScope& scope) const;
 
  private:
+  friend struct ImageMembers;
+
   struct Entry {
     std::uint32_t hash;
     Slot slot;

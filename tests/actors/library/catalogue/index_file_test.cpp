@@ -67,6 +67,17 @@ class IndexFileTest : public ::testing::Test, protected testing::StoredLibrary {
     }
   }
 
+  void rename(const std::string& from, const std::string& to) {
+    std::vector<CatalogueEvent> events;
+    for (auto entry : machine.snapshot().entries) {
+      if (entry.path.starts_with(from)) {
+        entry.path.replace(0, from.size(), to);
+        events.emplace_back(ItemChanged{std::move(entry)});
+      }
+    }
+    apply(events);
+  }
+
   std::vector<ItemsPage> answers() {
     const LibraryView view(machine);
     std::vector<ItemsPage> pages;
@@ -119,16 +130,6 @@ TEST_F(IndexFileTest, ListsThatOutliveARenamedFolderAreThoseOfARebuild) {
     tracks.back().item.version.bytes[0] = 1;
   }
   put(tracks);
-  const auto rename = [this](const std::string& from, const std::string& to) {
-    std::vector<CatalogueEvent> events;
-    for (auto entry : machine.snapshot().entries) {
-      if (entry.path.starts_with(from)) {
-        entry.path.replace(0, from.size(), to);
-        events.emplace_back(ItemChanged{std::move(entry)});
-      }
-    }
-    apply(events);
-  };
   const auto lists = [this] {
     const LibraryView view(machine);
     const BrowseItems by_disc{view_id(View::tracks), "", 500, {.sort = {{SortField::track}}}};
@@ -144,6 +145,64 @@ TEST_F(IndexFileTest, ListsThatOutliveARenamedFolderAreThoseOfARebuild) {
     restart({});
     EXPECT_EQ(given, lists());
   }
+}
+
+/// The links of a guest's albums are copied from the owner's, and a rename skips their summaries.
+TEST_F(IndexFileTest, RenamesAndRetagsLeaveEveryScopeAsARebuildDoes) {
+  const auto any = [this](const char* stem, unsigned kinds) {
+    return stem + std::to_string(chance() % kinds);
+  };
+  const auto pages = [this](const LibraryScope& scope) {
+    const LibraryView view(machine, scope);
+    std::vector<ItemsPage> all;
+    for (const auto list : {View::artists, View::albums, View::composers, View::genres}) {
+      all.push_back(index.browse({view_id(list), "", 500}, view).value());
+      all.push_back(index.search({"ann", "", 500, view_id(list)}, view).value());
+    }
+    all.push_back(index.search({"take", "", 500}, view).value());
+    return all;
+  };
+  const LibraryScope part(std::vector<LibraryPlace>{{media_root, "top0"}});
+  for (int step = 1; step <= 80 && !HasFailure(); ++step) {
+    const auto folder = any("top", 2) + any("/album", 4);
+    auto track = track_at(folder + any("/take", 4) + ".mp3", {any("Ann ", 3), any("Set ", 4)});
+    track.item.version.bytes[0] = static_cast<std::uint8_t>(step);
+    track.item.details.genre = any("Genre ", 3);
+    track.item.details.tags = {{"composer", any("Ann ", 5)}, {"musicbrainz_artistid", any("", 2)}};
+    put({track});
+    if (step % 4 != 0) {
+      continue;
+    }
+    static_cast<void>(std::pair(pages(LibraryScope::all()), pages(part)));
+    rename(folder + "/", any("top", 2) + any("/moved", 1000) + "/");
+    const auto given = std::pair(pages(LibraryScope::all()), pages(part));
+    index.restore(machine);
+    const auto of_part = pages(part);  // Before the owner's groups have anything to copy.
+    EXPECT_EQ(given, std::pair(pages(LibraryScope::all()), of_part)) << step;
+    restart({});
+    static_cast<void>(pages(LibraryScope::all()));
+    EXPECT_EQ(pages(part), of_part) << step;
+  }
+}
+
+TEST_F(IndexFileTest, ThePersonalPartFitsOnlyItsOwnDataAndCatalogue) {
+  const auto is_read_with = [this](std::uint64_t stamp) {
+    int marker = 0;
+    machine = CatalogueMachine({media_root});
+    log = CatalogueLog(1000);
+    const auto read = [&marker](ImageStream& image) { image.bytes(&marker, sizeof marker); };
+    EXPECT_TRUE(IndexFile(port()).recover(disk.log, log, machine, index, {stamp, read}));
+    return marker == 7;
+  };
+  const auto write = [marker = 7](ImageStream& image) mutable {
+    image.bytes(&marker, sizeof marker);
+  };
+  EXPECT_FALSE(is_read_with(0));
+  IndexFile(port()).save(log, machine, index, {1, write});
+  EXPECT_TRUE(is_read_with(1));
+  EXPECT_FALSE(is_read_with(2));
+  change_some(1);
+  EXPECT_FALSE(is_read_with(1));
 }
 
 TEST_F(IndexFileTest, ADamagedFileIsRebuilt) {

@@ -12,6 +12,7 @@
 #include <map>
 #include <optional>
 #include <random>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -43,8 +44,16 @@ class ChangingHome {
   }
   std::uint64_t new_key() { return last_key_ += 2; }
 
-  void restart() {
-    library_.emplace("attic", std::vector<std::string>(), seal::SecretKey());
+  /// Without a clean stop, the saved index is that of an earlier life.
+  void restart(bool stops_cleanly = false) {
+    if (stops_cleanly) {
+      library_->save_index();
+    }
+    const IndexPort port{
+        "one build", [this] { return std::make_unique<std::istringstream>(saved_.str()); },
+        [this] { return std::make_unique<std::ostream>(&(saved_ = std::stringbuf())); }};
+    library_.emplace("attic", std::vector<std::string>(), seal::SecretKey(),
+                     LibraryLimits{.index = port});
     ASSERT_TRUE(library_->recover(log_.log));
   }
 
@@ -149,6 +158,7 @@ class ChangingHome {
   }
 
   test::Disk log_;
+  std::stringbuf saved_;
   std::optional<LibraryMachine> library_;
   std::uint64_t last_key_ = 3;
   unsigned changes_ = 0;
@@ -226,7 +236,7 @@ void change_files_at_random(unsigned seed) {
     } else if (trouble == 1) {
       home.lose_the_catalogue();
     } else if (trouble < 5) {
-      home.restart();
+      home.restart(trouble != 2);
     }
     change_a_file(home, attic, chance);
     home.scan();
@@ -326,8 +336,8 @@ TEST(PersonalFollowing, TheKeptListsEqualAPlainComputationAfterAnyMarksAndChange
       expect_lists_of_marks(home);
       const auto kept = home.list(view_id(View::favourites));
       const auto top = home.list(view_id(View::top));
-      if (step % 15 == 0) {
-        home.restart();
+      if (step % 5 == 0) {
+        home.restart(step % 15 != 0);
         home.scan();
         EXPECT_TRUE(home.list(view_id(View::favourites)) == kept);
         EXPECT_TRUE(home.list(view_id(View::top)) == top);
