@@ -22,7 +22,7 @@ hearth_layer(node_api FOLDER nodes/home/api
   HEADERS
     account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
     embedded_files.hpp item_json.hpp music_json.hpp film_json.hpp
-    json_body.hpp library_arguments.hpp personal_routes.hpp
+    json_body.hpp json_room.hpp library_arguments.hpp personal_routes.hpp
     rendition_query.hpp grant_routes.hpp
     history_route.hpp
     path_route.hpp personal_file.hpp audience.hpp queue_route.hpp digest_route.hpp

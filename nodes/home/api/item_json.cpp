@@ -5,6 +5,7 @@
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/film_json.hpp"
+#include "nodes/home/api/json_room.hpp"
 #include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/playback_route.hpp"
 #include "nodes/home/media/archive_files.hpp"
@@ -65,8 +66,8 @@ void add_details(Json& json, const home::ItemDetails& details) {
   add_number(json, "sampleRateHz", details.sample_rate_hz);
   add_number(json, "channels", details.channels);
   add_number(json, "bitDepth", details.bit_depth);
-  for (const auto& [name, value] : details.tags) {
-    json["tags"][name] = value;
+  if (!details.tags.empty()) {
+    json["tags"] = Json::object_t(details.tags.begin(), details.tags.end());
   }
   if (details.is_compilation) {
     json["compilation"] = true;
@@ -245,7 +246,8 @@ Json views_json(home::View last) {
 
 Json item_json(const home::Item& item, const MediaUrls& urls) {
   const bool container = item.kind == home::ItemKind::container;
-  Json json{{"id", to_text(item.id)}};
+  auto json = object_with_room(48);
+  json["id"] = to_text(item.id);
   if (!item.parent.is_zero()) {
     json["parent"] = to_text(item.parent);
   }
@@ -309,7 +311,8 @@ Json page_json(const home::ItemsPage& page, const MediaUrls& urls) {
   for (const auto& item : page.items) {
     items.push_back(item_json(item, urls));
   }
-  Json json{{"items", std::move(items)}};
+  auto json = object_with_room(4);
+  json["items"] = std::move(items);
   add_text(json, "next", page.next);
   return json;
 }

@@ -1,6 +1,7 @@
 #include "nodes/home/api/music_json.hpp"
 
 #include "actors/library/entries/music_tags.hpp"
+#include "nodes/home/api/json_room.hpp"
 
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -10,7 +11,7 @@ namespace hearth::gateway {
 namespace {
 
 nlohmann::ordered_json credit_json(const home::ArtistCredit& credit) {
-  nlohmann::ordered_json json;
+  auto json = object_with_room(4);
   if (!credit.id.is_zero()) {
     json["id"] = to_text(credit.id);
   }

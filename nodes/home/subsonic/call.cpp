@@ -182,8 +182,8 @@ void Call::succeed() {
   send(envelope("ok"), 200);
 }
 
-void Call::succeed(std::string_view name, const Element& body) {
-  send(envelope("ok").child(name, body), 200);
+void Call::succeed(std::string_view name, Element body) {
+  send(std::move(envelope("ok").child(name, std::move(body))), 200);
 }
 
 void Call::succeed(const ElementList& body) {
@@ -223,7 +223,7 @@ http::Fields Call::common_fields() const {
   return fields;
 }
 
-void Call::send(const Element& root, unsigned http_status) {
+void Call::send(Element root, unsigned http_status) {
   if (std::exchange(is_over_, true)) {
     return;
   }
@@ -238,13 +238,13 @@ void Call::send(const Element& root, unsigned http_status) {
   if (format_ != Format::json) {
     response.fields.add("content-type", "text/xml; charset=utf-8");
     body = R"(<?xml version="1.0" encoding="UTF-8"?>)";
-    root.write("subsonic-response", body);
+    std::move(root).write("subsonic-response", body);
   } else {
     const bool is_script = !jsonp_callback_.empty();
     response.fields.add("content-type", is_script ? "application/javascript; charset=utf-8"
                                                   : "application/json; charset=utf-8");
     body.append(jsonp_callback_).append(is_script ? "(" : "").append(R"({"subsonic-response":)");
-    root.write({}, body);
+    std::move(root).write({}, body);
     body.append(is_script ? "});" : "}");
   }
   exchange_->respond(std::move(response));

@@ -100,7 +100,7 @@ class Call final : public std::enable_shared_from_this<Call> {
   [[nodiscard]] std::int64_t unchanged_since_ms();
 
   void succeed();
-  void succeed(std::string_view name, const Element& body);
+  void succeed(std::string_view name, Element body);
   void succeed(const ElementList& body);
   void fail(const Failure& failure);
   void fail(const Error& error);
@@ -110,7 +110,7 @@ class Call final : public std::enable_shared_from_this<Call> {
 
  private:
   [[nodiscard]] Element envelope(std::string_view status) const;
-  void send(const Element& root, unsigned http_status);
+  void send(Element root, unsigned http_status);
 
   std::shared_ptr<ServiceState> service_;
   http::ExchangePtr exchange_;

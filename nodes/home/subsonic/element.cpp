@@ -6,8 +6,10 @@
 #include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <fmt/format.h>
+#include <utility>
 
 namespace hearth::subsonic {
 
@@ -18,16 +20,70 @@ constexpr std::int64_t end_of_year_9999_ms = 253'402'300'799'000;
 /// Whether both formats take `text` as it is. Outside ASCII, the characters that either one escapes
 /// or replaces begin with one of three bytes.
 bool is_plain(std::string_view text) {
-  bool is_ascii = true;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    is_ascii = is_ascii && byte < 0x80;
-    if (byte < ' ' || byte == 0x7F || byte == 0xC2 || byte == 0xE2 || byte == 0xEF || c == '"' ||
-        c == '\\' || c == '&' || c == '<' || c == '>') {
-      return false;
+  enum : std::uint8_t { beyond_ascii = 1, escaped = 2 };
+  static constexpr auto kinds = [] {
+    std::array<std::uint8_t, 256> table{};
+    std::fill(table.begin(), table.begin() + ' ', escaped);
+    std::fill(table.begin() + 0x80, table.end(), beyond_ascii);
+    for (const char c : std::string_view("\x7F\xC2\xE2\xEF\"\\&<>")) {
+      table.at(static_cast<unsigned char>(c)) = escaped;
     }
+    return table;
+  }();
+  unsigned found = 0;
+  for (const char c : text) {
+    found |= kinds[static_cast<unsigned char>(c)];
   }
-  return is_ascii || is_utf8(text);
+  return found == 0 || (found == beyond_ascii && is_utf8(text));
+}
+
+void make_room(std::string& out, std::size_t bytes) {
+  constexpr std::size_t first_bytes = 120;
+  if (const auto size = out.size() + bytes; size > out.capacity()) {
+    out.reserve(std::max(4 * size, first_bytes));  // Pages that stay unused cost nothing.
+  }
+}
+
+/// A song has about a hundred fields, and a call of `append` for each part costs more than copying.
+template <class... Parts>
+void append_all(std::string& out, const Parts&... parts) {
+  const auto begin = out.size();
+  const auto bytes = (std::string_view(parts).size() + ...);
+  make_room(out, bytes);
+  out.resize(begin + bytes);
+  auto* at = out.data() + begin;
+  ((at = std::ranges::copy(std::string_view(parts), at).out), ...);
+}
+
+void append_part(std::string& out, const std::string& part) {
+  make_room(out, part.size() + 1);
+  out += part;
+}
+
+/// A list of megabytes gives its memory, instead of being copied at each level of the document.
+void append_part(std::string& out, std::string&& part) {
+  constexpr std::size_t copied_bytes_max = 16'384;
+  if (part.size() > std::max(out.size(), copied_bytes_max)) {
+    out = std::move(part.insert(0, out));
+  } else {
+    append_part(out, part);
+  }
+}
+
+template <class Text>
+void write_element(Format format, std::string_view name, Text&& fields, Text&& children,
+                   std::string& out) {
+  if (format == Format::json) {
+    out += '{';
+    append_part(out, std::forward<Text>(fields));
+    out += '}';
+  } else if (children.empty()) {
+    append_all(out, "<", name, fields, "/>");
+  } else {
+    append_all(out, "<", name, fields, ">");
+    append_part(out, std::forward<Text>(children));
+    append_all(out, "</", name, ">");
+  }
 }
 
 /// XML 1.0 cannot carry U+FFFE, U+FFFF or most C0 controls, even as character references.
@@ -46,33 +102,27 @@ void append_xml(std::string_view text, std::string& out) {
 
 }  // namespace
 
-void Element::begin_field(std::string_view name) {
+void Element::add_field(std::string_view name, std::string_view quote, std::string_view value) {
   if (format_ != Format::json) {
-    fields_.append(" ").append(name).append("=");
+    append_all(fields_, " ", name, "=\"", value, "\"");
   } else {
-    fields_.append(fields_.empty() ? "\"" : ",\"").append(name).append("\":");
+    append_all(fields_, fields_.empty() ? "\"" : ",\"", name, "\":", quote, value, quote);
   }
 }
 
 Element& Element::literal(std::string_view name, std::string_view value) {
-  begin_field(name);
-  const std::string_view quote = format_ != Format::json ? "\"" : "";
-  fields_.append(quote).append(value).append(quote);
+  add_field(name, {}, value);
   return *this;
 }
 
 Element& Element::text(std::string_view name, std::string_view value) {
-  begin_field(name);
   if (is_plain(value)) {
-    fields_.append("\"").append(value).append("\"");
-  } else if (format_ == Format::json) {
-    fields_ += json_text(value);
-  } else {
-    fields_ += '"';
-    append_xml(value, fields_);
-    fields_ += '"';
+    add_field(name, "\"", value);
+    return *this;
   }
-  return *this;
+  std::string escaped;
+  format_ == Format::json ? append_all(escaped, json_text(value)) : append_xml(value, escaped);
+  return literal(name, escaped);
 }
 
 Element& Element::number(std::string_view name, std::uint64_t value) {
@@ -117,39 +167,31 @@ Element& Element::content(std::string_view value) {
   return *this;
 }
 
-Element& Element::child(std::string_view name, const Element& element) {
+Element& Element::child(std::string_view name, Element element) {
   if (format_ == Format::json) {
-    begin_field(name);
+    literal(name, {});
   }
-  element.write(name, format_ == Format::json ? fields_ : children_);
+  std::move(element).write(name, format_ == Format::json ? fields_ : children_);
   return *this;
 }
 
-Element& Element::list(const ElementList& elements) {
+Element& Element::list(ElementList elements) {
   if (format_ == Format::json) {
-    begin_field(elements.name_);
-    fields_.reserve(fields_.size() + elements.members_.size() + 2);
-    fields_.append("[").append(elements.members_).append("]");
+    literal(elements.name_, "[");
+    append_part(fields_, std::move(elements.members_));
+    fields_ += ']';
   } else {
-    children_ += elements.members_;
+    append_part(children_, std::move(elements.members_));
   }
   return *this;
 }
 
-void Element::write(std::string_view name, std::string& out) const {
-  // Without room for the closing tag, a long list would be copied twice.
-  constexpr std::size_t tags_bytes = 128;
-  if (const auto size = fields_.size() + children_.size() + tags_bytes; size > out.capacity()) {
-    out.reserve(out.size() + size);
-  }
-  if (format_ == Format::json) {
-    out.append("{").append(fields_).append("}");
-  } else if (children_.empty()) {
-    out.append("<").append(name).append(fields_).append("/>");
-  } else {
-    out.append("<").append(name).append(fields_).append(">");
-    out.append(children_).append("</").append(name).append(">");
-  }
+void Element::write(std::string_view name, std::string& out) const& {
+  write_element(format_, name, fields_, children_, out);
+}
+
+void Element::write(std::string_view name, std::string& out) && {
+  write_element(format_, name, std::move(fields_), std::move(children_), out);
 }
 
 void ElementList::begin_member() {
@@ -179,7 +221,7 @@ ElementList& ElementList::add(std::string_view text) {
   }
   begin_member();
   if (is_plain(text)) {
-    members_.append("\"").append(text).append("\"");
+    append_all(members_, "\"", text, "\"");
   } else {
     members_ += json_text(text);
   }

@@ -40,14 +40,16 @@ class Element {
   /// A field that XML has as a child element, unless it is empty.
   Element& text_element(std::string_view name, std::string_view value);
   Element& content(std::string_view value);
-  Element& child(std::string_view name, const Element& element);
-  Element& list(const ElementList& elements);
+  Element& child(std::string_view name, Element element);
+  Element& list(ElementList elements);
 
   /// Appends the element. JSON has no use for the name.
-  void write(std::string_view name, std::string& out) const;
+  void write(std::string_view name, std::string& out) const&;
+  void write(std::string_view name, std::string& out) &&;
 
  private:
-  void begin_field(std::string_view name);
+  /// `value` is escaped. JSON puts `quote` around it, and XML always has quotes.
+  void add_field(std::string_view name, std::string_view quote, std::string_view value);
   Element& literal(std::string_view name, std::string_view value);
 
   Format format_;

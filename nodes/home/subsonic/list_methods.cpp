@@ -244,7 +244,11 @@ class MixedAnswer {
     }
   }
 
-  void send() { call_->succeed(name_, call_->element().list(artists_).list(albums_).list(songs_)); }
+  void send() {
+    auto body = call_->element();
+    body.list(std::move(artists_)).list(std::move(albums_)).list(std::move(songs_));
+    call_->succeed(name_, std::move(body));
+  }
 
  private:
   CallPtr call_;

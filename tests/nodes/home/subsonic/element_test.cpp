@@ -31,6 +31,26 @@ std::string sample_in(Format format) {
                      .list(ElementList(format, "versions").add(1).add(2)));
 }
 
+TEST(SubsonicElement, ALongListIsTheSameWhetherItIsMovedOrCopied) {
+  for (const auto format : {Format::json, Format::xml}) {
+    ElementList songs(format, "song");
+    std::string members;
+    for (unsigned number = 0; number < 3000; ++number) {
+      songs.add(Element(format).number("id", number));
+      members += format == Format::xml ? R"(<song id=")" + std::to_string(number) + R"("/>)"
+                                       : R"(,{"id":)" + std::to_string(number) + "}";
+    }
+    auto root = Element(format).child("all", Element(format).flag("f", true).list(songs));
+    const auto copied = written(root);
+    EXPECT_EQ(copied, format == Format::xml
+                          ? R"(<e><all f="true">)" + members + "</all></e>"
+                          : R"({"all":{"f":true,"song":[)" + members.substr(1) + "]}}");
+    std::string moved = "head";
+    std::move(root).write("e", moved);
+    EXPECT_EQ(moved, "head" + copied);
+  }
+}
+
 TEST(SubsonicElement, OneShapeIsWrittenInBothFormats) {
   EXPECT_EQ(sample_in(Format::xml),
             R"(<e n="7" f="false" t="1970-01-02T00:00:00Z"><song id="a"/><song>b</song><one/>)"
