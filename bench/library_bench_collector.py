@@ -52,8 +52,8 @@ def app_search(home: Home, words: str) -> None:
             assert total == collection.RARE_TITLES, total
 
 
-def app_of(home: Home) -> sync.App:
-    made = home.call("app-passwords", "POST", b'{"name": "bench"}')
+def app_of(home: Home, **whose: str) -> sync.App:
+    made = home.call("app-passwords", "POST", json.dumps({"name": "bench", **whose}).encode())
     return sync.App(urllib.parse.urlsplit(home.url).port or 0,
                     {"u": made["user"], "p": made["password"]})
 
@@ -64,6 +64,19 @@ def slowest_list_ms(server: Server, app: sync.App, ask: Callable[[], Any]) -> fl
         app.play(song["id"])
         times.append(server.cost_ms(ask))
     return max(times)
+
+
+def limited_albums_ms(home: Home) -> float:
+    """Adding a person who sees three tenths of the tracks, and their first list."""
+    seen = [item["id"] for item in home.call("items")["items"]
+            if item["title"] == collection.ARCHIVE]
+    before = home.server.cpu_s()
+    kim = home.call("persons", "POST", json.dumps({"name": "Kim", "folders": seen}).encode())
+    with contextlib.closing(app := app_of(home, person="Kim")):
+        assert app.call("getAlbumList2", type="alphabeticalByName", size=100)["albumList2"]["album"]
+    cost_s = home.server.cpu_s() - before
+    home.call(f"persons/{kim['id']}", "DELETE")
+    return cost_s * 1000
 
 
 def subsonic_lists(server: Server, app: sync.App) -> Figures:
@@ -131,15 +144,18 @@ class Trial:
             self.peaks.append(home.server.peak_mib())
 
     def restart(self) -> None:
-        serving, found = [], []
+        serving, found, quiet = [], [], []
         for _ in range(3):
             with self.start() as home:
                 assert home.call("items")["items"]
                 serving.append(home.server.cpu_s())
                 app_search(home, "love")
                 found.append(home.server.cpu_s())
+                home.server.wait_until_quiet()
+                quiet.append(home.server.cpu_s())
         self.figures["restart until serving, s"] = statistics.median(serving)
         self.figures["restart until a search is answered, s"] = statistics.median(found)
+        self.figures["restart until quiet, s"] = statistics.median(quiet)
 
     def ask(self) -> None:
         with self.start() as home, contextlib.closing(app := app_of(home)):
@@ -151,9 +167,12 @@ class Trial:
             self.figures["the app's slowest search, ms"] = max(costs)
             self.figures["the app's search for a rare word, ms"] = costs[2]
             self.figures |= subsonic_lists(home.server, app)
+            self.figures["getStarred2, ms"] = slowest_list_ms(
+                home.server, app, lambda: app.call("getStarred2"))
             seeds = iter(range(1, 4))
             self.figures["a mix, ms"] = slowest_list_ms(
                 home.server, app, lambda: home.call(f"views/mix?seed={next(seeds)}&limit=100"))
+            self.figures["a limited person's first albums, ms"] = limited_albums_ms(home)
             self.peaks.append(home.server.peak_mib())
 
     def change(self) -> None:

@@ -97,7 +97,7 @@ class Home:
         headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}
         request = urllib.request.Request(self.url + path, body, headers, method=method)
         with HTTP.open(request, timeout=600) as answer:
-            return json.load(answer)
+            return None if answer.status == 204 else json.load(answer)
 
     def wait_for_scan(self, run: int = 1) -> None:
         def has_ended() -> bool:
