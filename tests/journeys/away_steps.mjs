@@ -39,7 +39,12 @@ function stored(page) {
   return page.evaluate(async () => {
     const result = (request) => new Promise((go) => (request.onsuccess = () => go(request.result)));
     if ((await indexedDB.databases()).length === 0) return {};
-    const database = await result(indexedDB.open("hearth"));
+    // The app may erase it meanwhile.
+    const opening = indexedDB.open("hearth");
+    opening.onupgradeneeded = () => opening.transaction.abort();
+    const gone = new Promise((go) => (opening.onerror = () => go(undefined)));
+    const database = await Promise.race([result(opening), gone]);
+    if (!database) return {};
     const all = (name) => result(database.transaction(name).objectStore(name).getAll());
     const [copies, outbox] = [await all("copies"), await all("outbox")];
     database.close();
