@@ -29,7 +29,7 @@ std::string standby_text(const ServerLoad& load) {
     return "No home lacked a super-peer.";
   }
   const auto& restored = load.standby_restored_after;
-  return fmt::format("Up to {} of the homes lacked a super-peer, and {}.",
+  return fmt::format("Up to {} of the homes had too few super-peers, and {}.",
                      load.homes_without_standby,
                      restored ? "all had theirs again within " + spoken(*restored)
                               : std::string("some still did at the end"));

@@ -67,9 +67,9 @@ Result<void> build_log(const fs::path& staged, const FolderSurvey& folder,
 
 Result<void> check_folder(const fs::path& data) {
   if (is_in_use(data)) {
-    return Error{
-        ErrorCode::in_use,
-        fmt::format("{0} is in use: stop the home, and then add --data '{0}'", data.string())};
+    return Error{ErrorCode::in_use,
+                 fmt::format("{0} is in use: stop the home, and then try again with --data '{0}'",
+                             data.string())};
   }
   if (struct stat status{}; ::stat(data.c_str(), &status) == 0 && status.st_uid != ::geteuid()) {
     return Error{ErrorCode::not_readable,

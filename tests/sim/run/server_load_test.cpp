@@ -112,7 +112,7 @@ TEST(ServerLoad, IsReportedAsTheHighestOfAllRunsAndSurvivesJson) {
             (std::vector<std::string>{
                 "Most at one super-peer: homes 900, clients 30, streams 3.",
                 "Handshakes: at most 450 a second at one server, and 17 refused.",
-                "Up to 600 of the homes lacked a super-peer, and some still did at the end."}));
+                "Up to 600 of the homes had too few super-peers, and some still did at the end."}));
   EXPECT_EQ(again(busy).servers.value().standby_restored_after, 21s);
 }
 
