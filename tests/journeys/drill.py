@@ -221,7 +221,7 @@ class Rehearsal:
         run("mount", "--bind", self.work / "resolv.conf", "/etc/resolv.conf")
 
     def lose_region_of_phones(self):
-        objectives, counters = self.rehearse("region-loss-phones", "rto")
+        objectives, counters = self.rehearse("region-loss-phones", "rto", "served_badly")
         assert objectives["rto"]["measured"]["max"] > 2000, "the phones did not use that region"
         assert counters["browsers served"] > 300 and counters["browsers not served"] > 0, counters
 
