@@ -164,6 +164,18 @@ async function undoes(told: string, change: () => Promise<void>): Promise<void> 
   await Promise.all([undone, change()]);
 }
 
+/** The message of an earlier command ends while the next `stop` is under way. */
+async function endMessageDuringStop(): Promise<void> {
+  const end = () => document.querySelector<HTMLElement>(".notice button:last-child")?.click();
+  await page.route(
+    "**/renderers/*/stop",
+    (held) => page.evaluate(end).then(() => held.continue()),
+    {
+      times: 1,
+    },
+  );
+}
+
 test("a queue that was replaced or cleared comes back at its place, on either output", async () => {
   await button(player(), "Resume").click();
   await player().getByRole("slider", { name: "Position" }).fill("50");
@@ -185,6 +197,7 @@ test("a queue that was replaced or cleared comes back at its place, on either ou
       await hasQueue(titles);
     }
     await goesOn();
+    if (output === "TV") await endMessageDuringStop();
     await undoes("The queue was cleared.", () => button(player(), "Clear").click());
     await goesOn();
   }

@@ -83,7 +83,8 @@ export async function undoably(command: () => unknown, to?: Output): Promise<voi
     if (mine.commands === 0 && mine.before) {
       const now = on.queue.peek();
       const isMissed = now.entries.length === 0 || !isUnedited(mine.before.queue);
-      if (keep(mine.before, on) && isMissed) announce(now, notice.peek() !== told);
+      const hasTold = !!notice.peek() && notice.peek() !== told;
+      if (keep(mine.before, on) && isMissed) announce(now, hasTold);
       if (!to && idsOf(now) !== idsOf(mine.before.queue)) stored.set("started-queue", sumOf(now));
     }
   }
