@@ -169,6 +169,9 @@ def add_distance(cluster: Any) -> None:
                             "to": servers, "delay_ms": ROUND_TRIP_MS // 4, "one_way": False,
                             "for_ms": 3_600_000}, "network.sock")
     assert "error" not in answer, answer
+    # A relay sizes a connection's window by its first round trip, so the home must dial anew.
+    run(*network.enter("home"), "ss", "--kill", "--tcp", "not", "dst", "127.0.0.1")
+    eventually(lambda: curl(cluster, cluster.edge["url"]))
 
 
 def check_known_case(browser: Steps, url: str) -> None:
