@@ -226,7 +226,7 @@ TEST_F(LongSubsonicService, AListBeyondTheLimitIsRefusedAfterItsFirstPage) {
   }
   source_->library.put(tracks_);
   EXPECT_NE(get("getIndexes")["error"].value("message", "").find("50000"), std::string::npos);
-  EXPECT_EQ(source_->items_read, 500U);
+  EXPECT_EQ(source_->items_read, 501U);  // The view that dates the index, and one page.
 }
 
 TEST_F(SubsonicService, TheArtistsAreReadAgainOnlyAfterAChangeThatShowsInThem) {
