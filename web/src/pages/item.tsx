@@ -5,7 +5,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { ancestorsOf, childrenOf, fetchItem, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
-import { about, count, facts, length, takenAt } from "../text/format";
+import { about, count, facts, length, shownTitle, takenAt } from "../text/format";
 import { releaseOf, roleName } from "../text/music";
 import { useLoad } from "../ui/use_load";
 import {
@@ -19,16 +19,17 @@ import { Cover, isShow } from "../items/cover";
 import { Items, type Layout } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
 import { useLinked } from "../library/links";
-import { listOf, useList } from "../library/paged_list";
+import { listOf, sequenceOf, useList } from "../library/paged_list";
 import { Stars } from "../items/rating";
-import { playOne, playSlidesIn } from "../player/commands";
+import { playOne, playSlides, playSlidesIn } from "../player/commands";
+import { isRemote } from "../player/output";
 import { route } from "../state/router";
 import { hrefOf, revision, tapped } from "../state/session";
 import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
 import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
-import { catalogue, homeWords, t } from "../words/words";
+import { homeWords, t } from "../words/words";
 
 const Picture = lazy(async () => (await import("../items/viewer")).Picture);
 const BookContents = lazy(async () => (await import("./book")).BookContents);
@@ -84,10 +85,6 @@ function Artists({ item }: { item: Item }) {
   );
 }
 
-/** The home names its views in English, and all but one as the app does. */
-const viewTitle = ({ title }: Item): string =>
-  title === "Rated" ? t("Best rated") : (catalogue?.translate(title) ?? title);
-
 function LinkMark({ item }: { item: Item }) {
   return useLinked(item.home)?.has(item.id) ? (
     <p class="about">
@@ -106,7 +103,7 @@ function Hero({ item, contents, children }: HeroProps) {
   const { artist, collection } = item;
   // A view has this screen when it is kept. The home takes no marks on it.
   const isView = collection === "view";
-  const title = isView ? viewTitle(item) : item.title;
+  const title = shownTitle(item);
   useTitle(title);
   const release = collection === "album" && releaseOf(item);
   const isFolder = item.kind === "container" && !collection;
@@ -201,10 +198,12 @@ function Container({ item }: { item: Item }) {
 }
 
 function Photo({ item }: { item: Item }) {
+  // On this device, `playOne` would lead to this very screen.
+  const play = () => (isRemote.value ? playOne(item) : playSlides(sequenceOf([item]), 0));
   return (
     <>
       <Heading title={item.title} isTop>
-        <MoreButton item={item} />
+        <MoreButton item={item} play={play} />
       </Heading>
       <p class="about">{takenAt(item)}</p>
       <div class="slide alone">

@@ -19,7 +19,7 @@ import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
 import { isOffline, lacksView, withQuery } from "../requests/client";
-import { homeName } from "../text/format";
+import { homeName, shownTitle } from "../text/format";
 import { isPlayable, knownContents } from "../library/contents";
 import { Items, nothingKept, Shelf, shelfLength } from "../items/items";
 import { dialogs, keeping } from "../items/menu";
@@ -77,7 +77,7 @@ export function PlayButtons({ list, item, isBegun }: PlayButtonsProps) {
       <Button
         icon={pauses ? mdiPause : mdiPlay}
         class="primary"
-        label={pauses ? `${t("Pause")}: ${item.title}` : undefined}
+        label={pauses ? `${t("Pause")}: ${shownTitle(item)}` : undefined}
         onClick={play}
       >
         {pauses ? t("Pause") : isBegun ? tAs("playback", "Continue") : t("Play")}

@@ -1,6 +1,6 @@
 import type { Home, Item } from "../api/types";
 import { folded } from "./typed";
-import { homeWords, isolated, locale, plural, t } from "../words/words";
+import { catalogue, homeWords, isolated, locale, plural, t } from "../words/words";
 
 export function clock(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds));
@@ -91,6 +91,12 @@ export function madeUp(name: string, kind = "artist"): string {
   const isMadeUp =
     /^(season (Season \d+|Specials)|episode Episode \d+|\w+ (Unknown a\w+|Various Artists))$/;
   return kind !== "playlist" && isMadeUp.test(`${kind} ${name}`) ? homeWords(name) : name;
+}
+
+/** The home names its views in English, and all but one as the app does. */
+export function shownTitle({ title, collection }: Pick<Item, "title" | "collection">): string {
+  if (collection !== "view") return title;
+  return title === "Rated" ? t("Best rated") : (catalogue?.translate(title) ?? title);
 }
 
 /** The API joins the values of a tag with "; ". */

@@ -1,11 +1,11 @@
 // An entry of the home's history in words, for the app and for the household's TV.
 
 import type { HistoryEntry } from "../api/types";
-import { clock, count, episodeNumber, facts, when } from "./format";
+import { clock, count, episodeNumber, facts, shownTitle, when } from "./format";
 import { t } from "../words/words";
 
 export function titleOfEntry({ kind, item, list }: HistoryEntry): string {
-  if (kind === "queue" && list) return list.title;
+  if (kind === "queue" && list) return shownTitle(list);
   return item.role === "episode" ? facts(item.series, episodeNumber(item)) : item.title;
 }
 
