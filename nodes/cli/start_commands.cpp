@@ -29,6 +29,8 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <poll.h>
+#include <sys/file.h>
+#include <tuple>
 #include <unistd.h>
 
 namespace hearth::cli {
@@ -120,12 +122,18 @@ Result<void> start_in_background(const std::filesystem::path& data) {
   command.front() = companion_program("hearth");
   const auto path = user_folder(UserFolder::data) / "home.log";
   static_cast<void>(make_folder(path.parent_path()));  // A home also plays without a log.
-  const UniqueFd log(::open(path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+  const UniqueFd log(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+  // A new home writes before it locks its folder, so the second of a double click takes its turn.
+  comes_true([&] { return ::flock(log.get(), LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK; });
+  if (is_in_use(data) && answering_home(data)) {
+    return {};
+  }
+  std::ignore = ::ftruncate(log.get(), 0);
   const auto home = start_detached(command, log ? path.string() : "/dev/null");
   if (!home) {
     return home.error();
   }
-  // After a double click, one of two homes fails because the other has the folder.
+  // It also fails if a home that was started in another way has taken the folder.
   const auto is_lost = [&] { return has_failed(home.value(), {}) && !is_in_use(data); };
   if (comes_true([&] { return is_lost() || answering_home(data).ok(); }) && !is_lost()) {
     return {};

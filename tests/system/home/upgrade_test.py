@@ -63,8 +63,8 @@ class StartTest(unittest.TestCase):
 
     def test_a_double_click_opens_one_home(self):
         clicks = [subprocess.Popen([PROGRAM, "start", "--data", self.pc.data],
-                                   env=self.pc.environment) for _ in range(2)]
-        self.assertEqual([click.wait(PATIENCE) for click in clicks], [0, 0])
+                                   env=self.pc.environment) for _ in range(6)]
+        self.assertEqual([click.wait(PATIENCE) for click in clicks], [0] * 6)
 
     def test_a_link_brings_its_invitation_and_joins_nothing(self):
         encoded = urllib.parse.quote(INVITATION, safe="")
