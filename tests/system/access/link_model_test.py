@@ -25,6 +25,7 @@ class LinkModelTest(unittest.TestCase):
         drawn = range(first, first + int(os.environ.get("HEARTH_ROUNDS", sweep(2, 20))))
         has_found_a_leak = [] if "HEARTH_SEED" in os.environ else [2096]
         for seed in [*drawn, *has_found_a_leak]:
+            print(f"seed {seed} ... ", flush=True)  # The runner's deadline begins anew.
             with self.subTest(seed=seed), tempfile.TemporaryDirectory(prefix="hearth-") as work:
                 self.owner, story = Owner(pathlib.Path(work), seed), []
                 try:

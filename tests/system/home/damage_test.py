@@ -62,10 +62,10 @@ class DamageTest(HomeTest):
         flip_text(pc.data, b"Second/30 copy.mp3", bytes.index)
         return pc
 
-    @long_only  # It needs a dozen starts. A backup meets the same damage below.
+    @long_only  # It needs sixty starts. A backup meets the same damage below.
     def test_damage_that_a_compaction_meets_is_repaired(self):
         pc = self.with_damage_that_no_start_reads()
-        for _ in range(30):  # Each start writes a table, and twelve are compacted.
+        for _ in range(80):  # Each start writes a table, and sixty are compacted.
             pc.up()
             with contextlib.suppress(OSError, http.client.HTTPException):  # The home restarts.
                 pc.call("POST", f"items/{pc.view('tracks')[0]['id']}/plays")
