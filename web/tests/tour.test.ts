@@ -150,8 +150,9 @@ async function playedOnScreen(tour: Tour, path: Path, like: Played): Promise<Pla
   const { item } = (await (await answer).json()) as Playback;
   await until("the queue is whole", async () => !(await ask<Playback>(owner, screen)).collecting);
   const queue = await ask<PlaybackQueue>(owner, `${screen}/queue`);
-  await tour.call("useOutput", "here");
   await ask(owner, `${screen}/stop`, "POST");
+  // A silent page would take over the screen's queue within 10 s, and say so after any entry.
+  await playBackground(tour);
   const titles = queue.items.map(({ title }) => title);
   return { ...(like.titles && { titles }), ...(like.current && { current: item?.title }) };
 }
