@@ -181,16 +181,17 @@ class Service:
                   if metric(self.edge_of(name), "hearth_edge_bytes_total") >= size]
         assert served == ["ap"], served
 
-    @step("Under load a super-peer joins and another leaves")
-    def scale(self):
-        region, log = self.regions["eu"], self.work / "stress.log"
-        with log.open("wb") as errors:
-            stress = self.spawn(
+    def start_stress(self, clients):
+        with (self.work / "stress.log").open("ab") as errors:
+            return self.spawn(
                 *self.visitors["eu"].prefix, PROGRAM, "stress", "--join", self.invitation, "--json",
-                "--homes", STRESS_HOMES, "--clients", STRESS_CLIENTS, "--region", "eu",
-                "--for", "10m",
+                "--homes", STRESS_HOMES, "--clients", clients, "--region", "eu", "--for", "30m",
                 "--stream-size", f"{TRACK_BYTES}B", "--stream-rate", "1MB", "--pause", "0",
                 "--state", self.work / "stress", stdout=subprocess.PIPE, stderr=errors)
+
+    @step("Under load a super-peer joins and another leaves")
+    def scale(self):
+        region, stress = self.regions["eu"], self.start_stress(STRESS_CLIENTS)
 
         def total(name):
             return sum(metric(pod, name) for each in self.regions.values()
@@ -217,6 +218,8 @@ class Service:
         print(f"\n  {streams} ", end="")
         assert streams["played"] == streams["started"] > STRESS_CLIENTS, streams
         self.streams += streams["played"]
+        # They are most of the service's homes, so the check `homes` fails until they are back.
+        self.start_stress(clients=0)
 
     @step("A region dies: DNS follows, the alert fires and the music plays")
     def lose_region(self):
