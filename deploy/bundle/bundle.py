@@ -12,7 +12,7 @@ from collections import defaultdict
 from pathlib import Path
 
 from debian_packages import BundleError, DebianPackages, Package
-from elf_edits import drop_libc_version, needed_by, output_of, read_elf, weaken_unique_symbols
+from elf_edits import drop_libc_version, needed_by, output_of, read_elf, weaken_symbols
 from licences import write_licences
 
 PROGRAMS = ("ffmpeg", "lego")
@@ -31,6 +31,8 @@ HOST_FOLDERS = {"libgio-2.0.so.0": "/usr/lib/{triplet}/gio/", "libcrypto.so.3": 
 GLIBC_LINK = "libhearth-glibc.so"
 GLIBC_PARTS = r"(ld-linux.*|lib(c|m|resolv|pthread|dl|rt))\.so\.\d"
 RANDOM_FUNCTIONS = {"arc4random", "arc4random_buf"}
+# FFmpeg reads the book of sample_library.sh with this voice. Its others would add 9 MB.
+SAMPLE_VOICE = "slt"
 
 
 def hide_folder(library: Path, folder: str) -> None:
@@ -50,6 +52,13 @@ def supply_random(file: Path) -> None:
         for name in sorted(used):
             output_of("patchelf", "--clear-symbol-version", name, file)
         output_of("patchelf", "--add-needed", GLIBC_LINK, file)
+
+
+def leave_out_voices(file: Path) -> None:
+    for library in needed_by(file):
+        if voice := re.fullmatch(rf"libflite_(cmu_us_(?!{SAMPLE_VOICE})\w+)\.so\.1", library):
+            weaken_symbols(file, rf"UND (?:un)?register_{voice[1]}\b")
+            output_of("patchelf", "--remove-needed", library, file)
 
 
 class Bundle:
@@ -78,6 +87,7 @@ class Bundle:
         Unlike DT_RUNPATH, a DT_RPATH also holds for the libraries' own needs, but only for those
         libraries that have no DT_RUNPATH.
         """
+        leave_out_voices(file)
         headers = output_of("readelf", "--wide", "--dynamic", "--version-info", file)
         needed = {name: self.find_library(name, file) for name in needed_by(file)}
         if "GLIBC_2.36" in headers:
@@ -105,7 +115,8 @@ class Bundle:
     def make_private(self, library: Path) -> None:
         """Gives all that `library` needs the form that loader.c wants: a second name that no host
         program uses, and no other way to glibc than through GLIBC_LINK."""
-        weaken_unique_symbols(library)
+        # The loader shares a unique symbol in the whole process, even with the host's libstdc++.
+        weaken_symbols(library, "(?:UNIQUE|<OS specific>: 10) +DEFAULT")
         names, renames = needed_by(library), []
         for name in sorted(set(names) - {GLIBC_LINK}):
             needed = self.tree / "lib/bundled" / name

@@ -25,10 +25,10 @@ def section_offset(file: Path, kind: str) -> int:
     return int(read_elf(file, "--sections", rf" {kind} +\w+ (\w+)")[0], 16)
 
 
-def weaken_unique_symbols(file: Path) -> None:
-    """The loader shares a unique symbol in the whole process, even with the host's libstdc++."""
+def weaken_symbols(file: Path, pattern: str) -> None:
+    """`pattern` is searched in what readelf prints of a symbol after its number."""
     content, table = bytearray(file.read_bytes()), section_offset(file, "DYNSYM")
-    for index in read_elf(file, "--dyn-syms", r"(\d+): .* (?:UNIQUE|<OS specific>: 10) +DEFAULT"):
+    for index in read_elf(file, "--dyn-syms", rf"(\d+): .* {pattern}"):
         info = table + int(index) * SYMBOL_BYTES + SYMBOL_INFO
         content[info] = STB_WEAK << 4 | content[info] & 0xF
     file.write_bytes(content)

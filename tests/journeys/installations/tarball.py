@@ -11,7 +11,7 @@ from built_files import tarball
 from debian_root import SUITES, DebianRoot
 from edge_site import ADDRESSES, DOMAIN, create_edge_network, pebble
 from home_api import HomeApi, download
-from machine import Machine, eventually, run, step
+from machine import SOURCE, Machine, eventually, run, step
 from outputs import upnp
 from tree_check import LOGIN_LINK, TreeCheck, make_library
 from two_lans import on_host
@@ -47,6 +47,12 @@ class TarballUser:
         self.root.run("chown", "ann:", folder)
         self.stack.callback(machine.close)
         return machine
+
+    def speak(self):
+        """The sample library would silently take a melody instead."""
+        voice = re.search(r"flite=voice=\w+", (SOURCE / "deploy/sample_library.sh").read_text())[0]
+        run(*self.home.as_user, TREE / "libexec/ffmpeg", "-f", "lavfi", "-i", f"{voice}:text=Hello",
+            "-f", "null", "-")
 
     def check(self, api):
         return TreeCheck(api, lambda script: self.root.run("sh", "-c", script), TREE)
@@ -127,6 +133,8 @@ def use_tarball(root, media, ca):
                 user.unpack_and_move()
             with step("  Its home scans, makes thumbnails, transcodes confined, and serves a TV"):
                 user.play_alone()
+            with step("  Its FFmpeg has the voice of the sample book"):
+                user.speak()
             with step("  A shipped drill runs"):
                 user.home.hearth("drill", "run", "home-clock-wrong", "--seeds", "1")
             with step("  The embedding example does what the home did"):
