@@ -50,14 +50,14 @@ class Computer:
         self.hearth(user, "home", "--lan", "auto", "--media", "/srv/media",
                     within=("timeout", "--preserve-status", "5"))
 
-    def assert_plays(self, user):
+    def assert_plays(self, user, port):
         link = eventually(lambda: self.hearth(user, "open", "--no-browser"))
         with on_host("home"):
             api = HomeApi(link.strip())
             assert download(eventually(lambda: api.find("photo"))["thumbnailUrl"])
             assert download(eventually(lambda: api.find("tone"))["transcodeUrl"] + "?format=mp3")
         invitation = json.loads(self.hearth(user, "login", "invite", "--json"))["url"]
-        assert re.match(rf"http://{network.HOME_LAN}:24378/", invitation), invitation
+        assert re.match(rf"http://{network.HOME_LAN}:{port}/", invitation), invitation
 
 
 def run_boot(work):
@@ -74,11 +74,12 @@ def run_boot(work):
             assert "starts with the computer" in computer.hearth(USER, "autostart", "status")
             computer.boot()
             eventually(lambda: computer.system.run("pgrep", "--uid", USER, "--exact", "hearth"))
-            computer.assert_plays(USER)
+            computer.assert_plays(USER, 24378)
         with step("It stays off once that is undone, and root's home starts instead"):
             computer.hearth(USER, "autostart", "off")
             computer.start_once("root")
             computer.hearth("root", "autostart", "on")
             computer.boot()
-            computer.assert_plays("root")
+            # The user's home still ran at its first start, and a home keeps the port that it got.
+            computer.assert_plays("root", 24478)
             computer.system.run("pgrep", "--uid", USER, "--exact", "hearth", code=1)
