@@ -55,6 +55,7 @@ def supply_random(file: Path) -> None:
 
 
 def leave_out_voices(file: Path) -> None:
+    """Drops the need for all voices but SAMPLE_VOICE. The loader lets a weak symbol be missing."""
     for library in needed_by(file):
         if voice := re.fullmatch(rf"libflite_(cmu_us_(?!{SAMPLE_VOICE})\w+)\.so\.1", library):
             weaken_symbols(file, rf"UND (?:un)?register_{voice[1]}\b")

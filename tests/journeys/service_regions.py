@@ -218,7 +218,7 @@ class Service:
         print(f"\n  {streams} ", end="")
         assert streams["played"] == streams["started"] > STRESS_CLIENTS, streams
         self.streams += streams["played"]
-        # They are most of the service's homes, so the check `homes` fails until they are back.
+        # The load had most of the service's homes, so the check `homes` fails until they are back.
         self.start_stress(clients=0)
 
     @step("A region dies: DNS follows, the alert fires and the music plays")

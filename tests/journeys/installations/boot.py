@@ -80,6 +80,6 @@ def run_boot(work):
             computer.start_once("root")
             computer.hearth("root", "autostart", "on")
             computer.boot()
-            # The user's home still ran at its first start, and a home keeps the port that it got.
+            # Root's home first started while the user's had port 24378, and a home keeps its port.
             computer.assert_plays("root", 24478)
             computer.system.run("pgrep", "--uid", USER, "--exact", "hearth", code=1)

@@ -49,7 +49,7 @@ class TarballUser:
         return machine
 
     def speak(self):
-        """The sample library would silently take a melody instead."""
+        """Without its voice, the sample library's book silently becomes a melody."""
         voice = re.search(r"flite=voice=\w+", (SOURCE / "deploy/sample_library.sh").read_text())[0]
         run(*self.home.as_user, TREE / "libexec/ffmpeg", "-f", "lavfi", "-i", f"{voice}:text=Hello",
             "-f", "null", "-")
