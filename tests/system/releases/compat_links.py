@@ -105,8 +105,8 @@ class LinksSite(HeirsSite):
         wish = more or {"items": [self.item(path)["id"] for path in paths]}
         self.link(name, self.ask("playlists", "POST", {"name": name, **wish})["id"])
 
-    def served(self, name: str) -> dict[str, list[str]]:
-        """The digests of what a link's holder gets, file by file and as a ZIP archive."""
+    def fetched(self, name: str) -> tuple[list[bytes], list[bytes]]:
+        """What a link's holder gets, file by file and as the members of a ZIP archive."""
         def get(url: str) -> bytes | None:
             status, _, body = plain_request(HOME_PORT, urllib.parse.urlsplit(url)._replace(
                 scheme="", netloc="").geturl())
@@ -129,20 +129,23 @@ class LinksSite(HeirsSite):
         if archive:
             with zipfile.ZipFile(io.BytesIO(archive)) as opened:
                 members = [opened.read(each) for each in opened.namelist()]
-        return {"files": sorted({sha256(each) for each in files if each}),
-                "zip": sorted(map(sha256, members))}
+        return [each for each in files if each], members
+
+    def served(self, name: str) -> dict[str, list[str]]:
+        files, members = self.fetched(name)
+        return {"files": sorted(set(map(sha256, files))), "zip": sorted(map(sha256, members))}
 
     def digests(self, paths: list[str]) -> list[str]:
         return sorted(sha256((self.folder / "media" / path).read_bytes()) for path in paths)
 
-    def as_app(self, path: str, body: dict[str, str] | None = None) -> Any:
+    def as_app(self, path: str, body: dict[str, Any] | None = None) -> Any:
         """Asks the LAN address as a Jellyfin app does."""
         token = self.credentials.get("TV app", "")
         status, _, answer = plain_request(
             LAN_PORT, path, {"Authorization": f'MediaBrowser Device="Den", Token="{token}"'},
             "GET" if body is None else "POST", body and json.dumps(body))
-        assert status == 200, (path, status, answer)
-        return json.loads(answer)
+        assert status < 300, (path, status, answer)
+        return json.loads(answer or "{}")
 
     def populate(self) -> None:
         paths = [*(path for paths in CHOSEN.values() for path in paths), *HIDDEN,

@@ -10,9 +10,11 @@ from releases.compat_test import FoldersTest, restore, unpacked
 class LinksFolderTest(FoldersTest):
     """The tests only read, so they share one running home."""
 
+    release, make_site = "cb2f41ca", LinksSite
+
     @classmethod
     def setUpClass(cls) -> None:
-        cls.site, cls.recorded = cls.enterClassContext(unpacked("cb2f41ca", LinksSite))
+        cls.site, cls.recorded = cls.enterClassContext(unpacked(cls.release, cls.make_site))
         cls.prepare()
         cls.site.start_home()
         cls.site.stop("home")  # What the first start has migrated must last.
@@ -84,8 +86,10 @@ class LinksBackupTest(LinksFolderTest):
 
 
 class ChangesAfterUpgradeTest(unittest.TestCase):
+    release, make_site = "cb2f41ca", LinksSite
+
     def setUp(self) -> None:
-        self.site, _ = self.enterContext(unpacked("cb2f41ca", LinksSite))
+        self.site, self.recorded = self.enterContext(unpacked(self.release, self.make_site))
         self.media = self.site.folder / "media"
         self.site.start_home()
 
