@@ -1,13 +1,14 @@
 // The store that the app of a release wrote: tests/golden/browser/README.md.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
-import type { Session } from "../src/api/types";
+import type { Item, Session } from "../src/api/types";
 import { hasAppCopy, lists, stored } from "./away_phone";
-import { ask, plays, site, until } from "./browser";
+import { ask, go, plays, site, until } from "./browser";
 import {
+  api,
   bar,
   hasSentAll,
   homeId,
@@ -23,6 +24,7 @@ import {
   switchLine,
   tap,
   toggle,
+  view,
   watch,
 } from "./kept_site";
 
@@ -35,9 +37,7 @@ interface Golden {
 }
 
 const file = `../tests/golden/browser/${site.release}.json.gz`;
-const hasVersion2 = site.release !== "221f6e1e";
-const phone = await signedInPhone();
-const { page } = phone;
+const version = { "221f6e1e": 1, cb2f41ca: 2 }[site.release] ?? 3;
 const [album, ebb, flow, film, day] = await Promise.all([
   named("Tides"),
   named("Ebb"),
@@ -45,8 +45,16 @@ const [album, ebb, flow, film, day] = await Promise.all([
   named("Salt"),
   named("Day"),
 ]);
+// Only a limited person's copies are ever locked, so the store of version 3 is a child's.
+const folders = [ebb, film, day].map(({ parent }) => parent ?? "");
+const person = version >= 3 ? "Kid" : undefined;
+if (person) await api("persons", "POST", { name: person, folders });
+const phone = await signedInPhone(person);
+const { page } = phone;
+const genres = (await view("genres")).filter(({ title }) => /^(Blues|Shanty)$/.test(title));
 const { id: login = "", user = "" } = (await ask<Session>(page, "session")).login ?? {};
 const ids = [homeId, login, ...[album, ebb, flow, film, day].map(({ id }) => id), user];
+ids.push(...folders, ...genres.map(({ id }) => id));
 
 /** Runs in the page. It replaces the store by `golden`, if that is given, and returns the store. */
 async function exchange(golden?: Golden): Promise<Omit<Golden, "ids">> {
@@ -87,11 +95,12 @@ async function exchange(golden?: Golden): Promise<Omit<Golden, "ids">> {
 
 if (process.env.HEARTH_WRITE_GOLDEN && !existsSync(file)) {
   await keepWhole(page, album, film, day);
-  rmSync(`${site.media}/Tunnel/3.mp3`);
+  const [given, taken] = [`${site.media}/Tunnel/3.mp3`, `${site.media}-3.mp3`];
+  renameSync(given, taken);
   await order("rescan");
   await switchLine(phone, "flight");
   await switchLine(phone, "open");
-  await lists(page, day.title, /removed from the library/);
+  await lists(page, day.title, person ? /1 file is locked/ : /removed from the library/);
   await switchLine(phone, "flight");
   await play(page, flow);
   await seek(page, 30);
@@ -105,6 +114,8 @@ if (process.env.HEARTH_WRITE_GOLDEN && !existsSync(file)) {
     file,
     gzipSync(JSON.stringify({ ids, ...(await page.evaluate(exchange, undefined)) })),
   );
+  renameSync(taken, given);
+  await order("rescan");
 }
 
 let text = gunzipSync(readFileSync(file)).toString();
@@ -115,17 +126,31 @@ await setLine(phone, "flight");
 await page.evaluate(exchange, JSON.parse(text) as Golden);
 await page.goto(site.url);
 
-if (hasVersion2) {
+if (version >= 2) {
   test("its queue is at the place where it was paused", async () => {
     await bar(page).getByText(flow.title, { exact: true }).waitFor();
     const position = page.locator(".player-bar [aria-label=Position]");
     await until("it is past 30 s", async () => Number(await position.inputValue()) >= 30);
   });
+}
 
+if (version === 2) {
   test("a song that has left the library still plays", async () => {
     await lists(page, day.title, /removed from the library/);
     await play(page, day);
     await tap(page, "Pause");
+  });
+}
+
+if (version >= 3) {
+  test("a song that was taken from the child stays locked", async () => {
+    await lists(page, day.title, /1 file is locked/);
+  });
+
+  test("the genre of its album is listed without the home", async () => {
+    await go(page, "#/genres");
+    await page.getByRole("link", { name: /^Shanty/ }).click();
+    await page.locator("main .title", { hasText: album.title }).waitFor();
   });
 }
 
@@ -145,6 +170,16 @@ test("its album, cover, lyrics, remuxed film and subtitles play without the home
 test("its unsent changes reach the home", async () => {
   await switchLine(phone, "open");
   await hasSentAll(page);
-  const [song, salt] = await Promise.all([named("Flow"), named("Salt")]);
+  const seen = ({ id }: Item) => ask<Item>(page, `homes/${homeId}/items/${id}`);
+  const [song, salt] = await Promise.all([seen(flow), seen(film)]);
   assert.deepEqual([song.playCount, !!song.favouriteAt, !!salt.favouriteAt], [1, true, true]);
 });
+
+if (version >= 3) {
+  test("the locked song plays again once the home has shown it to the child", async () => {
+    const copy = async () => (await stored(page))?.copies.find(({ key }) => key === day.id);
+    await until("its copy is unlocked", async () => (await copy())?.isLocked === false);
+    await switchLine(phone, "flight");
+    await play(page, day);
+  });
+}

@@ -135,7 +135,7 @@ export async function enter({ page }: Phone, person?: string): Promise<void> {
   );
 }
 
-export async function signedInPhone(): Promise<Phone> {
+export async function signedInPhone(person?: string): Promise<Phone> {
   const language = `en-${["GB", "IE", "AU", "NZ"][phones.size]}`;
   const phone: Phone = {
     page: await newPhone(language),
@@ -145,7 +145,7 @@ export async function signedInPhone(): Promise<Phone> {
     unanswered: new Set(),
   };
   phones.set(language, phone);
-  await enter(phone);
+  await enter(phone, person);
   return phone;
 }
 
