@@ -17,7 +17,7 @@ for _ in $(seq "${1:-3}"); do
   for file in "${files[@]}"; do
     "$tests/system/own_loopback.sh" python3 "$file"
   done
-  "$build/tests/nodes/nodes_transcode_tests" --gtest_filter='LongTranscoding.*'
+  "$build/tests/nodes_home_tests" --gtest_filter='LongTranscoding.*'
 done | awk '
   $1 == "measured" { if (!count[$2]++ || $3 > worst[$2]) worst[$2] = $3; goal[$2] = $4 }
   END { for (name in count) printf "%s  %g  %g  %.2f  %d\n", name, worst[name], goal[name],

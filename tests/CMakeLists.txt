@@ -30,7 +30,7 @@ target_link_libraries(hearth_tests_main PRIVATE hearth_warnings GTest::gmock)
 # tests are a few simulated drills, and one story each of a home, a cluster and a live drill.
 add_custom_target(unit_tests)
 add_custom_target(smoke_tests)
-add_dependencies(smoke_tests hearth hearth-drill sim_disasters_tests)
+add_dependencies(smoke_tests hearth hearth-drill sim_tests)
 
 # hearth_add_test(<name> <command>...) gives each case of the command a deadline, and measures its
 # CPU time.
@@ -39,38 +39,51 @@ function(hearth_add_test name)
     COMMAND Python3::Interpreter -BS "${CMAKE_SOURCE_DIR}/.ci/run_test.py" ${ARGN})
 endfunction()
 
-# hearth_test(<layer> SOURCES ... LINKS ... [SHARDS <count>] [COST <number>]): one test binary per
-# layer, which links that layer and no higher one. Its sources are compiled together, so one whose
-# local names clash with others' keeps them in a namespace of its own. Its cases run in one process,
-# or are dealt out to SHARDS of them. It runs in the first stage, with the label `unit`, unless it
-# has a COST. In the second stage the highest cost begins first, so that no test runs on alone.
+# A test costs less to compile than its headers, so there are few programs, of large units.
+set(programs tidy messages storage actors library replication sim sim_run nodes_common nodes_home
+  nodes_cluster)
+foreach(program IN LISTS programs)
+  add_executable(${program}_tests)
+  target_include_directories(${program}_tests PRIVATE "${CMAKE_BINARY_DIR}/test_root")
+  target_link_libraries(${program}_tests PRIVATE
+    hearth_warnings hearth_tests_main GTest::gmock hearth_tests_warnings)
+  if(NOT program STREQUAL "tidy")  # All regular expressions.
+    target_compile_options(${program}_tests PRIVATE ${HEARTH_TEST_OPTIONS})
+    target_precompile_headers(${program}_tests REUSE_FROM hearth_tests_precompiled)
+  endif()
+endforeach()
+hearth_link_first(replication_tests messages storage machines)
+hearth_link_first(sim_tests messages storage rocks machines shells sim)
+hearth_link_first(sim_run_tests messages storage rocks machines shells sim)
+
+# hearth_test(<layer> [IN <program>] SOURCES ... LINKS ... [SHARDS <count>] [COST <number>]) adds a
+# layer of tests to one of the programs above, by default to its namesake. Their sources are
+# compiled together, so one whose local names clash with others' keeps them in a namespace of its
+# own. The layer's cases run in one process of their own, or are dealt out to SHARDS of them. It
+# runs in the first stage, with the label `unit`, unless it has a COST. In the second stage the
+# highest cost begins first, so that no test runs on alone.
 function(hearth_test layer)
-  cmake_parse_arguments(ARG "" "COST;SHARDS" "SOURCES;LINKS" ${ARGN})
-  list(TRANSFORM ARG_SOURCES PREPEND "${CMAKE_SOURCE_DIR}/tests/")
-  add_executable(${layer}_tests)
-  hearth_add_units(${layer}_tests ${ARG_SOURCES})
-  target_include_directories(${layer}_tests PRIVATE "${CMAKE_BINARY_DIR}/test_root")
-  target_link_libraries(${layer}_tests PRIVATE
-    ${ARG_LINKS} hearth_warnings hearth_tests_main GTest::gmock hearth_tests_warnings)
-  if(ARG_LINKS MATCHES "hearth::sim_run")
-    hearth_link_first(${layer}_tests messages storage rocks machines shells sim)
-  elseif(ARG_LINKS MATCHES "hearth_raft_group")
-    hearth_link_first(${layer}_tests messages storage machines)
+  cmake_parse_arguments(ARG "" "IN;COST;SHARDS" "SOURCES;LINKS" ${ARGN})
+  if(NOT ARG_IN)
+    set(ARG_IN ${layer})
   endif()
-  if(NOT layer STREQUAL "tidy")  # All regular expressions.
-    target_compile_options(${layer}_tests PRIVATE ${HEARTH_TEST_OPTIONS})
-    target_precompile_headers(${layer}_tests REUSE_FROM hearth_tests_precompiled)
+  set(program ${ARG_IN}_tests)
+  if(NOT TARGET ${layer}_tests)
+    add_custom_target(${layer}_tests DEPENDS ${program})
   endif()
+  set_property(TARGET ${program} APPEND PROPERTY HEARTH_SOURCES ${ARG_SOURCES})
+  target_link_libraries(${program} PRIVATE ${ARG_LINKS})
+  list(JOIN ARG_SOURCES : files)
   # Only nodes/ opens sockets. A port or subnet that a test finds free can be taken by a parallel
   # test before it binds, so each gets a network namespace.
-  set(command $<TARGET_FILE:${layer}_tests>)
+  set(command $<TARGET_FILE:${program}> --files=${files})
   if(layer MATCHES "^nodes")
     list(PREPEND command "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh")
   endif()
-  set(labels ${layer})
+  set(labels ${layer} ${ARG_IN})
   if(NOT ARG_COST)
     list(APPEND labels unit)
-    add_dependencies(unit_tests ${layer}_tests)
+    add_dependencies(unit_tests ${program})
   endif()
   if(NOT ARG_SHARDS)
     set(ARG_SHARDS 1)
@@ -99,4 +112,12 @@ foreach(folder IN ITEMS
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()
+endforeach()
+
+foreach(program IN LISTS programs)
+  get_target_property(sources ${program}_tests HEARTH_SOURCES)
+  list(REMOVE_DUPLICATES sources)
+  list(FILTER sources INCLUDE REGEX "cpp$")
+  list(TRANSFORM sources PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
+  hearth_add_units(${program}_tests ${sources})
 endforeach()

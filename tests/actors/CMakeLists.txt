@@ -34,7 +34,7 @@ hearth_test(actors
     support/memory_network.cpp
   LINKS hearth::actors)
 
-hearth_test(runtime
+hearth_test(runtime IN actors
   SOURCES
     actors/runtime/log_writer_machine_test.cpp actors/runtime/log_writer_test.cpp
     actors/runtime/machine_actor_test.cpp actors/runtime/peer_clocks_test.cpp
@@ -57,9 +57,9 @@ hearth_test(library
     actors/library/views/search_rank_test.cpp
   LINKS hearth::machines)
 
-hearth_test(avatars SOURCES actors/directory/avatar_test.cpp LINKS hearth::machines)
+hearth_test(avatars IN actors SOURCES actors/directory/avatar_test.cpp LINKS hearth::machines)
 
-hearth_test(edge
+hearth_test(edge IN actors
   SOURCES
     actors/directory/service_agreement_test.cpp
     actors/edge/edge_engine_machine_test.cpp actors/edge/edge_hello_test.cpp
@@ -69,38 +69,38 @@ hearth_test(edge
     support/golden_file.cpp
   LINKS hearth::edge_machines)
 
-hearth_test(fleet
+hearth_test(fleet IN actors
   SOURCES actors/directory/fleet_machine_test.cpp actors/directory/roster_machine_test.cpp
   LINKS hearth::fleet_machines)
 
-hearth_test(objects
+hearth_test(objects IN actors
   SOURCES
     actors/client/client_objects_test.cpp actors/client/object_window_test.cpp
     actors/home/object_requests_test.cpp
   LINKS hearth::machines)
 
-hearth_test(resume
+hearth_test(resume IN actors
   SOURCES actors/client/resume_policy_test.cpp actors/client/stream_receiver_machine_test.cpp
   LINKS hearth::machines)
 
-hearth_test(paths
+hearth_test(paths IN actors
   SOURCES actors/home/direct_door_test.cpp actors/client/path_choice_test.cpp
     actors/client/lan_search_test.cpp actors/home/lan_sessions_test.cpp
     actors/home/unconfirmed_accounts_test.cpp
   LINKS hearth::machines)
 
-hearth_test(parking
+hearth_test(parking IN actors
   SOURCES actors/link/data_pool_test.cpp actors/relay/parking_test.cpp
   LINKS hearth::machines)
 
-hearth_test(stream_frames
+hearth_test(stream_frames IN actors
   SOURCES
     actors/client/credit_window_test.cpp actors/client/stream_pair_test.cpp
     messages/seal_media_frames_test.cpp
     support/golden_file.cpp
   LINKS hearth::machines)
 
-hearth_test(health SOURCES actors/health/health_test.cpp LINKS hearth::health fmt::fmt)
-hearth_test(root_gossip SOURCES actors/link/root_gossip_test.cpp LINKS hearth::machines)
+hearth_test(health IN actors SOURCES actors/health/health_test.cpp LINKS hearth::health fmt::fmt)
+hearth_test(root_gossip IN actors SOURCES actors/link/root_gossip_test.cpp LINKS hearth::machines)
 
-hearth_test(fair_shares SOURCES actors/relay/fair_shares_test.cpp LINKS hearth::machines)
+hearth_test(fair_shares IN actors SOURCES actors/relay/fair_shares_test.cpp LINKS hearth::machines)

@@ -15,7 +15,7 @@ hearth_test(messages
     messages/access_wire_test.cpp messages/personal_wire_test.cpp
   LINKS hearth::messages hearth_schema nlohmann_json::nlohmann_json)
 # wire_codec_test looks behind the layer's border, at templates that the others must only call.
-hearth_alone(wire_codec_test.cpp)
+hearth_alone(wire_codec_test.cpp TARGET_DIRECTORY messages_tests)
 target_include_directories(messages_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/messages_internal")
 hearth_add_test(generate_codecs_test

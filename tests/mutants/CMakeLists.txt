@@ -1,12 +1,12 @@
 file(REAL_PATH apply.py apply)
 
-hearth_test(mutants SOURCES mutants/mutants.cpp mutants/mutants_test.cpp
+hearth_test(mutants IN sim SOURCES mutants/mutants.cpp mutants/mutants_test.cpp
   LINKS hearth::drill hearth::input fmt::fmt)
-target_include_directories(mutants_tests PRIVATE "${CMAKE_SOURCE_DIR}")
-target_compile_definitions(mutants_tests PRIVATE
+target_include_directories(sim_tests PRIVATE "${CMAKE_SOURCE_DIR}")
+target_compile_definitions(sim_tests PRIVATE
   "HEARTH_PROGRAM=\"$<TARGET_FILE:hearth>\""
   "HEARTH_DRILL_PROGRAM=\"$<TARGET_FILE:hearth-drill>\"")
-add_dependencies(mutants_tests hearth hearth-drill)
+add_dependencies(sim_tests hearth hearth-drill)
 hearth_add_test(Mutants.ApplyToTheProduct "${Python3_EXECUTABLE}" "${apply}")
 set_tests_properties(Mutants.ApplyToTheProduct PROPERTIES LABELS "mutants;unit")
 

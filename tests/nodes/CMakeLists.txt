@@ -1,10 +1,10 @@
-hearth_test(nodes
+hearth_test(nodes IN nodes_cluster
   SOURCES nodes/cluster/relay/splice_engine_test.cpp
     nodes/cluster/relay/flow_window_test.cpp
     nodes/cluster/edge/check_queue_test.cpp
   LINKS hearth::node_edge hearth::node_relay hearth::node_socket)
 
-hearth_test(nodes_web
+hearth_test(nodes_web IN nodes_home
   SOURCES
     nodes/common/http/byte_range_test.cpp nodes/cli/client_commands_test.cpp
     nodes/home/gateway/gateway_account_test.cpp nodes/home/gateway/gateway_api_test.cpp
@@ -14,7 +14,7 @@ hearth_test(nodes_web
     nodes/common/http/http_server_test.cpp nodes/home/api/api_server_test.cpp
   LINKS hearth::cli_library hearth::node_gateway hearth::node_support
     hearth::node_renderer hearth::node_visit)
-target_include_directories(nodes_web_tests PRIVATE
+target_include_directories(nodes_home_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_http_internal")
 
 # The home's media. Its tests use real files, made once in the build folder.
@@ -36,14 +36,11 @@ target_include_directories(nodes_home_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_scan_internal")
 add_dependencies(nodes_home_tests probe_worker_helper)
 
-hearth_test(nodes_prober SOURCES nodes/home/scan/prober_parts_test.cpp
+hearth_test(nodes_prober IN nodes_home SOURCES nodes/home/scan/prober_parts_test.cpp
   nodes/home/scan/description_text_test.cpp nodes/home/scan/tag_forms_test.cpp
   LINKS hearth::node_prober)
-target_compile_definitions(nodes_prober_tests PRIVATE
-  "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\"")
-add_dependencies(nodes_prober_tests probe_worker_helper)
 
-hearth_test(nodes_transcode
+hearth_test(nodes_transcode IN nodes_home
   SOURCES
     nodes/home/media/film_plan_test.cpp
     nodes/home/media/slow_films_test.cpp
@@ -54,16 +51,16 @@ hearth_test(nodes_transcode
     nodes/home/transcode/transcoder_test.cpp nodes/common/sandbox/program_run_test.cpp
   LINKS hearth::node_sandbox hearth::node_scan hearth::node_transcode
     nlohmann_json::nlohmann_json)
-target_compile_definitions(nodes_transcode_tests PRIVATE
+target_compile_definitions(nodes_home_tests PRIVATE
   "HEARTH_SANDBOX=\"$<TARGET_FILE:hearth-sandbox>\"")
 
-hearth_test(nodes_link
+hearth_test(nodes_link IN nodes_common
   SOURCES nodes/common/link/link_tcp_test.cpp nodes/common/link/nearest_region_test.cpp
     nodes/common/link/connector_test.cpp
   LINKS hearth::node_link)
 
 # What every process is made of, and the program's own commands.
-hearth_test(nodes_support
+hearth_test(nodes_support IN nodes_common
   SOURCES
     nodes/common/support/config_test.cpp nodes/common/support/data_folder_test.cpp
     nodes/common/support/node_list_file_test.cpp nodes/common/support/node_support_test.cpp
@@ -72,7 +69,7 @@ hearth_test(nodes_support
     nodes/common/support/runtime_socket_test.cpp nodes/common/support/input_file_test.cpp
     nodes/common/support/input_text_test.cpp nodes/common/support/worker_queue_test.cpp
   LINKS hearth::input hearth::node_support)
-hearth_test(nodes_cli
+hearth_test(nodes_cli IN nodes_cluster
   SOURCES
     nodes/launch/cluster_plan_test.cpp nodes/common/account/device_text_test.cpp
     nodes/common/process/drain_socket_test.cpp nodes/cluster/admin/list_signing_test.cpp
@@ -87,23 +84,23 @@ hearth_test(nodes_cli
     nodes/common/account/leaving_text_test.cpp nodes/cluster/admin/recovery_plan_test.cpp
   LINKS hearth::cli hearth::node_http nlohmann_json::nlohmann_json)
 
-hearth_test(nodes_storage
+hearth_test(nodes_storage IN nodes_common
   SOURCES
     nodes/common/support/commit_thread_test.cpp nodes/common/support/daily_purge_test.cpp
     nodes/common/process/log_copy_test.cpp
   LINKS hearth::node_process hearth::node_storage)
 
-hearth_test(nodes_visit
+hearth_test(nodes_visit IN nodes_home
   SOURCES nodes/home/renderer/play_queue_test.cpp nodes/home/visit/visit_policy_test.cpp
     nodes/home/renderer/speakers_test.cpp nodes/home/renderer/track_list_test.cpp
   LINKS hearth::node_renderer hearth::node_visit)
 
-hearth_test(nodes_health
+hearth_test(nodes_health IN nodes_common
   SOURCES nodes/common/process/health_test.cpp nodes/common/process/server_room_test.cpp
   LINKS hearth::cluster_roles)
 
 # Drills on a cluster that runs, without one.
-hearth_test(nodes_drill
+hearth_test(nodes_drill IN nodes_cluster
   SOURCES
     nodes/drills/live/account_history_test.cpp nodes/drills/live/live_driver_test.cpp
     nodes/drills/live/live_plan_test.cpp nodes/drills/live/live_record_test.cpp
@@ -111,7 +108,7 @@ hearth_test(nodes_drill
   LINKS hearth::node_drill)
 
 # An emulated network between processes; the part with namespaces needs root.
-hearth_test(nodes_network
+hearth_test(nodes_network IN nodes_cluster
   SOURCES
     nodes/drills/network/emulated_network_test.cpp nodes/drills/network/network_order_test.cpp
     nodes/drills/network/ways_test.cpp

@@ -13,7 +13,7 @@ from directory.avatar_test import AVATAR, photo
 from people import AUTH, NOT_FOUND, UNREACHABLE, USAGE
 from seaweed import ACCESS_KEY, SECRET_KEY, Seaweed
 
-CONTRACT = pathlib.Path(PROGRAM).parent / "tests/nodes/common/store/nodes_store_tests"
+CONTRACT = pathlib.Path(PROGRAM).parent / "tests/nodes_common_tests"
 
 
 class StoreTest(unittest.TestCase):

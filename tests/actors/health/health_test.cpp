@@ -16,8 +16,8 @@ namespace hearth::health {
 namespace {
 
 using namespace std::chrono_literals;
-using testing::HasSubstr;
-using testing::Not;
+using ::testing::HasSubstr;
+using ::testing::Not;
 
 std::string file_text(const std::string& path) {
   std::ifstream stream(HEARTH_SOURCE_DIR "/" + path);
@@ -81,7 +81,7 @@ TEST(Alerts, FollowEachDocumentedCheckAsTheRulesDo) {
 TEST(Alerts, HaveRunbooksWithoutMarkup) {
   for (const auto& alert : alerts()) {
     EXPECT_EQ(runbook_of(alert.name).empty(), alert.name.empty()) << alert.name;
-    EXPECT_THAT(runbook_of(alert.name), Not(testing::ContainsRegex(R"(\[|\]|\*|#|\.md)")));
+    EXPECT_THAT(runbook_of(alert.name), Not(::testing::ContainsRegex(R"(\[|\]|\*|#|\.md)")));
   }
 }
 
@@ -130,7 +130,7 @@ TEST(HomeTrend, PassesWhileHomesAreSwitchedOffForTheNight) {
     for (std::size_t second = 0; second <= seconds; ++second) {
       const auto left = all == 3 && second > 0 ? 0 : all - (all * 9 * second / seconds / 10);
       trend.look(left, Instant{} + std::chrono::seconds(second));
-      ASSERT_THAT(trend.check().problems, testing::IsEmpty()) << all << " " << second;
+      ASSERT_THAT(trend.check().problems, ::testing::IsEmpty()) << all << " " << second;
     }
   }
 }

@@ -27,7 +27,7 @@ hearth_test(replication
     actors/replication/quorum_recovery_test.cpp
   LINKS hearth_raft_group hearth::storage_rocks fmt::fmt)
 
-hearth_test(failover
+hearth_test(failover IN replication
   SOURCES
     actors/failover/link_health_test.cpp actors/failover/raft_health_test.cpp
     actors/failover/stand_in_test.cpp

@@ -30,7 +30,7 @@ RunOutcome judged(Millis bad_from, Millis bad_until, Millis end = 60s) {
   return outcome;
 }
 
-TEST(Recovery, RunsFromTheFirstFaultToTheLastBadObservation) {
+TEST(RecoveryFigures, RunsFromTheFirstFaultToTheLastBadObservation) {
   const auto outcome = judged(12s, 22s);
   EXPECT_EQ(outcome.rto, Millis(11s));
   EXPECT_EQ(outcome.rto_from_detection, Millis(9s));
@@ -38,7 +38,7 @@ TEST(Recovery, RunsFromTheFirstFaultToTheLastBadObservation) {
   EXPECT_EQ(outcome.phases[1].end, Millis(21s));
 }
 
-TEST(Recovery, AfterBeginsWhenTheWindowHasForgottenTheOutage) {
+TEST(RecoveryFigures, AfterBeginsWhenTheWindowHasForgottenTheOutage) {
   Drill drill;
   drill.method = {{10s, 5s, 0s, 1, KillProcess{}}};
   drill.steady_state = {{"browse.success_ratio", Side::at_least, 0.9, 4s}};
@@ -52,7 +52,7 @@ TEST(Recovery, AfterBeginsWhenTheWindowHasForgottenTheOutage) {
   EXPECT_EQ(outcome.probes.at(0).after, 1);
 }
 
-TEST(Recovery, IsNoneWhereABoundWasHeldAgainstNothing) {
+TEST(RecoveryFigures, IsNoneWhereABoundWasHeldAgainstNothing) {
   Drill drill;
   drill.steady_state = {{"browse.success_ratio", Side::at_least, 0.9, 4s}};
   RunOutcome outcome;
@@ -62,7 +62,7 @@ TEST(Recovery, IsNoneWhereABoundWasHeldAgainstNothing) {
   EXPECT_EQ(verdict_of(drill, outcome), Verdict::held) << "live, it cannot be seen";
 }
 
-TEST(Recovery, CountsForNothingWhereTwoRunsOfASeedDiffer) {
+TEST(RecoveryFigures, CountsForNothingWhereTwoRunsOfASeedDiffer) {
   RunOutcome outcome;
   outcome.diverged = "the runs part at ...";
   EXPECT_EQ(verdict_of({}, outcome), Verdict::failed);
@@ -71,7 +71,7 @@ TEST(Recovery, CountsForNothingWhereTwoRunsOfASeedDiffer) {
   EXPECT_EQ(read.value().diverged, outcome.diverged);
 }
 
-TEST(Recovery, TellsHowMuchLongerCommandsTookThanBeforeTheFirstFault) {
+TEST(RecoveryFigures, TellsHowMuchLongerCommandsTookThanBeforeTheFirstFault) {
   Drill drill;
   drill.method = {{10s, 5s, 0s, 1, KillProcess{}}};
   Sampled sampled;
@@ -86,23 +86,23 @@ TEST(Recovery, TellsHowMuchLongerCommandsTookThanBeforeTheFirstFault) {
   EXPECT_FALSE(outcome.commands_delay);
 }
 
-TEST(Recovery, TakesNoTimeWhereNobodyNoticed) {
+TEST(RecoveryFigures, TakesNoTimeWhereNobodyNoticed) {
   const auto outcome = judged(0s, 0s);
   EXPECT_EQ(outcome.rto, Millis(0));
   EXPECT_EQ(outcome.rto_from_detection, Millis(0));
 }
 
-TEST(Recovery, DoesNotCountWhatWasBadBeforeTheFault) {
+TEST(RecoveryFigures, DoesNotCountWhatWasBadBeforeTheFault) {
   EXPECT_EQ(judged(1s, 10s).rto, Millis(0));
 }
 
-TEST(Recovery, NeverCameWhereTooLittleIsLeftToHold) {
+TEST(RecoveryFigures, NeverCameWhereTooLittleIsLeftToHold) {
   EXPECT_TRUE(judged(12s, 56s, 60s).rto);
   EXPECT_FALSE(judged(12s, 57s, 60s).rto);
   EXPECT_FALSE(judged(12s, 90s, 60s).rto_from_detection);
 }
 
-TEST(Recovery, SplitsEveryProbeWhereTheFaultCameAndWhereItWasOver) {
+TEST(RecoveryFigures, SplitsEveryProbeWhereTheFaultCameAndWhereItWasOver) {
   const auto outcome = judged(12s, 22s);
   ASSERT_EQ(outcome.probes.size(), 1U);
   EXPECT_EQ(outcome.probes[0].before, 1);

@@ -2,7 +2,7 @@
 file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/test_root/tests/sim")
 file(CREATE_LINK "${CMAKE_CURRENT_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/test_root/tests/sim/program"
   SYMBOLIC)
-hearth_test(sim_program
+hearth_test(sim_program IN sim_run
   SOURCES
     sim/program/docs_test.cpp sim/program/program_test.cpp sim/program/shell.cpp
     sim/program/sync_times_test.cpp sim/program/wrong_files_test.cpp
@@ -10,4 +10,4 @@ hearth_test(sim_program
     sim/program/check_test.cpp
   LINKS hearth::sim_program fmt::fmt nlohmann_json::nlohmann_json
   COST 50)
-add_dependencies(sim_program_tests hearth hearth-drill)
+add_dependencies(sim_run_tests hearth hearth-drill)

@@ -7,21 +7,21 @@ hearth_test(sim_run
   LINKS hearth::sim_run hearth::sim_swarm fmt::fmt
   SHARDS 4 COST 40)
 
-hearth_test(controls
+hearth_test(controls IN sim_run
   SOURCES sim/run/controls_test.cpp sim/drill/control_test.cpp
   LINKS hearth::sim_run
   COST 30)
 
-hearth_test(sim_disasters
+hearth_test(sim_disasters IN sim
   SOURCES sim/run/disasters_test.cpp
   LINKS hearth::sim_run
   COST 20)
 set_property(TEST sim_disasters_tests APPEND PROPERTY LABELS smoke)
 
-hearth_test(sick_servers
+hearth_test(sick_servers IN sim_run
   SOURCES sim/run/sick_servers_test.cpp sim/run/unnoticed_test.cpp
   LINKS hearth::sim_run fmt::fmt
   SHARDS 2 COST 30)
 # The sweep looks behind the layer's border, for the table of faults.
-target_include_directories(sick_servers_tests PRIVATE
+target_include_directories(sim_run_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/drill_internal")

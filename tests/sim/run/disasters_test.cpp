@@ -18,9 +18,9 @@ namespace {
 
 using namespace std::chrono_literals;
 using std::chrono::days;
-using testing::ElementsAre;
-using testing::HasSubstr;
-using testing::IsEmpty;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
 
 WorldOptions one_household(std::vector<std::string> regions, Millis list_lease = 0ms) {
   WorldOptions options;
@@ -190,7 +190,7 @@ TEST(SteadyClock, OfAHomeStandsStillWhileItSleepsAndDriftsWithItsWallClock) {
 // ---- what a recovery loses ----
 
 /// Three directories, and a household that has made some changes which all of them have.
-class Recovery : public testing::Test {
+class Recovery : public ::testing::Test {
  public:
   Recovery() {
     phone = village.enrol("phone");

@@ -76,6 +76,14 @@ class CommandsTest(unittest.TestCase):
         self.assertGreater(len(tests), 200)
         self.assertEqual(tests - {path.resolve() for path in compiled}, set())
 
+    def test_a_layer_names_every_file_with_cases(self):
+        """A program runs only the cases of the files that it is given, headers included."""
+        named = {ROOT / "tests" / name for word in self.words if word.startswith("--files=")
+                 for name in word.removeprefix("--files=").split(":")}
+        files = {path for path in (*sources("*.cpp"), *sources("*.hpp"))
+                 if re.search(r"^(TYPED_)?TEST\w*\(", path.read_text(), re.MULTILINE)}
+        self.assertEqual(files - named, set())
+
     def test_the_long_command_finds_every_case_of_the_system_tests(self):
         files = [path for path in sources("*_test.py") if path.is_relative_to(SYSTEM)]
         written = [f"{module_of(path)} {owner.name} {method.name}" for path in files

@@ -1,4 +1,4 @@
-hearth_test(nodes_access
+hearth_test(nodes_access IN nodes_home
   SOURCES
     actors/access/access_machine_test.cpp actors/access/home_grants_test.cpp
     nodes/home/auth/guess_pacer_test.cpp

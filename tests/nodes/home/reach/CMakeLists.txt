@@ -1,1 +1,2 @@
-hearth_test(nodes_reach SOURCES nodes/home/reach/reach_test.cpp LINKS hearth::node_reach)
+hearth_test(nodes_reach IN nodes_home
+  SOURCES nodes/home/reach/reach_test.cpp LINKS hearth::node_reach)
