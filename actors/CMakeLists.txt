@@ -29,7 +29,7 @@ hearth_layer(machines FOLDER actors
     home/home_parking.cpp home/home_requests.cpp home/id_salt.cpp home/lan_admission.cpp
     home/neighbourhood.cpp home/object_requests.cpp home/reachability.cpp home/served_caller.cpp
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
-    home/unconfirmed_accounts.cpp home/waiting_questions.cpp
+    home/unconfirmed_accounts.cpp home/waiting_questions.cpp home/playlist_links.cpp
     library/library_answers.cpp library/library_machine.cpp
     library/catalogue/better_copies.cpp library/catalogue/catalogue_log.cpp
     library/catalogue/catalogue_machine.cpp library/catalogue/folder_copies.cpp
@@ -70,7 +70,7 @@ hearth_layer(machines FOLDER actors
     library/lists/smart_song.cpp library/lists/song_choices.cpp library/lists/whole_film.cpp
     library/marks/change_stamps.cpp library/marks/entry_origins.cpp library/marks/known_items.cpp
     library/marks/personal_budget.cpp library/marks/personal_data.cpp library/marks/personal_log.cpp
-    library/marks/personal_history.cpp
+    library/marks/personal_history.cpp library/marks/personal_checks.cpp
     library/marks/smart_fields.cpp library/marks/smart_rules.cpp library/marks/succession_table.cpp
     library/names/audiobook_names.cpp library/names/capture_dates.cpp
     library/names/catalogue_order.cpp library/names/episode_paths.cpp library/names/film_names.cpp
@@ -114,7 +114,7 @@ hearth_layer(machines FOLDER actors
     access/login_requests.hpp access/rights.hpp access/screen_policy.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
-    client/client_ports.hpp client/credit_window.hpp client/hedged_reads.hpp
+    client/client_ports.hpp client/home_views.hpp client/credit_window.hpp client/hedged_reads.hpp
     client/held_ticket.hpp client/home_questions.hpp client/home_session.hpp
     client/homes_schedule.hpp
     client/lan_search.hpp client/manager_machine.hpp client/manager_replies.hpp
@@ -136,7 +136,8 @@ hearth_layer(machines FOLDER actors
     home/lan_admission.hpp home/neighbourhood.hpp home/object_requests.hpp home/reachability.hpp
     home/served_caller.hpp home/stream_sender_machine.hpp home/super_peer_choice.hpp
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
-    library/library_machine.hpp
+    home/playlist_links.hpp
+    library/library_machine.hpp library/library_ports.hpp
     library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
     library/catalogue/catalogue_machine.hpp library/catalogue/change_tally.hpp
     library/catalogue/folder_copies.hpp library/catalogue/folder_ids.hpp
@@ -152,8 +153,11 @@ hearth_layer(machines FOLDER actors
     library/entries/artwork.hpp library/entries/catalogue_store.hpp library/entries/cue_tracks.hpp
     library/entries/film_files.hpp library/entries/item_trace.hpp library/entries/kept_pictures.hpp
     library/entries/library_scope.hpp library/entries/list_key.hpp library/entries/motion_photos.hpp
+    library/entries/item_id.hpp library/entries/library_caller.hpp
     library/entries/music_tags.hpp library/entries/photo_shots.hpp library/entries/scan_scope.hpp
+    library/entries/stream_source.hpp library/catalogue/scan_ports.hpp
     library/entries/slot_index.hpp library/entries/slot_sets.hpp library/entries/tag_names.hpp
+    library/entries/slot.hpp
     library/entries/tag_values.hpp library/entries/text_pool.hpp library/entries/work_budget.hpp
     library/indexes/album_links.hpp library/indexes/entry_texts.hpp
     library/indexes/album_lists.hpp library/indexes/film_groups.hpp library/indexes/folder_facts.hpp
@@ -170,14 +174,14 @@ hearth_layer(machines FOLDER actors
     library/lists/given_files.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
     library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/linked_item.hpp
-    library/lists/history_lists.hpp
+    library/lists/history_lists.hpp library/lists/index_port.hpp
     library/lists/list_search.hpp library/lists/marked_lists.hpp library/lists/music_context.hpp
     library/lists/music_lists.hpp library/lists/playlist_lists.hpp library/lists/playlist_names.hpp
     library/lists/series_progress.hpp library/lists/smart_lists.hpp library/lists/smart_pass.hpp
     library/lists/smart_song.hpp library/lists/song_choices.hpp library/lists/whole_film.hpp
     library/marks/change_stamps.hpp library/marks/entry_origins.hpp library/marks/known_items.hpp
     library/marks/personal_budget.hpp library/marks/personal_data.hpp library/marks/personal_log.hpp
-    library/marks/personal_history.hpp
+    library/marks/personal_history.hpp library/marks/personal_checks.hpp
     library/marks/smart_fields.hpp library/marks/smart_rules.hpp library/marks/succession_table.hpp
     library/names/audiobook_names.hpp library/names/capture_dates.hpp
     library/names/catalogue_order.hpp library/names/episode_paths.hpp library/names/film_names.hpp
@@ -190,6 +194,7 @@ hearth_layer(machines FOLDER actors
     library/works/likeness.hpp
     library/works/recording.hpp library/works/recording_index.hpp library/works/split_images.hpp
     link/authorization.hpp link/channel_machine.hpp link/data_pool_machine.hpp link/data_preface.hpp
+    link/data_pool_ports.hpp
     link/detour_policy.hpp link/dial_plan.hpp link/failure_detector.hpp link/frame_sender.hpp
     link/handshake_queue.hpp link/hello_work.hpp link/idle_policy.hpp link/inbound_table.hpp
     link/keep_alive.hpp link/link_limits.hpp link/link_machine.hpp link/link_output.hpp
@@ -214,8 +219,9 @@ hearth_layer(machines FOLDER actors
     replication/member_plan.hpp replication/operator_desk.hpp replication/pending_rows.hpp
     replication/quorum_recovery.hpp replication/replica_report.hpp replication/replicated_reader.hpp
     replication/row_hash.hpp replication/snapshot_chunk.hpp replication/snapshot_source.hpp
-    replication/staged_rows.hpp
+    replication/staged_rows.hpp replication/group_options.hpp
     runtime/answer_header.hpp runtime/clock.hpp runtime/compared_clock.hpp runtime/edge_sessions.hpp
+    runtime/any_machine.hpp
     runtime/effect_queue.hpp runtime/log_door.hpp runtime/log_writer_machine.hpp
     runtime/peer_clocks.hpp runtime/placement.hpp runtime/server_time.hpp runtime/source_table.hpp
     runtime/durations.hpp runtime/lateness.hpp runtime/step.hpp runtime/telemetry_event.hpp
@@ -231,12 +237,12 @@ hearth_layer(actors FOLDER actors
     link/link_shell.cpp
     replication/replicas.cpp
     roles/directory_roles.cpp roles/roles.cpp
-    runtime/caf_protocol.cpp runtime/log_writer.cpp runtime/wiring.cpp
+    runtime/log_writer.cpp runtime/machine_actor.cpp runtime/wiring.cpp
   HEADERS
     link/link_counters.hpp link/link_maker.hpp link/link_messages.hpp link/link_shell.hpp
     link/wire.hpp
     replication/replicas.hpp
-    roles/roles.hpp roles/watched_home.hpp
+    roles/directory_roles.hpp roles/home_role.hpp roles/relay_role.hpp roles/roles.hpp
     runtime/caf_protocol.hpp runtime/log_writer.hpp runtime/machine_actor.hpp runtime/wiring.hpp
   PUBLIC hearth::machines CAF::core
     $<$<AND:$<CONFIG:Release>,${takes_our_allocator}>:PkgConfig::JEMALLOC>)

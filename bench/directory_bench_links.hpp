@@ -34,7 +34,7 @@ class BenchLink {
   caf::actor_system& system_;
   NodeId device_;
   NodeId directory_;
-  cli::ActorInput<LoadMachine> input_;
+  cli::ActorInput<Load> input_;
   std::promise<Outcome> outcome_;  ///< Of the load under way, which the actor fulfils.
   caf::actor root_;
 };

@@ -7,6 +7,7 @@
 #include "messages/base/check.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/ticket.hpp"
 

@@ -37,10 +37,10 @@ hearth_layer(messages FOLDER messages
     directory/directory_codec.cpp directory/group_map.cpp directory/pairing_code.cpp
     directory/pairing_link.cpp directory/presence_codec.cpp
     directory/share_codec.cpp directory/usage_codec.cpp
-    home/home_codec.cpp home/film_codec.cpp
+    home/home_codec.cpp home/film_codec.cpp home/item.cpp
     home/home_event_codec.cpp home/sealed_request.cpp
     envelope/envelope.cpp envelope/field_reader.cpp envelope/header_codec.cpp
-    envelope/message_kind.cpp envelope/wire_codec.cpp
+    envelope/wire_codec.cpp
     link/frame.cpp
     replication/configuration.cpp replication/group_events_codec.cpp
     replication/member_codec.cpp replication/operator_codec.cpp
@@ -76,13 +76,14 @@ hearth_layer(messages FOLDER messages
     directory/directory_messages.hpp directory/group_map.hpp directory/pairing_code.hpp
     directory/pairing_link.hpp directory/pairing_messages.hpp directory/presence_messages.hpp
     directory/share_messages.hpp directory/usage_messages.hpp home/home_messages.hpp
-    home/sealed_request.hpp relay/relay_messages.hpp
+    home/sealed_request.hpp relay/relay_messages.hpp relay/relay_events.hpp
     envelope/codec.hpp envelope/envelope.hpp envelope/header.hpp envelope/message_kind.hpp
-    link/frame.hpp
+    link/frame.hpp link/features.hpp
     replication/configuration.hpp replication/export_header.hpp replication/member_messages.hpp
     replication/operator_messages.hpp replication/raft_messages.hpp replication/raft_types.hpp
     replication/replication_messages.hpp
     seal/digest.hpp seal/folder_id.hpp seal/identity.hpp seal/init.hpp seal/key_words.hpp
+    seal/endpoint.hpp
     seal/node_list.hpp seal/node_list_rules.hpp seal/root_changes.hpp
     seal/noise.hpp seal/random.hpp seal/recovery_key.hpp seal/short_hash.hpp
     seal/sealed_secret.hpp seal/stream_keys.hpp seal/ticket.hpp
@@ -90,16 +91,16 @@ hearth_layer(messages FOLDER messages
     link/list_download.hpp seal/sign_up.hpp directory/return_event.hpp
     base/outside_text.hpp base/user_folders.hpp
     base/name_match.hpp base/names.hpp
-    home/history_step.hpp
+    home/history_step.hpp home/item.hpp home/library_answer.hpp home/list_messages.hpp
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
-    home/selection.hpp
+    home/selection.hpp home/personal_changed.hpp home/stream_messages.hpp home/trust_messages.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/legacy_text.hpp base/language.hpp home/film_streams.hpp
     home/copied_segment.hpp
     edge/edge_messages.hpp edge/home_name.hpp edge/tunnel.hpp seal/edge_permit.hpp
     edge/certificate_policy.hpp edge/renewal_schedule.hpp
     home/access_messages.hpp seal/md5.hpp home/object_messages.hpp home/film_facts.hpp
-    home/cue_sheet.hpp base/overloaded.hpp
+    home/cue_sheet.hpp base/overloaded.hpp base/shared_value.hpp base/special_members.hpp
     home/access_commands.hpp home/access_wire.hpp home/personal_commands.hpp home/personal_wire.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp
     directory/service_messages.hpp
@@ -116,5 +117,4 @@ hearth_layer(messages FOLDER messages
   PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC PkgConfig::CRYPTO)
 target_sources(hearth_messages PRIVATE "${codec_source}")
 hearth_alone(base/legacy_text.cpp)  # Only its users need ICU, and hearth-sandbox is none.
-# These two only call the codecs, and must not instantiate the templates that define them.
-hearth_alone("${codec_source}" home/library_question.cpp home/sealed_request.cpp)
+hearth_alone("${codec_source}")

@@ -14,7 +14,7 @@ target_compile_options(hearth_tests_precompiled PRIVATE ${HEARTH_TEST_OPTIONS})
 target_link_libraries(hearth_tests_precompiled PRIVATE
   hearth_warnings GTest::gmock)
 target_precompile_headers(hearth_tests_precompiled PRIVATE <gtest/gtest.h> <gmock/gmock.h>
-  ${hearth_standard_headers})
+  ${hearth_common_headers})
 
 # Compiled together, a test's local may be called as another test's helper.
 add_library(hearth_tests_warnings INTERFACE)

@@ -18,12 +18,24 @@ if(HEARTH_UNITY)
     -Wno-shadow $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
 endif()
 
-set(hearth_standard_headers <algorithm> <array> <chrono> <filesystem> <functional> <map> <memory>
-  <optional> <set> <string> <variant> <vector>)
+# What most units include. A precompiled header must agree with its users on fmt's definitions.
+set(hearth_common_headers <algorithm> <any> <array> <atomic> <charconv> <chrono>
+  <condition_variable> <deque> <filesystem> <fstream> <functional> <list> <map> <memory> <mutex>
+  <numeric> <optional> <set> <span> <sstream> <string> <thread> <unordered_map> <unordered_set>
+  <variant> <vector> <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp>)
+add_compile_definitions($<TARGET_PROPERTY:fmt::fmt,INTERFACE_COMPILE_DEFINITIONS>)
 
 # hearth_alone(<source>...): those that cannot share a unit with their neighbours.
 function(hearth_alone)
   set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endfunction()
+
+# hearth_unit(<name> <path>...) makes one unit of the sources that begin with these paths, before
+# their library is cut by folders. It keeps the users of a header together, away from the others.
+function(hearth_unit name)
+  list(JOIN ARGN "|" paths)
+  set_property(GLOBAL APPEND PROPERTY HEARTH_UNITS ${name})
+  set_property(GLOBAL PROPERTY HEARTH_UNIT_${name} "^(${paths})")
 endfunction()
 
 # hearth_add_units(<target> <absolute source>...) compiles the sources in units. A unit takes whole
@@ -31,10 +43,24 @@ endfunction()
 function(hearth_add_units target)
   target_sources(${target} PRIVATE ${ARGN})
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_MODE GROUP)
+  list(TRANSFORM HEARTH_EDITED PREPEND "${CMAKE_SOURCE_DIR}/")
+  get_property(names GLOBAL PROPERTY HEARTH_UNITS)
+  foreach(name IN LISTS names)
+    get_property(paths GLOBAL PROPERTY HEARTH_UNIT_${name})
+    set(part "")
+    foreach(source IN LISTS ARGN)
+      string(REPLACE "${CMAKE_SOURCE_DIR}/" "" relative "${source}")
+      if(relative MATCHES "${paths}")
+        list(APPEND part "${source}")
+      endif()
+    endforeach()
+    list(REMOVE_ITEM ARGN "" ${part})
+    list(REMOVE_ITEM part "" ${HEARTH_EDITED})
+    set_source_files_properties(${part} PROPERTIES UNITY_GROUP ${name})
+  endforeach()
   list(TRANSFORM ARGN REPLACE "/[^/]+$" "" OUTPUT_VARIABLE folders)
   list(REMOVE_DUPLICATES folders)
   list(SORT folders)
-  list(TRANSFORM HEARTH_EDITED PREPEND "${CMAKE_SOURCE_DIR}/")
   set(unit 0)
   set(filled 0)
   foreach(folder IN LISTS folders)
@@ -67,7 +93,8 @@ endfunction()
 
 # hearth_unity(<name> [COLD] [CAF] LAYERS <layer>...) moves the layers' sources into one library of
 # units. Whoever links one of the layers then links what all of them need.
-# COLD code runs once for a command or a start, and is optimised less. CAF precompiles its headers.
+# COLD code runs once for a command or a start, and gets -Og, which compiles faster than -O0.
+# CAF precompiles its headers.
 function(hearth_unity name)
   cmake_parse_arguments(ARG "COLD;CAF" "" "LAYERS" ${ARGN})
   set(target hearth_units_${name})
@@ -98,11 +125,11 @@ function(hearth_unity name)
 
   # A precompiled header serves only the options with which it was made.
   set(header hearth_header)
-  set(headers ${hearth_standard_headers})
+  set(headers ${hearth_common_headers})
   set(options "")
   if(ARG_COLD)
     string(APPEND header _cold)
-    set(options $<$<CONFIG:Release>:-O1>)
+    set(options $<$<CONFIG:Release>:-Og>)
   endif()
   if(ARG_CAF)  # Not its io module, which the simulator must not need.
     string(APPEND header _caf)

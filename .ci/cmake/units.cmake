@@ -3,6 +3,28 @@
 #
 # A row must not make a program load what it has no use for: hearth-drill no CAF io,
 # hearth-sandbox and hearth-prober no CAF or RocksDB, and libhearth-home no libcurl.
+
+# These only call the codecs, and must not see the templates that define them.
+hearth_unit(questions "messages/home/(access_wire|item|library_question|sealed_request)"
+  "messages/home/personal_(commands|wire)")
+# An edit rebuilds whole units, so these bring together the sources that use the same headers.
+hearth_unit(client actors/access/ actors/chain/ actors/client/ actors/visit/)
+hearth_unit(directory actors/directory/ actors/edge/ actors/events/ actors/fleet/)
+hearth_unit(link actors/link/ actors/raft/ actors/runtime/)
+hearth_unit(catalogue actors/library/catalogue/ actors/library/entries/ actors/library/names/)
+# Among the machines and the protocols, only these four units see the commands of personal data.
+hearth_unit(home actors/home/ actors/library/library_)
+hearth_unit(changes actors/library/changes/ actors/library/marks/personal_
+  "actors/library/lists/(film_marks|linked_item)")
+hearth_unit(jellyfin nodes/home/jellyfin/ nodes/home/api/personal_ nodes/home/api/transfer_)
+hearth_unit(subsonic nodes/home/subsonic/ "nodes/home/gateway/(session_source|stream_fetcher)"
+  "nodes/home/dlna/(content_directory|page_cache|tag_update|timed_source)")
+hearth_unit(indexes actors/library/indexes/ actors/library/marks/ actors/library/works/)
+hearth_unit(lists actors/library/lists/)
+hearth_unit(gateway nodes/home/gateway/ nodes/home/https/ nodes/home/api/page/)
+hearth_unit(api nodes/home/api/ nodes/home/auth/)
+hearth_unit(dlna nodes/home/dlna/ nodes/home/lan/)
+
 hearth_unity(messages LAYERS messages)
 hearth_unity(bounds LAYERS input_bounds)
 hearth_unity(storage LAYERS storage input)
@@ -21,21 +43,21 @@ hearth_unity(process CAF LAYERS node_link node_process node_dialler node_edge no
 hearth_unity(scan LAYERS node_scan)
 hearth_unity(prober LAYERS node_prober)
 hearth_unity(media LAYERS node_media node_transcode)
-hearth_unity(api LAYERS node_api node_auth account_text)
-hearth_unity(fronts LAYERS node_subsonic node_gateway node_https node_page)
-hearth_unity(jellyfin LAYERS node_jellyfin)
-hearth_unity(dlna LAYERS node_dlna node_lan)
+hearth_unity(protocols LAYERS
+  node_api node_auth account_text node_subsonic node_gateway node_https node_page node_jellyfin
+  node_dlna node_lan)
+hearth_unity(import LAYERS node_import)
+hearth_unity(loads CAF LAYERS node_network node_stress node_stress_report account_prober)
 
 hearth_unity(players COLD LAYERS node_renderer node_visit node_screen)
 hearth_unity(home COLD CAF LAYERS home_roles node_account node_settings node_backup node_setup)
 hearth_unity(outside COLD LAYERS node_outside)
 hearth_unity(acme COLD LAYERS node_acme)
-hearth_unity(import COLD LAYERS node_import)
 hearth_unity(databases COLD LAYERS node_database_reader)
 hearth_unity(embed COLD CAF LAYERS node_embed)
 hearth_unity(commands COLD CAF LAYERS
   node_cluster cluster_roles node_fleet node_publish node_query node_site
-  node_launch node_network node_stress node_stress_report account_prober cli cli_library)
+  node_launch cli cli_library)
 
 hearth_unity(random LAYERS sim_base)
 hearth_unity(sim CAF LAYERS sim_world sim_promises sim_run sim_disk sim_check)
@@ -51,10 +73,14 @@ foreach(layer IN LISTS layers)
 endforeach()
 
 set(core messages storage rocks machines shells)
-set(home sandbox support http sockets process scan media api fronts jellyfin dlna)
-hearth_link_first(hearth ${core} ${home} clients)
+set(home sandbox support http sockets process scan media protocols)
+hearth_link_first(hearth ${core} ${home} clients import loads)
 hearth_link_first(hearth-home ${core} ${home})
 hearth_link_first(hearth-drill ${core} sim)
+
+foreach(program IN ITEMS hearth hearth-drill)  # Their main.cpp is cold too.
+  target_compile_options(${program} PRIVATE $<$<CONFIG:Release>:-Og>)
+endforeach()
 
 # This lets g++ inline one source's functions into another's. The product's layers must go without,
 # because hearth-mutants replaces their functions when it links.

@@ -8,7 +8,7 @@
 #include "actors/access/viewers.hpp"
 #include "actors/directory/guess_limit.hpp"
 #include "messages/base/names.hpp"
-#include "messages/home/library_question.hpp"
+#include "messages/home/library_answer.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "actors/access/rights.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/access_commands.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "messages/seal/identity.hpp"
 #include "storage/event_log.hpp"
 

@@ -4,7 +4,8 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/home/access_commands.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
+#include "messages/home/stream_messages.hpp"
 
 #include <chrono>
 #include <cstddef>

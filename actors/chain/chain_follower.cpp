@@ -1,6 +1,5 @@
 #include "actors/chain/chain_follower.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>

@@ -25,7 +25,7 @@ constexpr Millis handing_budget{1500};
 /// Pages and media servers poll a home's state while nobody looks.
 bool is_use(const Question& question) {
   const auto* ask = std::get_if<AskHome>(&question);
-  return ask != nullptr ? !std::holds_alternative<home::ShowScan>(ask->question)
+  return ask != nullptr ? home::message_kind_of(*ask->question) != home::ShowScan::kind
                         : !std::holds_alternative<AskAddresses>(question);
 }
 

@@ -2,7 +2,6 @@
 
 #include "actors/client/home_questions.hpp"
 #include "actors/runtime/placement.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/link/frame.hpp"

@@ -12,6 +12,7 @@
 #include "actors/runtime/server_time.hpp"
 #include "messages/client/client_messages.hpp"
 #include "messages/envelope/header.hpp"
+#include "messages/home/trust_messages.hpp"
 #include "messages/seal/node_list.hpp"
 
 #include <deque>

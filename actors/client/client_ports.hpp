@@ -2,24 +2,22 @@
 // What a client session and its node say to each other: questions of the user interface come in,
 // answers go out. The gateway's HTTP side is such a user interface.
 
+#include "actors/client/home_views.hpp"
 #include "actors/link/parking_wish.hpp"
 #include "messages/base/address_range.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/directory/share_messages.hpp"
-#include "messages/home/home_messages.hpp"
-#include "messages/home/library_question.hpp"
+#include "messages/home/library_answer.hpp"
 #include "messages/home/object_messages.hpp"
 #include "messages/home/path_beacon.hpp"
 #include "messages/home/path_messages.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "messages/seal/stream_keys.hpp"
 
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <variant>
 #include <vector>
 
@@ -32,7 +30,7 @@ struct ShowHomes {};
 /// Any question of home_messages.hpp to one home.
 struct AskHome {
   NodeId home;
-  home::LibraryQuestion question;
+  home::SharedQuestion question;
 };
 
 /// SlowRelay reports a super-peer that a stream left because too few bytes came through it.
@@ -84,22 +82,6 @@ struct UiQuestion {
 
 // ---- answers ----
 
-struct HomeView {
-  NodeId home;
-  std::string name;
-  bool online = false;
-  home::ScanProgress scan;
-  std::uint64_t account_sequence = 0;  ///< Up to which it is known to have the account's history.
-  AccountId owner = {};                ///< Zero: this client's account.
-  std::string owner_name = {};         ///< As a directory says; empty likewise.
-  /// Of another account's home: what is shared of it, with this client's account.
-  std::vector<directory::Share> shares = {};
-};
-
-struct HomesView {
-  std::vector<HomeView> homes;
-};
-
 /// StreamRoute names the super-peer of a stream. A stream that is too slow keeps to it for
 /// `stay_for`, because no better one is known, unless it falls below `unless_below` bytes a second.
 struct StreamRoute {
@@ -129,37 +111,6 @@ struct HomeAddresses {
   std::chrono::microseconds round_trip{0};  ///< Of this question, through the super-peer.
   bool is_outdated = false;                 ///< The home's version has no direct paths.
   bool is_lan_session = false;              ///< The session itself bypasses the super-peers.
-};
-
-/// Why streams take the path that they take.
-enum class PathReason : std::uint8_t {
-  local,
-  same_network,
-  ipv6,
-  port_mapped,
-  no_server,
-  // The rest explain the relay.
-  home_outdated,
-  turned_off,
-  turned_off_here,
-  cannot_listen,
-  not_allowed,
-  searching,
-  no_router,
-  router_refused,
-  double_nat,
-  no_address,
-  unreachable,
-  broke,
-  too_slow,
-};
-
-/// PathView is what people are told about the path to one home.
-struct PathView {
-  home::PathKind path = home::PathKind::local;
-  PathReason reason = PathReason::local;
-  std::chrono::microseconds round_trip{0};
-  std::optional<std::uint64_t> bytes_per_s = {};  ///< Of recent streams, if there were any.
 };
 
 /// A `ParkingWish` answers no question. It comes with id 0, for the node's pool.

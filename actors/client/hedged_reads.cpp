@@ -22,8 +22,8 @@ constexpr std::size_t credit_most = 5 * HedgedReads::reads_a_hedge;
 /// Of what any directory answers by itself. Whoever asks for the newest of a chain waits for the
 /// directory that leads, whichever is asked.
 bool may_be_recent(MessageKind kind) {
-  return kind == MessageKind::list_homes || kind == MessageKind::request_ticket ||
-         kind == MessageKind::find_account;
+  return kind == directory::ListHomes::kind || kind == directory::RequestTicket::kind ||
+         kind == directory::FindAccount::kind;
 }
 
 bool cannot_say(const Result<Envelope>& answer) {
@@ -52,10 +52,10 @@ Envelope readdressed(const Envelope& question, const NodeId& to) {
   auto header = header_of(question).value();  // it was packed here
   header.to.node = to;
   switch (header.kind) {
-    case MessageKind::list_homes: return packed_anew<directory::ListHomes>(header, question);
-    case MessageKind::request_ticket:
+    case directory::ListHomes::kind: return packed_anew<directory::ListHomes>(header, question);
+    case directory::RequestTicket::kind:
       return packed_anew<directory::RequestTicket>(header, question);
-    case MessageKind::find_account: return packed_anew<directory::FindAccount>(header, question);
+    case directory::FindAccount::kind: return packed_anew<directory::FindAccount>(header, question);
     default: return packed_anew<directory::FetchChain>(header, question);
   }
 }
@@ -64,9 +64,9 @@ Envelope readdressed(const Envelope& question, const NodeId& to) {
 
 void HedgedReads::follow(const Ask& ask, bool is_awaited, Instant now) {
   const auto header = header_of(ask.envelope);
-  const auto kind = header ? header.value().kind : MessageKind::none;
+  const auto kind = header ? header.value().kind : MessageKind{};
   const bool is_recent = may_be_recent(kind);
-  if (!is_recent && kind != MessageKind::fetch_chain) {
+  if (!is_recent && kind != directory::FetchChain::kind) {
     return;
   }
   const auto hedged_at = is_awaited && is_recent ? now + patience_ : Instant::max();

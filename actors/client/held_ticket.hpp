@@ -1,6 +1,5 @@
 #pragma once
 
-#include "messages/base/limits.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/ticket.hpp"
 

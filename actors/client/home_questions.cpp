@@ -1,7 +1,7 @@
 #include "actors/client/home_questions.hpp"
 
 #include "messages/envelope/codec.hpp"
-#include "messages/link/frame.hpp"
+#include "messages/home/trust_messages.hpp"
 
 #include <utility>
 
@@ -65,7 +65,7 @@ std::uint64_t features_for(const Question& question) {
     }
     return home::needs_views(request) ? link::feature_views : 0;
   }
-  return home::feature_needed(ask->question);
+  return home::feature_needed(*ask->question);
 }
 
 Envelope pack_question(const Header& header, const Question& question, const HomeSession& session) {
@@ -77,7 +77,7 @@ Envelope pack_question(const Header& header, const Question& question, const Hom
   if (const auto* object = std::get_if<AskObject>(&question)) {
     return pack(header, home::FetchObject{object->request});
   }
-  return home::pack_question(header, std::get<AskHome>(question).question);
+  return home::pack_question(header, *std::get<AskHome>(question).question);
 }
 
 Result<Answer> read_answer(const Question& asked, const Envelope& envelope,
@@ -88,15 +88,14 @@ Result<Answer> read_answer(const Question& asked, const Envelope& envelope,
   if (std::holds_alternative<AskObject>(asked)) {
     return answer_as<home::ObjectFetched>(envelope);
   }
-  const auto& question = std::get<AskHome>(asked);
-  if (std::holds_alternative<home::FindFolder>(question.question)) {
+  const auto kind = home::message_kind_of(*std::get<AskHome>(asked).question);
+  if (kind == home::FindFolder::kind) {
     return answer_as<home::FolderFound>(envelope);
   }
-  if (std::holds_alternative<home::AccessQuestion>(question.question)) {
+  if (kind == home::access_question_kind) {
     return answer_as<home::AccessShown>(envelope);
   }
-  if (std::holds_alternative<home::StartRescan>(question.question) ||
-      std::holds_alternative<home::ShowScan>(question.question)) {
+  if (kind == home::StartRescan::kind || kind == home::ShowScan::kind) {
     return answer_as<home::ScanShown>(envelope);
   }
   return answer_as<home::ItemsPage>(envelope);

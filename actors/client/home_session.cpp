@@ -1,9 +1,9 @@
 #include "actors/client/home_session.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/sealed_request.hpp"
+#include "messages/home/trust_messages.hpp"
 #include "messages/link/frame.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/identity.hpp"

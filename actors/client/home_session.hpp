@@ -9,7 +9,7 @@
 #include "actors/client/relay_choice.hpp"
 #include "actors/client/relay_health.hpp"
 #include "actors/runtime/step.hpp"
-#include "messages/directory/directory_messages.hpp"
+#include "messages/link/features.hpp"
 
 #include <cstdint>
 #include <map>

@@ -2,7 +2,6 @@
 // own, so that a directory does one that comes again only once.
 
 #include "actors/client/manager_machine.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/random.hpp"
 

@@ -2,6 +2,7 @@
 
 #include "actors/client/manager_machine.hpp"
 #include "actors/runtime/placement.hpp"
+#include "messages/link/features.hpp"
 
 #include <range/v3/algorithm/find.hpp>
 

@@ -1,7 +1,6 @@
 #include "actors/client/stream_receiver_machine.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"

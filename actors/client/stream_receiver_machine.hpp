@@ -8,7 +8,6 @@
 #include "actors/link/data_preface.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
 #include "messages/seal/media_frames.hpp"
 
 #include <chrono>

@@ -13,11 +13,10 @@ constexpr Millis group_expiry_period{1000};
 
 /// Of what the map's group has for all: no account's bucket matters.
 bool is_about_an_offer(MessageKind kind, ForwardStep step) {
-  const bool pairs = kind == MessageKind::offer_pairing || kind == MessageKind::show_pairing ||
-                     kind == MessageKind::refuse_pairing;
+  const bool pairs =
+      kind == OfferPairing::kind || kind == ShowPairing::kind || kind == RefusePairing::kind;
   return (pairs && step == ForwardStep::whole) ||
-         (kind == MessageKind::append_event &&
-          (step == ForwardStep::offer || step == ForwardStep::close));
+         (kind == AppendEvent::kind && (step == ForwardStep::offer || step == ForwardStep::close));
 }
 
 }  // namespace
@@ -140,7 +139,7 @@ Result<AccountGroup::Request> AccountGroup::unwrap(const Delivered& input) const
   const auto role = order.value().role;
   const bool is_own = role == Role::directory && origin == input.from;
   if (input.role != Role::directory || head.value().from.node != origin ||
-      head.value().kind == MessageKind::forwarded || (role == Role::directory && !is_own)) {
+      head.value().kind == Forwarded::kind || (role == Role::directory && !is_own)) {
     return Error{ErrorCode::not_allowed, "forwarded in another's name"};
   }
   Asker asker{origin, role, std::move(order.value().source)};

@@ -25,7 +25,7 @@ bool shares_with(const chain::AccountChain& granter, const chain::AccountChain& 
 
 Result<Envelope> avatar_answer(const Header& request, const BlobId& id,
                                const AvatarStoreAnswer& stored) {
-  const bool is_put = request.kind == MessageKind::put_avatar;
+  const bool is_put = request.kind == PutAvatar::kind;
   if (stored.error != ErrorCode::none) {
     const bool is_about_object =
         stored.error == ErrorCode::not_found || stored.error == ErrorCode::object_damaged;
@@ -73,7 +73,7 @@ Result<AvatarStoreRequest> AvatarMachine::decide(const Delivered& input, const H
                                                  Instant now) {
   const bool is_store_ready = !is_store_down_ && under_way_.size() < under_way_max;
   const Error unavailable{ErrorCode::store_unavailable, "the store is down or busy"};
-  if (header.kind == MessageKind::put_avatar) {
+  if (header.kind == PutAvatar::kind) {
     auto request = is_store_ready ? unpack<PutAvatar>(input.envelope) : unavailable;
     return request ? put(input.from, std::move(request.value()), now) : request.error();
   }

@@ -1,7 +1,6 @@
 #include "actors/directory/chain_rows.hpp"
 
 #include "actors/directory/account_rows.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <algorithm>

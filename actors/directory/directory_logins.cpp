@@ -17,7 +17,7 @@ bool is_own_machine(std::string_view source) {
 }  // namespace
 
 bool DirectoryMachine::tries_password(const Question& question) {
-  if (question.header.kind != MessageKind::log_in) {
+  if (question.header.kind != LogIn::kind) {
     return false;
   }
   const auto command = unpack<LogIn>(question.envelope);

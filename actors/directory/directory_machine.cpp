@@ -3,7 +3,6 @@
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/group_order.hpp"
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/sign_up.hpp"
 
@@ -38,10 +37,10 @@ Error no_quorum() {
 /// newest of anything.
 bool is_for_a_front(const Question& question) {
   switch (question.header.kind) {
-    case MessageKind::list_homes:
-    case MessageKind::request_ticket:
-    case MessageKind::find_account: return true;
-    case MessageKind::fetch_chain: {
+    case ListHomes::kind:
+    case RequestTicket::kind:
+    case FindAccount::kind: return true;
+    case FetchChain::kind: {
       const auto request = unpack<FetchChain>(question.envelope);
       return request && !request.value().account.is_zero();
     }
@@ -62,7 +61,7 @@ Result<void> check_invited(const seal::NodeList& nodes, const Question& opening)
 
 bool is_wrong_group(const Result<Envelope>& answer) {
   const auto header = answer ? header_of(answer.value()) : answer.error();
-  return header && header.value().kind == MessageKind::wrong_group;
+  return header && header.value().kind == WrongGroup::kind;
 }
 
 }  // namespace
@@ -183,25 +182,24 @@ Result<Envelope> DirectoryMachine::answer(const Delivered& input, Instant now,
     return header.error();
   }
   switch (header.value().kind) {
-    case MessageKind::report_presence:
-      return answer_envelope(header.value(), on_report(input, now));
-    case MessageKind::forwarded: return on_forwarded(input, now, effects);
-    case MessageKind::compare_service: {
+    case ReportPresence::kind: return answer_envelope(header.value(), on_report(input, now));
+    case Forwarded::kind: return on_forwarded(input, now, effects);
+    case CompareService::kind: {
       const auto taken = agreement_.take(input);
       review_service(now, effects);
       return taken ? Result(pack(answer_header(header.value()), Accepted{})) : taken.error();
     }
-    case MessageKind::introduce_edge:
-    case MessageKind::list_troubles:
-    case MessageKind::locate_home:
-    case MessageKind::describe_edge: {
+    case edge::IntroduceEdge::kind:
+    case edge::ListTroubles::kind:
+    case edge::LocateHome::kind:
+    case edge::DescribeEdge::kind: {
       auto answered = edges_.answer(
           input, config_.nodes, presence_,
           [&](const std::string& typed) { return homes_named(typed, now); }, now);
-      if (answered && header.value().kind == MessageKind::introduce_edge) {
+      if (answered && header.value().kind == edge::IntroduceEdge::kind) {
         review_service(now, effects);
       }
-      const bool is_unlocated = header.value().kind == MessageKind::locate_home && !answered &&
+      const bool is_unlocated = header.value().kind == edge::LocateHome::kind && !answered &&
                                 answered.error().code == ErrorCode::home_offline;
       if (const auto whole = is_unlocated ? require_whole_presence() : Result<void>(); !whole) {
         return whole.error();
@@ -267,7 +265,7 @@ Result<Envelope> DirectoryMachine::begin(const Delivered& input, Question questi
   if (question.envelope.bytes().size() > limits::forwarded_bytes_max) {
     return Error{ErrorCode::frame_oversized, "command is too long to pass on"};
   }
-  const bool is_in_line = question.header.kind == MessageKind::append_event;
+  const bool is_in_line = question.header.kind == AppendEvent::kind;
   UnderWay errand{{config_.self.id, std::move(question)}, *input.reply_to, {}, {}, 0, 0};
   if (is_in_line) {
     auto& line = lines_[input.from];

@@ -5,7 +5,6 @@
 #include "actors/directory/directory_machine.hpp"
 #include "actors/directory/recent_view.hpp"
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/random.hpp"
 #include "messages/seal/ticket.hpp"
@@ -22,13 +21,12 @@ namespace {
 /// than its own.
 bool may_be_recent(const Question& question) {
   const auto kind = question.header.kind;
-  if (kind == MessageKind::fetch_chain) {
+  if (kind == FetchChain::kind) {
     const auto request = unpack<FetchChain>(question.envelope);
     return request && request.value().recovery.is_zero() &&
            (question.asker.role == Role::home || !request.value().account.is_zero());
   }
-  return kind == MessageKind::list_homes || kind == MessageKind::request_ticket ||
-         kind == MessageKind::find_account;
+  return kind == ListHomes::kind || kind == RequestTicket::kind || kind == FindAccount::kind;
 }
 
 Error unknown_device() {
@@ -67,7 +65,7 @@ bool DirectoryMachine::signs(const AccountId& account, const SigningKey& key, In
 
 std::optional<Result<Envelope>> DirectoryMachine::answer_recent(const Question& question,
                                                                 Instant now) {
-  if (question.header.kind == MessageKind::list_suspended) {
+  if (question.header.kind == ListSuspended::kind) {
     const auto request = question.asker.role == Role::super_peer
                              ? unpack<ListSuspended>(question.envelope)
                              : Error{ErrorCode::not_allowed, "only super-peers may ask"};
@@ -95,9 +93,8 @@ std::optional<Result<Envelope>> DirectoryMachine::answer_recent(const Question& 
   }
   if (const auto open = account.value()->require_open(); !open) {
     // Only the proof of it is told.
-    return question.header.kind == MessageKind::fetch_chain
-               ? answer_from(*account.value(), question, now)
-               : Result<Envelope>(open.error());
+    return question.header.kind == FetchChain::kind ? answer_from(*account.value(), question, now)
+                                                    : Result<Envelope>(open.error());
   }
   const bool is_member = account.value()->find(device) != nullptr;
   HEARTH_PROBE(!is_member, "directory: a device that is no member any longer asks");
@@ -114,7 +111,7 @@ Result<Envelope> DirectoryMachine::answer_from(const chain::AccountChain& accoun
                    : Result<Envelope>(message.error());
   };
   switch (header.kind) {
-    case MessageKind::list_homes: {
+    case ListHomes::kind: {
       const auto listed = list_homes(account);
       const auto is_nowhere = [](const HomeRecord& home) { return home.super_peers.empty(); };
       const auto whole = listed && std::ranges::any_of(listed.value().homes, is_nowhere)
@@ -122,10 +119,10 @@ Result<Envelope> DirectoryMachine::answer_from(const chain::AccountChain& accoun
                              : Result<void>();
       return whole ? answer_envelope(header, listed) : whole.error();
     }
-    case MessageKind::fetch_chain:
+    case FetchChain::kind:
       return with(std::type_identity<FetchChain>{},
                   [&](const auto& m) { return fetch_chain(account, asker, m, now); });
-    case MessageKind::find_account:
+    case FindAccount::kind:
       return with(std::type_identity<FindAccount>{},
                   [&](const auto& m) { return find_account(account, asker, m, now); });
     default:

@@ -5,7 +5,6 @@
 #include "actors/directory/directory_machine.hpp"
 #include "actors/directory/name_claims.hpp"
 #include "actors/directory/share_book.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/identity.hpp"
 

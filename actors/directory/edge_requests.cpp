@@ -13,7 +13,7 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
                                       const PresenceTable& presence, const HomesNamed& homes_named,
                                       Instant now) {
   const auto header = header_of(request.envelope).value();
-  if (header.kind == MessageKind::describe_edge) {
+  if (header.kind == edge::DescribeEdge::kind) {
     const auto told = unpack<edge::DescribeEdge>(request.envelope);
     if (told && told.value().takes_name && request.role == Role::home) {
       taking_names_.insert_or_assign(request.from, request.session);
@@ -36,12 +36,12 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
     return pack(answer_header(header),
                 edge::EdgeDescribed{service, policy, !agreement_.hears_majority()});
   }
-  if (header.kind == MessageKind::introduce_edge) {
+  if (header.kind == edge::IntroduceEdge::kind) {
     if (const auto introduced = edges_.introduce(request, nodes, now); !introduced) {
       return introduced.error();
     }
   }
-  if (header.kind != MessageKind::locate_home) {
+  if (header.kind != edge::LocateHome::kind) {
     return edges_.answer(request.from, header, now);
   }
   if (!edges_.has(request.from, request.session)) {

@@ -4,7 +4,6 @@
 #include "actors/directory/service_agreement.hpp"
 #include "actors/runtime/edge_sessions.hpp"
 #include "messages/edge/certificate_policy.hpp"
-#include "messages/envelope/header.hpp"
 
 #include <functional>
 #include <map>

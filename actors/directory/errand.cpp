@@ -21,13 +21,12 @@ Error under_way() {
 
 /// A manager's business with the code that another device shows.
 bool is_about_a_code(MessageKind kind) {
-  return kind == MessageKind::show_pairing || kind == MessageKind::refuse_pairing;
+  return kind == ShowPairing::kind || kind == RefusePairing::kind;
 }
 
 /// By who may have no device of the account.
 bool is_about_a_page(MessageKind kind) {
-  return kind == MessageKind::log_in || kind == MessageKind::log_out ||
-         kind == MessageKind::show_account;
+  return kind == LogIn::kind || kind == LogOut::kind || kind == ShowAccount::kind;
 }
 
 /// Of a claim that holds, and is another account's.
@@ -51,10 +50,10 @@ Errand::Errand(const NodeId& self, Question question)
 
 Errand::Next Errand::begin(const Known& known, const Signs& signs) {
   keys_ = {claim_on_device(question_.asker.node)};
-  if (question_.header.kind == MessageKind::append_event) {
+  if (question_.header.kind == AppendEvent::kind) {
     return begin_append(known, signs);
   }
-  if (question_.header.kind == MessageKind::fetch_chain) {
+  if (question_.header.kind == FetchChain::kind) {
     const auto request = unpack<FetchChain>(question_.envelope);
     if (!request) {
       return request.error();
@@ -67,7 +66,7 @@ Errand::Next Errand::begin(const Known& known, const Signs& signs) {
   if (is_about_a_page(kind)) {
     return begin_at_page(known);
   }
-  const bool is_of_usage = kind == MessageKind::report_usage || kind == MessageKind::account_quota;
+  const bool is_of_usage = kind == ReportUsage::kind || kind == AccountQuota::kind;
   return is_of_usage ? begin_usage(known) : look_up(known);
 }
 
@@ -198,7 +197,7 @@ Errand::Next Errand::nobodys() {
   if (keys_.front().kind == ClaimKind::name) {
     return at_no_account();
   }
-  const bool offers = question_.header.kind == MessageKind::offer_pairing;
+  const bool offers = question_.header.kind == OfferPairing::kind;
   HEARTH_PROBE(!offers, "directory: a device of no account asks");
   if (offers) {
     return ask_offer(ForwardStep::whole, Stage::whole);
@@ -206,7 +205,7 @@ Errand::Next Errand::nobodys() {
   if (keys_.front().kind == ClaimKind::recovery) {
     return Error{ErrorCode::account_unknown, "no account has this recovery key"};
   }
-  return Error{ErrorCode::device_unknown, question_.header.kind == MessageKind::append_event
+  return Error{ErrorCode::device_unknown, question_.header.kind == AppendEvent::kind
                                               ? "whoever signed is in no account"
                                               : "device is enrolled in no account"};
 }
@@ -218,8 +217,8 @@ Errand::Next Errand::at_account() {
     return Send{order(ForwardStep::check), false, false};
   }
   stage_ = Stage::whole;
-  const auto step = kind == MessageKind::offer_pairing ? ForwardStep::check : ForwardStep::whole;
-  return Send{order(step), false, true, kind == MessageKind::append_event};
+  const auto step = kind == OfferPairing::kind ? ForwardStep::check : ForwardStep::whole;
+  return Send{order(step), false, true, kind == AppendEvent::kind};
 }
 
 Errand::Next Errand::checked(Envelope answer) {
@@ -230,7 +229,7 @@ Errand::Next Errand::checked(Envelope answer) {
   if (is_about_a_code(question_.header.kind)) {
     return ask_offer(ForwardStep::whole, Stage::whole);
   }
-  if (header.value().kind != MessageKind::may_go_on) {
+  if (header.value().kind != MayGoOn::kind) {
     if (!has_code_) {
       return Result<Envelope>(std::move(answer));
     }

@@ -17,8 +17,8 @@ Errand::Next Errand::begin_at_page(const Known& known) {
     return account_.is_zero() ? look_up(known) : at_account();
   };
   switch (question_.header.kind) {
-    case MessageKind::show_account: return at(unpack<ShowAccount>(question_.envelope));
-    case MessageKind::log_out: return at(unpack<LogOut>(question_.envelope));
+    case ShowAccount::kind: return at(unpack<ShowAccount>(question_.envelope));
+    case LogOut::kind: return at(unpack<LogOut>(question_.envelope));
     default: break;
   }
   const auto command = unpack<LogIn>(question_.envelope);

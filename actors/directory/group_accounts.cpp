@@ -5,7 +5,6 @@
 #include "actors/directory/chain_rows.hpp"
 #include "actors/directory/group_order.hpp"
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/return_event.hpp"
 #include "messages/seal/ticket.hpp"
@@ -69,41 +68,41 @@ Result<Envelope> AccountGroup::decide(const Request& request, Instant now, Appen
     }
   };
   switch (request.header.kind) {
-    case MessageKind::append_event:
+    case AppendEvent::kind:
       return with(std::type_identity<AppendEvent>{},
                   [&](const auto& m) { return append(request, m, now, appends); });
-    case MessageKind::fetch_chain:
+    case FetchChain::kind:
       return with(std::type_identity<FetchChain>{},
                   [&](const auto& m) { return fetch_chain(request, m); });
-    case MessageKind::offer_pairing:
+    case OfferPairing::kind:
       return with(std::type_identity<OfferPairing>{}, [&](const auto& m) {
         return request.order.step == ForwardStep::check
                    ? offer_of_member(request)
                    : answer_envelope(request.header, offer_pairing(request, m, appends));
       });
-    case MessageKind::show_pairing:
+    case ShowPairing::kind:
       return with(std::type_identity<ShowPairing>{},
                   [&](const auto& m) { return show_pairing(request, m, now); });
-    case MessageKind::refuse_pairing:
+    case RefusePairing::kind:
       return with(std::type_identity<RefusePairing>{},
                   [&](const auto& m) { return refuse_pairing(request, m, now, appends); });
-    case MessageKind::register_home: return answer_envelope(request.header, register_home(request));
-    case MessageKind::report_usage:
+    case RegisterHome::kind: return answer_envelope(request.header, register_home(request));
+    case ReportUsage::kind:
       return with(std::type_identity<ReportUsage>{},
                   [&](const auto& m) { return take_bill(request, m.bill, appends); });
-    case MessageKind::account_quota:
+    case AccountQuota::kind:
       return with(std::type_identity<AccountQuota>{},
                   [&](const auto& m) { return show_usage(request, m); });
-    case MessageKind::log_in:
+    case LogIn::kind:
       return with(std::type_identity<LogIn>{},
                   [&](const auto& m) { return log_in(request, m, now, appends); });
-    case MessageKind::log_out:
+    case LogOut::kind:
       return with(std::type_identity<LogOut>{},
                   [&](const auto& m) { return log_out(request, m, appends); });
-    case MessageKind::show_account:
+    case ShowAccount::kind:
       return with(std::type_identity<ShowAccount>{},
                   [&](const auto& m) { return show_account(request, m, appends); });
-    case MessageKind::change_account:
+    case ChangeAccount::kind:
       return with(std::type_identity<ChangeAccount>{},
                   [&](const auto& m) { return change_account(request, m, appends); });
     default: return Error{ErrorCode::message_malformed, "not for a group of accounts"};

@@ -28,25 +28,25 @@ Result<Envelope> AccountGroup::decide_claim(const Request& request, Instant now,
     return found ? Result<ClaimShown>(ClaimShown{std::move(found.value())}) : found.error();
   };
   switch (request.header.kind) {
-    case MessageKind::reserve_claim:
+    case ReserveClaim::kind:
       return with(std::type_identity<ReserveClaim>{}, [&](const auto& m) {
         return bucket_of(m.claim.key.id.view()) == request.order.bucket
                    ? shown(claims_.reserve(m.claim, now, appends))
                    : Result<ClaimShown>(Error{ErrorCode::message_malformed, "of another bucket"});
       });
-    case MessageKind::find_claim:
+    case FindClaim::kind:
       return with(std::type_identity<FindClaim>{},
                   [&](const auto& m) { return shown(claims_.find(m.key)); });
-    case MessageKind::end_claim:
+    case EndClaim::kind:
       return with(std::type_identity<EndClaim>{},
                   [&](const auto& m) { return on_end(m, appends); });
-    case MessageKind::settle_claim:
+    case SettleClaim::kind:
       return with(std::type_identity<SettleClaim>{},
                   [&](const auto& m) { return settle(m, appends); });
-    case MessageKind::share_news:
+    case ShareNews::kind:
       return with(std::type_identity<ShareNews>{},
                   [&](const auto& m) { return hear_news(request, m, appends); });
-    case MessageKind::account_quota:
+    case AccountQuota::kind:
       return with(std::type_identity<AccountQuota>{},
                   [&](const auto& m) { return change_quota(request, m, appends); });
     default: return Error{ErrorCode::message_malformed, "not for a group of accounts"};

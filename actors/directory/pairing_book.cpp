@@ -1,7 +1,6 @@
 #include "actors/directory/pairing_book.hpp"
 
 #include "actors/chain/account_chain.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "messages/envelope/codec.hpp"

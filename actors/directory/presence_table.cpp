@@ -1,6 +1,6 @@
 #include "actors/directory/presence_table.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/directory/directory_messages.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,6 @@
 #include "actors/directory/account_pages.hpp"
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/suspension_book.hpp"
-#include "messages/base/limits.hpp"
 
 #include <algorithm>
 

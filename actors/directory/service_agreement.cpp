@@ -1,6 +1,7 @@
 #include "actors/directory/service_agreement.hpp"
 
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,6 @@
 #include "actors/directory/share_book.hpp"
 
 #include "actors/directory/account_rows.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/directory/usage_book.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/seal/node_list.hpp"
 
 #include <range/v3/algorithm/find.hpp>
 #include <range/v3/algorithm/find_if.hpp>

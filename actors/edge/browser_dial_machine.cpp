@@ -2,6 +2,7 @@
 
 #include "actors/runtime/answer_header.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
 
 #include <algorithm>
@@ -231,7 +232,7 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const Delivered& message, I
 
 Result<Envelope> BrowserDialMachine::take_order(const Delivered& message, Effects& out) const {
   const auto header = header_of(message.envelope);
-  if (header && header.value().kind == MessageKind::leave_relay) {
+  if (header && header.value().kind == relay::LeaveRelay::kind) {
     const auto leave = unpack<relay::LeaveRelay>(message.envelope);
     if (!leave) {
       return leave.error();

@@ -4,7 +4,7 @@
 #include "actors/edge/edge_ports.hpp"
 #include "actors/edge/rate_limit.hpp"
 #include "actors/edge/routing_limit.hpp"
-#include "actors/link/data_pool_machine.hpp"
+#include "actors/link/data_pool_ports.hpp"
 #include "actors/relay/relay_engine_machine.hpp"
 #include "actors/runtime/durations.hpp"
 #include "actors/runtime/source_table.hpp"

@@ -2,6 +2,7 @@
 
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/placement.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 
 #include <algorithm>
 #include <tuple>

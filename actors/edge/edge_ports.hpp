@@ -4,7 +4,7 @@
 
 #include "actors/relay/relay_ports.hpp"
 #include "messages/edge/home_name.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "messages/seal/stream_keys.hpp"
 
 #include <string>

@@ -2,6 +2,7 @@
 
 #include "actors/fleet/fleet_machine.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 #include "messages/seal/edge_permit.hpp"
 
 #include <algorithm>

@@ -1,7 +1,5 @@
 #include "actors/fleet/list_changes.hpp"
 
-#include "messages/base/limits.hpp"
-
 #include <algorithm>
 #include <utility>
 

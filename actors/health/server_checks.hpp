@@ -4,7 +4,7 @@
 #include "actors/edge/edge_engine_machine.hpp"
 #include "actors/edge/edge_machine.hpp"
 #include "actors/events/spool_machine.hpp"
-#include "actors/relay/relay_machine.hpp"
+#include "actors/relay/relay_ports.hpp"
 #include "messages/base/health_check.hpp"
 #include "messages/seal/node_list.hpp"
 

@@ -1,7 +1,8 @@
 #include "actors/home/attachments.hpp"
 
 #include "actors/runtime/placement.hpp"
-#include "messages/base/limits.hpp"
+#include "messages/link/features.hpp"
+#include "messages/seal/ticket.hpp"
 
 #include <algorithm>
 

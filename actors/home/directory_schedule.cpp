@@ -1,5 +1,7 @@
 #include "actors/home/directory_schedule.hpp"
 
+#include "messages/link/features.hpp"
+
 namespace hearth::home {
 
 void DirectorySchedule::down(const PeerDown& peer) {

@@ -7,6 +7,7 @@
 #include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/home/served_caller.hpp"
+#include "actors/library/library_machine.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/return_event.hpp"
@@ -55,7 +56,7 @@ LibraryScope HomeMachine::scope_of(const NodeId& client, Instant now) const {
     return {};
   }
   return trust_.find(client) != nullptr ? LibraryScope::all()
-                                        : library_.scope_of(folders_for(client, now));
+                                        : library_->scope_of(folders_for(client, now));
 }
 
 /// A viewer gets what both they and the TV may see, so anybody at the TV may choose them.
@@ -63,7 +64,7 @@ LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) cons
   const auto scope_given_to = [this, now](const std::string& person, const NodeId& device) {
     if (!person.empty()) {
       if (const auto given = access_.folders_of(person); !given.is_everything) {
-        return library_.scope_of_items(given.some);
+        return library_->scope_of_items(given.some);
       }
     }
     return device.is_zero() ? LibraryScope::all() : scope_of(device, now);
@@ -349,7 +350,7 @@ void HomeMachine::cut_moved(const std::vector<ItemId>& moved, Instant now,
   for (const auto& grantee : guests_.accounts()) {
     for (const auto& device : trust_.devices_of(grantee)) {
       const auto id = seal::node_id_of(device.keys.signing);
-      if (auto lost = library_.moved_out_of(scope_of(id, now), moved); !lost.empty()) {
+      if (auto lost = library_->moved_out_of(scope_of(id, now), moved); !lost.empty()) {
         effects.commands.emplace_back(EndStreams{id, LibraryScope::all(), std::move(lost)});
       }
     }
@@ -364,41 +365,6 @@ void HomeMachine::end_streams(const std::vector<directory::Device>& trusted,
       effects.commands.emplace_back(EndStreams{seal::node_id_of(device.keys.signing)});
     }
   }
-}
-
-/// What the owner adds to a playlist is chosen, so its links are given that in the same step.
-Result<LibraryAnswer> HomeMachine::ask_library(const LibraryQuestion& question,
-                                               const LibraryCaller& asker, Instant now,
-                                               HomeEffects& effects) {
-  const auto* change = std::get_if<PersonalChange>(&question);
-  if (change != nullptr && change->spares_links &&
-      change->is<CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist>()) {
-    std::vector<ItemId> linked;
-    for (const auto& link : access_.links()) {
-      if (!has_expired(link, access_context(now).time)) {
-        linked.push_back(link.item);
-      }
-    }
-    if (library_.reaches_links(*change, linked, family_scopes())) {
-      return Error{ErrorCode::not_allowed,
-                   "a link gives this playlist away, so only Hearth's own app can change it"};
-    }
-    if (change->is<AppendEntries>() && change->entries().empty()) {
-      return library_.answer(ShowItem{change->target()}, asker, effects);
-    }
-  }
-  if (change == nullptr || !asker.account.is_zero() ||
-      !change->is<AppendEntries, ReplaceEntries>()) {
-    return library_.answer(question, asker, effects);
-  }
-  const auto before = library_.entries_of(change->target());
-  auto answer = library_.answer(question, asker, effects);
-  auto context = access_context(now);
-  context.updated = [&](const Grant& link, bool /*is_approved*/) {
-    return answer && link.item == change->target() ? library_.edited(link, before) : link;
-  };
-  access_.note_contents(context, effects.appends);
-  return answer;
 }
 
 }  // namespace hearth::home

@@ -4,8 +4,8 @@
 
 #include "actors/home/closing_page.hpp"
 #include "actors/home/id_salt.hpp"
+#include "actors/library/library_machine.hpp"
 #include "actors/runtime/placement.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/relay/relay_messages.hpp"
@@ -49,14 +49,21 @@ HomeMachine::HomeMachine(Config config, const WallClock& clock)
     : config_(std::move(config)),
       clock_(clock),
       trust_(config_.self.id),
-      library_(config_.home_name, config_.media_folders,
-               seal::folder_key(config_.self.signing_seed), config_.library),
+      library_(std::make_unique<LibraryMachine>(config_.home_name, config_.media_folders,
+                                                seal::folder_key(config_.self.signing_seed),
+                                                config_.library)),
       access_(config_.self),
       direct_(config_.self.keys.exchange),
       lan_(config_.offline_grace),
       directories_(nearest_directories()),
       attachments_(super_peers_around()),
       guests_(config_.offline_grace) {}
+
+HomeMachine::~HomeMachine() = default;
+
+void HomeMachine::save_index() {
+  library_->save_index();
+}
 
 std::vector<NodeId> HomeMachine::nearest_directories() const {
   return choose_nodes(config_.nodes, Role::directory, config_.region, config_.self.id,
@@ -95,8 +102,8 @@ Result<void> HomeMachine::recover(const storage::LogReader& log) {
   if (!salt) {
     return salt.error();
   }
-  library_.set_id_salt(salt.value());
-  return library_.recover(log);
+  library_->set_id_salt(salt.value());
+  return library_->recover(log);
 }
 
 HomeEffects HomeMachine::start(Instant now) {
@@ -110,7 +117,7 @@ HomeEffects HomeMachine::start(Instant now) {
   move_connections({}, directories_.wanted(), effects.link);
   connect_super_peers(effects);
   wake_within(tick_busy, now, effects);
-  library_.start_scan(effects);
+  library_->start_scan(effects);
   return effects;
 }
 
@@ -137,15 +144,15 @@ HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
   } else if (const auto* opened = std::get_if<OpenDirect>(&input)) {
     on_direct(*opened, now, effects);
   } else {
-    pass_to_library(input, now, effects);
+    pass_to_library(std::get<ScanInput>(input), now, effects);
   }
   schedule_work(effects);
   return effects;
 }
 
-void HomeMachine::pass_to_library(const HomeExternal& input, Instant now, HomeEffects& effects) {
+void HomeMachine::pass_to_library(const ScanInput& input, Instant now, HomeEffects& effects) {
   const auto* disk = std::get_if<SetDiskFull>(&input);
-  const bool has_room = disk != nullptr ? !disk->is_full : !library_.is_disk_full();
+  const bool has_room = disk != nullptr ? !disk->is_full : !library_->is_disk_full();
   // A link of an earlier version gets its contents before a run, or one that was put off, begins.
   // One to a playlist, which has no folders, must learn of a restore by then.
   if (has_room && (disk != nullptr || std::holds_alternative<ScanWalked>(input))) {
@@ -153,20 +160,20 @@ void HomeMachine::pass_to_library(const HomeExternal& input, Instant now, HomeEf
     context.updated = [this](const Grant& link, bool /*is_approved*/) {
       const auto& reach = link.reach;
       const bool is_due = !reach.has_files || (reach.folders.empty() && reach.work == Work{});
-      return is_due ? library_.updated(link, false) : link;
+      return is_due ? library_->updated(link, false) : link;
     };
     access_.note_contents(context, effects.appends);
   }
-  if (const auto moved = library_.take(input, clock_.now(), effects); !moved.empty()) {
+  if (const auto moved = library_->take(input, clock_.now(), effects); !moved.empty()) {
     cut_moved(moved, now, effects);
   }
   // Until a scan ends, a deleted album may be listed as one with its namesake.
   if (has_room && std::holds_alternative<ScanFinished>(input) &&
-      library_.describe().scan.state == ScanState::idle) {
-    auto arrivals = library_.take_arrivals();
+      library_->describe().scan.state == ScanState::idle) {
+    auto arrivals = library_->take_arrivals();
     auto context = access_context(now);
     context.updated = [&](const Grant& link, bool /*is_approved*/) {
-      return library_.updated(link, false, &arrivals);
+      return library_->updated(link, false, &arrivals);
     };
     access_.note_contents(context, effects.appends);
     warm_persons(now);

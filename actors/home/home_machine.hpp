@@ -16,17 +16,22 @@
 #include "actors/home/trust_machine.hpp"
 #include "actors/home/unconfirmed_accounts.hpp"
 #include "actors/home/waiting_questions.hpp"
-#include "actors/library/library_machine.hpp"
+#include "actors/library/entries/library_caller.hpp"
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/server_time.hpp"
 #include "messages/seal/node_list.hpp"
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace hearth::home {
+
+class LibraryMachine;
+
+using HomeEffects = Effects<HomeCommand>;
 
 /// Step machine of the actor "home".
 class HomeMachine {
@@ -43,17 +48,18 @@ class HomeMachine {
     std::string region;                      ///< To be preferred.
     seal::NodeList nodes;
     /// How long the home serves whom it knows without hearing a directory; from the start on.
-    Millis offline_grace = std::chrono::hours(24);
+    Millis offline_grace = offline_grace_default;
     LibraryLimits library = {};
   };
 
   /// `clock` dates items; it outlives the machine and decides nothing.
   HomeMachine(Config config, const WallClock& clock);
+  ~HomeMachine();
 
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   [[nodiscard]] HomeEffects start(Instant now);
   /// See `LibraryMachine::save_index`.
-  void save_index() { library_.save_index(); }
+  void save_index();
 
   [[nodiscard]] HomeEffects step(const Delivered& input, Instant now);
   [[nodiscard]] HomeEffects step(const Answered& input, Instant now);
@@ -126,7 +132,7 @@ class HomeMachine {
   void ask(Purpose purpose, const NodeId& to, Envelope envelope, HomeEffects& effects);
   [[nodiscard]] bool is_pending(Purpose purpose, const NodeId& to) const;
   void take(const Answered& input, Instant now, HomeEffects& effects);
-  void pass_to_library(const HomeExternal& input, Instant now, HomeEffects& effects);
+  void pass_to_library(const ScanInput& input, Instant now, HomeEffects& effects);
   void schedule_work(HomeEffects& effects);
   void work(Instant now, HomeEffects& effects);
   void warm_persons(Instant now);
@@ -198,10 +204,8 @@ class HomeMachine {
                                const LibraryQuestion& question, Instant now, HomeEffects& effects);
   Result<LibraryAnswer> answer_caller(const AccessCaller& caller, const LibraryQuestion& question,
                                       Instant now, HomeEffects& effects);
-  Result<LibraryAnswer> ask_library(const LibraryQuestion& question, const LibraryCaller& asker,
-                                    Instant now, HomeEffects& effects);
-  [[nodiscard]] LibraryMachine::Found locate(const Result<AccessCaller>& caller,
-                                             const StreamRequest& request, Instant now) const;
+  [[nodiscard]] FoundStream locate(const Result<AccessCaller>& caller, const StreamRequest& request,
+                                   Instant now) const;
   [[nodiscard]] ObjectRequests::Locate object_locator(Instant now) const;
 
   Config config_;
@@ -209,7 +213,7 @@ class HomeMachine {
   ServerTime time_;
   TrustMachine trust_;
   UnconfirmedAccounts unconfirmed_;
-  LibraryMachine library_;
+  std::unique_ptr<LibraryMachine> library_;  ///< Only the home's sources see its state.
   AccessMachine access_;
   ClientSessions sessions_;
   ObjectRequests objects_;

@@ -1,5 +1,8 @@
 #include "actors/home/home_parking.hpp"
 
+#include "messages/home/path_messages.hpp"
+#include "messages/home/trust_messages.hpp"
+
 namespace hearth::home {
 
 void HomeParking::offered(const NodeId& client, const NodeId& super_peer) {
@@ -8,11 +11,11 @@ void HomeParking::offered(const NodeId& client, const NodeId& super_peer) {
 
 void HomeParking::asked(const NodeId& client, MessageKind kind) {
   switch (kind) {
-    case MessageKind::renew_ticket:
-    case MessageKind::describe_home:
-    case MessageKind::hand_events:
-    case MessageKind::show_addresses:
-    case MessageKind::show_scan: break;
+    case RenewTicket::kind:
+    case DescribeHome::kind:
+    case HandEvents::kind:
+    case ShowAddresses::kind:
+    case ShowScan::kind: break;
     default: wishes_.use(client);
   }
 }

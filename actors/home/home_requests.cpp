@@ -3,12 +3,15 @@
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "actors/home/home_machine.hpp"
+#include "actors/home/playlist_links.hpp"
 #include "actors/home/served_caller.hpp"
+#include "actors/library/library_machine.hpp"
 #include "actors/library/lists/linked_item.hpp"
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/library_question.hpp"
+#include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/random.hpp"
 #include "messages/seal/ticket.hpp"
@@ -65,9 +68,9 @@ bool HomeMachine::must_wait(const Input& input, const AccessCaller& caller,
   const auto prepare = [&] {
     if (const auto id = sole_id(question); access_.is_link(id)) {
       const auto link = access_.holding(id, access_context(now));
-      return !link || library_.prepare_link(link.value().item, family_scopes());
+      return !link || library_->prepare_link(link.value().item, family_scopes());
     }
-    return library_.prepare(question, library_caller(served.value(), now), effects);
+    return library_->prepare(question, library_caller(served.value(), now), effects);
   };
   const bool changes = std::holds_alternative<PersonalChange>(question);
   const bool waits = waiting_.hold(input, changes ? std::optional(account) : std::nullopt, prepare);
@@ -76,7 +79,7 @@ bool HomeMachine::must_wait(const Input& input, const AccessCaller& caller,
 }
 
 void HomeMachine::schedule_work(HomeEffects& effects) {
-  if ((!waiting_.is_empty() || library_.has_work()) && !std::exchange(is_work_scheduled_, true)) {
+  if ((!waiting_.is_empty() || library_->has_work()) && !std::exchange(is_work_scheduled_, true)) {
     effects.timers.push_back({work_timer, Millis{0}});
   }
 }
@@ -84,7 +87,7 @@ void HomeMachine::schedule_work(HomeEffects& effects) {
 void HomeMachine::work(Instant now, HomeEffects& effects) {
   is_work_scheduled_ = false;
   if (waiting_.is_empty()) {
-    library_.work(effects);
+    library_->work(effects);
   } else {
     waiting_.resume([&](const WaitingQuestions::Request& request) {
       std::visit([&](const auto& input) { take(input, now, effects); }, request);
@@ -99,7 +102,7 @@ void HomeMachine::warm_persons(Instant now) {
   auto persons = access_.persons();
   persons.resize(std::min(persons.size(), warm_persons_max));
   for (const auto& person : persons) {
-    library_.warm({scope_of(AccessCaller{.person = person}, now), account_of_person(person)});
+    library_->warm({scope_of(AccessCaller{.person = person}, now), account_of_person(person)});
   }
 }
 
@@ -126,13 +129,13 @@ HomeEffects HomeMachine::step(const Delivered& input, Instant now) {
 
 void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects) {
   const auto header = header_of(input.envelope);
-  if (header && header.value().kind != MessageKind::leave_relay) {
+  if (header && header.value().kind != relay::LeaveRelay::kind) {
     on_use(now, effects);
     if (dormancy_.hold(input)) {
       return;
     }
   }
-  if (header && header.value().kind == MessageKind::fetch_object && input.reply_to &&
+  if (header && header.value().kind == FetchObject::kind && input.reply_to &&
       sessions_.has(input.from)) {
     objects_.take(input, header.value(), object_locator(now), effects);
     return;
@@ -170,8 +173,8 @@ Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header
                                                 const Envelope& request, Instant now,
                                                 HomeEffects& effects) {
   switch (header.kind) {
-    case MessageKind::offer_tunnel: return on_tunnel(asker, header, request, now, effects);
-    case MessageKind::leave_relay:
+    case relay::OfferTunnel::kind: return on_tunnel(asker, header, request, now, effects);
+    case relay::LeaveRelay::kind:
       close_super_peer(asker.node, now, effects);
       return pack(answer_header(header), Accepted{});
     default: return on_dial(asker, header, request, now, effects);
@@ -182,15 +185,15 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
                                             const Envelope& request, Instant now,
                                             HomeEffects& effects) {
   const bool is_guest = trust_.find(asker.node) == nullptr;
-  if (is_guest && header.kind == MessageKind::hand_events) {
+  if (is_guest && header.kind == HandEvents::kind) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   switch (header.kind) {
-    case MessageKind::renew_ticket: return new_ticket(asker, header, now);
-    case MessageKind::describe_home: return describe(header, is_guest);
-    case MessageKind::show_addresses:
+    case RenewTicket::kind: return new_ticket(asker, header, now);
+    case DescribeHome::kind: return describe(header, is_guest);
+    case ShowAddresses::kind:
       return pack(answer_header(header), direct_.show(sessions_, asker.session, effects.commands));
-    case MessageKind::hand_events: return on_handed(header, request, now, effects);
+    case HandEvents::kind: return on_handed(header, request, now, effects);
     default: break;
   }
   if (is_guest && !trust_.find_guest(asker.node)) {
@@ -209,7 +212,7 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
 
 /// How large the library is, a guest must not see in its scan.
 Result<Envelope> HomeMachine::describe(const Header& header, bool is_guest) const {
-  auto described = library_.describe();
+  auto described = library_->describe();
   described.account_sequence = trust_.chain().length();
   described.account_head = trust_.chain().head();
   described.scan = is_guest ? ScanProgress{} : described.scan;
@@ -316,7 +319,7 @@ void HomeMachine::on_direct(const OpenDirect& input, Instant now, HomeEffects& e
 /// A home that has not heard the service's time, such as a standalone one, goes by its own clock.
 AccessContext HomeMachine::access_context(Instant now) const {
   const auto find_item = [this](const ItemId& id) -> Result<Item> {
-    const auto page = library_.linked(id).answer(ShowItem{id});
+    const auto page = library_->linked(id).answer(ShowItem{id});
     return page ? Result<Item>(page.value().items.front()) : page.error();
   };
   return {
@@ -324,11 +327,11 @@ AccessContext HomeMachine::access_context(Instant now) const {
       time_.at(now).value_or(clock_.now()),
       [this, now](const Grant& grant) { return standing_of(grant, now); },
       find_item,
-      library_.is_disk_full(),
-      [this](const Grant& link, bool is_approved) { return library_.updated(link, is_approved); },
+      library_->is_disk_full(),
+      [this](const Grant& link, bool is_approved) { return library_->updated(link, is_approved); },
       [this](Grant& grant) {
-        grant.lost = library_.lost_by(grant);
-        grant.doubts = library_.doubts(grant, family_scopes());
+        grant.lost = library_->lost_by(grant);
+        grant.doubts = library_->doubts(grant, family_scopes());
       }};
 }
 
@@ -380,19 +383,19 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
 
 /// What the owner asks at the home depends on no directory, unless it is about a grant.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
-  const bool manages = std::holds_alternative<AccessQuestion>(input.question);
-  if (manages || !input.grant.is_zero() || access_.is_link(sole_id(input.question))) {
+  const bool manages = std::holds_alternative<AccessQuestion>(*input.question);
+  if (manages || !input.grant.is_zero() || access_.is_link(sole_id(*input.question))) {
     stay_awake(now, effects);
     if (dormancy_.hold(input)) {
       return;
     }
   }
   const auto caller = caller_with(input.grant, now);
-  if (caller && must_wait(input, caller.value(), input.question, now, effects)) {
+  if (caller && must_wait(input, caller.value(), *input.question, now, effects)) {
     return;
   }
   auto answered =
-      caller ? answer_caller(caller.value(), input.question, now, effects) : caller.error();
+      caller ? answer_caller(caller.value(), *input.question, now, effects) : caller.error();
   if (answered && manages) {
     on_use(now, effects);  // A home in use hears sooner that a grant's device was revoked.
   }
@@ -419,7 +422,7 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
     if (const auto* erasure = manage->as<ErasePerson>(); erasure != nullptr && shown) {
       const auto account = account_of_person(erasure->name);
       effects.commands.emplace_back(PersonalNotice{PersonalNotice::Kind::erased, account});
-      if (!library_.erase_personal(account, effects) && shown.value().grants.empty()) {
+      if (!library_->erase_personal(account, effects) && shown.value().grants.empty()) {
         return Error{ErrorCode::not_found, "there is no such person, and no data of one"};
       }
     }
@@ -439,17 +442,21 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (const auto id = sole_id(question);
       caller.rights.is_owner() && asker.scope.is_all() && access_.is_link(id)) {
     const auto link = access_.holding(id, access_context(now));
-    const auto linked =
-        link ? library_.open_link(link.value(), caller.knows_cards, family_scopes()) : link.error();
+    const auto linked = link
+                            ? library_->open_link(link.value(), caller.knows_cards, family_scopes())
+                            : link.error();
     return linked ? library_answer(linked.value().answer(question)) : linked.error();
   }
-  return ask_library(question, asker, now, effects);
+  if (std::holds_alternative<PersonalChange>(question)) {
+    return PlaylistLinks{*library_, access_, access_context(now)}.change(question, asker, effects);
+  }
+  return library_->answer(question, asker, effects);
 }
 
-LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
-                                          const StreamRequest& request, Instant now) const {
+FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const StreamRequest& request,
+                                Instant now) const {
   const auto refusal = [](const Error& why) {
-    LibraryMachine::Found found;
+    FoundStream found;
     found.header.error = static_cast<std::uint16_t>(why.code);
     return found;
   };
@@ -460,18 +467,18 @@ LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
   const auto id = sole_id(request.within);
   const bool knows_cards = caller.value().knows_cards;
   if (!caller.value().rights.is_owner() || !scope.is_all() || !access_.is_link(id)) {
-    return library_.find(request, scope, knows_cards);
+    return library_->find(request, scope, knows_cards);
   }
   const auto link = access_.holding(id, access_context(now));
   const auto linked =
-      link ? library_.open_link(link.value(), knows_cards, family_scopes()) : link.error();
+      link ? library_->open_link(link.value(), knows_cards, family_scopes()) : link.error();
   if (!linked) {
     return refusal(linked.error());
   }
   auto unnarrowed = request;
   unnarrowed.within.clear();
-  auto found = library_.find(unnarrowed, linked.value().scope_for(request.item),
-                             linked.value().knows_cards(), linked.value().approved());
+  auto found = library_->find(unnarrowed, linked.value().scope_for(request.item),
+                              linked.value().knows_cards(), linked.value().approved());
   if (link.value().hides_originals && found.header.error == 0 &&
       may_tell_place(request, found.source.item)) {
     return refusal({ErrorCode::not_allowed, ""});

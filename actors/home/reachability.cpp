@@ -1,5 +1,7 @@
 #include "actors/home/reachability.hpp"
 
+#include "actors/home/home_machine.hpp"
+
 #include <algorithm>
 
 namespace hearth::home {
@@ -68,8 +70,8 @@ Obstacle ReachabilityTracker::obstacle_of(const HomeMachine& machine, Instant no
                                                                  : Obstacle::grace_over;
 }
 
-Reachability ReachabilityTracker::assess(const HomeMachine& machine, const HomeEffects& effects,
-                                         Instant now) {
+Reachability ReachabilityTracker::assess(const HomeMachine& machine,
+                                         const Effects<HomeCommand>& effects, Instant now) {
   for (const auto& ask : effects.asks) {
     asked_[ask.token] = super_peers_.contains(ask.to) ? Role::super_peer : Role::directory;
   }

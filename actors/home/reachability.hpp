@@ -1,11 +1,15 @@
 #pragma once
 
-#include "actors/home/home_machine.hpp"
+#include "actors/home/home_ports.hpp"
+#include "actors/runtime/server_time.hpp"
+#include "actors/runtime/step.hpp"
 
 #include <cstdint>
 #include <map>
 
 namespace hearth::home {
+
+class HomeMachine;
 
 /// Why nobody can reach a home.
 enum class Obstacle : std::uint8_t {
@@ -42,7 +46,7 @@ class ReachabilityTracker {
   template <class Other>
   void observe(const Other& /*input*/, Instant /*now*/) {}
 
-  [[nodiscard]] Reachability assess(const HomeMachine& machine, const HomeEffects& effects,
+  [[nodiscard]] Reachability assess(const HomeMachine& machine, const Effects<HomeCommand>& effects,
                                     Instant now);
 
  private:

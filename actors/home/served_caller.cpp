@@ -1,6 +1,7 @@
 #include "actors/home/served_caller.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "messages/home/library_question.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,8 +2,8 @@
 // Whose personal data a question to the library concerns.
 
 #include "actors/access/access_machine.hpp"
-#include "actors/library/indexes/library_view.hpp"
-#include "messages/home/library_question.hpp"
+#include "actors/library/entries/library_caller.hpp"
+#include "messages/home/library_answer.hpp"
 
 namespace hearth::home {
 

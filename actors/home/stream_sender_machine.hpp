@@ -5,7 +5,7 @@
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/stream_messages.hpp"
 #include "messages/seal/media_frames.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/chain/chain_follower.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/trust_messages.hpp"
 
 #include <map>
 #include <optional>

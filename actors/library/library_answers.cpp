@@ -1,5 +1,6 @@
 // LibraryMachine: what clients ask of it.
 
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/kept_pictures.hpp"
 #include "actors/library/entries/motion_photos.hpp"
 #include "actors/library/library_machine.hpp"
@@ -12,6 +13,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>
@@ -58,8 +60,7 @@ ItemId subject_asked(const LibraryQuestion& question) {
 }
 
 /// The node knows the folder of kept pictures, and fills it in.
-LibraryMachine::Found found_kept(std::string path, const Item& shown,
-                                 const StreamRequest& request) {
+FoundStream found_kept(std::string path, const Item& shown, const StreamRequest& request) {
   const auto format = request.rendition.format;
   if (format != RenditionFormat::original && format != RenditionFormat::jpeg) {
     return {refusal(ErrorCode::not_convertible), {}};
@@ -111,7 +112,7 @@ bool LibraryMachine::catch_up(const LibraryQuestion& question, const LibraryCall
 }
 
 bool LibraryMachine::prepare(const LibraryQuestion& question, const LibraryCaller& caller,
-                             HomeEffects& effects) {
+                             const LibraryEffects& effects) {
   const PersonalStep step{catalogue_, index_, effects.appends};
   WorkBudget budget;
   const auto is_current = [&] { return catch_up(question, caller, step, budget); };
@@ -145,7 +146,8 @@ bool LibraryMachine::prepare_link(const ItemId& root, const FamilyScopes& family
 }
 
 Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
-                                             const LibraryCaller& caller, HomeEffects& effects) {
+                                             const LibraryCaller& caller,
+                                             const LibraryEffects& effects) {
   const PersonalStep step{catalogue_, index_, effects.appends};
   if (is_disk_full_ && (std::holds_alternative<PersonalChange>(question) ||
                         std::holds_alternative<StartRescan>(question))) {
@@ -183,7 +185,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
     const bool is_play = is_new_play(*wanted, view);
     auto changed = personal_.change(*wanted, caller, step);
     if (is_play && changed && !changed.value().items.empty()) {
-      effects.commands.emplace_back(play_notice(*wanted, caller, changed.value().items.front()));
+      effects.notify(play_notice(*wanted, caller, changed.value().items.front()));
     }
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
     // The last part of an import is short. Its many marks make the lists start anew, and
@@ -375,8 +377,8 @@ std::string LibraryMachine::path_of(const CatalogueEntry& entry, const LibraryVi
 
 // ---- streams ----
 
-LibraryMachine::Found LibraryMachine::find(const StreamRequest& request, const LibraryScope& scope,
-                                           bool knows_cards, const LinkApproval& approved) const {
+FoundStream LibraryMachine::find(const StreamRequest& request, const LibraryScope& scope,
+                                 bool knows_cards, const LinkApproval& approved) const {
   auto view = LibraryView(catalogue_, scope).within(request.within);
   view.set_approved(approved);
   view.set_knows_cards(knows_cards);
@@ -427,10 +429,10 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request, const L
 }
 
 /// The size and type of a rendition are known only when it is made.
-LibraryMachine::Found LibraryMachine::find_rendition(const CatalogueEntry& entry, const Item& shown,
-                                                     const StreamRequest& request) {
+FoundStream LibraryMachine::find_rendition(const CatalogueEntry& entry, const Item& shown,
+                                           const StreamRequest& request) {
   const auto format = request.rendition.format;
-  Found found{{0, shown.version, 0, request.offset, {}}, file_source(entry, shown)};
+  FoundStream found{{0, shown.version, 0, request.offset, {}}, file_source(entry, shown)};
   if (format == RenditionFormat::jpeg && !shown.art_extension.empty()) {
     found = find_art(entry, shown, request);
   } else if (format == RenditionFormat::lyrics) {
@@ -456,8 +458,8 @@ LibraryMachine::Found LibraryMachine::find_rendition(const CatalogueEntry& entry
   return found;
 }
 
-LibraryMachine::Found LibraryMachine::find_art(const CatalogueEntry& entry, const Item& shown,
-                                               const StreamRequest& request) {
+FoundStream LibraryMachine::find_art(const CatalogueEntry& entry, const Item& shown,
+                                     const StreamRequest& request) {
   if (shown.art_extension.empty()) {
     // Who asks for it was given it once: only such URLs are made.
     return {refusal(ErrorCode::item_gone), {}};

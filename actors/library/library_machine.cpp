@@ -37,12 +37,12 @@ void LibraryMachine::set_id_salt(std::string salt) {
   scan_.set_salt(std::move(salt));
 }
 
-void LibraryMachine::start_scan(HomeEffects& effects) {
+void LibraryMachine::start_scan(const LibraryEffects& effects) {
   step_scan({}, effects, [this](ScanStep& step) { scan_.request(step); });
 }
 
-std::vector<ItemId> LibraryMachine::take(const HomeExternal& input, WallTime now,
-                                         HomeEffects& effects) {
+std::vector<ItemId> LibraryMachine::take(const ScanInput& input, WallTime now,
+                                         const LibraryEffects& effects) {
   const auto* disk = std::get_if<SetDiskFull>(&input);
   is_disk_full_ = disk != nullptr ? disk->is_full : is_disk_full_;
   const bool is_half_done =
@@ -57,7 +57,7 @@ std::vector<ItemId> LibraryMachine::take(const HomeExternal& input, WallTime now
   }
   step_scan(now, effects, [&](ScanStep& step) {
     for (const auto& each :
-         is_disk_full_ ? std::vector<HomeExternal>() : std::exchange(put_off_, {})) {
+         is_disk_full_ ? std::vector<ScanInput>() : std::exchange(put_off_, {})) {
       scan_.take(each, step);
     }
     scan_.take(input, step);
@@ -89,7 +89,7 @@ bool LibraryMachine::has_work() const {
   return is_between_scans_ && !is_disk_full_ && (has_personal_work_ || !cold_.empty());
 }
 
-void LibraryMachine::work(HomeEffects& effects) {
+void LibraryMachine::work(const LibraryEffects& effects) {
   if (!has_work()) {
     return;
   }
@@ -103,7 +103,7 @@ void LibraryMachine::work(HomeEffects& effects) {
   }
 }
 
-void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
+void LibraryMachine::step_scan(WallTime now, const LibraryEffects& effects,
                                const std::function<void(ScanStep&)>& work) {
   constexpr std::size_t events_per_append = 2048;  // An event is far larger than its record.
   std::vector<CatalogueEvent> events;
@@ -127,8 +127,12 @@ void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
       flush();
     }
   };
-  ScanStep step{catalogue_, write, effects.commands, now};
+  std::vector<ScanCommand> commands;
+  ScanStep step{catalogue_, write, commands, now};
   work(step);
+  for (auto& command : commands) {
+    effects.order(std::move(command));
+  }
   flush();
   if (!touched.empty()) {
     index_.update(catalogue_.store(), touched);

@@ -2,18 +2,20 @@
 // The home's library: its catalogue with the pages over it, the scan that goes on, and where the
 // bytes of an item are. Part of the home machine; pure.
 
-#include "actors/home/home_ports.hpp"
 #include "actors/library/catalogue/catalogue_log.hpp"
 #include "actors/library/catalogue/catalogue_machine.hpp"
 #include "actors/library/catalogue/folder_ids.hpp"
 #include "actors/library/catalogue/library_scan.hpp"
 #include "actors/library/changes/personal_library.hpp"
+#include "actors/library/entries/stream_source.hpp"
 #include "actors/library/indexes/library_view.hpp"
+#include "actors/library/library_ports.hpp"
 #include "actors/library/lists/catalogue_index.hpp"
 #include "actors/library/lists/given_files.hpp"
 #include "actors/library/lists/index_file.hpp"
 #include "actors/runtime/step.hpp"
-#include "messages/envelope/header.hpp"
+#include "messages/home/library_answer.hpp"
+#include "messages/home/trust_messages.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <cstdint>
@@ -22,16 +24,25 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 namespace hearth::home {
 
-using HomeEffects = Effects<HomeCommand>;
+/// LibraryEffects passes what a step of the library wants on to the effects of its home.
+struct LibraryEffects {
+  /// `Command` is a variant that can hold each `ScanCommand` and a `PersonalNotice`.
+  template <class Command>
+  LibraryEffects(Effects<Command>& home)
+      : appends(home.appends),
+        order([&home](ScanCommand command) {
+          std::visit([&home](auto& each) { home.commands.emplace_back(std::move(each)); }, command);
+        }),
+        notify([&home](PersonalNotice notice) { home.commands.emplace_back(std::move(notice)); }) {}
 
-struct LibraryLimits {
-  /// The log is trimmed after so many events.
-  std::uint64_t snapshot_after = 20'000;
-  IndexPort index = {};
+  std::vector<storage::Append>& appends;
+  std::function<void(ScanCommand)> order;
+  std::function<void(PersonalNotice)> notify;
 };
 
 class LinkedItem;
@@ -52,10 +63,10 @@ class LibraryMachine {
   void set_id_salt(std::string salt);
 
   /// Starts a run, or another one after that which goes on: it may be past what changed since.
-  void start_scan(HomeEffects& effects);
+  void start_scan(const LibraryEffects& effects);
   /// Takes what the scanner says, `SetMediaFolders` or `SetDiskFull`. Returns the items that moved
   /// or went.
-  std::vector<ItemId> take(const HomeExternal& input, WallTime now, HomeEffects& effects);
+  std::vector<ItemId> take(const ScanInput& input, WallTime now, const LibraryEffects& effects);
   /// Those of the `moved` items whose streams a caller with `scope` has to open anew, sorted.
   [[nodiscard]] std::vector<ItemId> moved_out_of(const LibraryScope& scope,
                                                  std::vector<ItemId> moved) const;
@@ -73,11 +84,12 @@ class LibraryMachine {
   /// all may look for items and nothing else. Errors: those that home_messages.hpp names at each;
   /// `not_allowed`.
   [[nodiscard]] Result<LibraryAnswer> answer(const LibraryQuestion& question,
-                                             const LibraryCaller& caller, HomeEffects& effects);
+                                             const LibraryCaller& caller,
+                                             const LibraryEffects& effects);
   /// Does a step of the work that `answer` would have to do at once, and returns whether nothing is
   /// left. Who calls it until then lets other requests pass between the steps.
   [[nodiscard]] bool prepare(const LibraryQuestion& question, const LibraryCaller& caller,
-                             HomeEffects& effects);
+                             const LibraryEffects& effects);
   /// Likewise for the questions of a link to the owner's item `root`.
   [[nodiscard]] bool prepare_link(const ItemId& root, const FamilyScopes& family) const;
   /// Has `work` make the lists that the caller's apps open with, unless the library is small.
@@ -85,18 +97,14 @@ class LibraryMachine {
   /// Whether there is work that no question waits for: relinking after a scan, and warming.
   [[nodiscard]] bool has_work() const;
   /// Does a step of it.
-  void work(HomeEffects& effects);
+  void work(const LibraryEffects& effects);
   /// Returns whether the account had stored anything.
-  bool erase_personal(const AccountId& account, HomeEffects& effects) {
+  bool erase_personal(const AccountId& account, const LibraryEffects& effects) {
     return personal_.erase(account, {catalogue_, index_, effects.appends});
   }
 
-  struct Found {
-    StreamHeader header;  ///< `error` set where the request cannot be served.
-    StreamSource source;
-  };
-  [[nodiscard]] Found find(const StreamRequest& request, const LibraryScope& scope,
-                           bool knows_cards = true, const LinkApproval& approved = {}) const;
+  [[nodiscard]] FoundStream find(const StreamRequest& request, const LibraryScope& scope,
+                                 bool knows_cards = true, const LinkApproval& approved = {}) const;
 
   /// The owner's item `root` as the holder of a link to it sees it. Valid until the next change.
   [[nodiscard]] LinkedItem linked(const ItemId& root) const;
@@ -124,11 +132,12 @@ class LibraryMachine {
   [[nodiscard]] ScanShown shown() const { return scan_.shown(); }
   [[nodiscard]] bool catch_up(const LibraryQuestion& question, const LibraryCaller& caller,
                               const PersonalStep& step, WorkBudget& budget);
-  void step_scan(WallTime now, HomeEffects& effects, const std::function<void(ScanStep&)>& work);
-  [[nodiscard]] static Found find_rendition(const CatalogueEntry& entry, const Item& shown,
+  void step_scan(WallTime now, const LibraryEffects& effects,
+                 const std::function<void(ScanStep&)>& work);
+  [[nodiscard]] static FoundStream find_rendition(const CatalogueEntry& entry, const Item& shown,
+                                                  const StreamRequest& request);
+  [[nodiscard]] static FoundStream find_art(const CatalogueEntry& entry, const Item& shown,
                                             const StreamRequest& request);
-  [[nodiscard]] static Found find_art(const CatalogueEntry& entry, const Item& shown,
-                                      const StreamRequest& request);
   [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query,
                                                 const LibraryView& view) const;
   [[nodiscard]] LibraryView view_for_links(const FamilyScopes& family = {}) const;
@@ -149,8 +158,8 @@ class LibraryMachine {
   bool is_disk_full_ = false;
   bool is_between_scans_ = false;
   bool has_personal_work_ = false;
-  std::vector<LibraryCaller> cold_;    ///< Those whose lists are to be warmed, in order.
-  std::vector<HomeExternal> put_off_;  ///< Findings that wait for room: a few for each run.
+  std::vector<LibraryCaller> cold_;  ///< Those whose lists are to be warmed, in order.
+  std::vector<ScanInput> put_off_;   ///< Findings that wait for room: a few for each run.
 };
 
 }  // namespace hearth::home

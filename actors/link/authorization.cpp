@@ -1,5 +1,26 @@
 #include "actors/link/authorization.hpp"
 
+#include "messages/directory/account_page_messages.hpp"
+#include "messages/directory/avatar_messages.hpp"
+#include "messages/directory/pairing_messages.hpp"
+#include "messages/directory/presence_messages.hpp"
+#include "messages/directory/service_messages.hpp"
+#include "messages/directory/share_messages.hpp"
+#include "messages/directory/suspension_messages.hpp"
+#include "messages/directory/usage_messages.hpp"
+#include "messages/edge/edge_messages.hpp"
+#include "messages/fleet/fleet_messages.hpp"
+#include "messages/fleet/roster_messages.hpp"
+#include "messages/home/access_messages.hpp"
+#include "messages/home/list_messages.hpp"
+#include "messages/home/object_messages.hpp"
+#include "messages/home/path_messages.hpp"
+#include "messages/home/personal_messages.hpp"
+#include "messages/home/trust_messages.hpp"
+#include "messages/relay/relay_messages.hpp"
+#include "messages/replication/member_messages.hpp"
+#include "messages/replication/replication_messages.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -16,74 +37,74 @@ constexpr std::string_view client = "client";      // of a client
 constexpr std::string_view browsers = "browsers";  // of a home
 
 constexpr std::array table{
-    Permission{Role::client, accounts, MessageKind::append_event},
-    Permission{Role::client, accounts, MessageKind::fetch_chain},
-    Permission{Role::client, accounts, MessageKind::offer_pairing},
-    Permission{Role::client, accounts, MessageKind::show_pairing},
-    Permission{Role::client, accounts, MessageKind::refuse_pairing},
-    Permission{Role::client, accounts, MessageKind::list_homes},
-    Permission{Role::client, accounts, MessageKind::find_account},
-    Permission{Role::client, accounts, MessageKind::request_ticket},
-    Permission{Role::client, accounts, MessageKind::account_quota},
-    Permission{Role::client, accounts, MessageKind::log_in},
-    Permission{Role::client, accounts, MessageKind::log_out},
-    Permission{Role::client, accounts, MessageKind::show_account},
-    Permission{Role::client, accounts, MessageKind::change_account},
-    Permission{Role::client, avatars, MessageKind::put_avatar},
-    Permission{Role::client, avatars, MessageKind::fetch_avatar},
-    Permission{Role::home, accounts, MessageKind::register_home},
-    Permission{Role::home, accounts, MessageKind::offer_pairing},
-    Permission{Role::home, accounts, MessageKind::append_event},
-    Permission{Role::home, accounts, MessageKind::fetch_chain},
-    Permission{Role::super_peer, accounts, MessageKind::report_presence},
-    Permission{Role::super_peer, accounts, MessageKind::report_usage},
-    Permission{Role::super_peer, accounts, MessageKind::list_suspended},
-    Permission{Role::directory, accounts, MessageKind::forwarded},
-    Permission{Role::directory, accounts, MessageKind::compare_service},
-    Permission{Role::directory, replicas, MessageKind::replication_frame},
-    Permission{Role::directory, replicas, MessageKind::describe_replica},
-    Permission{Role::directory, replicas, MessageKind::change_members},
+    Permission{Role::client, accounts, directory::AppendEvent::kind},
+    Permission{Role::client, accounts, directory::FetchChain::kind},
+    Permission{Role::client, accounts, directory::OfferPairing::kind},
+    Permission{Role::client, accounts, directory::ShowPairing::kind},
+    Permission{Role::client, accounts, directory::RefusePairing::kind},
+    Permission{Role::client, accounts, directory::ListHomes::kind},
+    Permission{Role::client, accounts, directory::FindAccount::kind},
+    Permission{Role::client, accounts, directory::RequestTicket::kind},
+    Permission{Role::client, accounts, directory::AccountQuota::kind},
+    Permission{Role::client, accounts, directory::LogIn::kind},
+    Permission{Role::client, accounts, directory::LogOut::kind},
+    Permission{Role::client, accounts, directory::ShowAccount::kind},
+    Permission{Role::client, accounts, directory::ChangeAccount::kind},
+    Permission{Role::client, avatars, directory::PutAvatar::kind},
+    Permission{Role::client, avatars, directory::FetchAvatar::kind},
+    Permission{Role::home, accounts, directory::RegisterHome::kind},
+    Permission{Role::home, accounts, directory::OfferPairing::kind},
+    Permission{Role::home, accounts, directory::AppendEvent::kind},
+    Permission{Role::home, accounts, directory::FetchChain::kind},
+    Permission{Role::super_peer, accounts, directory::ReportPresence::kind},
+    Permission{Role::super_peer, accounts, directory::ReportUsage::kind},
+    Permission{Role::super_peer, accounts, directory::ListSuspended::kind},
+    Permission{Role::directory, accounts, directory::Forwarded::kind},
+    Permission{Role::directory, accounts, directory::CompareService::kind},
+    Permission{Role::directory, replicas, replication::ReplicationFrame::kind},
+    Permission{Role::directory, replicas, replication::DescribeReplica::kind},
+    Permission{Role::directory, replicas, replication::ChangeMembers::kind},
 
-    Permission{Role::home, relay, MessageKind::attach_home},
-    Permission{Role::client, relay, MessageKind::open_tunnel},
-    Permission{Role::client, relay, MessageKind::present_ticket},
+    Permission{Role::home, relay, relay::AttachHome::kind},
+    Permission{Role::client, relay, relay::OpenTunnel::kind},
+    Permission{Role::client, relay, relay::PresentTicket::kind},
 
-    Permission{Role::super_peer, home, MessageKind::offer_tunnel},
-    Permission{Role::super_peer, home, MessageKind::order_dial},
-    Permission{Role::super_peer, home, MessageKind::leave_relay},
-    Permission{Role::super_peer, client, MessageKind::leave_relay},
-    Permission{Role::client, home, MessageKind::describe_home},
-    Permission{Role::client, home, MessageKind::hand_events},
-    Permission{Role::client, home, MessageKind::find_folder},
-    Permission{Role::client, home, MessageKind::browse_items},
-    Permission{Role::client, home, MessageKind::search_items},
-    Permission{Role::client, home, MessageKind::show_item},
-    Permission{Role::client, home, MessageKind::start_rescan},
-    Permission{Role::client, home, MessageKind::show_scan},
-    Permission{Role::client, home, MessageKind::change_personal},
-    Permission{Role::client, home, MessageKind::renew_ticket},
-    Permission{Role::client, home, MessageKind::manage_access},
-    Permission{Role::client, home, MessageKind::show_addresses},
-    Permission{Role::client, home, MessageKind::fetch_object},
+    Permission{Role::super_peer, home, relay::OfferTunnel::kind},
+    Permission{Role::super_peer, home, relay::OrderDial::kind},
+    Permission{Role::super_peer, home, relay::LeaveRelay::kind},
+    Permission{Role::super_peer, client, relay::LeaveRelay::kind},
+    Permission{Role::client, home, home::DescribeHome::kind},
+    Permission{Role::client, home, home::HandEvents::kind},
+    Permission{Role::client, home, home::FindFolder::kind},
+    Permission{Role::client, home, home::BrowseItems::kind},
+    Permission{Role::client, home, home::SearchItems::kind},
+    Permission{Role::client, home, home::ShowItem::kind},
+    Permission{Role::client, home, home::StartRescan::kind},
+    Permission{Role::client, home, home::ShowScan::kind},
+    Permission{Role::client, home, home::personal_change_kind},
+    Permission{Role::client, home, home::RenewTicket::kind},
+    Permission{Role::client, home, home::access_question_kind},
+    Permission{Role::client, home, home::ShowAddresses::kind},
+    Permission{Role::client, home, home::FetchObject::kind},
 
     // An edge is a client on the link. Its permit is checked by the receiving machine.
-    Permission{Role::client, accounts, MessageKind::introduce_edge},
-    Permission{Role::client, accounts, MessageKind::locate_home},
-    Permission{Role::client, relay, MessageKind::introduce_edge},
-    Permission{Role::client, accounts, MessageKind::list_troubles},
-    Permission{Role::client, relay, MessageKind::list_troubles},
-    Permission{Role::home, accounts, MessageKind::describe_edge},
-    Permission{Role::client, accounts, MessageKind::describe_edge},
-    Permission{Role::home, relay, MessageKind::vouch_for_pair},
-    Permission{Role::home, relay, MessageKind::describe_edge},
-    Permission{Role::super_peer, browsers, MessageKind::order_browser_dial},
-    Permission{Role::super_peer, browsers, MessageKind::leave_relay},
+    Permission{Role::client, accounts, edge::IntroduceEdge::kind},
+    Permission{Role::client, accounts, edge::LocateHome::kind},
+    Permission{Role::client, relay, edge::IntroduceEdge::kind},
+    Permission{Role::client, accounts, edge::ListTroubles::kind},
+    Permission{Role::client, relay, edge::ListTroubles::kind},
+    Permission{Role::home, accounts, edge::DescribeEdge::kind},
+    Permission{Role::client, accounts, edge::DescribeEdge::kind},
+    Permission{Role::home, relay, edge::VouchForPair::kind},
+    Permission{Role::home, relay, edge::DescribeEdge::kind},
+    Permission{Role::super_peer, browsers, edge::OrderBrowserDial::kind},
+    Permission{Role::super_peer, browsers, relay::LeaveRelay::kind},
 
     // A super-peer or edge that joins by token is a client until then. The machine checks it.
-    Permission{Role::client, "fleet", MessageKind::change_fleet},
-    Permission{Role::client, "roster", MessageKind::report_server},
-    Permission{Role::super_peer, "roster", MessageKind::report_server},
-    Permission{Role::directory, "roster", MessageKind::report_server},
+    Permission{Role::client, "fleet", fleet::ChangeFleet::kind},
+    Permission{Role::client, "roster", fleet::ReportServer::kind},
+    Permission{Role::super_peer, "roster", fleet::ReportServer::kind},
+    Permission{Role::directory, "roster", fleet::ReportServer::kind},
 };
 
 }  // namespace

@@ -15,7 +15,7 @@ namespace hearth::link {
 struct Permission {
   Role sender = Role::none;
   std::string_view actor;
-  MessageKind kind = MessageKind::none;
+  MessageKind kind = MessageKind{};
 
   friend bool operator==(const Permission&, const Permission&) = default;
 };

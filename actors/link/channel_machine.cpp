@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/link/features.hpp"
 #include "messages/link/list_download.hpp"
 
 #include <algorithm>

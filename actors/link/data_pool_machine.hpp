@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/link/data_preface.hpp"
+#include "actors/link/data_pool_ports.hpp"
 #include "actors/link/parking_policy.hpp"
 
 #include <chrono>
@@ -15,61 +15,6 @@
 #include <vector>
 
 namespace hearth::link {
-
-using DataId = std::uint64_t;   ///< A connection of a pool. Never 0, never reused.
-using DataJob = std::uint64_t;  ///< A request to a pool. Never 0, never reused.
-
-/// DataRequest asks for a connection whose preface is complete.
-struct DataRequest {
-  DataPlace place;
-  NodeId peer;  ///< As in `ParkingWish`. It is in use until the job is forgotten.
-  /// Without an order the request is a probe: it makes a new handshake, and reports its round trip.
-  std::optional<DataOrder> order;
-  Millis patience{5000};  ///< For a connection, and once more for the answer to a client's order.
-};
-
-// ---- effects, to be done in their order ----
-
-/// Connect to one of `endpoints`, and report `connected` or `closed`.
-struct DialData {
-  DataId id = 0;
-  std::vector<seal::Endpoint> endpoints;
-};
-/// At most 8 KiB. A driver that cannot send them at once reports `closed`.
-struct SendData {
-  DataId id = 0;
-  Bytes bytes;
-};
-/// Close the connection, or abandon its dial. Of a watched connection, `abort` ends the stream too;
-/// otherwise only the watch ends.
-struct CloseData {
-  DataId id = 0;
-  bool abort = false;
-};
-/// The connection belongs to the job from now on, and the next byte either way is the stream's.
-struct HandOverData {
-  DataJob job = 0;
-  DataId id = 0;                            ///< 0 for a probe.
-  std::chrono::microseconds round_trip{0};  ///< Of the handshake.
-  bool was_parked = false;
-  /// Until `CloseData`, go on answering `IsDelivered`, and report a reset as `closed`.
-  bool is_watched = false;
-  Instant ordered_at{};
-};
-/// The job is over.
-struct FailData {
-  DataJob job = 0;
-  Error error;
-};
-using PoolEffect = std::variant<DialData, SendData, CloseData, HandOverData, FailData>;
-using PoolEffects = std::vector<PoolEffect>;
-
-struct PoolCounts {
-  std::size_t parked = 0;
-  std::uint64_t hits = 0;    ///< Streams that found a parked connection.
-  std::uint64_t misses = 0;  ///< Streams that waited for a dial.
-  std::uint64_t dead = 0;    ///< Orders on parked connections that went unacknowledged.
-};
 
 /// DataPoolMachine owns the data connections of an initiator until their preface is complete. It
 /// dials, shakes hands, parks as `ParkingPolicy` says, and sends orders. Sockets and the simulator

@@ -1,5 +1,7 @@
 #include "actors/link/detour_policy.hpp"
 
+#include "messages/link/features.hpp"
+
 #include <algorithm>
 
 namespace hearth::link {

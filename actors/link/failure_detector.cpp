@@ -2,6 +2,7 @@
 
 #include "messages/base/probe.hpp"
 #include "messages/envelope/header.hpp"
+#include "messages/relay/relay_messages.hpp"
 
 #include <algorithm>
 
@@ -11,7 +12,7 @@ namespace {
 
 bool opens_a_tunnel(const Envelope& request) {
   const auto header = header_of(request);
-  return header && header.value().kind == MessageKind::open_tunnel;
+  return header && header.value().kind == relay::OpenTunnel::kind;
 }
 
 PeerHealth health_now(const LinkSession& session, const PeerProbe& probe) {

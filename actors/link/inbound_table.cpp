@@ -1,5 +1,7 @@
 #include "actors/link/inbound_table.hpp"
 
+#include "messages/base/limits.hpp"
+
 #include <algorithm>
 
 namespace hearth::link {

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/base/limits.hpp"
 #include "messages/base/types.hpp"
+#include "messages/link/frame.hpp"
 
 #include <cstddef>
 

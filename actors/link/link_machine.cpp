@@ -3,6 +3,7 @@
 #include "actors/link/link_machine.hpp"
 
 #include "messages/envelope/header.hpp"
+#include "messages/link/features.hpp"
 
 #include <algorithm>
 #include <utility>

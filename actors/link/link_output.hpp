@@ -3,7 +3,7 @@
 
 #include "actors/link/rejection.hpp"
 #include "actors/runtime/step.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <cstdint>
 #include <string>

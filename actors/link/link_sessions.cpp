@@ -3,6 +3,7 @@
 #include "actors/link/link_machine.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/link/features.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,6 @@
 #include "actors/link/link_shell.hpp"
 
+#include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <caf/actor_cast.hpp>
@@ -25,8 +26,8 @@ bool is_for_a_user(const Delivered& request) {
     return false;
   }
   const auto header = header_of(request.envelope);
-  return header && header.value().kind != MessageKind::introduce_edge &&
-         header.value().kind != MessageKind::describe_edge;
+  return header && header.value().kind != edge::IntroduceEdge::kind &&
+         header.value().kind != edge::DescribeEdge::kind;
 }
 
 /// Any other refusal is a correct answer.

@@ -2,7 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "messages/seal/stream_keys.hpp"
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 #include "actors/link/twin_arbiter.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>

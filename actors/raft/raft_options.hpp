@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/base/limits.hpp"
 #include "messages/base/types.hpp"
+#include "messages/replication/raft_messages.hpp"
 #include "messages/replication/raft_types.hpp"
 
 #include <cstddef>

@@ -15,12 +15,6 @@
 
 namespace hearth::relay {
 
-struct BrowserLimits {
-  std::size_t strangers = 2048;  ///< Pairs that no home has vouched for.
-  std::size_t strangers_per_home = 128;
-  std::size_t vouched_per_home = 128;
-};
-
 /// BrowserPairs keeps the pairs that edges opened for browsers. Anybody can open one, so a pair is
 /// a stranger's until its home vouches for it. Strangers displace only each other, and the home's
 /// account does not pay for them.

@@ -1,6 +1,5 @@
 #include "actors/relay/presence_reporter.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>

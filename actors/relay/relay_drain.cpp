@@ -8,6 +8,8 @@
 #include "actors/relay/relay_machine.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
+#include "messages/relay/relay_events.hpp"
 
 #include <range/v3/algorithm/count.hpp>
 

@@ -5,6 +5,8 @@
 #include "messages/base/probe.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
+#include "messages/relay/relay_events.hpp"
 
 #include <algorithm>
 #include <string>
@@ -61,7 +63,7 @@ Result<void> RelayMachine::recover(const storage::LogReader& log) {
 }
 
 Header RelayMachine::header_to(const NodeId& node, const char* actor) const {
-  return {.kind = MessageKind::none,
+  return {.kind = MessageKind{},
           .from = {self_, name},
           .to = {node, actor},
           .request = {},
@@ -241,24 +243,24 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
     done = header.error();
   } else if (session_of(message) == nullptr) {
     done = Error{ErrorCode::unreachable, "the session is over"};
-  } else if (header.value().kind == MessageKind::attach_home) {
+  } else if (header.value().kind == AttachHome::kind) {
     done = attach(message);
     report_presence(now, out);
-  } else if (header.value().kind == MessageKind::present_ticket) {
+  } else if (header.value().kind == PresentTicket::kind) {
     done = present_ticket(message, now, out);
-  } else if (header.value().kind == MessageKind::introduce_edge) {
+  } else if (header.value().kind == edge::IntroduceEdge::kind) {
     done = introduce_edge(message, now, out);
-  } else if (header.value().kind == MessageKind::vouch_for_pair) {
+  } else if (header.value().kind == edge::VouchForPair::kind) {
     done = take_vouch(message, out);
-  } else if (header.value().kind == MessageKind::describe_edge) {
+  } else if (header.value().kind == edge::DescribeEdge::kind) {
     done = take_name(message);
     report_presence(now, out);
-  } else if (header.value().kind == MessageKind::open_tunnel) {
+  } else if (header.value().kind == OpenTunnel::kind) {
     done = offer_tunnel(message, header.value(), now, out);
     if (done) {
       return out;  // Answered when the home has answered.
     }
-  } else if (header.value().kind != MessageKind::list_troubles) {
+  } else if (header.value().kind != edge::ListTroubles::kind) {
     done = Error{ErrorCode::message_malformed, "not for a relay"};
   }
   review_parking(message.from, now, out);
@@ -269,8 +271,8 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
     out.replies.push_back({*message.reply_to, done.error()});
     return out;
   }
-  const bool is_about_edges = header.value().kind == MessageKind::introduce_edge ||
-                              header.value().kind == MessageKind::list_troubles;
+  const bool is_about_edges = header.value().kind == edge::IntroduceEdge::kind ||
+                              header.value().kind == edge::ListTroubles::kind;
   out.replies.push_back({*message.reply_to, is_about_edges
                                                 ? edges_.answer(message.from, header.value(), now)
                                                 : pack(answer_header(header.value()), Accepted{})});

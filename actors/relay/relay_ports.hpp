@@ -25,6 +25,28 @@ using ConnectionId = std::uint64_t;
 /// next process.
 using PairId = std::uint64_t;
 
+struct BrowserLimits {
+  std::size_t strangers = 2048;  ///< Pairs that no home has vouched for.
+  std::size_t strangers_per_home = 128;
+  std::size_t vouched_per_home = 128;
+};
+
+/// What one super-peer puts up with. Counts at one moment.
+struct RelayLimits {
+  std::size_t homes = 20'000;
+  /// Of these, homes of releases that ping every 2 s, and so take five times the processor.
+  std::size_t restless_homes = 20'000;
+  std::size_t streams = 8192;
+  std::size_t standing_per_client = 64;  ///< Homes that one client holds a ticket for.
+  std::size_t tunnels_per_standing = 4;  ///< Of one client to one home: the oldest gives way.
+  std::size_t streams_per_client = 64;
+  std::size_t streams_per_home = 256;
+  std::size_t bills = 100'000;  ///< Of accounts whose groups have not counted them.
+  /// So many records after the last snapshot there is a new one, and the log is trimmed.
+  std::uint64_t snapshot_after = 10'000;
+  BrowserLimits browsers = {};
+};
+
 // ---- engine to machine (external inputs) ----
 
 /// A client asks for a stream. Answered with `ExpectLeg` or `DenyOpen`.

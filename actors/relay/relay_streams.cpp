@@ -4,6 +4,8 @@
 #include "messages/base/probe.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
+#include "messages/relay/relay_events.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -3,6 +3,7 @@
 
 #include "actors/relay/relay_machine.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 
 #include <iterator>
 #include <utility>

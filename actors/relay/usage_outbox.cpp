@@ -2,6 +2,7 @@
 
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/relay/relay_events.hpp"
 #include "messages/relay/relay_messages.hpp"
 
 #include <algorithm>

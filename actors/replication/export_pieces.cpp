@@ -1,7 +1,6 @@
 #include "actors/replication/export_pieces.hpp"
 
 #include "actors/replication/group_rows.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/random.hpp"

@@ -4,9 +4,9 @@
 
 #include "actors/replication/group_streams.hpp"
 #include "actors/replication/row_hash.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/result.hpp"
 #include "messages/replication/raft_types.hpp"
+#include "messages/replication/replication_messages.hpp"
 #include "storage/event_log.hpp"
 
 #include <cstddef>

@@ -308,7 +308,7 @@ Result<Envelope> answer(Replicas* self, const Delivered& input) {
   const auto envelope_of = [&header](const auto& message) {
     return Result<Envelope>(pack(answer_header(header.value()), message));
   };
-  if (header.value().kind == MessageKind::change_members) {
+  if (header.value().kind == ChangeMembers::kind) {
     const auto change = unpack<ChangeMembers>(input.envelope);
     const auto proposed =
         change ? change_members(self, change.value()) : Result<MembersProposed>(change.error());
@@ -456,7 +456,9 @@ caf::behavior replicas(Replicas* self, std::shared_ptr<ReplicasPorts> ports) {
       [self](const AppendRefused& refused) { stop(self, refused.error); },
       [self](const Delivered& input) { on_delivered(self, input); },
       [self](const Answered& input) { carry_out(self, self->state.desk.answered(input)); },
-      [self](const ExternalInput<OperatorInput::External>& input) { on_told(self, input.value); },
+      [self](const ExternalInput& input) {
+        on_told(self, std::any_cast<const OperatorRequest&>(input.value));
+      },
       [self](const NodesListed& listed) { on_listed(self, listed); },
       [](const PeerUp&) {},
       [self](const PeerHealth& report) { on_health(self, report); },

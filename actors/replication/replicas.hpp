@@ -5,7 +5,7 @@
 //   JoinGroup        from a group's machine, once: it is told of leadership from then on
 //   Decided, Confirm, ReignBegun   from it, see caf_protocol.hpp
 //   Delivered        `ReplicationFrame`s of other directories, and what operators ask through them
-//   OperatorInput    from the node
+//   OperatorRequest  from the node
 //   Durable          from the log-writer
 //
 // Whatever waits in the mailbox is one turn: proposals share entries, entries a write, reads a
@@ -79,11 +79,6 @@ struct ReplicasPorts {
   std::function<void(const Error&)> failed;   ///< Why the node is about to stop.
   std::function<void(OperatorReply)> answer;  ///< To `OperatorRequest`s; must not block.
   std::function<Millis()> clock_ahead;        ///< See `PeerClocks::ahead`.
-};
-
-/// What the node tells the actor, as an `ExternalInput`.
-struct OperatorInput {
-  using External = OperatorRequest;
 };
 
 /// From a group's machine: it decides for `group` whenever it is told so.

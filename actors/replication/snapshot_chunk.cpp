@@ -1,7 +1,6 @@
 #include "actors/replication/snapshot_chunk.hpp"
 
 #include "actors/replication/group_rows.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 #include "actors/replication/group_rows.hpp"
 #include "actors/replication/snapshot_chunk.hpp"
 #include "messages/base/check.hpp"
-#include "messages/base/limits.hpp"
 
 #include <utility>
 

@@ -1,7 +1,10 @@
+#include "actors/roles/directory_roles.hpp"
+
 #include "actors/directory/avatar_machine.hpp"
+#include "actors/directory/directory_machine.hpp"
 #include "actors/replication/founding_members.hpp"
 #include "actors/replication/replicas.hpp"
-#include "actors/roles/roles.hpp"
+#include "actors/runtime/machine_actor.hpp"
 
 #include <caf/actor_addr.hpp>
 #include <caf/actor_cast.hpp>
@@ -88,7 +91,7 @@ std::function<void(directory::DerivePassword)> password_port(
   return [port, group](directory::DerivePassword wanted) {
     port(std::move(wanted), [group](directory::PasswordDerived derived) {
       if (const auto actor = caf::actor_cast<caf::actor>(*group)) {
-        caf::anon_send(actor, ExternalInput<directory::PasswordDerived>{std::move(derived)});
+        send_external(actor, std::move(derived));
       }
     });
   };
@@ -101,13 +104,12 @@ std::vector<caf::actor> spawn_groups(caf::event_based_actor* root, const NodePor
   std::vector<caf::actor> groups;
   for (const auto& [group, view] : shared.views) {
     config.group = group;
-    auto machine = std::make_shared<AccountGroup>(config, clock);
     const auto address = std::make_shared<caf::actor_addr>();
-    MachinePorts<AccountGroup> borrowed{
-        &view->reader, &view->door, shared.replicas, link, password_port(shared.passwords, address),
-        ports.failed,  shared.emit};
-    groups.push_back(root->spawn<caf::linked>(machine_actor<AccountGroup>, std::move(machine),
-                                              std::move(borrowed)));
+    groups.push_back(root->spawn<MachineActor, caf::linked>(
+        any_machine(std::make_shared<AccountGroup>(config, clock),
+                    password_port(shared.passwords, address)),
+        MachinePorts{&view->reader, &view->door, shared.replicas, link, ports.failed,
+                     shared.emit}));
     *address = groups.back().address();  // before it decides anything: it has not joined
     caf::send_as(groups.back(), shared.replicas, replication::JoinGroup{group});
   }
@@ -129,7 +131,7 @@ AccountGroup::Config group_config(const Membership& member, const DirectorySetti
   AccountGroup::Config config;
   config.self = member.self;
   config.map = std::make_shared<directory::MapView>(directory::founding_map(member.groups));
-  config.accounts_held = settings.accounts_held;
+  config.accounts_held = settings.accounts_held.value_or(config.accounts_held);
   config.quota_bytes = member.quota_bytes;
   config.service = settings.service;
   return config;
@@ -155,12 +157,10 @@ NodeActor accounts_actor(const Membership& member, const WallClock& clock,
           caf::anon_send(groups.at(static_cast<std::uint32_t>(order.group)),
                          std::move(order.request));
         };
-        MachinePorts<DirectoryMachine> borrowed{nullptr,   nullptr,      {},          link,
-                                                hand_over, ports.failed, shared->emit};
         shared->replicas = nullptr;  // an actor that holds another keeps it from ending
-        return root->spawn<caf::linked>(machine_actor<DirectoryMachine>,
-                                        std::make_shared<DirectoryMachine>(std::move(front), clock),
-                                        std::move(borrowed));
+        return root->spawn<MachineActor, caf::linked>(
+            any_machine(std::make_shared<DirectoryMachine>(std::move(front), clock), hand_over),
+            MachinePorts{nullptr, nullptr, {}, link, ports.failed, shared->emit});
       }};
 }
 
@@ -175,15 +175,15 @@ NodeActor avatars_actor(const WallClock& clock, directory::AvatarPort port,
             const auto ask_store = [port, address](directory::AvatarStoreRequest request) {
               port(std::move(request), [address](directory::AvatarStoreAnswer answer) {
                 if (const auto actor = caf::actor_cast<caf::actor>(*address)) {
-                  caf::anon_send(actor, ExternalInput<AvatarMachine::External>{std::move(answer)});
+                  send_external(actor, std::move(answer));
                 }
               });
             };
-            auto actor = root->spawn<caf::linked>(
-                machine_actor<AvatarMachine>,
-                std::make_shared<AvatarMachine>(
-                    DirectoryMachine::Config{{}, {}, shared->map, ports_of(*shared)}, clock),
-                MachinePorts<AvatarMachine>{nullptr, nullptr, {}, link, ask_store, ports.failed});
+            auto machine = std::make_shared<AvatarMachine>(
+                DirectoryMachine::Config{{}, {}, shared->map, ports_of(*shared)}, clock);
+            auto actor = root->spawn<MachineActor, caf::linked>(
+                any_machine(std::move(machine), ask_store),
+                MachinePorts{nullptr, nullptr, {}, link, ports.failed});
             *address = actor.address();  // Its first request to the store follows a timer.
             return actor;
           }};

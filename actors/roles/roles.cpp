@@ -1,6 +1,11 @@
 #include "actors/roles/roles.hpp"
 
-#include "actors/roles/watched_home.hpp"
+#include "actors/client/client_machine.hpp"
+#include "actors/home/home_machine.hpp"
+#include "actors/relay/relay_machine.hpp"
+#include "actors/roles/home_role.hpp"
+#include "actors/roles/relay_role.hpp"
+#include "messages/home/list_messages.hpp"
 
 #include <memory>
 #include <utility>
@@ -11,14 +16,8 @@ namespace hearth {
 namespace {
 
 template <class M>
-NodeActor actor_of(std::shared_ptr<M> machine, MachineDoor<M> door) {
+NodeActor actor_of(std::shared_ptr<M> machine, MachineDoor<typename M::Command> door) {
   return node_actor<M>(std::move(machine), std::move(door.command), std::move(door.spawned));
-}
-
-/// Of machines that their node neither orders nor asks.
-template <class M>
-MachineDoor<M> no_door() {
-  return {[](std::monostate) {}, [](const caf::actor&) {}};
 }
 
 home::HomeMachine::Config home_config(const Membership& member, HomeSettings settings) {
@@ -33,18 +32,19 @@ home::HomeMachine::Config home_config(const Membership& member, HomeSettings set
   return config;
 }
 
+bool is_browsing(MessageKind kind) {
+  return kind == home::BrowseItems::kind || kind == home::SearchItems::kind ||
+         kind == home::ShowItem::kind;
+}
+
 bool is_browsing(const Delivered& input) {
   const auto header = header_of(input.envelope);
-  const auto kind = header ? header.value().kind : MessageKind{};
-  return kind == MessageKind::browse_items || kind == MessageKind::search_items ||
-         kind == MessageKind::show_item;
+  return header && is_browsing(header.value().kind);
 }
 
 bool is_browsing(const home::HomeExternal& input) {
   const auto* local = std::get_if<home::LocalQuestion>(&input);
-  return local != nullptr && (std::holds_alternative<home::BrowseItems>(local->question) ||
-                              std::holds_alternative<home::SearchItems>(local->question) ||
-                              std::holds_alternative<home::ShowItem>(local->question));
+  return local != nullptr && is_browsing(home::message_kind_of(*local->question));
 }
 
 /// WatchedHome shows every step of a home to a ReachabilityTracker, and reports what changes.
@@ -87,7 +87,7 @@ class WatchedHome : public home::HomeMachine {
 }  // namespace
 
 NodeActor super_peer_actor(const Membership& member, const WallClock& clock,
-                           MachineDoor<relay::RelayMachine> door,
+                           MachineDoor<relay::RelayCommand> door,
                            const relay::RelayLimits& limits) {
   return actor_of(
       std::make_shared<relay::RelayMachine>(member.self.id, member.nodes, clock, limits),
@@ -95,13 +95,13 @@ NodeActor super_peer_actor(const Membership& member, const WallClock& clock,
 }
 
 NodeActor home_actor(const Membership& member, HomeSettings settings, const WallClock& clock,
-                     MachineDoor<home::HomeMachine> door) {
+                     MachineDoor<home::HomeCommand> door) {
   auto config = home_config(member, std::move(settings));
   return actor_of(std::make_shared<home::HomeMachine>(std::move(config), clock), std::move(door));
 }
 
 NodeActor watched_home_actor(const Membership& member, HomeSettings settings,
-                             const WallClock& clock, MachineDoor<home::HomeMachine> door,
+                             const WallClock& clock, MachineDoor<home::HomeCommand> door,
                              ReachabilityPort report, BrowsePort browsed) {
   return node_actor<WatchedHome>(
       std::make_shared<WatchedHome>(home_config(member, std::move(settings)), clock,
@@ -109,7 +109,7 @@ NodeActor watched_home_actor(const Membership& member, HomeSettings settings,
       std::move(door.command), std::move(door.spawned));
 }
 
-NodeActor client_actor(const Membership& member, MachineDoor<client::ClientMachine> door) {
+NodeActor client_actor(const Membership& member, MachineDoor<client::UiAnswer> door) {
   client::ClientMachine::Config config;
   config.self = member.self.id;
   config.region = member.region;

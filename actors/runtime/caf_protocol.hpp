@@ -20,8 +20,8 @@
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/atom.hpp>
 
+#include <any>
 #include <string>
-#include <type_traits>
 #include <vector>
 
 namespace hearth {
@@ -69,16 +69,13 @@ struct ReignBegun {
 };
 
 /// What the node tells a machine: `M::External` as a message.
-template <class T>
 struct ExternalInput {
-  T value;
+  std::any value;
 };
 
 }  // namespace hearth
 
-template <class T>
-struct caf::allowed_unsafe_message_type<hearth::ExternalInput<T>> : std::true_type {};
-
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::ExternalInput)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::BindActor)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::WatchPeers)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::Ask)

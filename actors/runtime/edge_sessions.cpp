@@ -70,7 +70,7 @@ Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeL
 }
 
 Envelope EdgeSessions::answer(const NodeId& asker, const Header& request, Instant now) const {
-  const bool lists = request.kind == MessageKind::list_troubles ||
+  const bool lists = request.kind == edge::ListTroubles::kind ||
                      edges_.at(asker).report.trouble != edge::Trouble::untold;
   return lists ? pack(answer_header(request), troubles(now))
                : pack(answer_header(request), Accepted{});

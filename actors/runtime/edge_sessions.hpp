@@ -2,7 +2,7 @@
 
 #include "actors/runtime/step.hpp"
 #include "messages/edge/edge_messages.hpp"
-#include "messages/envelope/codec.hpp"
+#include "messages/envelope/header.hpp"
 #include "messages/seal/edge_permit.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 // The vocabulary of step machines: what comes into an actor and what it wants done. One generic
-// shell (machine_actor) runs every machine: it feeds inputs, appends to the log, and lets effects
+// shell (MachineActor) runs every machine: it feeds inputs, appends to the log, and lets effects
 // out only when everything that they may depend on is durable.
 
 #include "actors/runtime/telemetry_event.hpp"
@@ -204,20 +204,23 @@ using LinkOrder = std::variant<Dial, LetGo, AttachTunnel, BridgeTunnel, EndBridg
 
 /// What a step wants, in the order in which it is done. All but `timers` wait until the appends
 /// of this step and of all steps before it are durable.
-template <class Command>
-struct Effects {
+struct CommonEffects {
   std::vector<storage::Append> appends;
   std::vector<LinkOrder> link;
   std::vector<Reply> replies;
   std::vector<Ask> asks;
   std::vector<Tell> tells;
-  std::vector<Command> commands;  ///< To the node's port of this machine; must not block.
   std::vector<Timer> timers;
   std::optional<Error> stop;  ///< The node cannot go on.
   /// Of a machine that decides for a group, in a step without appends: the effects wait until a
   /// majority has confirmed that it still may, so that they show no state that has been overtaken.
   bool exact = false;
   std::vector<TelemetryEvent> events = {};  ///< For the node's event dump, if it has one.
+};
+
+template <class Command>
+struct Effects : CommonEffects {
+  std::vector<Command> commands;  ///< To the node's port of this machine, after `tells`.
 };
 
 }  // namespace hearth

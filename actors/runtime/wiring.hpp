@@ -2,14 +2,14 @@
 // One node: the same tree of actors in a process and in the simulator. Only the ports differ.
 
 #include "actors/link/link_maker.hpp"
-#include "actors/runtime/log_writer.hpp"
-#include "actors/runtime/machine_actor.hpp"
+#include "actors/runtime/any_machine.hpp"
+#include "actors/runtime/log_door.hpp"
 
-#include <caf/actor_system.hpp>
-
+#include <any>
 #include <functional>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace hearth {
@@ -30,23 +30,24 @@ struct NodeActor {
       spawn;
 };
 
-/// An actor around `machine`. `command` is the node's port for its orders and must not block;
-/// `spawned` gets the handle for external inputs, on the root's thread.
+/// An actor around `machine`. `spawned` gets the handle for external inputs, on the root's thread.
+[[nodiscard]] NodeActor node_actor(std::shared_ptr<AnyMachine> machine,
+                                   std::function<void(caf::actor)> spawned);
+
+/// Likewise. `command` is the node's port for the machine's orders and must not block.
 template <class M>
 [[nodiscard]] NodeActor node_actor(std::shared_ptr<M> machine,
                                    std::function<void(typename M::Command)> command,
-                                   std::function<void(caf::actor)> spawned) {
-  return {M::name,
-          [machine = std::move(machine), command = std::move(command),
-           spawned = std::move(spawned)](caf::event_based_actor* root, const NodePorts& ports,
-                                         const caf::actor& writer, const caf::actor& link) {
-            auto actor = root->spawn<caf::linked>(
-                machine_actor<M>, machine,
-                MachinePorts<M>{ports.log, ports.door, writer, link, command, ports.failed});
-            spawned(actor);
-            return actor;
-          }};
+                                   std::function<void(caf::actor)> spawned = {}) {
+  return node_actor(any_machine(std::move(machine), std::move(command)), std::move(spawned));
 }
+
+/// Sends the actor of a machine its `External`. Any thread.
+void send_external(const caf::actor& actor, std::any input);
+
+/// The machine that `actor` runs. Null if it is another kind of actor, or has ended. Only a
+/// simulation may look at it, between two messages.
+[[nodiscard]] const AnyMachine* machine_of(const caf::actor& actor);
 
 /// Spawns the node and returns its root, which takes newer node lists (`link::OfferNodeList`).
 /// Whoever of the tree dies, the whole node dies: a restart

@@ -7,14 +7,26 @@
 // done once, however often it comes. docs/dev/decisions/0016-sessions-and-passwords.md.
 
 #include "messages/base/ids.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/envelope/message_kind.hpp"
 #include "messages/seal/password.hpp"
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t account_sessions_max = 32;
+/// Of one session: who sends more commands than that without an answer may hear `request_too_old`.
+inline constexpr std::uint64_t session_commands_max = 32;
+inline constexpr std::size_t source_bytes_max = 64;                ///< An address as text.
+inline constexpr auto session_life = std::chrono::hours(24 * 30);  ///< Without a command.
+inline constexpr auto login_life = std::chrono::minutes(15);       ///< Without a look.
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 
@@ -34,7 +46,7 @@ struct Profile {
 /// Refused: `login_failed` (no such account, or another password), `too_many_attempts`;
 /// `device_unknown`, `not_allowed`; `limit_reached` (too many sessions in a minute).
 struct LogIn {
-  static constexpr MessageKind kind = MessageKind::log_in;
+  static constexpr MessageKind kind{132};
   SessionId session;
   std::string name;      ///< Of the account; empty: that of the sender.
   std::string password;  ///< With `name` alone.
@@ -42,7 +54,7 @@ struct LogIn {
 };
 
 struct LoggedIn {
-  static constexpr MessageKind kind = MessageKind::logged_in;
+  static constexpr MessageKind kind{133};
   AccountId account;
   std::int64_t life_ms = 0;  ///< How long the session lasts without being used.
   friend bool operator==(const LoggedIn&, const LoggedIn&) = default;
@@ -50,7 +62,7 @@ struct LoggedIn {
 
 /// Ends a session of the sender. Answer: `Accepted`. Refused: `login_needed`: it is not open.
 struct LogOut {
-  static constexpr MessageKind kind = MessageKind::log_out;
+  static constexpr MessageKind kind{134};
   AccountId account;  ///< Zero: that of the sender, a device.
   SessionId session;
   friend bool operator==(const LogOut&, const LogOut&) = default;
@@ -59,7 +71,7 @@ struct LogOut {
 /// By a device of the account, or by who has opened a session with its password. Answer:
 /// `AccountShown`. Refused: `device_unknown`, `login_needed`.
 struct ShowAccount {
-  static constexpr MessageKind kind = MessageKind::show_account;
+  static constexpr MessageKind kind{130};
   AccountId account;  ///< Zero: that of the sender, a device.
   SessionId session;  ///< With `account` alone.
   friend bool operator==(const ShowAccount&, const ShowAccount&) = default;
@@ -78,7 +90,7 @@ struct AccountSession {
 static_assert(limits::session_commands_max == 8 * sizeof(AccountSession::done));
 
 struct AccountShown {
-  static constexpr MessageKind kind = MessageKind::account_shown;
+  static constexpr MessageKind kind{131};
   AccountId account;
   std::string name;
   std::uint64_t length = 0;  ///< Of its chain.
@@ -96,7 +108,7 @@ struct AccountShown {
 /// commands were done: nobody knows whether this one was), `session_ended`. None of these is done
 /// later.
 struct ChangeAccount {
-  static constexpr MessageKind kind = MessageKind::change_account;
+  static constexpr MessageKind kind{129};
   std::optional<std::string> display_name;  ///< Empty: none any more.
   std::optional<BlobId> avatar;             ///< Zero: none any more.
   std::optional<std::string> password;      ///< See `seal::check_password`.

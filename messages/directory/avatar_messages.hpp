@@ -20,13 +20,13 @@ inline constexpr std::uint32_t avatar_pixels_max = 256;      ///< Of each side.
 /// Refused: `device_unknown`, `not_allowed`, `account_suspended`, `value_invalid` (see
 /// `check_avatar`), `too_many_attempts`, `store_unavailable`.
 struct PutAvatar {
-  static constexpr MessageKind kind = MessageKind::put_avatar;
+  static constexpr MessageKind kind{150};
   Bytes image;
   friend bool operator==(const PutAvatar&, const PutAvatar&) = default;
 };
 
 struct AvatarStored {
-  static constexpr MessageKind kind = MessageKind::avatar_stored;
+  static constexpr MessageKind kind{151};
   BlobId id;
   friend bool operator==(const AvatarStored&, const AvatarStored&) = default;
 };
@@ -37,7 +37,7 @@ struct AvatarStored {
 /// Refused: `device_unknown`, `not_found` (there is none, or the sender may not see it),
 /// `object_damaged`, `store_unavailable`.
 struct FetchAvatar {
-  static constexpr MessageKind kind = MessageKind::fetch_avatar;
+  static constexpr MessageKind kind{152};
   AccountId account;  ///< Zero: the sender's.
   /// Only for the sender's account, whose newest profile the directory may not have applied yet.
   /// Zero: the one in the profile.
@@ -46,7 +46,7 @@ struct FetchAvatar {
 };
 
 struct AvatarFetched {
-  static constexpr MessageKind kind = MessageKind::avatar_fetched;
+  static constexpr MessageKind kind{153};
   BlobId id;
   Bytes image;
   friend bool operator==(const AvatarFetched&, const AvatarFetched&) = default;

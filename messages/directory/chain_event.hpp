@@ -9,9 +9,27 @@
 #include "messages/base/types.hpp"
 #include "messages/seal/identity.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <variant>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t devices_per_account_max = 1000;
+/// That managers may fill: the recovery key always finds room.
+inline constexpr std::size_t devices_by_managers_max = devices_per_account_max - 10;
+/// Devices that an account ever had: then managers enrol no more, and later the recovery key.
+inline constexpr std::size_t enrolments_by_managers_max = 10'000;
+inline constexpr std::size_t enrolments_max = enrolments_by_managers_max + 100;
+/// Live ones; those that have expired are, until they are revoked.
+inline constexpr std::size_t shares_per_account_max = 100;
+/// From this length of an account's chain on nothing is renamed or shared, so that there is always
+/// room to enrol and revoke. A chain is kept whole until it is closed.
+inline constexpr std::size_t free_events_until = 20'000;
+inline constexpr std::size_t chain_event_bytes_max = 1024;  ///< Without its signature.
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 

@@ -45,27 +45,27 @@ struct Claim {
 
 /// Answer: `ClaimShown`: the new claim on a key that had none, else the one that it has.
 struct ReserveClaim {
-  static constexpr MessageKind kind = MessageKind::reserve_claim;
+  static constexpr MessageKind kind{140};
   Claim claim;  ///< Without a number.
   friend bool operator==(const ReserveClaim&, const ReserveClaim&) = default;
 };
 
 /// Answer: `ClaimShown`.
 struct FindClaim {
-  static constexpr MessageKind kind = MessageKind::find_claim;
+  static constexpr MessageKind kind{141};
   ClaimKey key;
   friend bool operator==(const FindClaim&, const FindClaim&) = default;
 };
 
 struct ClaimShown {
-  static constexpr MessageKind kind = MessageKind::claim_shown;
+  static constexpr MessageKind kind{142};
   std::optional<Claim> claim;
   friend bool operator==(const ClaimShown&, const ClaimShown&) = default;
 };
 
 /// A tell, and an event: the claim with this number holds, or is to be settled.
 struct EndClaim {
-  static constexpr MessageKind kind = MessageKind::end_claim;
+  static constexpr MessageKind kind{143};
   ClaimKey key;
   std::uint64_t number = 0;
   bool holds = false;
@@ -74,7 +74,7 @@ struct EndClaim {
 
 /// To the account's group: "Is it yours? If not, it never will be." Answer: `ClaimSettled`.
 struct SettleClaim {
-  static constexpr MessageKind kind = MessageKind::settle_claim;
+  static constexpr MessageKind kind{144};
   ClaimKey key;
   AccountId account;
   std::uint64_t number = 0;
@@ -82,14 +82,14 @@ struct SettleClaim {
 };
 
 struct ClaimSettled {
-  static constexpr MessageKind kind = MessageKind::claim_settled;
+  static constexpr MessageKind kind{145};
   bool holds = false;
   friend bool operator==(const ClaimSettled&, const ClaimSettled&) = default;
 };
 
 /// Answer of a group to a command of which it has checked its part: the next step may be done.
 struct MayGoOn {
-  static constexpr MessageKind kind = MessageKind::may_go_on;
+  static constexpr MessageKind kind{146};
   AccountId account;  ///< Of who asks.
   friend bool operator==(const MayGoOn&, const MayGoOn&) = default;
 };

@@ -1,3 +1,4 @@
+#include "messages/directory/account_page_messages.hpp"
 #include "messages/schema/directory.codec.h"
 
 namespace hearth {

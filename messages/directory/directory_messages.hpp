@@ -6,9 +6,23 @@
 #include "messages/directory/group_map.hpp"
 #include "messages/envelope/message_kind.hpp"
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t chain_page = 100;  ///< Events that are told at once.
+inline constexpr std::size_t homes_per_account_max = devices_per_account_max;
+inline constexpr std::size_t super_peers_per_home_max = 16;
+inline constexpr std::size_t forwarded_bytes_max = 64U << 10U;  ///< A command that a directory
+                                                                ///< passes on to another.
+/// After the closing of an account, on every directory that runs meanwhile.
+inline constexpr auto erasure_max = std::chrono::hours(24 * 7);
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 
@@ -23,7 +37,7 @@ namespace hearth::directory {
 /// `name_taken`, `account_closed`, `version_unsupported` (an event of a later version); with a
 /// code also as `ShowPairing`.
 struct AppendEvent {
-  static constexpr MessageKind kind = MessageKind::append_event;
+  static constexpr MessageKind kind{123};
   SignedEvent event;
   std::string code;  ///< Of the device that it enrols, which uses the code; empty: no code.
   /// In place of `code`, for the event that opens an account: see `seal::prove_sign_up`.
@@ -32,7 +46,7 @@ struct AppendEvent {
 };
 
 struct EventAppended {
-  static constexpr MessageKind kind = MessageKind::event_appended;
+  static constexpr MessageKind kind{124};
   AccountId account;
   std::uint64_t number = 0;  ///< Of the event.
   friend bool operator==(const EventAppended&, const EventAppended&) = default;
@@ -43,7 +57,7 @@ struct EventAppended {
 /// with theirs. Answer: `ChainPage`. Refused: `device_unknown`, `not_allowed` (of the proof),
 /// `account_unknown`.
 struct FetchChain {
-  static constexpr MessageKind kind = MessageKind::fetch_chain;
+  static constexpr MessageKind kind{125};
   std::uint64_t after = 0;  ///< The events with higher numbers; 0: all.
   SigningKey recovery;      ///< Zero: of the sender's account.
   Signature proof;          ///< `sign_recovery_request`, for the sender.
@@ -60,7 +74,7 @@ struct RecordedEvent {
 
 /// Of a closed account only the last event is told, whatever was asked for: the others are erased.
 struct ChainPage {
-  static constexpr MessageKind kind = MessageKind::chain_page;
+  static constexpr MessageKind kind{126};
   AccountId account;
   std::uint64_t length = 0;           ///< Of the whole chain.
   ChainHash head;                     ///< Of its last event.
@@ -91,12 +105,12 @@ struct AccountForgotten {
 
 /// By an enrolled home. Answer: `HomeRegistered` with a fresh certificate.
 struct RegisterHome {
-  static constexpr MessageKind kind = MessageKind::register_home;
+  static constexpr MessageKind kind{104};
   friend bool operator==(const RegisterHome&, const RegisterHome&) = default;
 };
 
 struct HomeRegistered {
-  static constexpr MessageKind kind = MessageKind::home_registered;
+  static constexpr MessageKind kind{105};
   AccountId account;
   Bytes certificate;  ///< `seal::HomeCertificate`, signed by the directory.
   friend bool operator==(const HomeRegistered&, const HomeRegistered&) = default;
@@ -104,7 +118,7 @@ struct HomeRegistered {
 
 /// By any device, about the homes of its account and those shared with it. Answer: `HomesListed`.
 struct ListHomes {
-  static constexpr MessageKind kind = MessageKind::list_homes;
+  static constexpr MessageKind kind{108};
   friend bool operator==(const ListHomes&, const ListHomes&) = default;
 };
 
@@ -125,7 +139,7 @@ struct Granter {
 };
 
 struct HomesListed {
-  static constexpr MessageKind kind = MessageKind::homes_listed;
+  static constexpr MessageKind kind{109};
   std::vector<HomeRecord> homes;  ///< Own ones first; at most `limits::homes_per_account_max`.
   std::uint64_t length = 0;  ///< Of the account's chain, which says whether they are its homes.
   std::vector<Granter> granters = {};
@@ -136,13 +150,13 @@ struct HomesListed {
 /// Answer: `TicketIssued`.
 /// Refused: `not_allowed`, `home_unknown`.
 struct RequestTicket {
-  static constexpr MessageKind kind = MessageKind::request_ticket;
+  static constexpr MessageKind kind{110};
   NodeId home;
   friend bool operator==(const RequestTicket&, const RequestTicket&) = default;
 };
 
 struct TicketIssued {
-  static constexpr MessageKind kind = MessageKind::ticket_issued;
+  static constexpr MessageKind kind{111};
   Bytes ticket;  ///< `seal::Ticket`, signed.
   friend bool operator==(const TicketIssued&, const TicketIssued&) = default;
 };
@@ -161,7 +175,7 @@ enum class ForwardStep : std::uint8_t {
 /// from `origin`, whose keys its link has checked. The answer is the answer to `envelope`, or
 /// `WrongGroup`.
 struct Forwarded {
-  static constexpr MessageKind kind = MessageKind::forwarded;
+  static constexpr MessageKind kind{113};
   NodeId origin;
   Role role = Role::none;
   Bytes envelope;

@@ -46,7 +46,7 @@ struct GroupMap {
 
 /// In place of an answer: nothing happened, for the bucket is another group's, as this map says.
 struct WrongGroup {
-  static constexpr MessageKind kind = MessageKind::wrong_group;
+  static constexpr MessageKind kind{147};
   GroupMap map;
   friend bool operator==(const WrongGroup&, const WrongGroup&) = default;
 };

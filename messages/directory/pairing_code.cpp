@@ -1,6 +1,5 @@
 #include "messages/directory/pairing_code.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/seal/random.hpp"
 

@@ -2,9 +2,16 @@
 // What a device shows so that a manager may find it: `limits::pairing_code_size` characters that
 // cannot be taken for each other, 30 bits. docs/dev/formats/identity.md.
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t pairing_code_size = 6;
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 

@@ -3,11 +3,19 @@
 // that it gets, a manager looks the code up and approves: `AppendEvent` with the code. Meanwhile
 // the device offers itself again and again, and so hears what has become of it.
 
-#include "messages/directory/directory_messages.hpp"
+#include "messages/directory/chain_event.hpp"
+#include "messages/envelope/message_kind.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 #include <variant>
+
+namespace hearth::limits {
+
+inline constexpr auto pairing_life = std::chrono::minutes(10);
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 
@@ -18,13 +26,13 @@ namespace hearth::directory {
 /// kind that its role cannot be), `pairing_refused` (by a manager, a moment ago), `value_invalid`,
 /// `limit_reached` (too many from one place, or in all).
 struct OfferPairing {
-  static constexpr MessageKind kind = MessageKind::offer_pairing;
+  static constexpr MessageKind kind{116};
   Device device;  ///< Must be the sender's own keys.
   friend bool operator==(const OfferPairing&, const OfferPairing&) = default;
 };
 
 struct PairingOffered {
-  static constexpr MessageKind kind = MessageKind::pairing_offered;
+  static constexpr MessageKind kind{117};
   std::string code;          ///< See pairing_code.hpp.
   std::int64_t life_ms = 0;  ///< What is left of it.
   friend bool operator==(const PairingOffered&, const PairingOffered&) = default;
@@ -33,7 +41,7 @@ struct PairingOffered {
 /// By a manager. Answer: `PairingShown`. Refused: `not_allowed`, `pairing_unknown` (no such code,
 /// used, or over), `too_many_attempts`.
 struct ShowPairing {
-  static constexpr MessageKind kind = MessageKind::show_pairing;
+  static constexpr MessageKind kind{118};
   std::string code;
   friend bool operator==(const ShowPairing&, const ShowPairing&) = default;
 };
@@ -41,13 +49,13 @@ struct ShowPairing {
 /// By a manager: the code opens nothing any more, and its device hears so. Answer: `Accepted`, for
 /// a retry too. Refused: as `ShowPairing`.
 struct RefusePairing {
-  static constexpr MessageKind kind = MessageKind::refuse_pairing;
+  static constexpr MessageKind kind{135};
   std::string code;
   friend bool operator==(const RefusePairing&, const RefusePairing&) = default;
 };
 
 struct PairingShown {
-  static constexpr MessageKind kind = MessageKind::pairing_shown;
+  static constexpr MessageKind kind{119};
   Device device;
   std::string source;  ///< Address that it came from, as the directory saw it.
   std::int64_t life_ms = 0;

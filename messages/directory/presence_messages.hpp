@@ -2,12 +2,23 @@
 // Which homes are attached to a super-peer, as it tells every directory.
 
 #include "messages/base/ids.hpp"
+#include "messages/base/limits.hpp"
 #include "messages/base/types.hpp"
 #include "messages/envelope/message_kind.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <vector>
+
+namespace hearth::limits {
+
+/// Of one report, arrivals and departures together; a super-peer with more tells them in parts.
+inline constexpr std::size_t presence_homes_max = 1200;
+// A report fits into a frame: at most 48 bytes for each id, and a header.
+static_assert(presence_homes_max * 48 + (2U << 10U) <= frame_bytes_max);
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 
@@ -30,7 +41,7 @@ struct PresenceDigest {
 /// arrivals), the next report goes on. Behind the first that is not, those of this super-peer that
 /// no part has named are gone, and not before: a home that stays is never away in between.
 struct ReportPresence {
-  static constexpr MessageKind kind = MessageKind::report_presence;
+  static constexpr MessageKind kind{112};
   std::uint64_t epoch = 0;  ///< Of the super-peer's process; a lower one is stale and refused.
   bool complete = false;
   std::vector<NodeId> arrivals;

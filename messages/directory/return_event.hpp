@@ -8,7 +8,7 @@ namespace hearth::directory {
 /// time at which they first recorded it. Either message can be read as the other; the time is then
 /// zero.
 struct ReturnEvent {
-  static constexpr MessageKind kind = MessageKind::append_event;
+  static constexpr MessageKind kind = AppendEvent::kind;
   RecordedEvent recorded;
 };
 

@@ -41,7 +41,7 @@ struct ServiceRecord {
 
 /// A tell from a directory to each other one that announces `link::feature_agreement`.
 struct CompareService {
-  static constexpr MessageKind kind = MessageKind::compare_service;
+  static constexpr MessageKind kind{507};
   ServiceRecord record = {};
   ServiceSettings own = {};  ///< What the sender's flags and files say.
   NodeId own_edge = {};      ///< The edge of the same `hearth serve`, or zero.

@@ -7,10 +7,18 @@
 #include "messages/directory/chain_event.hpp"
 #include "messages/envelope/message_kind.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <variant>
 #include <vector>
+
+namespace hearth::limits {
+
+/// Accounts whose shares one account is told of.
+inline constexpr std::size_t granters_per_account_max = 100;
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 
@@ -26,7 +34,7 @@ struct Share {
 /// By a device of an account, about any other: what is empty, or zero, is asked for. Answer:
 /// `AccountFound`. Refused: `account_unknown`, `too_many_attempts`, `device_unknown`.
 struct FindAccount {
-  static constexpr MessageKind kind = MessageKind::find_account;
+  static constexpr MessageKind kind{127};
   std::string name;
   AccountId account;
   friend bool operator==(const FindAccount&, const FindAccount&) = default;
@@ -34,7 +42,7 @@ struct FindAccount {
 
 /// Nobody has signed that the one belongs to the other: people compare the account's words.
 struct AccountFound {
-  static constexpr MessageKind kind = MessageKind::account_found;
+  static constexpr MessageKind kind{128};
   AccountId account;
   std::string name;
   friend bool operator==(const AccountFound&, const AccountFound&) = default;
@@ -52,7 +60,7 @@ struct SharedHome {
 /// What is not newer than what was heard before changes nothing. Travels between directories alone,
 /// inside of `Forwarded`; also a row of both groups. Answer: `Accepted`.
 struct ShareNews {
-  static constexpr MessageKind kind = MessageKind::share_news;
+  static constexpr MessageKind kind{148};
   AccountId granter;
   std::string name;  ///< Of the granter.
   AccountId grantee;

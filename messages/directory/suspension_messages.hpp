@@ -14,14 +14,14 @@ inline constexpr std::size_t suspended_page_ids_max = 4096;
 /// By a super-peer, to the actor "accounts" of a directory that announces `link::feature_service`.
 /// Answer: `SuspendedListed`, at most 10 s old. Refused: `no_quorum`.
 struct ListSuspended {
-  static constexpr MessageKind kind = MessageKind::list_suspended;
+  static constexpr MessageKind kind{154};
   AccountId after;                  ///< `next` of the page before; zero for the first page.
   std::uint32_t padding_bytes = 0;  ///< A super-peer times these to test its own line.
   friend bool operator==(const ListSuspended&, const ListSuspended&) = default;
 };
 
 struct SuspendedListed {
-  static constexpr MessageKind kind = MessageKind::suspended_listed;
+  static constexpr MessageKind kind{155};
   std::vector<AccountId> accounts;
   /// Their devices. A super-peer knows the account of a home, but not that of a client.
   std::vector<NodeId> devices;

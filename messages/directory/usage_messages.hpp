@@ -9,11 +9,19 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <limits>
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace hearth::limits {
+
+/// That an account's usage is kept of: the newest two that something was used in.
+inline constexpr std::size_t usage_months_max = 2;
+
+}  // namespace hearth::limits
 
 namespace hearth::directory {
 
@@ -57,7 +65,7 @@ struct UsageBill {
 /// when all of the bill is counted. Refused: `quota_exceeded`: it is counted as well, and the
 /// account has used up what it may; `account_closed`: nobody pays for its homes any more.
 struct ReportUsage {
-  static constexpr MessageKind kind = MessageKind::report_usage;
+  static constexpr MessageKind kind{136};
   UsageBill bill;
   friend bool operator==(const ReportUsage&, const ReportUsage&) = default;
 };
@@ -74,7 +82,7 @@ enum class QuotaOrder : std::uint8_t {
 /// By a directory to itself, for its operator; by a device about its own account, which it may only
 /// have shown. Answer: `UsageShown`. Refused: `account_unknown`, `device_unknown`, `not_allowed`.
 struct AccountQuota {
-  static constexpr MessageKind kind = MessageKind::account_quota;
+  static constexpr MessageKind kind{149};
   std::string name;  ///< Of the account; empty: that of the device that asks.
   QuotaOrder order = QuotaOrder::show;
   std::uint64_t bytes = 0;  ///< A month, with `set` alone; 0: no limit.
@@ -83,7 +91,7 @@ struct AccountQuota {
 
 /// What an account has used this month, and may use.
 struct UsageShown {
-  static constexpr MessageKind kind = MessageKind::usage_shown;
+  static constexpr MessageKind kind{137};
   UsageMonth month = 0;
   UsageBytes used;
   std::uint64_t quota = 0;  ///< Bytes a month, of both directions together; 0: no limit.

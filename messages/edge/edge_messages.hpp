@@ -34,7 +34,7 @@ inline constexpr std::size_t padding_bytes_max = 4096;
 /// `TroublesListed` if `trouble` is told.
 /// Refused: `certificate_invalid`. A super-peer that drains answers a repetition with `stopping`.
 struct IntroduceEdge {
-  static constexpr MessageKind kind = MessageKind::introduce_edge;
+  static constexpr MessageKind kind{500};
   Bytes permit;
   bool is_leaving = false;  ///< The edge drains, and exits with its last connection.
   Trouble trouble = Trouble::untold;
@@ -47,7 +47,7 @@ struct IntroduceEdge {
 
 /// From any client to a server with `link::feature_troubles`. Answer: `TroublesListed`.
 struct ListTroubles {
-  static constexpr MessageKind kind = MessageKind::list_troubles;
+  static constexpr MessageKind kind{508};
   friend bool operator==(const ListTroubles&, const ListTroubles&) = default;
 };
 
@@ -61,7 +61,7 @@ struct TroubledEdge {
 };
 
 struct TroublesListed {
-  static constexpr MessageKind kind = MessageKind::troubles_listed;
+  static constexpr MessageKind kind{509};
   std::vector<TroubledEdge> edges;
   bool is_late = false;  ///< Most edges find the sender late.
   friend bool operator==(const TroublesListed&, const TroublesListed&) = default;
@@ -69,7 +69,7 @@ struct TroublesListed {
 
 /// From an introduced edge to a directory. Refused: `home_offline`, `not_allowed`.
 struct LocateHome {
-  static constexpr MessageKind kind = MessageKind::locate_home;
+  static constexpr MessageKind kind{501};
   HomeLabel label;
   /// If not empty, it asks for the home of this account that has said `takes_name`.
   std::string name = {};
@@ -77,7 +77,7 @@ struct LocateHome {
 };
 
 struct HomeLocated {
-  static constexpr MessageKind kind = MessageKind::home_located;
+  static constexpr MessageKind kind{502};
   NodeId home;
   /// At most `limits::super_peers_per_home_max`. None: the home has only just left its last one.
   std::vector<NodeId> super_peers;
@@ -87,7 +87,7 @@ struct HomeLocated {
 /// From a home, or with `link::feature_films` a client, to a directory. Answer: `EdgeDescribed`.
 /// Refused: `home_offline`, if the answer has a binding key and the home is not attached yet.
 struct DescribeEdge {
-  static constexpr MessageKind kind = MessageKind::describe_edge;
+  static constexpr MessageKind kind{503};
   /// For this session, edges may find the home by its account's name. A tell without it ends that.
   bool takes_name = false;
   CertificateOrder order = {};  ///< For the operator's events.
@@ -95,7 +95,7 @@ struct DescribeEdge {
 };
 
 struct EdgeDescribed {
-  static constexpr MessageKind kind = MessageKind::edge_described;
+  static constexpr MessageKind kind{504};
   EdgeService service;
   CertificatePolicy certificates = {};  ///< Only for homes.
   bool is_unconfirmed = false;  ///< The directory hears no majority, and may have missed a change.
@@ -105,7 +105,7 @@ struct EdgeDescribed {
 /// From a super-peer to a home: connect to the data port and name `pair`, and a browser's TLS
 /// connection follows. Refused: `not_allowed` (HTTPS is off).
 struct OrderBrowserDial {
-  static constexpr MessageKind kind = MessageKind::order_browser_dial;
+  static constexpr MessageKind kind{505};
   std::uint64_t pair = 0;
   std::string browser;  ///< Its IP address, as the edge saw it.
   bool is_acme = false;
@@ -115,7 +115,7 @@ struct OrderBrowserDial {
 /// From a home to a super-peer: the browser of `pair` has shown a valid credential. Its bytes count
 /// towards the quota, and it no longer gives way to strangers.
 struct VouchForPair {
-  static constexpr MessageKind kind = MessageKind::vouch_for_pair;
+  static constexpr MessageKind kind{506};
   std::uint64_t pair = 0;
   friend bool operator==(const VouchForPair&, const VouchForPair&) = default;
 };

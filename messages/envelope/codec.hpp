@@ -33,7 +33,7 @@ template <class Message>
 
 /// The empty answer to a command that has nothing to tell.
 struct Accepted {
-  static constexpr MessageKind kind = MessageKind::accepted;
+  static constexpr MessageKind kind{1};
   friend bool operator==(const Accepted&, const Accepted&) = default;
 };
 

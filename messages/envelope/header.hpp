@@ -18,7 +18,7 @@ struct Address {
 
 /// What every envelope says before its body.
 struct Header {
-  MessageKind kind = MessageKind::none;
+  MessageKind kind = {};
   Address from;
   Address to;
   RequestId request;  ///< All zero where the message is no command.

@@ -15,7 +15,7 @@ Result<void> expect_version(wire::Envelope::Reader from) {
 
 MessageKind read_kind(wire::Envelope::Reader from, FieldReader& in) {
   const auto kind = static_cast<MessageKind>(from.getKind());
-  if (kind == MessageKind::none || name_of(kind).empty()) {
+  if (kind == MessageKind{} || name_of(kind).empty()) {
     in.refuse("kind", "is not a known value");
   }
   return kind;

@@ -3,11 +3,10 @@
 // them only to directories that announce `link::feature_fleet`.
 
 #include "messages/base/ids.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/edge/home_name.hpp"
 #include "messages/envelope/message_kind.hpp"
 #include "messages/seal/digest.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <cstdint>
 #include <string>
@@ -22,7 +21,7 @@ enum class Action : std::uint8_t { add_super_peer, remove_super_peer, permit_edg
 /// `wrong_role` (only a root key may do that), `already_exists` (another node has the address),
 /// `limit_reached`, `value_invalid`.
 struct ChangeFleet {
-  static constexpr MessageKind kind = MessageKind::change_fleet;
+  static constexpr MessageKind kind{600};
   Action action = Action::add_super_peer;
   PublicKeys keys = {};
   Signature key_proof = {};                  ///< See `seal::prove_member`.
@@ -35,7 +34,7 @@ struct ChangeFleet {
 };
 
 struct FleetChanged {
-  static constexpr MessageKind kind = MessageKind::fleet_changed;
+  static constexpr MessageKind kind{601};
   Bytes signed_list;  ///< The directory's newest node list, with the change.
   Bytes permit;       ///< Empty, except for an edge.
   friend bool operator==(const FleetChanged&, const FleetChanged&) = default;

@@ -3,7 +3,6 @@
 // docs/dev/formats/roster.md.
 
 #include "messages/base/ids.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/edge/home_name.hpp"
 #include "messages/envelope/message_kind.hpp"
 
@@ -44,7 +43,7 @@ struct ServerLoad {
 
 /// From any server to the actor "roster" of a directory with `link::feature_roster`.
 struct ReportServer {
-  static constexpr MessageKind kind = MessageKind::report_server;
+  static constexpr MessageKind kind{602};
   std::string disk_problem = {};  ///< For the operator. Empty: none.
   bool has_join_token = false;    ///< Of an edge.
   ServerLoad load = {};
@@ -52,7 +51,7 @@ struct ReportServer {
 };
 
 struct ServerReported {
-  static constexpr MessageKind kind = MessageKind::server_reported;
+  static constexpr MessageKind kind{603};
   Bytes permit = {};      ///< For an edge, if the operator has signed it a new one here.
   KnownEdges known = {};  ///< For a directory.
   friend bool operator==(const ServerReported&, const ServerReported&) = default;

@@ -3,7 +3,9 @@
 // access_wire.cpp translates each command to the form in which it travels.
 
 #include "messages/base/overloaded.hpp"
+#include "messages/base/special_members.hpp"
 #include "messages/home/access_messages.hpp"
+#include "messages/home/history_step.hpp"
 
 #include <cstdint>
 #include <string>
@@ -175,11 +177,14 @@ struct CollectApproval {
   friend bool operator==(const CollectApproval&, const CollectApproval&) = default;
 };
 
-using AccessCommand =
-    std::variant<ListGrants, RevokeGrant, CreateInvitation, CreateAppPassword, ApproveCode,
-                 CreateLink, AmendLink, ConfirmLink, SetPerson, ErasePerson, AddTv, ListViewers,
-                 AddViewer, RemoveViewer, CheckGrant, VerifyToken, VerifyPassword, VerifyItemId,
-                 RedeemInvitation, RequestApproval, PollApproval, CollectApproval>;
+struct AccessCommand
+    : std::variant<ListGrants, RevokeGrant, CreateInvitation, CreateAppPassword, ApproveCode,
+                   CreateLink, AmendLink, ConfirmLink, SetPerson, ErasePerson, AddTv, ListViewers,
+                   AddViewer, RemoveViewer, CheckGrant, VerifyToken, VerifyPassword, VerifyItemId,
+                   RedeemInvitation, RequestApproval, PollApproval, CollectApproval> {
+  using variant::variant;
+  HEARTH_DECLARE_SPECIAL_MEMBERS(AccessCommand);
+};
 
 /// AccessQuestion manages the grants of the caller's account. Answer: `AccessShown`. Errors:
 /// `login_needed` for a credential that does not hold, `item_gone` for an expired link,

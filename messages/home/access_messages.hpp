@@ -3,7 +3,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/envelope/message_kind.hpp"
-#include "messages/home/personal_messages.hpp"
+#include "messages/home/item_details.hpp"
 
 #include <cstdint>
 #include <string>
@@ -123,47 +123,11 @@ struct Grant {
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 
-/// Numbers travel: append only.
-enum class AccessAction : std::uint8_t {
-  list = 0,
-  create = 1,
-  revoke = 2,
-  verify = 3,
-  check = 4,
-  redeem = 5,
-  request = 6,
-  approve = 7,
-  collect = 8,
-  amend = 9,
-  erase = 10,
-  confirm = 11,
-};
-
-/// ManageAccess is the form in which an `AccessQuestion` travels. What a field means depends on the
-/// action, so only access_wire.cpp reads and writes them.
-struct ManageAccess {
-  static constexpr MessageKind kind = MessageKind::manage_access;
-  AccessAction action = AccessAction::list;
-  GrantKind grant_kind = GrantKind::login;
-  GrantId grant = {};
-  std::string name = {};
-  ItemId item = {};
-  std::uint32_t lifetime_s = 0;
-  std::string secret = {};
-  std::string salt = {};
-  std::string code = {};
-  std::string source = {};
-  ChangeId nonce = {};
-  std::string person = {};
-  std::vector<ItemId> folders = {};
-  bool with_created = false;
-  std::uint32_t digest = 0;
-  bool hides_originals = false;
-  friend bool operator==(const ManageAccess&, const ManageAccess&) = default;
-};
+/// That of the message in which every `AccessQuestion` travels.
+inline constexpr MessageKind access_question_kind{316};
 
 struct AccessShown {
-  static constexpr MessageKind kind = MessageKind::access_shown;
+  static constexpr MessageKind kind{317};
   std::vector<Grant> grants = {};  ///< The oldest first.
   std::string public_url = {};     ///< Of the home. Empty: it has none.
   /// The items of the links that a list leaves out in the LAN. Only the home's own API asks from

@@ -1,6 +1,6 @@
 #include "messages/home/access_wire.hpp"
 
-#include "messages/link/frame.hpp"
+#include "messages/link/features.hpp"
 
 #include <utility>
 
@@ -190,6 +190,8 @@ Result<AccessCommand> wire_command(const ManageAccess& wire) {
 }
 
 }  // namespace
+
+HEARTH_DEFINE_SPECIAL_MEMBERS(AccessCommand);
 
 ManageAccess to_wire(const AccessQuestion& question) {
   ManageAccess wire{.nonce = question.nonce};

@@ -198,31 +198,31 @@ void Codec<Item>::write(Wire::Builder to, const Item& from) {
 }
 
 Item Codec<Item>::read(Wire::Reader from, FieldReader& in) {
-  return {
-      .id = in.id<ItemId>(from.getId(), "id"),
-      .parent = in.id_or_zero<ItemId>(from.getParent(), "parent"),
-      .kind = in.enumeration(from.getKind(), ItemKind::image, "kind"),
-      .title = in.text(from.getTitle(), limits::title_bytes_max, "title"),
-      .artist = in.text(from.getArtist(), limits::title_bytes_max, "artist"),
-      .album = in.text(from.getAlbum(), limits::title_bytes_max, "album"),
-      .track = from.getTrack(),
-      .duration_ms = from.getDurationMs(),
-      .width = from.getWidth(),
-      .height = from.getHeight(),
-      .taken_at_s = read_taken(from.getTaken()),
-      .size = from.getSize(),
-      .mime = in.text(from.getMime(), limits::name_bytes_max, "mime"),
-      .extension = in.text(from.getExtension(), limits::name_bytes_max, "extension"),
-      .added_at_ms = from.getAddedAtMs(),
-      .version = in.id_or_zero<ItemVersion>(from.getVersion(), "version"),
-      .art_extension = in.text(from.getArtExtension(), limits::name_bytes_max, "art extension"),
-      .collection = read_collection(from, in),
-      .details = Codec<ItemDetails>::read(from.getDetails(), in),
-      .context = Codec<ItemContext>::read(from.getContext(), in),
-      .card = in.id_or_zero<ItemId>(from.getCard(), "card"),
-      .parts = in.list<home::FilmPart>(from.getParts(), home::film_parts_max, "parts"),
-      .versions = read_versions(from, in),
-  };
+  Item item;
+  item.id = in.id<ItemId>(from.getId(), "id");
+  item.parent = in.id_or_zero<ItemId>(from.getParent(), "parent");
+  item.kind = in.enumeration(from.getKind(), ItemKind::image, "kind");
+  item.title = in.text(from.getTitle(), limits::title_bytes_max, "title");
+  item.artist = in.text(from.getArtist(), limits::title_bytes_max, "artist");
+  item.album = in.text(from.getAlbum(), limits::title_bytes_max, "album");
+  item.track = from.getTrack();
+  item.duration_ms = from.getDurationMs();
+  item.width = from.getWidth();
+  item.height = from.getHeight();
+  item.taken_at_s = read_taken(from.getTaken());
+  item.size = from.getSize();
+  item.mime = in.text(from.getMime(), limits::name_bytes_max, "mime");
+  item.extension = in.text(from.getExtension(), limits::name_bytes_max, "extension");
+  item.added_at_ms = from.getAddedAtMs();
+  item.version = in.id_or_zero<ItemVersion>(from.getVersion(), "version");
+  item.art_extension = in.text(from.getArtExtension(), limits::name_bytes_max, "art extension");
+  item.collection = read_collection(from, in);
+  item.details = Codec<ItemDetails>::read(from.getDetails(), in);
+  item.context = Codec<ItemContext>::read(from.getContext(), in);
+  item.card = in.id_or_zero<ItemId>(from.getCard(), "card");
+  item.parts = in.list<home::FilmPart>(from.getParts(), home::film_parts_max, "parts");
+  item.versions = read_versions(from, in);
+  return item;
 }
 
 void Codec<StreamHeader>::write(Wire::Builder to, const StreamHeader& from) {

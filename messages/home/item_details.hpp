@@ -12,6 +12,12 @@
 #include <string_view>
 #include <vector>
 
+namespace hearth::limits {
+
+inline constexpr std::size_t title_bytes_max = 1024;  ///< Title, artist, album.
+
+}  // namespace hearth::limits
+
 namespace hearth::home {
 
 inline constexpr std::size_t subtitles_max = 64;

@@ -3,8 +3,10 @@
 #include "messages/envelope/codec.hpp"
 #include "messages/home/access_wire.hpp"
 #include "messages/home/personal_wire.hpp"
+#include "messages/home/rendition.hpp"
+#include "messages/home/stream_messages.hpp"
 #include "messages/home/views.hpp"
-#include "messages/link/frame.hpp"
+#include "messages/link/features.hpp"
 
 #include <utility>
 
@@ -65,6 +67,23 @@ bool has_field_that_does_not_travel(const LibraryQuestion& question) {
 }
 
 }  // namespace
+
+HEARTH_DEFINE_SPECIAL_MEMBERS(LibraryQuestion);
+
+SharedQuestion share(const FindFolder& question) {
+  return question;
+}
+
+SharedQuestion share(const LibraryQuestion& question) {
+  return question;
+}
+
+MessageKind message_kind_of(const LibraryQuestion& question) {
+  return std::visit(Overloaded{[](const PersonalChange&) { return personal_change_kind; },
+                               [](const AccessQuestion&) { return access_question_kind; },
+                               []<class Message>(const Message&) { return Message::kind; }},
+                    question);
+}
 
 Error no_room_for_changes() {
   return {ErrorCode::disk_full, std::string(explanation_of(ErrorCode::disk_full))};

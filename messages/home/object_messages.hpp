@@ -2,7 +2,7 @@
 // Covers, thumbnails and subtitles that travel on the session of a client and a home. Only a home
 // that announces `link::feature_small` understands them. Source: docs/dev/formats/small_objects.md.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/stream_messages.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -14,13 +14,13 @@ inline constexpr std::size_t object_bytes_max = std::size_t{256} << 10U;
 /// FetchObject asks for a whole object, if it has at most `request.credit` bytes.
 /// Answer: `ObjectFetched`. Refused: `not_allowed`, `overloaded`, `timed_out`.
 struct FetchObject {
-  static constexpr MessageKind kind = MessageKind::fetch_object;
+  static constexpr MessageKind kind{324};
   StreamRequest request;
   friend bool operator==(const FetchObject&, const FetchObject&) = default;
 };
 
 struct ObjectFetched {
-  static constexpr MessageKind kind = MessageKind::object_fetched;
+  static constexpr MessageKind kind{325};
   StreamHeader header;          ///< As a stream would begin, its error included.
   Bytes bytes = {};             ///< All of the object, or nothing if it is larger than the credit.
   std::uint32_t making_ms = 0;  ///< The part of the wait that was not spent on the network.

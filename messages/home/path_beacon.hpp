@@ -4,7 +4,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <cstddef>
 #include <cstdint>

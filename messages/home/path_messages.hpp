@@ -3,7 +3,7 @@
 // Ask only a home that announces `link::feature_direct`.
 
 #include "messages/envelope/message_kind.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -48,12 +48,12 @@ struct DirectAddress {
 /// From a client to "home". From now on the home accepts the data key of this session at its direct
 /// addresses. Answer: `AddressesShown`.
 struct ShowAddresses {
-  static constexpr MessageKind kind = MessageKind::show_addresses;
+  static constexpr MessageKind kind{318};
   friend bool operator==(const ShowAddresses&, const ShowAddresses&) = default;
 };
 
 struct AddressesShown {
-  static constexpr MessageKind kind = MessageKind::addresses_shown;
+  static constexpr MessageKind kind{319};
   std::vector<DirectAddress> addresses = {};  ///< At most `direct_addresses_max`.
   PathObstacle lan = PathObstacle::turned_off;
   PathObstacle ipv6 = PathObstacle::turned_off;

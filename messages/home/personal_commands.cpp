@@ -31,6 +31,8 @@ Member* member_in(auto& command, const auto& select) {
 
 }  // namespace
 
+HEARTH_DEFINE_SPECIAL_MEMBERS(PersonalCommand);
+
 bool PersonalChange::is_mark() const {
   return std::visit([]<class Command>(const Command&) { return MarkCommand<Command>; }, command);
 }

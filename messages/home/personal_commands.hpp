@@ -3,6 +3,9 @@
 // command to the form in which it travels and is stored.
 
 #include "messages/base/overloaded.hpp"
+#include "messages/base/special_members.hpp"
+#include "messages/home/history_step.hpp"
+#include "messages/home/item.hpp"
 #include "messages/home/personal_messages.hpp"
 
 #include <cstdint>
@@ -192,11 +195,15 @@ struct ImportNfoMarks {
   friend bool operator==(const ImportNfoMarks&, const ImportNfoMarks&) = default;
 };
 
-using PersonalCommand =
-    std::variant<AddFavourite, RemoveFavourite, CountPlay, SetPosition, SetRating, SetWatched,
-                 SetUnwatched, RestoreProgress, HideSeries, UnhideSeries, UndoChange,
-                 CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist,
-                 SaveQueue, SetLanguages, ImportMarks, ImportPlaylist, ImportQueue, ImportNfoMarks>;
+struct PersonalCommand
+    : std::variant<AddFavourite, RemoveFavourite, CountPlay, SetPosition, SetRating, SetWatched,
+                   SetUnwatched, RestoreProgress, HideSeries, UnhideSeries, UndoChange,
+                   CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist,
+                   SaveQueue, SetLanguages, ImportMarks, ImportPlaylist, ImportQueue,
+                   ImportNfoMarks> {
+  using variant::variant;
+  HEARTH_DECLARE_SPECIAL_MEMBERS(PersonalCommand);
+};
 
 /// It changes the marks of its `item`.
 template <class Command>

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "messages/home/personal_messages.hpp"
+#include "messages/home/history_step.hpp"
+#include "messages/home/item_details.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -135,24 +136,8 @@ struct HistoryEntry {
   friend bool operator==(const HistoryEntry&, const HistoryEntry&) = default;
 };
 
-/// A record of the stream "personal".
-struct PersonalChanged {
-  AccountId account = {};  ///< Zero: the home's owner.
-  std::int64_t at_ms = 0;
-  /// A record with one of the fields below unmarks the id zero, which no item has.
-  ChangePersonal change = {};
-  std::vector<MarkedItem> imported = {};
-  std::vector<Relink> relinks = {};
-  std::vector<MarkedItem> replaced = {};  ///< These items have these marks now.
-  bool sets_languages = false;            ///< To those of `change`.
-  bool erases = false;                    ///< All that the account has stored.
-  Playlist followed = {};  ///< Replaces the playlist with its id, or without items removes it.
-  std::vector<ChangeStamp> stamps = {};
-  /// Replaces that of its former item, or without heirs removes it. It comes with `replaced`.
-  Succession succession = {};
-  HistoryEntry noted = {};  ///< What it adds to the history, unless its step has no id.
-  friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
-};
+struct PersonalChange;
+struct PersonalChanged;  // personal_changed.hpp has it, because it holds a command.
 
 struct PersonalAccount {
   AccountId account = {};

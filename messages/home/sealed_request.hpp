@@ -6,7 +6,7 @@
 //   length 4, little-endian | ciphertext of a StreamRequest
 
 #include "messages/base/result.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/stream_messages.hpp"
 #include "messages/seal/stream_keys.hpp"
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 // public and signed. Source: docs/dev/formats/link.md.
 
 #include "messages/base/ids.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/result.hpp"
 
 #include <array>

@@ -3,12 +3,17 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
-#include "messages/directory/usage_messages.hpp"
 #include "messages/envelope/message_kind.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
-#include <variant>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t sealed_request_bytes_max = 1024;
+
+}  // namespace hearth::limits
 
 namespace hearth::relay {
 
@@ -16,7 +21,7 @@ namespace hearth::relay {
 /// same home replaces the first. Refused: `certificate_invalid`, `account_closed`; `limit_reached`
 /// and `stopping`: another super-peer may take it.
 struct AttachHome {
-  static constexpr MessageKind kind = MessageKind::attach_home;
+  static constexpr MessageKind kind{200};
   Bytes certificate;
   friend bool operator==(const AttachHome&, const AttachHome&) = default;
 };
@@ -24,7 +29,7 @@ struct AttachHome {
 /// By a client, to "relay": joins its session and the home's by a tunnel, a byte pipe that the
 /// link carries in frames. Refused: `ticket_invalid`, `home_offline`, `limit_reached`.
 struct OpenTunnel {
-  static constexpr MessageKind kind = MessageKind::open_tunnel;
+  static constexpr MessageKind kind{201};
   NodeId home;
   /// Chosen by the client: higher than any before in its session with the super-peer. Else it is
   /// refused as `value_invalid`.
@@ -35,7 +40,7 @@ struct OpenTunnel {
 
 /// By a super-peer, to "home": a client wants a session. `tunnel` is new in this session.
 struct OfferTunnel {
-  static constexpr MessageKind kind = MessageKind::offer_tunnel;
+  static constexpr MessageKind kind{202};
   std::uint64_t tunnel = 0;
   NodeId client;
   friend bool operator==(const OfferTunnel&, const OfferTunnel&) = default;
@@ -44,7 +49,7 @@ struct OfferTunnel {
 /// By a super-peer, to "home": connect to my data port and name `pair`; `sealed_request` is the
 /// client's `home::SealedRequest`.
 struct OrderDial {
-  static constexpr MessageKind kind = MessageKind::order_dial;
+  static constexpr MessageKind kind{203};
   std::uint64_t pair = 0;
   NodeId client;
   Bytes sealed_request;
@@ -53,7 +58,7 @@ struct OrderDial {
 
 /// By a client, to "relay", before its ticket ends: streams and tunnels go on.
 struct PresentTicket {
-  static constexpr MessageKind kind = MessageKind::present_ticket;
+  static constexpr MessageKind kind{204};
   NodeId home;
   Bytes ticket;
   bool was_slow = false;  ///< A stream that was too slow here keeps up at another super-peer.
@@ -64,7 +69,7 @@ struct PresentTicket {
 /// first and then leaves; a client begins nothing new here where another one will do. Said again
 /// while they stay. To a home's "browsers", it asks to wind down one connection, whose edge drains.
 struct LeaveRelay {
-  static constexpr MessageKind kind = MessageKind::leave_relay;
+  static constexpr MessageKind kind{207};
   std::uint64_t pair = 0;  ///< Of that connection.
   friend bool operator==(const LeaveRelay&, const LeaveRelay&) = default;
 };
@@ -82,7 +87,7 @@ enum class StreamPurpose : std::uint8_t {
 
 /// Client to super-peer.
 struct OpenStream {
-  static constexpr MessageKind kind = MessageKind::open_stream;
+  static constexpr MessageKind kind{205};
   NodeId home;
   Bytes ticket;
   Bytes sealed_request;
@@ -95,22 +100,9 @@ struct OpenStream {
 
 /// Home to super-peer: the answer to `OrderDial`. What follows on the connection is the stream.
 struct AcceptStream {
-  static constexpr MessageKind kind = MessageKind::accept_stream;
+  static constexpr MessageKind kind{206};
   std::uint64_t pair = 0;
   friend bool operator==(const AcceptStream&, const AcceptStream&) = default;
 };
-
-// ---- events of the super-peer's own stream ----
-
-/// The process has begun epoch `epoch`: the first record of every start, written again when its
-/// operator says that it drains, or no longer. Also the stream's snapshot.
-struct EpochBegun {
-  std::uint64_t epoch = 0;
-  bool draining = false;
-  friend bool operator==(const EpochBegun&, const EpochBegun&) = default;
-};
-
-/// A bill is written whenever it has grown, as record and as row.
-using RelayEvent = std::variant<directory::UsageBill, EpochBegun>;
 
 }  // namespace hearth::relay

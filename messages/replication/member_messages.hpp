@@ -14,7 +14,7 @@ namespace hearth::replication {
 
 /// "How is your replica?" To the actor "replicas" of a directory.
 struct DescribeReplica {
-  static constexpr MessageKind kind = MessageKind::describe_replica;
+  static constexpr MessageKind kind{401};
   GroupId group{};
   friend bool operator==(const DescribeReplica&, const DescribeReplica&) = default;
 };
@@ -28,7 +28,7 @@ struct FollowerState {
 };
 
 struct ReplicaDescribed {
-  static constexpr MessageKind kind = MessageKind::replica_described;
+  static constexpr MessageKind kind{402};
   GroupId group{};
   RaftRole role = RaftRole::follower;
   Term term = 0;
@@ -52,7 +52,7 @@ struct ReplicaDescribed {
 /// To the leader: `members` shall follow those of `members_index`. May be repeated: an index that
 /// has moved is refused.
 struct ChangeMembers {
-  static constexpr MessageKind kind = MessageKind::change_members;
+  static constexpr MessageKind kind{403};
   GroupId group{};
   Index members_index = 0;
   Configuration members;
@@ -61,7 +61,7 @@ struct ChangeMembers {
 
 /// The change is in the leader's log. It is done when the entry is committed.
 struct MembersProposed {
-  static constexpr MessageKind kind = MessageKind::members_proposed;
+  static constexpr MessageKind kind{404};
   Index index = 0;
   friend bool operator==(const MembersProposed&, const MembersProposed&) = default;
 };

@@ -1,4 +1,5 @@
 #include "messages/schema/replication.codec.h"
+#include "messages/seal/node_list.hpp"
 
 #include <utility>
 

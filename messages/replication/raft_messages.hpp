@@ -2,11 +2,24 @@
 // What replicas of a group say to each other. Any of these may be lost, late, doubled or
 // reordered; the machine checks each before it uses it.
 
+#include "messages/base/limits.hpp"
 #include "messages/replication/raft_types.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <variant>
 #include <vector>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t raft_entry_bytes_max = 896U << 10U;  ///< Payload of one entry.
+inline constexpr std::size_t raft_entries_max = 16'384;           ///< Of one append.
+/// Of a snapshot. A chunk is 512 KiB of rows, or one row of any size that an entry can write.
+inline constexpr std::size_t snapshot_chunk_bytes_max = raft_entry_bytes_max;
+// Whatever one replica says alone fits a frame, and a frame fits an envelope.
+static_assert(raft_entry_bytes_max + (16U << 10U) <= list_bytes_max);
+
+}  // namespace hearth::limits
 
 namespace hearth::replication {
 

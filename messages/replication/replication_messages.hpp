@@ -3,7 +3,6 @@
 // that a group's machines decided.
 
 #include "messages/base/ids.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/types.hpp"
 #include "messages/envelope/message_kind.hpp"
 #include "messages/replication/raft_messages.hpp"
@@ -13,6 +12,13 @@
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t replication_messages_max = 4096;     ///< Of one frame.
+inline constexpr std::size_t replicated_row_key_bytes_max = 240;  ///< The rest names its stream.
+
+}  // namespace hearth::limits
 
 namespace hearth::replication {
 
@@ -30,7 +36,7 @@ struct GroupMessage {
 /// All that a directory has to say to another in one turn, to the actor "replicas": a tell of the
 /// class consensus. In several frames where it is much, see `frames_of`.
 struct ReplicationFrame {
-  static constexpr MessageKind kind = MessageKind::replication_frame;
+  static constexpr MessageKind kind{400};
   std::vector<GroupMessage> messages;  ///< At most `limits::replication_messages_max`.
   friend bool operator==(const ReplicationFrame&, const ReplicationFrame&) = default;
 };

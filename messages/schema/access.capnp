@@ -5,7 +5,7 @@ using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("home");
-$Codec.include("home/access_messages.hpp");
+$Codec.include("home/access_wire.hpp");
 
 enum GrantKind {
   login @0;

@@ -6,6 +6,7 @@ using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("directory");
 $Codec.include("directory/account_page_messages.hpp");
+$Codec.include("seal/password.hpp");
 
 struct Profile {
   displayName @0 :Text $Codec.max("limits::name_bytes_max");  # Absent: none.

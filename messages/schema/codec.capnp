@@ -12,6 +12,7 @@ annotation include(file) :Text;    # A header in messages/ with those types or b
 annotation message(struct) :Void;      # It has `pack`, `unpack`, `encode` and `decode`.
 annotation record(struct) :Void;       # It has `encode` and `decode`.
 annotation handWritten(struct) :Void;  # A `*_codec.cpp` defines `write` and `read`, with bounds.
+annotation sharesKind(struct) :Void;   # It is another form of the message whose kind it has.
 annotation noCodec(struct) :Void;      # It has no C++ type. Hand-written code reads its fields.
 
 # The C++ type of a struct or enum that is named differently there. On an integer field, the enum

@@ -11,6 +11,8 @@ $Codec.include("directory/pairing_messages.hpp");
 $Codec.include("directory/presence_messages.hpp");
 $Codec.include("directory/return_event.hpp");
 $Codec.include("directory/share_messages.hpp");
+$Codec.include("directory/pairing_code.hpp");
+$Codec.include("seal/ticket.hpp");
 
 enum DeviceKind {
   manager @0;
@@ -68,7 +70,7 @@ struct AppendEvent $Codec.message $Codec.handWritten {
 }
 
 # AppendEvent with one more field. It is a struct of its own so that AppendEvent keeps its bytes.
-struct ReturnEvent $Codec.message $Codec.handWritten {
+struct ReturnEvent $Codec.message $Codec.sharesKind $Codec.handWritten {
   event @0 :SignedEvent;
   code @1 :Text;   # Absent.
   atMs @2 :Int64;  # When the event was first recorded. Zero: not known.

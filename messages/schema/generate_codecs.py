@@ -44,7 +44,7 @@ def bound(notes: dict[str, str], *names: str) -> str:
     for name in names:
         if name in notes:
             return notes[name]
-    remedies = {"max": '$Codec.max("limits::NAME") with a constant of messages/base/limits.hpp',
+    remedies = {"max": '$Codec.max("limits::NAME") with a constant that stands beside the message',
                 "id": '$Codec.id("TYPE") with the type of the id that it holds'}
     raise FieldError("has no bound; add " + ", or ".join(remedies[name] for name in names))
 
@@ -192,12 +192,23 @@ class Generator:
                      if other["id"] in self.files]
         return "#pragma once\n" + cpp_file(includes, [*map(self.declaration, self.structs(file))])
 
+    def kind_names(self) -> str:
+        """Returns `name_of(MessageKind)`. Two messages with one number do not compile in it."""
+        nodes = [node for file in self.files.values() for node in self.structs(file)]
+        cases = "".join(
+            f'    case std::uint16_t({self.cpp_type(node["id"])}::kind): '
+            f'return "{snake_case(short_name(node))}";\n' for node in nodes
+            if "message" in self.notes(node) and "sharesKind" not in self.notes(node))
+        return ("std::string_view name_of(MessageKind kind) {\n  switch (std::uint16_t(kind)) {\n"
+                f'    case 0: return "none";\n{cases}    default: return {{}};\n  }}\n}}\n')
+
     def outputs(self) -> dict[str, str]:
         """Returns the text of each file by its path."""
         headers = {header_name(file): self.header(file) for file in self.files.values()}
         parts = [self.definitions(node) for file in self.files.values()
                  for node in self.structs(file)]
-        source = cpp_file(["messages/envelope/wire_codec.hpp", *headers], parts)
+        source = cpp_file(["messages/envelope/wire_codec.hpp", *headers],
+                          [*parts, self.kind_names()])
         return {**headers, "messages/schema/codecs.cpp": source}
 
 

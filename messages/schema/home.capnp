@@ -8,7 +8,10 @@ using Library = import "library.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("home");
 $Codec.include("home/catalogue_events.hpp");
+$Codec.include("home/list_messages.hpp");
 $Codec.include("home/object_messages.hpp");
+$Codec.include("home/trust_messages.hpp");
+$Codec.include("home/stream_messages.hpp");
 
 enum ItemKind {
   container @0;

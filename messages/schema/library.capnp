@@ -7,6 +7,8 @@ $Cxx.namespace("hearth::wire");
 $Codec.namespace("home");
 $Codec.include("home/cue_sheet.hpp");
 $Codec.include("home/home_messages.hpp");
+$Codec.include("home/list_options.hpp");
+$Codec.include("home/rendition.hpp");
 
 enum Collection {
   folder @0;

@@ -7,7 +7,7 @@ using Home = import "home.capnp";
 using Library = import "library.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("home");
-$Codec.include("home/personal_events.hpp");
+$Codec.include("home/personal_wire.hpp");
 
 enum PersonalAction {
   favourite @0;
@@ -102,7 +102,7 @@ struct ChangeStamp {
   change @3 :Data $Codec.idOrEmpty("home::ChangeId");
 }
 
-struct PersonalChanged $Codec.record {
+struct PersonalChanged $Codec.record $Codec.type("home::PersonalRecord") {
   account @0 :Data $Codec.idOrEmpty("AccountId");
   atMs @1 :Int64;
   change @2 :ChangePersonal;

@@ -7,6 +7,7 @@ using Usage = import "usage.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("relay");
 $Codec.include("edge/edge_messages.hpp");
+$Codec.include("relay/relay_events.hpp");
 $Codec.include("relay/relay_messages.hpp");
 
 struct AttachHome $Codec.message {

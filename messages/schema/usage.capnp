@@ -6,6 +6,7 @@ using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("directory");
 $Codec.include("directory/usage_messages.hpp");
+$Codec.include("seal/node_list.hpp");
 
 struct UsageBill {
   # Of one super-peer; also a row and a log record there.

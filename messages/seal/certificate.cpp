@@ -1,4 +1,3 @@
-#include "messages/base/limits.hpp"
 #include "messages/seal/signed_body.hpp"
 #include "messages/seal/ticket.hpp"
 #include "messages/seal/validity.hpp"

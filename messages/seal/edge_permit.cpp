@@ -1,8 +1,8 @@
 #include "messages/seal/edge_permit.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/seal/signed_body.hpp"
+#include "messages/seal/ticket.hpp"
 #include "messages/seal/wire_bytes.hpp"
 
 #include <optional>

@@ -1,7 +1,6 @@
 #include "messages/seal/node_list.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/seal/node_list_codec.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "messages/seal/signed_body.hpp"

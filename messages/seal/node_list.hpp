@@ -5,21 +5,27 @@
 #include "messages/base/result.hpp"
 #include "messages/base/shared_vector.hpp"
 #include "messages/base/types.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <compare>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-namespace hearth::seal {
+namespace hearth::limits {
 
-struct Endpoint {
-  std::string host;  ///< Name, IPv4 or IPv6 address without brackets; at most 253 bytes.
-  std::uint16_t port = 0;
-  friend bool operator==(const Endpoint&, const Endpoint&) = default;
-};
+inline constexpr std::size_t node_list_bytes_max = 512U << 10U;
+inline constexpr std::size_t nodes_max = 2048;  ///< Of a node list.
+inline constexpr std::size_t endpoints_per_node_max = 4;
+inline constexpr std::size_t host_bytes_max = 253;  ///< RFC 1035.
+inline constexpr std::size_t region_bytes_max = 16;
+
+}  // namespace hearth::limits
+
+namespace hearth::seal {
 
 struct ListedNode {
   PublicKeys keys;

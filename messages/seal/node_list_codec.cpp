@@ -1,6 +1,6 @@
 #include "messages/seal/node_list_codec.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/seal/ticket.hpp"
 #include "messages/seal/wire_bytes.hpp"
 
 #include <string_view>

@@ -1,7 +1,6 @@
 #include "messages/seal/password.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/init.hpp"
 

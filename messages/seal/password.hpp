@@ -5,7 +5,15 @@
 #include "messages/base/fixed_bytes.hpp"
 #include "messages/base/result.hpp"
 
+#include <cstddef>
 #include <string_view>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t password_characters_min = 10;
+inline constexpr std::size_t password_bytes_max = 256;
+
+}  // namespace hearth::limits
 
 namespace hearth::seal {
 

@@ -1,7 +1,6 @@
 #include "messages/seal/ticket.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/seal/signed_body.hpp"
 #include "messages/seal/validity.hpp"
 #include "messages/seal/wire_bytes.hpp"

@@ -7,8 +7,20 @@
 #include "messages/base/types.hpp"
 #include "messages/seal/identity.hpp"
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <vector>
+
+namespace hearth::limits {
+
+inline constexpr std::size_t ticket_bytes_max = 2048;  ///< Also of a certificate.
+inline constexpr std::size_t super_peers_per_ticket_max = 4;
+inline constexpr auto certificate_life = std::chrono::hours(24 * 30);
+inline constexpr auto ticket_life = std::chrono::seconds(45);
+inline constexpr auto ticket_renewal = std::chrono::seconds(25);
+
+}  // namespace hearth::limits
 
 namespace hearth::seal {
 

@@ -9,5 +9,6 @@ hearth_layer(node_launch FOLDER nodes/launch
     server_setup_text.hpp test_ca.hpp tls_tools.hpp
   PUBLIC hearth::home_roles hearth::cluster_roles hearth::node_cluster hearth::node_network
   PRIVATE
-    hearth::node_client hearth::node_sandbox fmt::fmt nlohmann_json::nlohmann_json
+    hearth::node_client hearth::node_sandbox fmt::fmt hearth::input_bounds
+    nlohmann_json::nlohmann_json
     OpenSSL::Crypto PkgConfig::TOMLPLUSPLUS)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/home/roles/lan_options.hpp"
 
 #include <cstdint>

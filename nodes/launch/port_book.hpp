@@ -7,7 +7,7 @@
 // bytes on. So a proxy or an emulated network can stand before a node.
 
 #include "messages/base/result.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <cstdint>
 #include <filesystem>

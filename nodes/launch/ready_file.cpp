@@ -3,6 +3,7 @@
 #include "messages/base/check.hpp"
 #include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -47,7 +48,7 @@ std::string ready_text(const std::vector<Running>& running, std::string_view tok
         {"url", edge->url}, {"address", to_text(edge->address)}, {"ca", edge->ca.string()}};
     json["site"] = "http://" + to_text(edge->address) + "/";
   }
-  return json.dump() + "\n";
+  return input::dump_json(json) + "\n";
 }
 
 }  // namespace hearth::cli::up

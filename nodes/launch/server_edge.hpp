@@ -2,7 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/edge/home_name.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/launch/serve.hpp"
 
 #include <filesystem>

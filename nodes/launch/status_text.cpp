@@ -2,6 +2,7 @@
 
 #include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -32,13 +33,13 @@ std::string status_text(const ClusterPlan& plan, const std::vector<ProcessStatus
                     {"id", process->id.is_zero() ? Json() : Json(to_text(process->id))},
                     {"state", name_of(state)}});
   }
-  return Json{{"version", version},
-              {"gateway", "http://" + to_text(plan.http)},
-              {"token", plan.token},
-              {"error_lines", error_lines},
-              {"network", !plan.service.empty() && plan.service.front().netns >= 0},
-              {"processes", std::move(list)}}
-      .dump();
+  return input::dump_json(
+      Json{{"version", version},
+           {"gateway", "http://" + to_text(plan.http)},
+           {"token", plan.token},
+           {"error_lines", error_lines},
+           {"network", !plan.service.empty() && plan.service.front().netns >= 0},
+           {"processes", std::move(list)}});
 }
 
 }  // namespace hearth::cli::up

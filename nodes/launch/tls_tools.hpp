@@ -2,7 +2,7 @@
 // The little TLS that `hearth up --edge` needs to start its CA and to test its home.
 
 #include "messages/base/result.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <filesystem>
 #include <string>

@@ -3,6 +3,7 @@
 #include "sim/drill/html/html_text.hpp"
 #include "sim/drill/json/outcome_json.hpp"
 #include "sim/drill/measures.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -144,10 +145,9 @@ std::string to_json(const Comparison& comparison) {
                     {"second", spread_json(after.predicted)},
                     {"change", change_names.at(static_cast<std::size_t>(change))}});
   }
-  return Json{{"sameDrill", comparison.other_drills.empty()},
-              {"worse", comparison.is_worse()},
-              {"measures", std::move(rows)}}
-      .dump();
+  return input::dump_json(Json{{"sameDrill", comparison.other_drills.empty()},
+                               {"worse", comparison.is_worse()},
+                               {"measures", std::move(rows)}});
 }
 
 }  // namespace hearth::drill

@@ -3,6 +3,7 @@
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/parser.hpp"
 #include "storage/input/bounded_file.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -109,8 +110,7 @@ std::string to_json(const std::vector<ListedDrill>& drills) {
   }
   nlohmann::ordered_json document;
   document["drills"] = std::move(rows);
-  return escape_json_controls(
-      document.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
+  return escape_json_controls(input::dump_json(document));
 }
 
 }  // namespace hearth::drill

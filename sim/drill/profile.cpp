@@ -1,7 +1,19 @@
 #include "sim/drill/profile.hpp"
 
+#include "messages/directory/claim_messages.hpp"
+#include "messages/directory/pairing_messages.hpp"
+#include "messages/directory/presence_messages.hpp"
+#include "messages/directory/suspension_messages.hpp"
+#include "messages/directory/usage_messages.hpp"
+#include "messages/envelope/codec.hpp"
+#include "messages/home/list_messages.hpp"
+#include "messages/home/trust_messages.hpp"
+#include "messages/relay/relay_messages.hpp"
+#include "messages/replication/member_messages.hpp"
+#include "messages/replication/replication_messages.hpp"
 #include "sim/drill/table_reader.hpp"
 #include "sim/drill/words.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -17,7 +29,7 @@ constexpr std::string_view other_kinds = "default";
 
 /// A TOML string is a JSON string.
 std::string in_quotes(const std::string& text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return input::dump_json(nlohmann::json(text));
 }
 
 template <class Read>
@@ -89,25 +101,44 @@ Error error_of(const std::vector<Problem>& problems, const std::string& file) {
 
 CostByKind built_in_message_costs() {
   return {
-      {MessageKind::accepted, 2'031},          {MessageKind::register_home, 14'515},
-      {MessageKind::home_registered, 10'189},  {MessageKind::list_homes, 45'393},
-      {MessageKind::homes_listed, 4'249},      {MessageKind::request_ticket, 138'001},
-      {MessageKind::ticket_issued, 7'023},     {MessageKind::report_presence, 2'275},
-      {MessageKind::forwarded, 19'243},        {MessageKind::attach_home, 54'893},
-      {MessageKind::open_tunnel, 54'798},      {MessageKind::offer_tunnel, 2'489},
-      {MessageKind::order_dial, 14'894},       {MessageKind::present_ticket, 53'678},
-      {MessageKind::browse_items, 4'676},      {MessageKind::search_items, 51'890},
-      {MessageKind::show_item, 3'834},         {MessageKind::items_page, 5'547},
-      {MessageKind::start_rescan, 40'777},     {MessageKind::show_scan, 1'419},
-      {MessageKind::scan_shown, 2'707},        {MessageKind::renew_ticket, 35'979},
-      {MessageKind::replication_frame, 1'805}, {MessageKind::offer_pairing, 3'343},
-      {MessageKind::pairing_offered, 1'948},   {MessageKind::show_pairing, 1'638},
-      {MessageKind::describe_replica, 2'962},  {MessageKind::replica_described, 1'957},
-      {MessageKind::append_event, 24'868},     {MessageKind::event_appended, 13'043},
-      {MessageKind::fetch_chain, 19'187},      {MessageKind::chain_page, 117'252},
-      {MessageKind::claim_shown, 7'724},       {MessageKind::claim_settled, 9'098},
-      {MessageKind::may_go_on, 8'550},         {MessageKind::report_usage, 3'960},
-      {MessageKind::list_suspended, 151'903},  {MessageKind::suspended_listed, 5'761},
+      {Accepted::kind, 2'031},
+      {directory::RegisterHome::kind, 14'515},
+      {directory::HomeRegistered::kind, 10'189},
+      {directory::ListHomes::kind, 45'393},
+      {directory::HomesListed::kind, 4'249},
+      {directory::RequestTicket::kind, 138'001},
+      {directory::TicketIssued::kind, 7'023},
+      {directory::ReportPresence::kind, 2'275},
+      {directory::Forwarded::kind, 19'243},
+      {relay::AttachHome::kind, 54'893},
+      {relay::OpenTunnel::kind, 54'798},
+      {relay::OfferTunnel::kind, 2'489},
+      {relay::OrderDial::kind, 14'894},
+      {relay::PresentTicket::kind, 53'678},
+      {home::BrowseItems::kind, 4'676},
+      {home::SearchItems::kind, 51'890},
+      {home::ShowItem::kind, 3'834},
+      {home::ItemsPage::kind, 5'547},
+      {home::StartRescan::kind, 40'777},
+      {home::ShowScan::kind, 1'419},
+      {home::ScanShown::kind, 2'707},
+      {home::RenewTicket::kind, 35'979},
+      {replication::ReplicationFrame::kind, 1'805},
+      {directory::OfferPairing::kind, 3'343},
+      {directory::PairingOffered::kind, 1'948},
+      {directory::ShowPairing::kind, 1'638},
+      {replication::DescribeReplica::kind, 2'962},
+      {replication::ReplicaDescribed::kind, 1'957},
+      {directory::AppendEvent::kind, 24'868},
+      {directory::EventAppended::kind, 13'043},
+      {directory::FetchChain::kind, 19'187},
+      {directory::ChainPage::kind, 117'252},
+      {directory::ClaimShown::kind, 7'724},
+      {directory::ClaimSettled::kind, 9'098},
+      {directory::MayGoOn::kind, 8'550},
+      {directory::ReportUsage::kind, 3'960},
+      {directory::ListSuspended::kind, 151'903},
+      {directory::SuspendedListed::kind, 5'761},
   };
 }
 

@@ -1,7 +1,7 @@
 #include "sim/program/calibration.hpp"
 
 #include "messages/envelope/codec.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/list_messages.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/noise.hpp"
 #include "sim/program/message_times.hpp"

@@ -6,6 +6,7 @@
 #include "sim/drill/words.hpp"
 #include "sim/program/inputs.hpp"
 #include "sim/program/places.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -87,8 +88,7 @@ DrillExit check_drills(const CheckSettings& settings) {
   }
   if (settings.json) {
     const Json all{{"valid", all_valid}, {"drills", std::move(rows)}};
-    fmt::print("{}\n",
-               escape_json_controls(all.dump(-1, ' ', false, Json::error_handler_t::replace)));
+    fmt::print("{}\n", escape_json_controls(input::dump_json(all)));
   }
   return all_valid ? DrillExit::held : DrillExit::usage;
 }

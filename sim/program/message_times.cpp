@@ -1,6 +1,8 @@
 #include "sim/program/message_times.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "messages/base/check.hpp"
+#include "messages/home/library_question.hpp"
 #include "sim/run/town.hpp"
 
 #include <range/v3/algorithm/sort.hpp>

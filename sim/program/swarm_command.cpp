@@ -6,6 +6,7 @@
 #include "sim/program/progress.hpp"
 #include "sim/program/workers.hpp"
 #include "sim/swarm/swarm.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -83,7 +84,7 @@ class Swarm final {
                                 {"traceHash", fmt::format("{:016x}", one.trace_hash)},
                                 {"replay", replay_of(one)}});
     }
-    fmt::print("{}\n", json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
+    fmt::print("{}\n", input::dump_json(json, 2));
   }
 
  private:

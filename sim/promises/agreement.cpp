@@ -2,7 +2,6 @@
 // each keeps up is the hash of its rows.
 
 #include "actors/replication/group_rows.hpp"
-#include "actors/roles/roles.hpp"
 #include "sim/promises/checkers.hpp"
 
 #include <fmt/format.h>

@@ -5,6 +5,7 @@
 #include "actors/directory/account_group.hpp"
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/erasure_book.hpp"
+#include "actors/home/home_machine.hpp"
 #include "messages/envelope/codec.hpp"
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/group_copy.hpp"

@@ -1,6 +1,6 @@
 // P5: bytes delivered are those of one version of the file, at their offset.
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "sim/promises/checkers.hpp"
 
 namespace hearth::sim {

@@ -1,5 +1,6 @@
 // P3: a home is dormant only while somebody can tell it of changes, and it wakes for them.
 
+#include "actors/home/home_machine.hpp"
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/fault_reach.hpp"
 

@@ -1,5 +1,7 @@
 #include "sim/promises/home_contact.hpp"
 
+#include "actors/directory/directory_machine.hpp"
+#include "actors/home/home_machine.hpp"
 #include "actors/runtime/placement.hpp"
 
 #include <algorithm>

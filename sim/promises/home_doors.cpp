@@ -2,6 +2,8 @@
 // it keeps open. An honest client stops asking when it hears that its access has ended, and a full
 // buffer hides a stream that goes on, so the clients alone would not tell.
 
+#include "actors/home/home_machine.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/entitlements.hpp"
 

@@ -2,6 +2,7 @@
 // homes' streams, once, but for one interval a crash.
 
 #include "actors/directory/usage_book.hpp"
+#include "actors/relay/relay_machine.hpp"
 #include "messages/directory/group_map.hpp"
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/group_copy.hpp"

@@ -1,6 +1,7 @@
 // P3: a home that hears no directory serves nobody beyond its offline grace. P7: until then it
 // serves the devices that it knows. Both are judged where a drill makes the grace small.
 
+#include "actors/home/home_machine.hpp"
 #include "messages/envelope/codec.hpp"
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/entitlements.hpp"
@@ -74,7 +75,7 @@ class OfflineGrace final : public Checker {
   void note(const SimNode& directory, const NodeId& to, const Envelope& answer) {
     const auto found = homes_.find(scene_.world().find(to));
     const auto header = header_of(answer);
-    if (found == homes_.end() || !header || header.value().kind != MessageKind::chain_page) {
+    if (found == homes_.end() || !header || header.value().kind != directory::ChainPage::kind) {
       return;
     }
     const auto page = unpack<directory::ChainPage>(answer);

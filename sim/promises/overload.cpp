@@ -2,6 +2,7 @@
 // useful work, keeps the homes that it has, and serves their listeners within 5 s. An overloaded
 // edge may refuse new phones, but not those that it has.
 
+#include "actors/relay/relay_machine.hpp"
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/fault_reach.hpp"
 #include "sim/world/sim_edge.hpp"

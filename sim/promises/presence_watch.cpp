@@ -1,5 +1,9 @@
 #include "sim/promises/presence_watch.hpp"
 
+#include "actors/directory/directory_machine.hpp"
+#include "actors/home/home_machine.hpp"
+#include "actors/relay/relay_machine.hpp"
+
 #include <range/v3/algorithm/set_algorithm.hpp>
 #include <range/v3/algorithm/sort.hpp>
 #include <range/v3/view/set_algorithm.hpp>

@@ -142,7 +142,7 @@ class Quotas final : public Checker {
 
   void judge_ticket(const std::string& directory, const NodeId& client, const Envelope& answer) {
     const auto header = header_of(answer);
-    if (!header || header.value().kind != MessageKind::ticket_issued) {
+    if (!header || header.value().kind != directory::TicketIssued::kind) {
       return;
     }
     const auto home =

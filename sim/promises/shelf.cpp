@@ -1,5 +1,6 @@
 #include "sim/promises/shelf.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "messages/seal/folder_id.hpp"
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 // P6: a home can be met in two regions, if there are as many, so that one may die.
 
+#include "actors/relay/relay_machine.hpp"
 #include "sim/promises/checkers.hpp"
 
 #include <range/v3/algorithm/any_of.hpp>

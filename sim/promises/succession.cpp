@@ -4,6 +4,7 @@
 
 #include "actors/directory/account_group.hpp"
 #include "actors/directory/chain_rows.hpp"
+#include "actors/home/home_machine.hpp"
 #include "messages/seal/identity.hpp"
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/group_copy.hpp"

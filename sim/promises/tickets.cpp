@@ -48,7 +48,7 @@ class Tickets final : public Checker {
     const auto revoked = scene_.accounts.revoked_since(client);
     const auto header = header_of(answer);
     if (revoked && scene_.now() > *revoked + known_within && header &&
-        header.value().kind == MessageKind::ticket_issued) {
+        header.value().kind == directory::TicketIssued::kind) {
       violate(directory, "issues a ticket to " + scene_.name_of(client) +
                              ", whose revocation it should have known for long");
     }

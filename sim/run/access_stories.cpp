@@ -1,6 +1,8 @@
 // What people do with the grants of a home, step by step: docs/dev/formats/access.md.
 
 #include "actors/access/credentials.hpp"
+#include "actors/home/home_machine.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "messages/seal/md5.hpp"
 #include "sim/run/access_trial.hpp"

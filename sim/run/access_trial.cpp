@@ -1,5 +1,7 @@
 #include "sim/run/access_trial.hpp"
 
+#include "messages/home/library_question.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <memory>

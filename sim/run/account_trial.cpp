@@ -1,6 +1,5 @@
 #include "sim/run/account_trial.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "sim/run/people.hpp"
 

@@ -1,6 +1,8 @@
 #include "sim/run/aftermath.hpp"
 
+#include "actors/relay/relay_machine.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/library_question.hpp"
 #include "sim/run/dormant_homes.hpp"
 
 #include <algorithm>

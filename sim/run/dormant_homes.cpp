@@ -1,5 +1,6 @@
 #include "sim/run/dormant_homes.hpp"
 
+#include "actors/home/home_machine.hpp"
 #include "sim/run/load_watch.hpp"
 
 #include <algorithm>

@@ -1,5 +1,7 @@
 #include "sim/run/grant_workload.hpp"
 
+#include "actors/home/home_machine.hpp"
+#include "messages/home/library_question.hpp"
 #include "sim/run/grant_commands.hpp"
 
 #include <algorithm>

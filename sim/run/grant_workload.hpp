@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/home/access_commands.hpp"
 #include "sim/promises/grant_record.hpp"
 #include "sim/run/people.hpp"
 #include "sim/run/personal_trials.hpp"

@@ -1,6 +1,5 @@
 #include "sim/run/liar.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <utility>
@@ -11,7 +10,7 @@ Envelope Liar::answer(const NodeId& to, const Envelope& truth) {
   const auto header = header_of(truth);
   const auto* asker = world_.find(to);
   const bool is_home = asker != nullptr && asker->spec().role == drill::Role::home;
-  auto page = is_home && header && header.value().kind == MessageKind::chain_page
+  auto page = is_home && header && header.value().kind == directory::ChainPage::kind
                   ? unpack<directory::ChainPage>(truth)
                   : Result<directory::ChainPage>(Error{});
   const auto own = page ? accounts_.account_of(world_.household_of(*asker).founder) : std::nullopt;

@@ -1,5 +1,7 @@
 #include "sim/run/load_watch.hpp"
 
+#include "actors/home/home_machine.hpp"
+#include "actors/relay/relay_machine.hpp"
 #include "sim/run/browser_workload.hpp"
 #include "sim/world/sim_edge.hpp"
 

@@ -1,5 +1,6 @@
 #include "sim/run/mishaps.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "sim/run/account_trial.hpp"
 #include "sim/run/people.hpp"
 

@@ -1,7 +1,9 @@
 #include "sim/run/operator_tools.hpp"
 
+#include "actors/directory/directory_machine.hpp"
 #include "actors/health/server_checks.hpp"
 #include "actors/health/service_findings.hpp"
+#include "actors/relay/relay_machine.hpp"
 #include "sim/world/sim_edge.hpp"
 #include "sim/world/sim_store.hpp"
 

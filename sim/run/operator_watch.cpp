@@ -1,5 +1,7 @@
 #include "sim/run/operator_watch.hpp"
 
+#include "actors/directory/directory_machine.hpp"
+#include "actors/relay/relay_machine.hpp"
 #include "sim/world/sim_edge.hpp"
 
 #include <range/v3/view/concat.hpp>

@@ -1,5 +1,6 @@
 #include "sim/run/people.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>

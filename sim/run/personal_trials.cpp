@@ -1,5 +1,7 @@
 #include "sim/run/personal_trials.hpp"
 
+#include "actors/library/entries/item_id.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 
 #include <range/v3/range/conversion.hpp>

@@ -1,5 +1,6 @@
 #include "sim/run/persons.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "sim/run/grant_commands.hpp"
 
 #include <fmt/format.h>

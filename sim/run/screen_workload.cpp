@@ -2,6 +2,7 @@
 
 #include "actors/access/screen_policy.hpp"
 #include "messages/base/check.hpp"
+#include "messages/home/access_commands.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,5 +1,6 @@
 #include "sim/run/share_workload.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <algorithm>

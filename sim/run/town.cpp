@@ -1,5 +1,7 @@
 #include "sim/run/town.hpp"
 
+#include "actors/library/entries/item_id.hpp"
+#include "messages/home/library_question.hpp"
 #include "sim/run/access_workloads.hpp"
 #include "sim/world/sim_pool.hpp"
 

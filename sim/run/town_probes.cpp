@@ -1,5 +1,7 @@
 // Town: the requests that make sure that probes see an outage, and the storm on one album.
 
+#include "actors/library/entries/item_id.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/seal/folder_id.hpp"
 #include "sim/drill/recovery.hpp"
 #include "sim/run/town.hpp"

@@ -2,7 +2,7 @@
 // What lies on the disks of simulated households: files whose every byte follows from where it
 // stands, so that whoever gets bytes can tell whether they are the right ones.
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/scan_ports.hpp"
 #include "messages/base/types.hpp"
 
 #include <cstdint>

@@ -1,5 +1,7 @@
 #include "sim/world/message_filters.hpp"
 
+#include "messages/envelope/header.hpp"
+
 #include <algorithm>
 #include <utility>
 

@@ -3,7 +3,7 @@
 // connection, but what ends one, or a mistake at either end, may. And answers of a node that lies.
 
 #include "messages/base/ids.hpp"
-#include "messages/envelope/codec.hpp"
+#include "messages/envelope/envelope.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -8,7 +8,7 @@
 
 #include "actors/link/name_history.hpp"
 #include "messages/base/types.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "sim/random.hpp"
 #include "sim/timers.hpp"
 #include "sim/world/accept_queue.hpp"

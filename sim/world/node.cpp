@@ -4,6 +4,7 @@
 #include "actors/replication/group_rows.hpp"
 #include "actors/replication/replica_report.hpp"
 #include "actors/replication/replicas.hpp"
+#include "actors/roles/relay_role.hpp"
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/placement.hpp"
 #include "sim/world/post.hpp"
@@ -13,6 +14,7 @@
 #include "sim/world/sim_site.hpp"
 #include "sim/world/sim_store.hpp"
 
+#include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
 
 #include <utility>
@@ -57,7 +59,7 @@ struct SimNode::Life {
   std::unique_ptr<SimSite> site;
   std::shared_ptr<SimSpool> spool;
   std::shared_ptr<directory::ServiceView> service;
-  Post<replication::OperatorInput> operators;  ///< Of a directory.
+  Post<replication::OperatorRequest> operators;  ///< Of a directory.
   std::map<std::uint64_t, std::function<void(const replication::OperatorAnswer&)>> orders;
   std::uint64_t order_last = 0;
 };

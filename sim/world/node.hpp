@@ -4,6 +4,8 @@
 
 #include "actors/link/link_counters.hpp"
 #include "actors/link/link_limits.hpp"
+#include "actors/roles/directory_roles.hpp"
+#include "actors/roles/home_role.hpp"
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/compared_clock.hpp"
 #include "actors/runtime/log_door.hpp"
@@ -22,7 +24,6 @@
 #include "sim/world/trace.hpp"
 
 #include <caf/actor.hpp>
-#include <caf/actor_cast.hpp>
 
 #include <functional>
 #include <map>
@@ -188,11 +189,9 @@ class SimNode final {
 template <class M>
 const M* SimNode::machine() const {
   for (const auto& actor : running()) {
-    const auto* shell =
-        dynamic_cast<const detail::MachineActor<M>*>(caf::actor_cast<caf::abstract_actor*>(actor));
-    // An actor that has ended has no state any more.
-    if (shell != nullptr && !shell->getf(caf::abstract_actor::is_terminated_flag)) {
-      return shell->state.machine.get();
+    const auto* any = machine_of(actor);
+    if (const auto* found = any != nullptr ? any->target(typeid(M)) : nullptr) {
+      return static_cast<const M*>(found);
     }
   }
   return nullptr;

@@ -1,7 +1,5 @@
 #include "sim/world/player.hpp"
 
-#include "messages/base/limits.hpp"
-
 #include <algorithm>
 #include <utility>
 

@@ -1,9 +1,8 @@
 #pragma once
 
-#include "actors/runtime/caf_protocol.hpp"
+#include "actors/runtime/wiring.hpp"
 
 #include <caf/actor.hpp>
-#include <caf/send.hpp>
 
 #include <functional>
 #include <utility>
@@ -12,7 +11,7 @@
 namespace hearth::sim {
 
 /// The way to a machine's actor for its node; what comes before the actor is there waits for it.
-template <class M>
+template <class External>
 class Post final {
  public:
   Post() = default;
@@ -23,26 +22,22 @@ class Post final {
     return [this](caf::actor actor) {
       actor_ = std::move(actor);
       for (auto& input : std::exchange(waiting_, {})) {
-        send(std::move(input));
+        send_external(actor_, std::move(input));
       }
     };
   }
 
-  void operator()(typename M::External input) {
+  void operator()(External input) {
     if (actor_) {
-      send(std::move(input));
+      send_external(actor_, std::move(input));
     } else {
       waiting_.push_back(std::move(input));
     }
   }
 
  private:
-  void send(typename M::External input) {
-    caf::anon_send(actor_, ExternalInput<typename M::External>{std::move(input)});
-  }
-
   caf::actor actor_;
-  std::vector<typename M::External> waiting_;
+  std::vector<External> waiting_;
 };
 
 }  // namespace hearth::sim

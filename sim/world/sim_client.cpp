@@ -1,5 +1,6 @@
 #include "sim/world/sim_client.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "sim/world/player.hpp"
 #include "sim/world/sim_door.hpp"
 

@@ -2,7 +2,7 @@
 // The simulated side of a client: a person who browses and plays, and for one client of each
 // household also manages its account. Questions go to the real client machine.
 
-#include "actors/client/client_machine.hpp"
+#include "actors/client/client_ports.hpp"
 #include "actors/client/manager_machine.hpp"
 #include "sim/world/network.hpp"
 #include "sim/world/observer.hpp"
@@ -28,8 +28,8 @@ class SimClient final {
   /// Of the machines.
   void on_answer(client::UiAnswer answer);
   void on_answer(const client::AccountAnswer& answer);
-  Post<client::ClientMachine> session;
-  Post<client::ManagerMachine> manager;
+  Post<client::UiQuestion> session;
+  Post<client::AccountCommand> manager;
 
   using OnAnswer = std::function<void(Result<client::Answer>)>;
   void ask(client::Question question, OnAnswer on_answer);

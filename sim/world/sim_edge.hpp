@@ -37,7 +37,7 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   }
   [[nodiscard]] const Durations& routed() { return machine().routed(); }
   health::EdgeFacts facts;
-  Post<edge::EdgeMachine> actor;
+  Post<edge::EdgeMachine::External> actor;
 
   SpliceEffects accepted(relay::ConnectionId id, const std::string& source, Instant now) override {
     return for_loop(machine().accepted(id, source, now));

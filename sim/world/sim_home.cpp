@@ -1,5 +1,7 @@
 #include "sim/world/sim_home.hpp"
 
+#include "actors/library/entries/item_id.hpp"
+#include "messages/home/library_question.hpp"
 #include "sim/world/served_stream.hpp"
 #include "sim/world/sim_door.hpp"
 
@@ -124,7 +126,7 @@ void SimHome::next_batch(Scan& scan) {
   const bool over = scan.next == scan.files.size() && batch.probed.empty();
   const home::ScanProgress progress{over ? home::ScanState::idle : home::ScanState::scanning,
                                     scan.next, scan.files.size()};
-  home::HomeExternal found;
+  home::ScanInput found;
   if (over) {
     std::sort(scan.seen.begin(), scan.seen.end());
     found = home::ScanFinished{scan.order.run, progress, std::move(scan.seen), {}, {}, 0};

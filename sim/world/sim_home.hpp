@@ -2,7 +2,7 @@
 // The simulated side of a home: scans the generated library and sends its bytes, driven by the
 // same home machine and stream sender as a real one.
 
-#include "actors/home/home_machine.hpp"
+#include "actors/home/home_ports.hpp"
 #include "sim/world/media.hpp"
 #include "sim/world/network.hpp"
 #include "sim/world/post.hpp"
@@ -29,7 +29,7 @@ class SimHome final {
 
   /// Of the machine.
   void order(home::HomeCommand command);
-  Post<home::HomeMachine> machine;
+  Post<home::HomeExternal> machine;
 
   [[nodiscard]] std::size_t streams() const { return streams_.size(); }
   [[nodiscard]] SimPool& pool() { return *pool_; }

@@ -1,6 +1,7 @@
 #pragma once
 // The simulated side of a directory's passwords: as long as a real processor takes, for no work.
 
+#include "actors/roles/directory_roles.hpp"
 #include "actors/roles/roles.hpp"
 #include "sim/timers.hpp"
 

@@ -1,7 +1,5 @@
 #include "sim/world/sim_paths.hpp"
 
-#include "messages/base/limits.hpp"
-
 #include <optional>
 #include <utility>
 #include <variant>

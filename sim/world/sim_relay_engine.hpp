@@ -2,7 +2,6 @@
 // The simulated side of a super-peer: the real relay engine machine on simulated connections.
 
 #include "actors/relay/relay_engine_machine.hpp"
-#include "actors/relay/relay_machine.hpp"
 #include "sim/world/network.hpp"
 #include "sim/world/post.hpp"
 #include "sim/world/sim_splicer.hpp"
@@ -39,7 +38,7 @@ class SimRelayEngine final {
 
   void order(const relay::RelayCommand& command);
   [[nodiscard]] std::vector<IdleConnection> idle() const { return splicer_.idle(); }
-  Post<relay::RelayMachine> machine;
+  Post<relay::RelayExternal> machine;
   Meddle meddle;
 
  private:

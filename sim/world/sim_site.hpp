@@ -27,7 +27,7 @@ class SimSite final {
 
   /// Takes a command of the machine.
   void take(const edge::BrowserDialMachine::Command& command);
-  Post<edge::BrowserDialMachine> actor;
+  Post<edge::BrowserDialMachine::External> actor;
 
   /// The last domain that a directory named. As a real home does, it answers to no other.
   [[nodiscard]] const edge::EdgeService& service() const { return service_; }

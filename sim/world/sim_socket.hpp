@@ -2,7 +2,7 @@
 // A data connection as the simulated home, super-peer and client drive it: callbacks, and no event
 // after its end.
 
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "sim/world/network.hpp"
 
 #include <chrono>

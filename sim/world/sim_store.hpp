@@ -82,7 +82,7 @@ class SimSpool final : public std::enable_shared_from_this<SimSpool> {
 
   SimStore& store_;
   SpoolHistory& history_;
-  Post<events::SpoolMachine> machine_;
+  Post<events::SpoolMachine::External> machine_;
 };
 
 }  // namespace hearth::sim

@@ -1,5 +1,6 @@
 #include "sim/world/world.hpp"
 
+#include "actors/directory/directory_machine.hpp"
 #include "messages/base/check.hpp"
 #include "sim/disk/memory_node_disk.hpp"
 #include "sim/disk/rocks_node_disk.hpp"

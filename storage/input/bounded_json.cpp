@@ -171,6 +171,13 @@ Json json_or_null(std::string_view text) {
   return json ? std::move(json.value()) : Json();
 }
 
+template <class Json>
+std::string dump_json(const Json& json, int indent, bool is_ascii) {
+  return json.dump(indent, ' ', is_ascii, Json::error_handler_t::replace);
+}
+
+template std::string dump_json(const nlohmann::json&, int, bool);
+template std::string dump_json(const nlohmann::ordered_json&, int, bool);
 template Result<nlohmann::json> parse_json(std::string_view);
 template Result<nlohmann::ordered_json> parse_json(std::string_view);
 template nlohmann::json json_or_null(std::string_view);

@@ -22,6 +22,11 @@ template <class Json>
 template <class Json>
 [[nodiscard]] Json json_or_null(std::string_view text);
 
+/// Writes `json`, on one line unless `indent` is given. Bytes that are not UTF-8 become U+FFFD.
+/// Unlike nlohmann's `dump` and `parse`, these functions are compiled once for all units.
+template <class Json>
+[[nodiscard]] std::string dump_json(const Json& json, int indent = -1, bool is_ascii = false);
+
 /// Checks the syntax and the nesting as `parse_json` does, but builds nothing.
 [[nodiscard]] Result<void> check_json(std::string_view text);
 

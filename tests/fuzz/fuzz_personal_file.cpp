@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/personal_changed.hpp"
 #include "messages/home/personal_events.hpp"
 #include "messages/home/personal_wire.hpp"
 #include "nodes/home/api/personal_file.hpp"
@@ -20,9 +21,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   for (const auto& change :
        file ? file.value().changes : std::vector<hearth::home::PersonalChange>()) {
-    const hearth::home::PersonalChanged sent{{}, 0, to_wire(change)};
-    HEARTH_CHECK(hearth::decode<hearth::home::PersonalChanged>(hearth::encode(sent)).value() ==
-                 sent);
+    const hearth::home::PersonalChanged sent{{}, 0, change};
+    HEARTH_CHECK(hearth::home::decode_record(encode_record(sent)).value() == sent);
     for (const auto& item : change.described()) {
       HEARTH_CHECK(std::ranges::count(hearth::gateway::m3u_entry(item), '\n') <= 2);
     }

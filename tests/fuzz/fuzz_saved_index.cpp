@@ -7,6 +7,7 @@
 //   1 byte   the size of the blocks, in eights
 //   then     edits of 4 bytes each: a kind, a place in the file, and a value
 
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/lists/index_file.hpp"
 #include "messages/base/check.hpp"
 #include "messages/home/views.hpp"
@@ -22,7 +23,9 @@
 #include <string>
 #include <vector>
 
-namespace hearth::home {
+using namespace hearth;
+using namespace hearth::home;
+
 namespace {
 
 constexpr auto media_folder = "/media";
@@ -123,10 +126,8 @@ void edit_file(std::string& file, BytesView edit) {
 }
 
 }  // namespace
-}  // namespace hearth::home
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace hearth::home;
   static SavedLibrary library;
   if (size < 3) {
     return 0;

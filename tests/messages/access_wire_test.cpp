@@ -1,6 +1,7 @@
 #include "messages/home/access_wire.hpp"
 
 #include "messages/home/library_question.hpp"
+#include "messages/link/features.hpp"
 #include "messages/link/frame.hpp"
 #include "tests/support/drawn_fields.hpp"
 
@@ -44,7 +45,7 @@ TEST(AccessWire, EveryCommandComesBackFromItsBytesAndNeverFromTheLan) {
                 (AccessQuestion{command, false, sent.nonce}))
           << seed << ' ' << command.index();
     }
-    ASSERT_EQ(types.size(), std::variant_size_v<AccessCommand>);
+    ASSERT_EQ(types.size(), std::variant_size_v<AccessCommand::variant>);
   }
 }
 

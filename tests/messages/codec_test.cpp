@@ -16,7 +16,7 @@ using Of = typename Type::type;
 
 /// The samples, the golden files and the fuzz target of envelopes go by this list.
 TEST(Codec, IsTriedWithEveryKind) {
-  std::vector<MessageKind> tried{MessageKind::none};
+  std::vector<MessageKind> tried{MessageKind{}};
   for_each(Messages{}, [&tried](auto type) { tried.push_back(Of<decltype(type)>::kind); });
   EXPECT_THAT(tried, ::testing::UnorderedElementsAreArray(every_kind()));
 }

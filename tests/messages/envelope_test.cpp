@@ -59,15 +59,14 @@ TEST(Envelope, OutlivesTheOneItWasCopiedFrom) {
 
 TEST(Header, ReadsBackWhatWasPacked) {
   auto header = usual_header();
-  header.kind = MessageKind::accepted;
+  header.kind = Accepted::kind;
   const auto read = header_of(pack(header, Accepted{}));
   ASSERT_TRUE(read) << read.error().detail;
   EXPECT_EQ(read.value(), header);
 }
 
 TEST(Header, ReadsBackAnEmptyOne) {
-  const Header header{
-      .kind = MessageKind::accepted, .from = {}, .to = {}, .request = {}, .trace = {}};
+  const Header header{.kind = Accepted::kind, .from = {}, .to = {}, .request = {}, .trace = {}};
   const auto read = header_of(pack(header, Accepted{}));
   ASSERT_TRUE(read) << read.error().detail;
   EXPECT_EQ(read.value(), header);

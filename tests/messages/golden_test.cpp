@@ -147,7 +147,7 @@ TEST(Golden, EveryEventHasTheBytesItAlwaysHad) {
 
 TEST(Golden, PersonalDataHasTheBytesItAlwaysHad) {
   const auto change = usual<home::ChangePersonal>();
-  expect_golden("personal_changed", home::PersonalChanged{AccountId{{1}}, 2, change});
+  expect_golden("personal_changed", home::PersonalRecord{AccountId{{1}}, 2, change});
   const home::PersonalAccount account{AccountId{{1}},
                                       {{change.item, {2, 3, 4, 5}}},
                                       {{change.item, change.name, change.items, 6}},
@@ -165,7 +165,7 @@ TEST(Golden, VersionFiveOfPersonalDataHasTheBytesItAlwaysHad) {
                                   .edit = {"", playlist.rules, true, true},
                                   .person = "Ben",
                                   .is_preview = true};
-  expect_golden("personal_playlist", home::PersonalChanged{.change = edit, .followed = playlist});
+  expect_golden("personal_playlist", home::PersonalRecord{.change = edit, .followed = playlist});
   const home::PersonalAccount account{.playlists = {playlist}, .queue = {.changed_by = "Car"}};
   expect_golden("personal_playlists_snapshot", home::PersonalSnapshot{{account}});
 }
@@ -174,7 +174,7 @@ TEST(Golden, VersionSixOfPersonalDataHasTheBytesItAlwaysHad) {
   const std::vector<home::ChangeStamp> stamps{
       {home::MarkAspect::watched, ItemId{{1}}, 2, home::ChangeId{{3}}},
       {home::MarkAspect::play, ItemId{{3}}, 2}};
-  expect_golden("personal_stamped", home::PersonalChanged{.stamps = stamps});
+  expect_golden("personal_stamped", home::PersonalRecord{.stamps = stamps});
   expect_golden("personal_stamps_snapshot", home::PersonalSnapshot{{{.stamps = stamps}}});
 }
 
@@ -184,9 +184,9 @@ TEST(Golden, VersionSevenOfPersonalDataHasTheBytesItAlwaysHad) {
                                {.is_hidden = true}, 8};
   const home::Playlist playlist{.items = {heir.id}, .origins = {{moved.former, 9}}};
   expect_golden("personal_moved",
-                home::PersonalChanged{.relinks = {{moved.former, heir.id, home::RelinkKind::guess}},
-                                      .followed = playlist,
-                                      .succession = moved});
+                home::PersonalRecord{.relinks = {{moved.former, heir.id, home::RelinkKind::guess}},
+                                     .followed = playlist,
+                                     .succession = moved});
   expect_golden("personal_moves_snapshot",
                 home::PersonalSnapshot{{{.successions = {moved}, .has_all_origins = true}}});
 }
@@ -199,7 +199,7 @@ TEST(Golden, VersionEightOfPersonalDataHasTheBytesItAlwaysHad) {
       step, {{step.item, {.position_ms = 8}}}, {.items = {step.file}, .list = step.list}};
   expect_golden(
       "personal_noted",
-      home::PersonalChanged{.change = {.list = step.list, .undone = step.id}, .noted = entry});
+      home::PersonalRecord{.change = {.list = step.list, .undone = step.id}, .noted = entry});
   expect_golden("personal_history_snapshot", home::PersonalSnapshot{{{.history = {entry}}}});
   expect_golden("personal_history_page",
                 home::ItemsPage{.items = {}, .next = {}, .history = {step}});
@@ -224,7 +224,7 @@ TEST(Golden, VersionFiveOfGrantsHasTheBytesItAlwaysHad) {
 }
 
 TEST(Golden, AnErasureOfPersonalDataHasTheBytesItAlwaysHad) {
-  home::PersonalChanged record{AccountId{{1}}, 2, usual<home::ChangePersonal>()};
+  home::PersonalRecord record{AccountId{{1}}, 2, usual<home::ChangePersonal>()};
   record.erases = true;
   expect_golden("personal_erased", record);
 }
@@ -310,10 +310,10 @@ TEST(Golden, FilmsAndMusicHaveTheBytesTheyAlwaysHad) {
                        .starts_at_key_frame = true,
                        .has_other_languages = true};
   expect_golden("film_request", request);
-  const home::PersonalChanged rated{.account = AccountId{{1}},
-                                    .change = {.languages = {"de", "en"}},
-                                    .replaced = {{id(9), item.context.marks}},
-                                    .sets_languages = true};
+  const home::PersonalRecord rated{.account = AccountId{{1}},
+                                   .change = {.languages = {"de", "en"}},
+                                   .replaced = {{id(9), item.context.marks}},
+                                   .sets_languages = true};
   expect_golden("personal_rated", rated);
 }
 

@@ -1,6 +1,7 @@
 // What a broken or hostile peer may send: nothing of it may crash, and whatever is still read is
 // within the limits.
 
+#include "messages/directory/pairing_code.hpp"
 #include "tests/support/flat_message.hpp"
 #include "tests/support/message_samples.hpp"
 
@@ -249,7 +250,7 @@ Envelope overlapping_ids(std::uint32_t count) {
     body.push_back(list_pointer(offset, ElementSize::byte, NodeId::size));
   }
   body.resize(body.size() + NodeId::size / sizeof(Word), ~Word{0});
-  return hand_made(MessageKind::report_presence, body);
+  return hand_made(directory::ReportPresence::kind, body);
 }
 
 TEST(HandMade, AnEnvelopeIsReadAsIfABuilderHadMadeIt) {
@@ -267,12 +268,12 @@ TEST(HandMade, AMessageIsNeverReadForMoreThanItsOwnSize) {
 TEST(HandMade, ElementsWithoutBytesAreNotTakenForAList) {
   for (const std::uint32_t count : {1U, 1000U, (1U << 29U) - 1}) {
     const auto homes = unpack<directory::HomesListed>(
-        hand_made(MessageKind::homes_listed,
+        hand_made(directory::HomesListed::kind,
                   {struct_pointer(0, 0, 1), list_pointer(0, ElementSize::composite, 0),
                    list_tag(count, 0, 0)}));
     EXPECT_FALSE(homes) << count;
     const auto report = unpack<directory::ReportPresence>(
-        hand_made(MessageKind::report_presence,
+        hand_made(directory::ReportPresence::kind,
                   {struct_pointer(0, 0, 1), list_pointer(0, ElementSize::none, count)}));
     EXPECT_FALSE(report) << count;
   }
@@ -281,7 +282,7 @@ TEST(HandMade, ElementsWithoutBytesAreNotTakenForAList) {
 TEST(HandMade, APointerThatLeavesTheMessageIsRefused) {
   for (const std::int32_t offset : {1, 1000, (1 << 29) - 1, -1000, -(1 << 29)}) {
     EXPECT_FALSE(unpack<directory::RequestTicket>(
-        hand_made(MessageKind::request_ticket, {struct_pointer(offset, 1, 1), 0, 0})))
+        hand_made(directory::RequestTicket::kind, {struct_pointer(offset, 1, 1), 0, 0})))
         << offset;
   }
 }
@@ -291,22 +292,22 @@ TEST(HandMade, FarPointersThatLeadNowhereAreRefused) {
   for (const auto pointer :
        {far_pointer(0, body_at, false), far_pointer(0, body_at, true), far_pointer(0, 0, true),
         far_pointer(7, 0, false), far_pointer(0, (1U << 29U) - 1, false)}) {
-    EXPECT_FALSE(
-        unpack<directory::RequestTicket>(hand_made(MessageKind::request_ticket, {pointer, 0, 0})));
+    EXPECT_FALSE(unpack<directory::RequestTicket>(
+        hand_made(directory::RequestTicket::kind, {pointer, 0, 0})));
   }
 }
 
 TEST(HandMade, APointerOfAnotherKindIsRefused) {
-  EXPECT_FALSE(unpack<Accepted>(hand_made(MessageKind::accepted, {0})));
+  EXPECT_FALSE(unpack<Accepted>(hand_made(Accepted::kind, {0})));
   EXPECT_FALSE(
-      unpack<Accepted>(hand_made(MessageKind::accepted, {list_pointer(0, ElementSize::byte, 0)})));
-  EXPECT_FALSE(unpack<Accepted>(hand_made(MessageKind::accepted, {Word{3}})));  // A capability.
+      unpack<Accepted>(hand_made(Accepted::kind, {list_pointer(0, ElementSize::byte, 0)})));
+  EXPECT_FALSE(unpack<Accepted>(hand_made(Accepted::kind, {Word{3}})));  // A capability.
 }
 
 TEST(HandMade, AnIdOfTheWrongSizeIsRefused) {
   for (const std::uint32_t size : {0U, 1U, 31U, 33U}) {
     EXPECT_FALSE(unpack<directory::RequestTicket>(hand_made(
-        MessageKind::request_ticket,
+        directory::RequestTicket::kind,
         {struct_pointer(0, 0, 1), list_pointer(0, ElementSize::byte, size), 0, 0, 0, 0, 0})))
         << size;
   }
@@ -314,13 +315,13 @@ TEST(HandMade, AnIdOfTheWrongSizeIsRefused) {
 
 TEST(HandMade, ATextWithoutItsTerminatorIsRefused) {
   EXPECT_FALSE(unpack<home::HomeDescribed>(
-      hand_made(MessageKind::home_described,
+      hand_made(home::HomeDescribed::kind,
                 {struct_pointer(0, 0, 2), list_pointer(1, ElementSize::byte, 8), 0, ~Word{0}})));
 }
 
 TEST(HandMade, FieldsOfALaterVersionAreSkipped) {
   const auto request = unpack<directory::RequestTicket>(
-      hand_made(MessageKind::request_ticket,
+      hand_made(directory::RequestTicket::kind,
                 {struct_pointer(0, 2, 3), 1, 2, list_pointer(2, ElementSize::byte, NodeId::size),
                  list_pointer(1, ElementSize::byte, NodeId::size), 0, 0, 0, 0, 0}));
   ASSERT_TRUE(request) << request.error().detail;

@@ -1,6 +1,9 @@
 #include "messages/home/personal_wire.hpp"
 
+#include "messages/envelope/codec.hpp"
 #include "messages/home/library_question.hpp"
+#include "messages/home/personal_changed.hpp"
+#include "messages/link/features.hpp"
 #include "messages/link/frame.hpp"
 #include "tests/support/drawn_fields.hpp"
 
@@ -75,7 +78,7 @@ TEST(PersonalWire, EveryCommandComesBackFromItsBytes) {
       const auto back = unpack_question(ChangePersonal::kind, pack_question({}, change));
       ASSERT_EQ(std::get<PersonalChange>(back.value()), change) << seed << ' ' << command.index();
     }
-    ASSERT_EQ(types.size(), std::variant_size_v<PersonalCommand>);
+    ASSERT_EQ(types.size(), std::variant_size_v<PersonalCommand::variant>);
   }
 }
 
@@ -167,6 +170,29 @@ TEST(PersonalWire, AChangeKeepsEveryFieldThatItsActionReadsAndNoOther) {
     const auto wire = draw_personal_wire(draw);
     ASSERT_EQ(to_wire(from_wire(wire)), without_strays(wire)) << seed;
     ASSERT_EQ(feature_needed(from_wire(wire)), earlier_feature(without_strays(wire))) << seed;
+  }
+}
+
+TEST(PersonalWire, ARecordKeepsItsBytesWhileItHoldsATypedCommand) {
+  for (unsigned seed = 0; seed < 1000; ++seed) {
+    DrawnFields draw(seed);
+    PersonalRecord stored{.account = AccountId{{1}},
+                          .at_ms = 2,
+                          .change = to_wire(from_wire(draw_personal_wire(draw))),
+                          .imported = {{ItemId{{3}}}},
+                          .relinks = {{ItemId{{4}}, ItemId{{5}}}},
+                          .replaced = {{ItemId{{6}}}},
+                          .sets_languages = seed % 2 == 0,
+                          .erases = seed % 3 == 0,
+                          .followed = {ItemId{{7}}},
+                          .stamps = {{.at_ms = 8}},
+                          .succession = {ItemId{{9}}},
+                          .noted = {{ChangeId{{10}}}}};
+    if (stored.sets_languages) {
+      stored.change.languages = {"de", "en"};
+    }
+    const auto bytes = encode(stored);
+    ASSERT_EQ(encode_record(decode_record(bytes).value()), bytes) << seed;
   }
 }
 

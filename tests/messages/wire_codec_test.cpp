@@ -53,7 +53,7 @@ TEST(FieldReader, KeepsTheFirstThingThatIsWrong) {
 
 TEST(WireBuilder, MakesTheSameBytesForEnvelopesAndRecords) {
   WireBuilder builder;
-  builder.envelope({}, MessageKind::accepted).getBody().initAs<wire::Accepted>();
+  builder.envelope({}, Accepted::kind).getBody().initAs<wire::Accepted>();
   const auto envelope = builder.to_envelope();
   EXPECT_EQ(builder.to_bytes(), Bytes(envelope.bytes().begin(), envelope.bytes().end()));
 }

@@ -7,6 +7,7 @@
 //                              told something
 
 #include "actors/home/home_machine.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/relay/relay_machine.hpp"
 #include "messages/home/path_messages.hpp"
 #include "messages/home/sealed_request.hpp"
@@ -118,34 +119,35 @@ class Directory {
     const auto& sender = identity(who_);
     const auto made = [&](const auto& message) { return pack(header(sender), message); };
     switch (kind) {
-      case MessageKind::append_event: return made(renaming_by(sender));
-      case MessageKind::fetch_chain: return made(directory::FetchChain{});
-      case MessageKind::offer_pairing:
+      case directory::AppendEvent::kind: return made(renaming_by(sender));
+      case directory::FetchChain::kind: return made(directory::FetchChain{});
+      case directory::OfferPairing::kind:
         return made(offer_of(sender, role_ == Role::home ? directory::DeviceKind::home
                                                          : directory::DeviceKind::player));
-      case MessageKind::show_pairing: return made(directory::ShowPairing{code_});
-      case MessageKind::refuse_pairing: return made(directory::RefusePairing{code_});
-      case MessageKind::list_homes: return made(directory::ListHomes{});
-      case MessageKind::request_ticket:
+      case directory::ShowPairing::kind: return made(directory::ShowPairing{code_});
+      case directory::RefusePairing::kind: return made(directory::RefusePairing{code_});
+      case directory::ListHomes::kind: return made(directory::ListHomes{});
+      case directory::RequestTicket::kind:
         return made(directory::RequestTicket{identity(Standing::home).id});
-      case MessageKind::find_account: return made(directory::FindAccount{"next door", {}});
-      case MessageKind::account_quota: return made(directory::AccountQuota{});
-      case MessageKind::log_in: return made(directory::LogIn{session_, {}, {}});
-      case MessageKind::log_out: return in_session(directory::LogOut{{}, session_});
-      case MessageKind::show_account: return made(directory::ShowAccount{});
-      case MessageKind::change_account: return in_session(directory::ChangeAccount{"us", {}, {}});
-      case MessageKind::register_home: return made(directory::RegisterHome{});
-      case MessageKind::report_presence: return made(arrival());
-      case MessageKind::list_suspended: return made(directory::ListSuspended{});
-      case MessageKind::report_usage:
+      case directory::FindAccount::kind: return made(directory::FindAccount{"next door", {}});
+      case directory::AccountQuota::kind: return made(directory::AccountQuota{});
+      case directory::LogIn::kind: return made(directory::LogIn{session_, {}, {}});
+      case directory::LogOut::kind: return in_session(directory::LogOut{{}, session_});
+      case directory::ShowAccount::kind: return made(directory::ShowAccount{});
+      case directory::ChangeAccount::kind:
+        return in_session(directory::ChangeAccount{"us", {}, {}});
+      case directory::RegisterHome::kind: return made(directory::RegisterHome{});
+      case directory::ReportPresence::kind: return made(arrival());
+      case directory::ListSuspended::kind: return made(directory::ListSuspended{});
+      case directory::ReportUsage::kind:
         return made(
             directory::ReportUsage{{household_, directory::month_of(test::noon), 1, {7, 1}}});
-      case MessageKind::introduce_edge: return made(introduction());
-      case MessageKind::locate_home:
+      case edge::IntroduceEdge::kind: return made(introduction());
+      case edge::LocateHome::kind:
         return made(edge::LocateHome{edge::label_of(identity(Standing::home).id)});
-      case MessageKind::list_troubles: return made(edge::ListTroubles{});
-      case MessageKind::describe_edge: return made(edge::DescribeEdge{});
-      case MessageKind::compare_service: return made(directory::CompareService{});
+      case edge::ListTroubles::kind: return made(edge::ListTroubles{});
+      case edge::DescribeEdge::kind: return made(edge::DescribeEdge{});
+      case directory::CompareService::kind: return made(directory::CompareService{});
       default: return made(passed_on());
     }
   }
@@ -158,9 +160,9 @@ class Directory {
 
   /// The same as another directory hands it to the household's group, which judges who asks.
   Result<Envelope> pass_on(MessageKind kind, const Envelope& envelope) {
-    const bool is_vouched_for = kind == MessageKind::show_pairing ||
-                                kind == MessageKind::refuse_pairing ||
-                                kind == MessageKind::offer_pairing;
+    const bool is_vouched_for = kind == directory::ShowPairing::kind ||
+                                kind == directory::RefusePairing::kind ||
+                                kind == directory::OfferPairing::kind;
     directory::Forwarded order;
     order.origin = identity(who_).id;
     order.role = role_;
@@ -187,7 +189,7 @@ class Directory {
 
  private:
   static Header header(const seal::Identity& from) {
-    return {MessageKind::none, {from.id, "asker"}, {self.id, actor}, {}, {}};
+    return {MessageKind{}, {from.id, "asker"}, {self.id, actor}, {}, {}};
   }
   template <class Message>
   Envelope must(const seal::Identity& from, const Message& message) {
@@ -273,12 +275,12 @@ class SuperPeer {
     const auto made = [&](const auto& message) { return pack(header(identity(who_)), message); };
     const auto& home = identity(Standing::home).id;
     switch (kind) {
-      case MessageKind::attach_home: return made(attachment());
-      case MessageKind::present_ticket: return made(relay::PresentTicket{home, ticket()});
-      case MessageKind::introduce_edge: return made(introduction());
-      case MessageKind::vouch_for_pair: return made(edge::VouchForPair{1});
-      case MessageKind::list_troubles: return made(edge::ListTroubles{});
-      case MessageKind::describe_edge: return made(edge::DescribeEdge{});
+      case relay::AttachHome::kind: return made(attachment());
+      case relay::PresentTicket::kind: return made(relay::PresentTicket{home, ticket()});
+      case edge::IntroduceEdge::kind: return made(introduction());
+      case edge::VouchForPair::kind: return made(edge::VouchForPair{1});
+      case edge::ListTroubles::kind: return made(edge::ListTroubles{});
+      case edge::DescribeEdge::kind: return made(edge::DescribeEdge{});
       default: return made(relay::OpenTunnel{home, 1, ticket()});
     }
   }
@@ -297,7 +299,7 @@ class SuperPeer {
 
  private:
   static Header header(const seal::Identity& from) {
-    return {MessageKind::none, {from.id, "asker"}, {self.id, actor}, {}, {}};
+    return {MessageKind{}, {from.id, "asker"}, {self.id, actor}, {}, {}};
   }
   void up(const seal::Identity& who, Role role, std::uint64_t session) {
     PeerInfo peer;
@@ -348,7 +350,7 @@ class Home {
     (void)bench_.start();
     follow_the_chain();
     up(Standing::super_peer, Role::super_peer, 2);
-    answer(MessageKind::attach_home, Accepted{});
+    answer(relay::AttachHome::kind, Accepted{});
     scan();
     up(Standing::gateway, Role::client, gateway_session);
     if (role != Role::super_peer && role != Role::directory) {
@@ -359,24 +361,24 @@ class Home {
   Envelope request(MessageKind kind) {
     const auto made = [&](const auto& message) { return pack(header(), message); };
     switch (kind) {
-      case MessageKind::describe_home: return made(home::DescribeHome{});
-      case MessageKind::hand_events: return made(home::HandEvents{book_.events()});
-      case MessageKind::browse_items: return made(home::BrowseItems{{}, {}, 10});
-      case MessageKind::search_items: return made(home::SearchItems{"song", {}, 10});
-      case MessageKind::show_item: return made(home::ShowItem{song_});
-      case MessageKind::start_rescan: return made(home::StartRescan{});
-      case MessageKind::show_scan: return made(home::ShowScan{});
-      case MessageKind::change_personal:
+      case home::DescribeHome::kind: return made(home::DescribeHome{});
+      case home::HandEvents::kind: return made(home::HandEvents{book_.events()});
+      case home::BrowseItems::kind: return made(home::BrowseItems{{}, {}, 10});
+      case home::SearchItems::kind: return made(home::SearchItems{"song", {}, 10});
+      case home::ShowItem::kind: return made(home::ShowItem{song_});
+      case home::StartRescan::kind: return made(home::StartRescan{});
+      case home::ShowScan::kind: return made(home::ShowScan{});
+      case home::personal_change_kind:
         return made(home::ChangePersonal{.item = song_, .id = home::ChangeId{{1}}});
-      case MessageKind::find_folder: return made(home::FindFolder{"Films", {}});
-      case MessageKind::renew_ticket: return made(home::RenewTicket{});
-      case MessageKind::offer_tunnel:
+      case home::FindFolder::kind: return made(home::FindFolder{"Films", {}});
+      case home::RenewTicket::kind: return made(home::RenewTicket{});
+      case relay::OfferTunnel::kind:
         return made(relay::OfferTunnel{7, identity(Standing::gateway).id});
-      case MessageKind::leave_relay: return made(relay::LeaveRelay{});
-      case MessageKind::show_addresses: return made(home::ShowAddresses{});
-      case MessageKind::fetch_object:
+      case relay::LeaveRelay::kind: return made(relay::LeaveRelay{});
+      case home::ShowAddresses::kind: return made(home::ShowAddresses{});
+      case home::FetchObject::kind:
         return made(home::FetchObject{{song_, home::StreamPart::art, {}, 0, 0, 1}});
-      case MessageKind::manage_access: return made(home::ManageAccess{});
+      case home::access_question_kind: return made(home::ManageAccess{});
       default: return made(dialling());
     }
   }
@@ -393,7 +395,7 @@ class Home {
   static constexpr std::uint64_t gateway_session = 5;
 
   Header header() const {
-    return {MessageKind::none, {identity(who_).id, "asker"}, {self.id, actor}, {}, {}};
+    return {MessageKind{}, {identity(who_).id, "asker"}, {self.id, actor}, {}, {}};
   }
   void up(Standing who, Role role, std::uint64_t session) {
     const auto& peer = identity(who);
@@ -419,8 +421,8 @@ class Home {
     book_.revoke(identity(Standing::once_manager), manager);
     book_.revoke(identity(Standing::once_home), manager);
     up(Standing::directory, Role::directory, 1);
-    answer(MessageKind::fetch_chain, book_.page());
-    answer(MessageKind::register_home, directory::HomeRegistered{book_.account(), {1, 2, 3}});
+    answer(directory::FetchChain::kind, book_.page());
+    answer(directory::RegisterHome::kind, directory::HomeRegistered{book_.account(), {1, 2, 3}});
   }
   void scan() {
     home::FileProbed probed;

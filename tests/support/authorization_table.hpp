@@ -4,7 +4,9 @@
 // the message is about, which the actor behind the link judges.
 
 #include "messages/base/ids.hpp"
+#include "messages/envelope/codec.hpp"
 #include "messages/envelope/message_kind.hpp"
+#include "tests/support/message_types.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -57,7 +59,7 @@ inline const Standings everybody{Standing::stranger,  Standing::manager,   Stand
 struct Leave {
   Role role = Role::none;
   std::string_view actor;
-  MessageKind kind = MessageKind::none;
+  MessageKind kind = MessageKind{};
   Standings who;
 };
 
@@ -70,75 +72,78 @@ inline const Standings in_any_account{Standing::manager, Standing::player, Stand
 
 namespace leaves {
 using enum Standing;
-using enum MessageKind;
 inline const std::vector<Leave> table{
     // A client's report counts only if it is a known edge: roster_machine_test.cpp.
-    {Role::client, "roster", report_server, everybody},
-    {Role::super_peer, "roster", report_server, {super_peer}},
-    {Role::directory, "roster", report_server, {directory}},
+    {Role::client, "roster", fleet::ReportServer::kind, everybody},
+    {Role::super_peer, "roster", fleet::ReportServer::kind, {super_peer}},
+    {Role::directory, "roster", fleet::ReportServer::kind, {directory}},
     // Events of the household's chain, signed by who hands them in.
-    {Role::client, "accounts", append_event, {manager}},
-    {Role::home, "accounts", append_event, {manager}},
-    {Role::client, "accounts", fetch_chain, in_any_account},
-    {Role::home, "accounts", fetch_chain, in_any_account},
-    {Role::client, "accounts", offer_pairing, outside_households},
-    {Role::home, "accounts", offer_pairing, outside_households},
-    {Role::client, "accounts", show_pairing, {manager, neighbour}},
-    {Role::client, "accounts", refuse_pairing, {manager, neighbour}},
-    {Role::client, "accounts", list_homes, in_any_account},
-    {Role::client, "accounts", request_ticket, household_members},
-    {Role::client, "accounts", find_account, in_any_account},
-    {Role::client, "accounts", account_quota, in_any_account},
+    {Role::client, "accounts", directory::AppendEvent::kind, {manager}},
+    {Role::home, "accounts", directory::AppendEvent::kind, {manager}},
+    {Role::client, "accounts", directory::FetchChain::kind, in_any_account},
+    {Role::home, "accounts", directory::FetchChain::kind, in_any_account},
+    {Role::client, "accounts", directory::OfferPairing::kind, outside_households},
+    {Role::home, "accounts", directory::OfferPairing::kind, outside_households},
+    {Role::client, "accounts", directory::ShowPairing::kind, {manager, neighbour}},
+    {Role::client, "accounts", directory::RefusePairing::kind, {manager, neighbour}},
+    {Role::client, "accounts", directory::ListHomes::kind, in_any_account},
+    {Role::client, "accounts", directory::RequestTicket::kind, household_members},
+    {Role::client, "accounts", directory::FindAccount::kind, in_any_account},
+    {Role::client, "accounts", directory::AccountQuota::kind, in_any_account},
     // By the keys of a device: with a password anybody may log in, and look.
-    {Role::client, "accounts", log_in, {manager, neighbour}},
-    {Role::client, "accounts", log_out, {manager, neighbour}},
-    {Role::client, "accounts", show_account, in_any_account},
-    {Role::client, "accounts", change_account, {manager, neighbour}},
-    {Role::home, "accounts", register_home, {home}},
-    {Role::super_peer, "accounts", report_presence, {super_peer}},
-    {Role::super_peer, "accounts", report_usage, {super_peer}},
-    {Role::super_peer, "accounts", list_suspended, {super_peer}},
-    {Role::client, "avatars", put_avatar, {manager, neighbour}},
-    {Role::client, "avatars", fetch_avatar, in_any_account},
-    {Role::directory, "accounts", forwarded, {directory}},
-    {Role::directory, "accounts", compare_service, {directory}},
-    {Role::directory, "replicas", replication_frame, {directory}},
-    {Role::directory, "replicas", describe_replica, {directory}},
-    {Role::directory, "replicas", change_members, {directory}},
+    {Role::client, "accounts", directory::LogIn::kind, {manager, neighbour}},
+    {Role::client, "accounts", directory::LogOut::kind, {manager, neighbour}},
+    {Role::client, "accounts", directory::ShowAccount::kind, in_any_account},
+    {Role::client, "accounts", directory::ChangeAccount::kind, {manager, neighbour}},
+    {Role::home, "accounts", directory::RegisterHome::kind, {home}},
+    {Role::super_peer, "accounts", directory::ReportPresence::kind, {super_peer}},
+    {Role::super_peer, "accounts", directory::ReportUsage::kind, {super_peer}},
+    {Role::super_peer, "accounts", directory::ListSuspended::kind, {super_peer}},
+    {Role::client, "avatars", directory::PutAvatar::kind, {manager, neighbour}},
+    {Role::client, "avatars", directory::FetchAvatar::kind, in_any_account},
+    {Role::directory, "accounts", directory::Forwarded::kind, {directory}},
+    {Role::directory, "accounts", directory::CompareService::kind, {directory}},
+    {Role::directory, "replicas", replication::ReplicationFrame::kind, {directory}},
+    {Role::directory, "replicas", replication::DescribeReplica::kind, {directory}},
+    {Role::directory, "replicas", replication::ChangeMembers::kind, {directory}},
     // With the certificate of the home, and a ticket of the gateway.
-    {Role::home, "relay", attach_home, {home}},
-    {Role::client, "relay", open_tunnel, {gateway}},
-    {Role::client, "relay", present_ticket, {gateway}},
-    {Role::super_peer, "home", offer_tunnel, {super_peer}},
-    {Role::super_peer, "home", order_dial, {super_peer}},
-    {Role::super_peer, "home", leave_relay, {super_peer}},
-    {Role::super_peer, "client", leave_relay, {super_peer}},
-    {Role::client, "home", describe_home, household_members},
-    {Role::client, "home", hand_events, household_members},
-    {Role::client, "home", find_folder, household_members},
-    {Role::client, "home", browse_items, household_members},
-    {Role::client, "home", search_items, household_members},
-    {Role::client, "home", show_item, household_members},
-    {Role::client, "home", start_rescan, household_members},
-    {Role::client, "home", show_scan, household_members},
-    {Role::client, "home", change_personal, household_members},
-    {Role::client, "home", renew_ticket, household_members},
-    {Role::client, "home", manage_access, household_members},
-    {Role::client, "home", show_addresses, household_members},
-    {Role::client, "home", fetch_object, household_members},
-    {Role::client, "accounts", introduce_edge, {gateway}},  // Its keys have an edge's permit.
-    {Role::client, "accounts", locate_home, {gateway}},
-    {Role::client, "relay", introduce_edge, {gateway}},
+    {Role::home, "relay", relay::AttachHome::kind, {home}},
+    {Role::client, "relay", relay::OpenTunnel::kind, {gateway}},
+    {Role::client, "relay", relay::PresentTicket::kind, {gateway}},
+    {Role::super_peer, "home", relay::OfferTunnel::kind, {super_peer}},
+    {Role::super_peer, "home", relay::OrderDial::kind, {super_peer}},
+    {Role::super_peer, "home", relay::LeaveRelay::kind, {super_peer}},
+    {Role::super_peer, "client", relay::LeaveRelay::kind, {super_peer}},
+    {Role::client, "home", home::DescribeHome::kind, household_members},
+    {Role::client, "home", home::HandEvents::kind, household_members},
+    {Role::client, "home", home::FindFolder::kind, household_members},
+    {Role::client, "home", home::BrowseItems::kind, household_members},
+    {Role::client, "home", home::SearchItems::kind, household_members},
+    {Role::client, "home", home::ShowItem::kind, household_members},
+    {Role::client, "home", home::StartRescan::kind, household_members},
+    {Role::client, "home", home::ShowScan::kind, household_members},
+    {Role::client, "home", home::personal_change_kind, household_members},
+    {Role::client, "home", home::RenewTicket::kind, household_members},
+    {Role::client, "home", home::access_question_kind, household_members},
+    {Role::client, "home", home::ShowAddresses::kind, household_members},
+    {Role::client, "home", home::FetchObject::kind, household_members},
+    {Role::client,
+     "accounts",
+     edge::IntroduceEdge::kind,
+     {gateway}},  // Its keys have an edge's permit.
+    {Role::client, "accounts", edge::LocateHome::kind, {gateway}},
+    {Role::client, "relay", edge::IntroduceEdge::kind, {gateway}},
     // The domain is public, and a vouch counts only for a pair of the sender.
-    {Role::client, "accounts", list_troubles, everybody},
-    {Role::client, "relay", list_troubles, everybody},
-    {Role::home, "accounts", describe_edge, everybody},
-    {Role::client, "accounts", describe_edge, everybody},
-    {Role::home, "relay", vouch_for_pair, everybody},
-    {Role::home, "relay", describe_edge, everybody},
-    {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
-    {Role::super_peer, "browsers", leave_relay, {super_peer}},
-    {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
+    {Role::client, "accounts", edge::ListTroubles::kind, everybody},
+    {Role::client, "relay", edge::ListTroubles::kind, everybody},
+    {Role::home, "accounts", edge::DescribeEdge::kind, everybody},
+    {Role::client, "accounts", edge::DescribeEdge::kind, everybody},
+    {Role::home, "relay", edge::VouchForPair::kind, everybody},
+    {Role::home, "relay", edge::DescribeEdge::kind, everybody},
+    {Role::super_peer, "browsers", edge::OrderBrowserDial::kind, {super_peer}},
+    {Role::super_peer, "browsers", relay::LeaveRelay::kind, {super_peer}},
+    {Role::client, "fleet", fleet::ChangeFleet::kind,
+     everybody},  // With a token: fleet_machine_test.cpp.
 };
 }  // namespace leaves
 
@@ -149,25 +154,26 @@ inline const std::vector<Leave> table{
 
 /// What nobody sends to an actor by itself.
 inline const std::vector<MessageKind> never_sent{
-    MessageKind::none,
+    MessageKind{},
     // Answers: taken from whom was asked, and once.
-    MessageKind::accepted, MessageKind::home_registered, MessageKind::homes_listed,
-    MessageKind::ticket_issued, MessageKind::pairing_offered, MessageKind::pairing_shown,
-    MessageKind::event_appended, MessageKind::chain_page, MessageKind::claim_shown,
-    MessageKind::claim_settled, MessageKind::may_go_on, MessageKind::wrong_group,
-    MessageKind::home_described, MessageKind::items_page, MessageKind::scan_shown,
-    MessageKind::replica_described, MessageKind::members_proposed, MessageKind::account_found,
-    MessageKind::folder_found, MessageKind::logged_in, MessageKind::account_shown,
-    MessageKind::usage_shown, MessageKind::access_shown, MessageKind::home_located,
-    MessageKind::edge_described, MessageKind::troubles_listed, MessageKind::fleet_changed,
-    MessageKind::avatar_stored, MessageKind::avatar_fetched, MessageKind::object_fetched,
-    MessageKind::suspended_listed, MessageKind::addresses_shown, MessageKind::server_reported,
+    Accepted::kind, directory::HomeRegistered::kind, directory::HomesListed::kind,
+    directory::TicketIssued::kind, directory::PairingOffered::kind, directory::PairingShown::kind,
+    directory::EventAppended::kind, directory::ChainPage::kind, directory::ClaimShown::kind,
+    directory::ClaimSettled::kind, directory::MayGoOn::kind, directory::WrongGroup::kind,
+    home::HomeDescribed::kind, home::ItemsPage::kind, home::ScanShown::kind,
+    replication::ReplicaDescribed::kind, replication::MembersProposed::kind,
+    directory::AccountFound::kind, home::FolderFound::kind, directory::LoggedIn::kind,
+    directory::AccountShown::kind, directory::UsageShown::kind, home::AccessShown::kind,
+    edge::HomeLocated::kind, edge::EdgeDescribed::kind, edge::TroublesListed::kind,
+    fleet::FleetChanged::kind, directory::AvatarStored::kind, directory::AvatarFetched::kind,
+    home::ObjectFetched::kind, directory::SuspendedListed::kind, home::AddressesShown::kind,
+    fleet::ServerReported::kind,
     // Between groups, within `forwarded`.
-    MessageKind::reserve_claim, MessageKind::find_claim, MessageKind::end_claim,
-    MessageKind::settle_claim, MessageKind::share_news,
+    directory::ReserveClaim::kind, directory::FindClaim::kind, directory::EndClaim::kind,
+    directory::SettleClaim::kind, directory::ShareNews::kind,
     // On data connections.
-    MessageKind::open_stream, MessageKind::accept_stream, MessageKind::stream_request,
-    MessageKind::stream_header};
+    relay::OpenStream::kind, relay::AcceptStream::kind, home::StreamRequest::kind,
+    home::StreamHeader::kind};
 
 /// Whether any leave has this role, actor and kind.
 [[nodiscard]] inline bool is_listed(Role role, std::string_view actor, MessageKind kind) {

@@ -1,11 +1,14 @@
 #pragma once
 // Samples of the messages about edges, browser access and direct paths: message_samples.hpp.
 
+#include "messages/directory/directory_messages.hpp"
 #include "messages/directory/service_messages.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/home/access_messages.hpp"
+#include "messages/home/access_wire.hpp"
 #include "messages/home/path_messages.hpp"
 #include "messages/relay/relay_messages.hpp"
+#include "messages/seal/ticket.hpp"
 #include "tests/support/filler.hpp"
 
 namespace hearth::test {

@@ -2,6 +2,7 @@
 // Findings of a scanner, for tests of the catalogue.
 
 #include "actors/library/catalogue/catalogue_machine.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/lists/catalogue_index.hpp"
 
 #include <string>

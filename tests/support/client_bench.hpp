@@ -4,6 +4,7 @@
 #include "actors/client/client_machine.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/relay/relay_messages.hpp"
 #include "messages/seal/ticket.hpp"
 #include "tests/support/account_desk.hpp"
 #include "tests/support/identities.hpp"
@@ -115,8 +116,9 @@ class ClientBench : public ::testing::Test {
 
   /// The directory tells where homes are, and what of the chain is new to the client.
   void list(std::vector<directory::HomeRecord> homes) {
-    answer(MessageKind::list_homes, directory::HomesListed{std::move(homes), book.events().size()});
-    if (const auto ask = asked(MessageKind::fetch_chain)) {
+    answer(directory::ListHomes::kind,
+           directory::HomesListed{std::move(homes), book.events().size()});
+    if (const auto ask = asked(directory::FetchChain::kind)) {
       const auto request = unpack<directory::FetchChain>(ask->envelope).value();
       take(bench.step(Answered{ask->token, pack({}, book.page(request.after))}));
     }
@@ -127,14 +129,14 @@ class ClientBench : public ::testing::Test {
     peer_up(directory_node, Role::directory, 1, false);
     list({{attic.keys, {relay_a.id, relay_b.id}}});
     tick();
-    answer(MessageKind::request_ticket, directory::TicketIssued{ticket()});
+    answer(directory::RequestTicket::kind, directory::TicketIssued{ticket()});
   }
 
   void open_session() {
     find_home();
     peer_up(relay_a, Role::super_peer, 2, false);
     peer_up(relay_b, Role::super_peer, 3, false);
-    answer(MessageKind::open_tunnel, Accepted{});
+    answer(relay::OpenTunnel::kind, Accepted{});
     peer_up(attic, Role::home, 4, true);
   }
 

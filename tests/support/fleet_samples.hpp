@@ -3,6 +3,8 @@
 
 #include "messages/fleet/fleet_messages.hpp"
 #include "messages/fleet/roster_messages.hpp"
+#include "messages/seal/node_list.hpp"
+#include "messages/seal/ticket.hpp"
 #include "tests/support/filler.hpp"
 
 namespace hearth::test {

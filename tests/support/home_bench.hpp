@@ -74,7 +74,7 @@ class HomeMachineTest : public ::testing::Test {
   }
 
   /// The directory tells what is new.
-  void tell(const directory::ChainPage& page) { answer(MessageKind::fetch_chain, page); }
+  void tell(const directory::ChainPage& page) { answer(directory::FetchChain::kind, page); }
 
   /// What was asked with that kind, among `effects`.
   Envelope effects_of(MessageKind kind) {
@@ -92,9 +92,9 @@ class HomeMachineTest : public ::testing::Test {
     const auto asks = effects.asks;
     tell(book.page());
     effects.asks = asks;
-    answer(MessageKind::register_home, directory::HomeRegistered{account, {1, 2, 3}});
+    answer(directory::RegisterHome::kind, directory::HomeRegistered{account, {1, 2, 3}});
     peer_up(super_peer, Role::super_peer, 2, false);
-    answer(MessageKind::attach_home, Accepted{});
+    answer(relay::AttachHome::kind, Accepted{});
   }
 
   template <class Message>

@@ -3,6 +3,7 @@
 
 #include "messages/replication/operator_messages.hpp"
 #include "messages/replication/replication_messages.hpp"
+#include "messages/seal/node_list.hpp"
 #include "tests/support/filler.hpp"
 
 #include <memory>

@@ -2,6 +2,7 @@
 // A home around a scanner: takes its findings into a catalogue, as the home machine does.
 
 #include "actors/library/catalogue/library_scan.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "nodes/home/scan/scanner.hpp"
 #include "tests/support/suite.hpp"
 
@@ -33,18 +34,18 @@ class FindingsPipe {
     ::close(ends_[1]);
   }
 
-  void give(home::HomeExternal finding) {
-    const auto* given = new home::HomeExternal(std::move(finding));
+  void give(home::ScanInput finding) {
+    const auto* given = new home::ScanInput(std::move(finding));
     EXPECT_EQ(::write(ends_[1], &given, sizeof given), static_cast<ssize_t>(sizeof given));
   }
   [[nodiscard]] bool waits(int timeout_ms) const {
     pollfd readable{ends_[0], POLLIN, 0};
     return ::poll(&readable, 1, timeout_ms) == 1;
   }
-  std::unique_ptr<home::HomeExternal> take() {
-    home::HomeExternal* taken = nullptr;
+  std::unique_ptr<home::ScanInput> take() {
+    home::ScanInput* taken = nullptr;
     EXPECT_EQ(::read(ends_[0], &taken, sizeof taken), static_cast<ssize_t>(sizeof taken));
-    return std::unique_ptr<home::HomeExternal>(taken);
+    return std::unique_ptr<home::ScanInput>(taken);
   }
 
  private:
@@ -71,7 +72,7 @@ class ScanDriver {
   explicit ScanDriver(std::vector<std::string> folders, home::ProbeOptions probe = probe_helper())
       : machine(std::move(folders)),
         scanner_(std::make_unique<home::Scanner>(
-            home::ScannerOptions{std::move(probe)}, [this](home::HomeExternal finding) {
+            home::ScannerOptions{std::move(probe)}, [this](home::ScanInput finding) {
               if (!std::holds_alternative<home::FolderChanged>(finding)) {  // Only `start` scans.
                 findings_.give(std::move(finding));
               }
@@ -129,8 +130,8 @@ class ScanDriver {
   home::CatalogueMachine machine;
 
  private:
-  void take(const home::HomeExternal& input) {
-    std::vector<home::HomeCommand> commands;
+  void take(const home::ScanInput& input) {
+    std::vector<home::ScanCommand> commands;
     home::ScanStep step{machine, [this](const auto& event) { machine.apply(event); }, commands,
                         WallTime{Millis{1}}};
     scan_.take(input, step);

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/library_machine.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/home/views.hpp"
 #include "tests/support/machine_bench.hpp"
 

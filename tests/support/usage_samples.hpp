@@ -3,6 +3,7 @@
 
 #include "messages/directory/suspension_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
+#include "messages/seal/node_list.hpp"
 #include "tests/support/filler.hpp"
 
 namespace hearth::test {

@@ -2,6 +2,7 @@
 
 #include "actors/library/catalogue/move_tracker.hpp"
 #include "actors/library/entries/item_trace.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/works/film_work.hpp"
 #include "actors/library/works/recording.hpp"
 

@@ -4,7 +4,9 @@
 #include "actors/library/catalogue/next_version.hpp"
 #include "actors/library/entries/cue_tracks.hpp"
 #include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/item_trace.hpp"
+#include "actors/library/names/text_folding.hpp"
 
 #include <algorithm>
 #include <numeric>

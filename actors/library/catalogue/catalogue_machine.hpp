@@ -2,11 +2,11 @@
 // What the home knows of its library: one entry for every file and folder that clients may see,
 // drawn from what the scanner finds. The aggregate of the stream "catalogue".
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/scan_ports.hpp"
 #include "actors/library/entries/catalogue_store.hpp"
 #include "messages/base/ids.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -2,6 +2,8 @@
 
 #include "actors/library/catalogue/better_copies.hpp"
 #include "actors/library/catalogue/moved_files.hpp"
+#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 
@@ -242,7 +244,7 @@ LibraryScan::Folder* LibraryScan::folder_of(std::uint64_t run) {
 
 // ---- inputs ----
 
-void LibraryScan::take(const HomeExternal& input, ScanStep& step) {
+void LibraryScan::take(const ScanInput& input, ScanStep& step) {
   if (const auto* batch = std::get_if<ScanBatch>(&input)) {
     on(*batch, step);
   } else if (const auto* walked = std::get_if<ScanWalked>(&input)) {

@@ -18,7 +18,7 @@ namespace hearth::home {
 struct ScanStep {
   CatalogueMachine& catalogue;
   WriteEvent write;
-  std::vector<HomeCommand>& commands;
+  std::vector<ScanCommand>& commands;
   WallTime now;
 };
 
@@ -30,7 +30,7 @@ class LibraryScan {
   /// Starts a scan, or another one after the current one, which may be past what changed since.
   void request(ScanStep& step);
   /// Takes what the scanner says, or `SetMediaFolders`.
-  void take(const HomeExternal& input, ScanStep& step);
+  void take(const ScanInput& input, ScanStep& step);
   void set_salt(std::string salt) { moves_.set_salt(std::move(salt)); }
 
   /// Whether a requested scan is under way.

@@ -73,7 +73,7 @@ void MissingPlaces::take(const ScanScope& scope, ScanWalked& walked, CatalogueMa
 }
 
 void MissingPlaces::publish(const std::string& folder, const CatalogueStore& store,
-                            std::vector<HomeCommand>& commands) {
+                            std::vector<ScanCommand>& commands) {
   const auto before = std::exchange(shown_, {});
   for (const auto& [path, reason] : reasons_) {
     shown_[path] = {shown_path(join_path(folder, path)), reason, 0};

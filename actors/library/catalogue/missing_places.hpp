@@ -16,7 +16,7 @@ class MissingPlaces {
   void take(const ScanScope& scope, ScanWalked& walked, CatalogueMachine& catalogue);
   /// Counts the items that are still unavailable, and announces the places that went or came back.
   void publish(const std::string& folder, const CatalogueStore& store,
-               std::vector<HomeCommand>& commands);
+               std::vector<ScanCommand>& commands);
   /// Extends `scope` to the whole of each missing place that it touches.
   void widen(ScanScope& scope) const;
 

@@ -1,5 +1,9 @@
 #include "actors/library/catalogue/move_tracker.hpp"
 
+#include "actors/library/entries/item_id.hpp"
+#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/text_folding.hpp"
+
 #include <algorithm>
 #include <chrono>
 

@@ -1,6 +1,6 @@
 #include "actors/library/catalogue/next_version.hpp"
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 
 #include <tuple>
 

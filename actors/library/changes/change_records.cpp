@@ -5,7 +5,9 @@
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/marks/personal_checks.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
 #include <set>
@@ -69,7 +71,7 @@ struct RecordWriter {
   Result<void> operator()(const AddFavourite& command) const {
     // An undo gives the mark its old date. The change's stamp keeps the present one.
     event.at_ms = std::min(event.at_ms, command.since_ms.value_or(event.at_ms));
-    event.change = to_wire({AddFavourite{command.item}, change.id, change.made_at_ms});
+    event.change = {AddFavourite{command.item}, change.id, change.made_at_ms};
     return {};
   }
 
@@ -148,13 +150,12 @@ struct RecordWriter {
   }
 
   Result<void> operator()(const SaveQueue& command) const {
-    event.change = to_wire({with_its_list(command, items), change.id, change.made_at_ms});
+    event.change = {with_its_list(command, items), change.id, change.made_at_ms};
     return {};
   }
 
   Result<void> operator()(const SetLanguages& command) const {
-    event.sets_languages = true;
-    event.change.languages = command.languages;
+    event.languages = command.languages;
     return check_languages(command.languages);
   }
 
@@ -170,7 +171,7 @@ struct RecordWriter {
   }
 
   [[nodiscard]] Result<void> store_unchanged() const {
-    event.change = to_wire(change);
+    event.change = change;
     return {};
   }
 

@@ -4,6 +4,8 @@
 #include "actors/library/marks/entry_origins.hpp"
 #include "actors/library/works/recording.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/personal_changed.hpp"
+#include "messages/home/personal_commands.hpp"
 
 #include <algorithm>
 #include <set>
@@ -85,7 +87,7 @@ bool EarlierRelinks::migrate(PersonalChanged& event, const PersonalData& data) {
     return true;
   }
   // Release 0.5 recorded split and merged entries as an edit that has the id of its playlist.
-  const auto change = from_wire(event.change);
+  const auto& change = event.change;
   const auto edited = data.playlists().find(change.target());
   if (!change.is<ReplaceEntries>() || change.id.bytes != change.target().bytes ||
       edited == data.playlists().end()) {

@@ -3,7 +3,7 @@
 #include "actors/library/changes/change_records.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/history_lists.hpp"
-#include "messages/home/personal_wire.hpp"
+#include "messages/home/personal_changed.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>
@@ -93,7 +93,7 @@ struct EntryWriter {
 
   HistoryEntry operator()(const UndoChange& command) const {
     const auto& undone = data.history().find(command.change)->step;
-    const auto stored = from_wire(event.change);
+    const auto& stored = event.change;
     const auto* queue = stored.as<SaveQueue>();
     auto entry = queue != nullptr ? of_queue(*queue) : of_marks(undone.kind, undone.item);
     entry.step.is_undo = true;
@@ -102,7 +102,7 @@ struct EntryWriter {
   }
 
   HistoryEntry operator()(const SaveQueue& /*command*/) const {
-    const auto queue = std::get<SaveQueue>(from_wire(event.change).command);
+    const auto& queue = std::get<SaveQueue>(event.change.command);
     return replaces_queue(data.queue(), queue) ? of_queue(queue) : HistoryEntry{};
   }
 
@@ -263,7 +263,7 @@ Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOr
                                         order.claim(MarkAspect::position, view_id(View::queue))) {
     const SaveQueue former{queue.items, queue.index, queue.position_ms, queue.changed_by,
                            queue.list};
-    event.change = to_wire({former, event.change.id});
+    event.change = {former, event.change.id};
   }
   for (const auto& former : entry->marks) {
     const auto ref = items.find(former.item);

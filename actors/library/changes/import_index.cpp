@@ -5,6 +5,7 @@
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/recording.hpp"
 

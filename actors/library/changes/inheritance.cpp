@@ -1,6 +1,7 @@
 #include "actors/library/changes/inheritance.hpp"
 
 #include "actors/library/marks/entry_origins.hpp"
+#include "messages/home/personal_changed.hpp"
 
 #include <range/v3/view/reverse.hpp>
 

@@ -2,6 +2,7 @@
 
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/marks/personal_data.hpp"
+#include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
 

@@ -4,9 +4,11 @@
 #include "actors/library/changes/personal_library.hpp"
 #include "actors/library/changes/playlist_copies.hpp"
 #include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -58,7 +60,7 @@ struct ImportedPart {
 
   /// The record of `command`. It has the present time unless `at_ms` states one.
   [[nodiscard]] PersonalChanged record_of(PersonalCommand command, std::int64_t at_ms = 0) const {
-    return {caller.account, at_ms != 0 ? at_ms : now_ms, to_wire({std::move(command), change_id})};
+    return {caller.account, at_ms != 0 ? at_ms : now_ms, {std::move(command), change_id}};
   }
 };
 
@@ -345,8 +347,9 @@ void PersonalLibrary::drop_copies_of_files(const LibraryCaller& caller, const Pe
     }
   }
   for (const auto& id : copies) {
-    add_to_log({caller.account, caller.now.time_since_epoch().count(),
-                to_wire({DeletePlaylist{id}, ChangeId{id.bytes}})},
+    add_to_log({caller.account,
+                caller.now.time_since_epoch().count(),
+                {DeletePlaylist{id}, ChangeId{id.bytes}}},
                items, step);
   }
   write(step);

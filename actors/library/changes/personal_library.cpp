@@ -9,6 +9,7 @@
 #include "actors/library/lists/followed_files.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/smart_lists.hpp"
+#include "messages/home/personal_changed.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>
@@ -51,7 +52,7 @@ std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStor
       slots.insert(missing.find(id));
     }
   };
-  if (const auto change = from_wire(event.change); !change.is<SaveQueue>()) {
+  if (const auto& change = event.change; !change.is<SaveQueue>()) {
     std::ranges::for_each(change.entries(), add);
   }
   std::ranges::for_each(event.imported, add, &MarkedItem::item);
@@ -204,8 +205,8 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
       return recorded.error();
     }
-    for (const auto& other : positions_in_other_versions(from_wire(event.change), items)) {
-      static_cast<void>(record({event.account, event.at_ms, to_wire(other)}, items, step));
+    for (const auto& other : positions_in_other_versions(event.change, items)) {
+      static_cast<void>(record({event.account, event.at_ms, other}, items, step));
     }
     for (const auto& further : {unhiding_by(wanted, items), queue_after_undo(wanted, items)}) {
       if (further) {
@@ -250,7 +251,7 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
 /// Applies the event, and tells all that follows from personal data which items it names.
 void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItems& items,
                                  const PersonalStep& step) {
-  const auto change = from_wire(event.change);
+  const auto& change = event.change;
   const auto& before = log_.of(event.account);
   std::vector<ItemId> marked;
   for (const auto& each : event.replaced.empty() ? event.imported : event.replaced) {

@@ -14,16 +14,7 @@
 namespace hearth::home {
 
 class ImportIndex;
-
-/// Who asks the library, and when.
-struct LibraryCaller {
-  LibraryScope scope;
-  AccountId account = {};  ///< Zero: the home's owner.
-  WallTime now = {};
-  FamilyNames family = {};  ///< Empty: the caller is a guest.
-  bool knows_cards = true;  ///< See `LibraryView::knows_cards`.
-  FamilyScopes family_scopes = {};
-};
+struct ImportNfoMarks;
 
 /// What one step of a `PersonalLibrary` works on.
 struct PersonalStep {

@@ -4,6 +4,7 @@
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/personal_events.hpp"
+#include "messages/home/personal_messages.hpp"
 
 #include <map>
 #include <optional>

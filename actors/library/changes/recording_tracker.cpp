@@ -2,6 +2,7 @@
 
 #include "actors/library/changes/witnesses.hpp"
 #include "actors/library/entries/cue_tracks.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"

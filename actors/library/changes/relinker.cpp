@@ -4,8 +4,10 @@
 #include "actors/library/changes/witnesses.hpp"
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/lists/catalogue_index.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/import_limits.hpp"
+#include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
 #include <array>

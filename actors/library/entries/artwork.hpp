@@ -1,8 +1,8 @@
 #pragma once
 // Tells "Nevermind - front.jpg" from "Sea front.jpg" by the other files in the folder.
 
-#include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/entries/photo_shots.hpp"
+#include "actors/library/entries/slot.hpp"
 
 #include <cstdint>
 #include <map>

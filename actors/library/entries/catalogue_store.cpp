@@ -1,8 +1,9 @@
 #include "actors/library/entries/catalogue_store.hpp"
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/names/packed_credits.hpp"
 #include "actors/library/names/packed_tags.hpp"
+#include "actors/library/names/text_folding.hpp"
 
 #include <algorithm>
 #include <array>

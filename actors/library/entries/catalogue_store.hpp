@@ -3,7 +3,6 @@
 #include "actors/library/entries/library_scope.hpp"
 #include "actors/library/entries/slot_index.hpp"
 #include "actors/library/entries/text_pool.hpp"
-#include "actors/library/names/text_folding.hpp"
 #include "messages/home/catalogue_events.hpp"
 
 #include <cstddef>

@@ -1,9 +1,11 @@
 #include "actors/library/entries/cue_tracks.hpp"
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/item_trace.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/plain_flac.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/text_tags.hpp"
 

@@ -3,7 +3,8 @@
 //   version: "hearth item version 1" | id | size 8 | mtime in ns 8 | inode 8
 // Numbers are little-endian. Stored in logs and bookmarks: never change.
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
+
 #include "messages/seal/digest.hpp"
 
 namespace hearth::home {

@@ -1,5 +1,9 @@
 #include "actors/library/entries/item_trace.hpp"
 
+#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/text_folding.hpp"
+
 #include <algorithm>
 #include <array>
 

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "actors/library/entries/catalogue_store.hpp"
-#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/entries/slot.hpp"
 #include "messages/home/catalogue_events.hpp"
 
 #include <cstdint>

@@ -3,7 +3,8 @@
 // video. A stored video names them in tags that no caller sees. docs/dev/formats/outside.md has
 // more.
 
-#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/slot.hpp"
+#include "messages/home/item.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
+#include "messages/home/list_options.hpp"
 
 #include <cstdint>
 #include <string>

@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 // What the text tags of a track, an album or an artist mean. Every protocol reads them here.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <array>
 #include <compare>

@@ -1,5 +1,6 @@
 #include "actors/library/entries/photo_shots.hpp"
 
+#include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/names/capture_dates.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"

@@ -2,7 +2,8 @@
 // Finds the files of one shot: a camera's RAW file beside its JPEG, and edits beside their
 // original.
 
-#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/slot.hpp"
+#include "messages/base/ids.hpp"
 
 #include <cstddef>
 #include <map>

@@ -1,15 +1,12 @@
 #pragma once
 
+#include "actors/library/entries/slot.hpp"
+
 #include <cstddef>
 #include <cstdint>
-#include <limits>
 #include <vector>
 
 namespace hearth::home {
-
-/// The position of an element in a dense table. A slot is reused after its element is removed.
-using Slot = std::uint32_t;
-inline constexpr Slot no_slot = std::numeric_limits<Slot>::max();
 
 /// Takes a slot from `unused`, or else adds one to `table`.
 template <class Table>

@@ -1,5 +1,6 @@
 #include "actors/library/entries/tag_values.hpp"
 
+#include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"

@@ -1,7 +1,8 @@
 #pragma once
 // How tags and folder names are interpreted when files are grouped.
 
-#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/slot.hpp"
+#include "messages/home/item_details.hpp"
 
 #include <cstdint>
 #include <initializer_list>

@@ -3,7 +3,7 @@
 // there: not by an error, a parent or a cover.
 
 #include "actors/library/catalogue/catalogue_machine.hpp"
-#include "actors/library/entries/library_scope.hpp"
+#include "actors/library/entries/library_caller.hpp"
 #include "actors/library/marks/personal_data.hpp"
 
 #include <functional>
@@ -13,13 +13,6 @@
 #include <vector>
 
 namespace hearth::home {
-
-/// Returns the name of a person of the family, an empty one for the home's owner, and nothing for
-/// any other account.
-using FamilyNames = std::function<std::optional<std::string>(const AccountId&)>;
-
-/// Returns what a person of the family may see.
-using FamilyScopes = std::function<LibraryScope(const AccountId&)>;
 
 /// What a view knows of the accounts beside the caller's.
 struct Household {

@@ -5,6 +5,7 @@
 #include "actors/library/indexes/library_view.hpp"
 #include "actors/library/names/catalogue_order.hpp"
 #include "actors/library/names/packed_credits.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 
 #include "actors/library/names/catalogue_order.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/list_messages.hpp"
 
 #include <range/v3/range/conversion.hpp>
 #include <range/v3/view/transform.hpp>

@@ -1,5 +1,6 @@
 #include "actors/library/indexes/untagged_tracks.hpp"
 
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 
 #include <string_view>

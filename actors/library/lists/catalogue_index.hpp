@@ -5,6 +5,7 @@
 #include "actors/library/indexes/library_view.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/home_messages.hpp"
+#include "messages/home/list_messages.hpp"
 
 #include <memory>
 #include <vector>

@@ -3,6 +3,7 @@
 #include "actors/library/entries/photo_shots.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "actors/library/lists/whole_film.hpp"
+#include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -99,7 +100,7 @@ PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
 
 /// Turns a change of one item into the marks that it leaves.
 void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
-  const auto change = from_wire(event.change);
+  const auto& change = event.change;
   const auto id = change.target();
   PersonalData data(PersonalAccount{.marks = {{id, before}}});
   data.apply(change, event.at_ms);
@@ -109,9 +110,8 @@ void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
 
 /// A shot is shown with the heart of any of its files, so removing that heart removes all.
 void unfavourite_shot(PersonalChanged& event, const LibraryItems& items) {
-  const auto change = from_wire(event.change);
-  const auto photo = items.store().find(change.target());
-  if (!change.is<RemoveFavourite>() || photo == no_slot) {
+  const auto photo = items.store().find(event.change.target());
+  if (!event.change.is<RemoveFavourite>() || photo == no_slot) {
     return;
   }
   for (const auto other : PhotoShots(items.store()).others(items.store().at(photo))) {
@@ -166,9 +166,9 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
   };
   unfavourite_shot(event, items);
   // A position is saved every few seconds, and the latest one counts wherever it is.
-  if (const auto change = from_wire(event.change);
-      event.replaced.empty() && change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
-      !holders_of(change.target()).empty()) {
+  if (const auto& change = event.change; event.replaced.empty() &&
+                                         change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
+                                         !holders_of(change.target()).empty()) {
     state_as_marks(event, items.marks(items.find(change.target()).value()));
   }
   std::map<ItemId, PersonalMarks> spread;

@@ -1,10 +1,10 @@
 #include "actors/library/lists/followed_files.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/marks/entry_origins.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/recording.hpp"
-#include "messages/base/limits.hpp"
 
 #include <map>
 #include <set>

@@ -1,6 +1,6 @@
 #include "actors/library/lists/heirs.hpp"
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/library_lists.hpp"
 #include "actors/library/names/text_folding.hpp"

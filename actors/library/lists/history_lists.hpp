@@ -2,6 +2,7 @@
 // What a caller is shown of their history, and the list that it orders.
 
 #include "actors/library/lists/library_lists.hpp"
+#include "messages/home/list_messages.hpp"
 #include "messages/home/personal_events.hpp"
 
 #include <optional>

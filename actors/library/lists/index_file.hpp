@@ -2,6 +2,7 @@
 
 #include "actors/library/catalogue/catalogue_log.hpp"
 #include "actors/library/lists/catalogue_index.hpp"
+#include "actors/library/lists/index_port.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -12,14 +13,6 @@
 #include <utility>
 
 namespace hearth::home {
-
-/// Where a home keeps its index between two starts. Without a port, each start builds it.
-struct IndexPort {
-  std::string program = {};  ///< Differs for any two builds. Empty: there is no port.
-  std::function<std::unique_ptr<std::istream>()> read = {};
-  /// Discards what was there. Null: there is no room.
-  std::function<std::unique_ptr<std::ostream>()> write = {};
-};
 
 /// The end of the file, which is derived from personal data as well.
 struct PersonalPart {

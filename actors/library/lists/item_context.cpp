@@ -1,7 +1,7 @@
 #include "actors/library/lists/item_context.hpp"
 
-#include "actors/home/home_ports.hpp"
 #include "actors/library/catalogue/missing_places.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/library_lists.hpp"
@@ -9,6 +9,7 @@
 #include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/whole_film.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/home/views.hpp"

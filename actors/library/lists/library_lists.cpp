@@ -14,6 +14,7 @@
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/selected_lists.hpp"
 #include "actors/library/lists/song_choices.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/home/views.hpp"
 

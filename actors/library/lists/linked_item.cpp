@@ -5,6 +5,7 @@
 #include "actors/library/entries/motion_photos.hpp"
 #include "actors/library/lists/film_context.hpp"
 #include "actors/library/lists/whole_film.hpp"
+#include "messages/home/library_question.hpp"
 
 #include <algorithm>
 #include <utility>

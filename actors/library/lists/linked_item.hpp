@@ -2,7 +2,7 @@
 
 #include "actors/library/indexes/library_view.hpp"
 #include "actors/library/lists/catalogue_index.hpp"
-#include "messages/home/library_question.hpp"
+#include "messages/home/library_answer.hpp"
 
 namespace hearth::home {
 

@@ -5,7 +5,6 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/item_context.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

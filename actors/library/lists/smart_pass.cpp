@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/lists/library_items.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "actors/library/lists/whole_film.hpp"
 
-#include "actors/home/home_ports.hpp"
 #include "actors/library/entries/film_files.hpp"
+#include "actors/library/entries/stream_source.hpp"
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/track_labels.hpp"

@@ -2,6 +2,7 @@
 // One version of a film as it plays: its parts on one timeline, with the sound files beside it.
 
 #include "actors/library/lists/library_items.hpp"
+#include "messages/home/rendition.hpp"
 
 #include <vector>
 

@@ -1,6 +1,6 @@
 #include "actors/library/marks/known_items.hpp"
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/works/recording.hpp"
 #include "messages/envelope/codec.hpp"
 

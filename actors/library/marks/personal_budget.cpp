@@ -1,6 +1,8 @@
 #include "actors/library/marks/personal_budget.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/home/personal_changed.hpp"
+#include "messages/home/personal_commands.hpp"
 
 #include <algorithm>
 #include <set>
@@ -60,7 +62,7 @@ void PersonalBudget::recount(const AccountId& account, const PersonalData& data,
 }
 
 std::size_t added_bytes(const PersonalChanged& event, const PersonalData& data) {
-  const auto change = from_wire(event.change);
+  const auto& change = event.change;
   std::set<ItemId> marked;
   for (const auto& [item, marks] : event.replaced.empty() ? event.imported : event.replaced) {
     if (marks != PersonalMarks{}) {

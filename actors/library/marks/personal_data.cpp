@@ -1,9 +1,10 @@
 #include "actors/library/marks/personal_data.hpp"
 
 #include "actors/library/marks/entry_origins.hpp"
-#include "actors/library/marks/smart_rules.hpp"
+#include "actors/library/marks/personal_checks.hpp"
 #include "messages/base/names.hpp"
-#include "messages/base/text.hpp"
+#include "messages/home/personal_changed.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "messages/home/views.hpp"
 #include "messages/seal/digest.hpp"
 
@@ -19,7 +20,7 @@ namespace hearth::home {
 namespace {
 
 bool replaces(const PersonalChanged& event) {
-  return !event.replaced.empty() || event.sets_languages;
+  return !event.replaced.empty() || event.languages;
 }
 
 Error too_many_marks() {
@@ -72,34 +73,6 @@ ItemId subject_of(const PersonalChange& change) {
     return view_id(View::films);
   }
   return change.is<SaveQueue>() ? view_id(View::queue) : change.target();
-}
-
-Result<void> check_rating(std::uint32_t stars) {
-  if (stars > rating_max) {
-    return Error{ErrorCode::value_invalid, "a rating is 1 to 5 stars, or 0 for none"};
-  }
-  return {};
-}
-
-Result<void> check_languages(const Languages& languages) {
-  if (std::max(languages.sound.size(), languages.subtitles.size()) > language_bytes_max) {
-    return Error{ErrorCode::value_invalid,
-                 "a language has at most 35 bytes: give a code such as en, deu or pt-BR"};
-  }
-  return {};
-}
-
-Result<void> check_edit(const PlaylistEdit& edit) {
-  if (edit.comment &&
-      (edit.comment->size() > playlist_comment_bytes_max || !is_utf8(*edit.comment))) {
-    return Error{ErrorCode::value_invalid, "a comment is at most 4096 bytes of UTF-8: shorten it"};
-  }
-  if (edit.rules && edit.rules->size() > playlist_rules_bytes_max) {
-    return Error{ErrorCode::value_invalid,
-                 "the rules take more than 16 KiB: put them into a media folder as an .nsp file"};
-  }
-  const auto rules = edit.rules ? parse_smart_rules(*edit.rules) : SmartRules{};
-  return rules ? Result<void>() : rules.error();
 }
 
 PersonalData::PersonalData(PersonalAccount stored)
@@ -179,8 +152,7 @@ Result<void> PersonalData::check(const PersonalChanged& event) const {
   if (marks_.size() + static_cast<std::size_t>(added) > personal_items_max) {
     return too_many_marks();
   }
-  return event.imported.empty() && !replaces(event) ? check(from_wire(event.change))
-                                                    : Result<void>();
+  return event.imported.empty() && !replaces(event) ? check(event.change) : Result<void>();
 }
 
 Result<void> PersonalData::check_playlist(const PersonalChange& change) const {
@@ -330,15 +302,15 @@ void PersonalData::apply(const PersonalChanged& event) {
     return;
   }
   if (event.imported.empty() && event.relinks.empty() && !replaces(event)) {
-    apply(from_wire(event.change), event.at_ms);
+    apply(event.change, event.at_ms);
     return;
   }
   taste_revision_ = ++revision_;
   if (replaces(event) && !event.change.id.is_zero()) {  // The home's own records have no id.
     remember(event.change.id);
   }
-  if (event.sets_languages) {
-    languages_ = event.change.languages;
+  if (event.languages) {
+    languages_ = *event.languages;
   }
   for (const auto& [item, marks] : event.replaced) {
     if ((marks_[item] = marks) == PersonalMarks{}) {

@@ -5,7 +5,6 @@
 #include "actors/library/marks/succession_table.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/personal_events.hpp"
-#include "messages/home/personal_wire.hpp"
 
 #include <cstdint>
 #include <map>
@@ -69,12 +68,6 @@ class PersonalData {
   bool has_all_origins_ = true;
 };
 
-/// The `change` of a record whose meaning is in its other fields. Every release can read it, and it
-/// does nothing, because it unmarks the id zero. `id` is that of the caller's change, if any.
-[[nodiscard]] inline auto neutral_change(const ChangeId& id = {}) {
-  return to_wire(PersonalChange{RemoveFavourite{}, id});
-}
-
 /// The item, playlist or queue that `change` is about. A new playlist's id is a hash, so that a
 /// caller cannot choose the id of something else.
 [[nodiscard]] ItemId subject_of(const PersonalChange& change);
@@ -82,10 +75,5 @@ class PersonalData {
 /// The earlier favourite, the later position and the present rating count. The caller decides on
 /// the play count.
 void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t play_count);
-
-/// Error: `value_invalid`.
-[[nodiscard]] Result<void> check_edit(const PlaylistEdit& edit);
-[[nodiscard]] Result<void> check_rating(std::uint32_t stars);
-[[nodiscard]] Result<void> check_languages(const Languages& languages);
 
 }  // namespace hearth::home

@@ -3,6 +3,7 @@
 #include "actors/library/names/stable_hash.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/personal_changed.hpp"
 #include "storage/crc32c.hpp"
 
 #include <utility>
@@ -59,7 +60,7 @@ Result<void> PersonalLog::recover(const storage::LogReader& log, const Migration
     sequence_ = snapshot_at_ = snapshot.value()->sequence;
   }
   return log.replay(stream, sequence_, [&](auto number, BytesView bytes) -> Result<void> {
-    auto event = decode<PersonalChanged>(bytes);
+    auto event = decode_record(bytes);
     if (!event) {
       return event.error();
     }
@@ -81,7 +82,7 @@ void PersonalLog::add(const PersonalChanged& event) {
   accounts_[event.account].apply(event);
   ++sequence_;
   holds_erased_ = holds_erased_ || event.erases;
-  bytes_since_snapshot_ += unwritten_.emplace_back(encode(event)).size();
+  bytes_since_snapshot_ += unwritten_.emplace_back(encode_record(event)).size();
 }
 
 storage::Append PersonalLog::take_append(std::vector<storage::Row> rows) {

@@ -57,11 +57,14 @@ constexpr SmartOperator smart_operators[] = {
 };
 
 std::string smart_text_of(const RuleJson& value) {
-  return value.is_string() ? value.get<std::string>() : value.is_number() ? value.dump() : "";
+  return value.is_string()   ? value.get<std::string>()
+         : value.is_number() ? input::dump_json(value)
+                             : "";
 }
 
 std::optional<double> smart_number_of(const RuleJson& value) {
-  const auto text = value.is_boolean() ? value.dump() : ascii_lower(smart_text_of(value));
+  const auto text =
+      value.is_boolean() ? input::dump_json(value) : ascii_lower(smart_text_of(value));
   if (text == "true" || text == "t" || text == "false" || text == "f") {
     return text.front() == 't' ? 1 : 0;
   }
@@ -73,7 +76,7 @@ std::optional<double> smart_number_of(const RuleJson& value) {
 
 /// The value as JSON for a message, which is cut between two characters if it is long.
 std::string smart_quoted(const RuleJson& value) {
-  const auto text = value.dump(-1, ' ', false, RuleJson::error_handler_t::replace);
+  const auto text = input::dump_json(value);
   std::size_t end = 120;
   while (end < text.size() && is_utf8_tail(text[end])) {
     ++end;
@@ -372,7 +375,7 @@ Result<SmartFile> read_smart_file(std::string_view text) {
     return Error{ErrorCode::value_invalid, R"(is no JSON object such as {"all": []})"};
   }
   SmartFile file{{}, json.contains("name") ? smart_text_of(json.at("name")) : ""};
-  for (const char c : json.dump(-1, ' ', true)) {
+  for (const char c : input::dump_json(json, -1, true)) {
     file.json += c == ' ' ? std::string_view("\\u0020") : std::string_view(&c, 1);
   }
   return file;

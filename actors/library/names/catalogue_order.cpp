@@ -1,7 +1,7 @@
 #include "actors/library/names/catalogue_order.hpp"
 
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/limits.hpp"
+#include "messages/home/home_messages.hpp"
 #include "messages/seal/digest.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // Tells films, episodes, extras and the family's clips apart. The rules are in
 // docs/dev/formats/films.md.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <optional>
 #include <string>

@@ -1,5 +1,6 @@
 #include "actors/library/works/album_credits.hpp"
 
+#include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/text_folding.hpp"
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/library/entries/catalogue_store.hpp"
-#include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/slot_sets.hpp"
 
 #include <cstddef>

@@ -1,6 +1,7 @@
 #include "actors/library/works/photo_copies.hpp"
 
 #include "actors/library/entries/item_trace.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 

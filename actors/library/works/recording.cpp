@@ -3,6 +3,7 @@
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"
 #include "actors/library/works/import_limits.hpp"

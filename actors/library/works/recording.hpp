@@ -1,7 +1,8 @@
 #pragma once
 // Whether two files hold the same recording. docs/dev/formats/personal.md has the rules.
 
-#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/slot.hpp"
+#include "messages/home/catalogue_events.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,6 +1,8 @@
 #include "actors/library/works/recording_index.hpp"
 
+#include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/entries/item_trace.hpp"
+#include "actors/library/names/stable_hash.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,6 +3,7 @@
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/account/qr_text.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <string_view>
@@ -196,7 +197,8 @@ std::string id_lines(const std::vector<Json>& grants) {
 }
 
 void print_grants(const LibraryOptions& options, const Json& json, const std::string& text) {
-  fmt::print(options.out, "{}", options.json ? escape_json_controls(json.dump()) + '\n' : text);
+  fmt::print(options.out, "{}",
+             options.json ? escape_json_controls(input::dump_json(json)) + '\n' : text);
 }
 
 }  // namespace hearth::cli

@@ -2,9 +2,7 @@
 // A device comes into an account: it shows a code, and waits until a manager has approved or said
 // no.
 
-#include "actors/client/account_wishes.hpp"
 #include "messages/base/result.hpp"
-#include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/common/account/account_entry.hpp"
 

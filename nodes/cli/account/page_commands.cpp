@@ -1,7 +1,6 @@
 // account login|logout|password|profile
 
 #include "actors/chain/account_chain.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/cli/account/commands.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/cli/backup/commands.hpp"
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "nodes/cli/role_flags.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/support/files/files.hpp"

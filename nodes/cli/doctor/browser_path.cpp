@@ -67,9 +67,9 @@ edge::EdgeService find_edges(const seal::NodeList& list) {
       first->set_value(std::move(service));
     }
   };
-  const ShortNode node(keys, Role::client, list,
-                       {node_actor<EdgeQuestion>(std::make_shared<EdgeQuestion>(keys.id, list),
-                                                 take, [](const caf::actor& /*actor*/) {})});
+  const ShortNode node(
+      keys, Role::client, list,
+      {node_actor<EdgeQuestion>(std::make_shared<EdgeQuestion>(keys.id, list), take)});
   const bool is_told = answer.wait_for(directory_patience) == std::future_status::ready;
   return is_told ? answer.get() : edge::EdgeService{};
 }

@@ -9,6 +9,7 @@
 #include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/launch/role_settings.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <cstdlib>
 #include <fmt/format.h>
@@ -123,7 +124,7 @@ Verdict with_phones(Verdict verdict, const LocalNode* home) {
   if (lan && lan.value().contains("missing")) {
     return verdict_on(Status::warning,
                       "phones cannot reach it through an interface that has no address: " +
-                          lan.value().at("missing").dump() +
+                          input::dump_json(lan.value().at("missing")) +
                           "; start that VPN, or correct its name with --lan");
   }
   if (lan && lan.value().contains("url")) {

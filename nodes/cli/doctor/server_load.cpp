@@ -1,7 +1,7 @@
 #include "nodes/cli/doctor/server_load.hpp"
 
 #include "messages/envelope/codec.hpp"
-#include "messages/link/frame.hpp"
+#include "messages/link/features.hpp"
 #include "nodes/common/process/short_node.hpp"
 
 #include <condition_variable>
@@ -84,8 +84,7 @@ std::vector<health::Finding> troubled_servers(const seal::NodeList& list) {
   };
   const auto keys = seal::Identity::generate();
   const ShortNode caller(keys, Role::client, list,
-                         {node_actor<RollCall>(std::make_shared<RollCall>(keys.id, list), take,
-                                               [](const caf::actor&) {})});
+                         {node_actor<RollCall>(std::make_shared<RollCall>(keys.id, list), take)});
   std::unique_lock lock(mutex);
   changed.wait_for(lock, introduction_patience, [&] {
     const auto has_told = [](const auto& each) { return each.second.troubles.has_value(); };

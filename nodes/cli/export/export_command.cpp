@@ -1,6 +1,7 @@
 // cluster export, export-key
 
 #include "actors/replication/group_export.hpp"
+#include "messages/base/limits.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/export/export_text.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"

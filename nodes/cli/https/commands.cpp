@@ -7,6 +7,7 @@
 #include "nodes/cli/up/edge_tasks.hpp"
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -94,7 +95,7 @@ void run_https(Invocation& invocation, const HttpsFlags& flags, HttpsWish wish) 
                "nothing about you, is published in Certificate Transparency logs.\n");
   }
   if (flags.json) {
-    fmt::print("{}\n", escape_json_controls(status.dump()));
+    fmt::print("{}\n", escape_json_controls(input::dump_json(status)));
   } else {
     print_status(status);
     if (wish == HttpsWish::renew) {

@@ -2,6 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <utility>
@@ -10,7 +11,7 @@ namespace hearth::cli {
 
 void print_answer(std::FILE* out, const Json& answer, LanLines (*describe)(const Json&)) {
   if (describe == nullptr) {
-    fmt::print(out, "{}\n", escape_json_controls(answer.dump()));
+    fmt::print(out, "{}\n", escape_json_controls(input::dump_json(answer)));
     return;
   }
   for (const auto& line : describe(answer)) {

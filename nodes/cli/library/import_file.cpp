@@ -174,7 +174,7 @@ class PieceSender {
       if (member->name == "items") {
         items = member->value;
       } else if (fits(head.size() + member->name.size() + member->value.size())) {
-        head += fmt::format("{}:{},", Json(member->name).dump(), member->value);
+        head += fmt::format("{}:{},", input::dump_json(Json(member->name)), member->value);
       }
     }
     divide(items, [&](std::string_view run, std::size_t offset) {

@@ -5,6 +5,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -25,7 +26,7 @@ std::string text_of(const Json& json, const char* name) {
 }
 
 void print_json(const LibraryOptions& options, const Json& json) {
-  fmt::print(options.out, "{}\n", escape_json_controls(json.dump()));
+  fmt::print(options.out, "{}\n", escape_json_controls(input::dump_json(json)));
 }
 
 /// What tells a film, a series or an episode from another of the same title.
@@ -204,8 +205,8 @@ void print_scan(const LibraryOptions& options, const Json& scan, const char* per
     print_json(options, result);
     return;
   }
-  fmt::print(options.out, "added {}, changed {}, removed {}{}\n", result["added"].dump(),
-             result["changed"].dump(), result["removed"].dump(), period);
+  fmt::print(options.out, "added {}, changed {}, removed {}{}\n", input::dump_json(result["added"]),
+             input::dump_json(result["changed"]), input::dump_json(result["removed"]), period);
   const auto& missing = list_at(scan, "missing");
   for (const auto& problem : result["problems"]) {
     const auto path = text_of(problem, "path");
@@ -342,7 +343,7 @@ Result<void> show_item(const ApiClient& api, const LibraryOptions& options,
   }
   const auto print_field = [&options](const std::string& name, const Json& value) {
     fmt::print(options.out, "{:<12}  {}\n", printable(name),
-               printable(value.is_string() ? value.get<std::string>() : value.dump()));
+               printable(value.is_string() ? value.get<std::string>() : input::dump_json(value)));
   };
   for (const auto& [name, value] : shown.value().items()) {
     if (name != "tags") {

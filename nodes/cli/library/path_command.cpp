@@ -3,6 +3,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <optional>
@@ -116,7 +117,7 @@ Result<void> show_paths(const ApiClient& api, const LibraryOptions& options) {
   }
   if (options.json) {
     const auto shown = wants_all ? Json{{"homes", paths}} : paths.front();
-    fmt::print(options.out, "{}\n", escape_json_controls(shown.dump()));
+    fmt::print(options.out, "{}\n", escape_json_controls(input::dump_json(shown)));
   }
   if (options.json || !outcome) {
     return outcome;

@@ -46,8 +46,7 @@ Result<void> write_out(const LibraryOptions& options, const std::string& file,
   done = done ? out.value().finish() : done;
   if (done && options.json) {
     const Json written{{"file", file}, {"bytes", text.size()}};
-    fmt::print(options.out, "{}\n",
-               escape_json_controls(written.dump(-1, ' ', false, Json::error_handler_t::replace)));
+    fmt::print(options.out, "{}\n", escape_json_controls(input::dump_json(written)));
   }
   return done;
 }
@@ -67,7 +66,7 @@ class UnmatchedItems {
   void add(const Json& items) {
     mentions_ += items.size();
     for (const auto& item : items) {
-      if (const auto [at, is_new] = texts_.insert(item.dump()); is_new) {
+      if (const auto [at, is_new] = texts_.insert(input::dump_json(item)); is_new) {
         in_order_.emplace_back(*at);
       }
     }
@@ -127,7 +126,7 @@ struct ImportReport {
       fmt::print(options.out, ",\"matched\":{}", matched);
     }
     if (!notes.empty()) {
-      fmt::print(options.out, ",\"notes\":{}", escape_json_controls(Json(notes).dump()));
+      fmt::print(options.out, ",\"notes\":{}", escape_json_controls(input::dump_json(Json(notes))));
     }
     fmt::print(options.out, "}}\n");
   }
@@ -191,7 +190,7 @@ Result<std::string> read_server(const ImportWish& wish, std::vector<std::string>
     }
     cursor = text_at(part.value(), "next");
   } while (!cursor.empty());
-  return file.dump();
+  return input::dump_json(file);
 }
 
 Result<std::string> read_source(const ImportWish& wish, std::vector<std::string>& notes) {
@@ -250,7 +249,7 @@ Result<void> export_playlist(const ApiClient& api, const LibraryOptions& options
     return exported.error();
   }
   return write_out(options, file,
-                   options.json ? escape_json_controls(exported.value().dump()) + '\n'
+                   options.json ? escape_json_controls(input::dump_json(exported.value())) + '\n'
                                 : text_at(exported.value(), "m3u"));
 }
 
@@ -258,8 +257,9 @@ Result<void> export_personal(const ApiClient& api, const LibraryOptions& options
                              const std::string& file) {
   const auto path = personal_path(api, options);
   const auto data = path ? api.get(path.value()) : path.error();
-  auto written = data ? write_out(options, file, escape_json_controls(data.value().dump()) + '\n')
-                      : data.error();
+  auto written =
+      data ? write_out(options, file, escape_json_controls(input::dump_json(data.value())) + '\n')
+           : data.error();
   if (written && file != "-") {
     fmt::print(stderr, "Exported {}.\n",
                summary_of(list_at(data.value(), "playlists").size(),

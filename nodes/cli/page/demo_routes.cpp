@@ -18,7 +18,8 @@ namespace fs = std::filesystem;
 constexpr Millis supervisor_patience{5000};
 
 Result<Json> ask_supervisor(const fs::path& data, const Json& order) {
-  const auto text = give_order(data / up::order_socket_name, order.dump(), supervisor_patience);
+  const auto text =
+      give_order(data / up::order_socket_name, input::dump_json(order), supervisor_patience);
   if (!text) {
     return text.error();
   }
@@ -121,7 +122,7 @@ void respond_with(const http::ExchangePtr& exchange, const Result<Json>& json) {
   auto response = json ? http::Response{} : http::problem_of(json.error());
   if (json) {
     response.fields.add("content-type", "application/json");
-    response.body = json.value().dump(-1, ' ', false, Json::error_handler_t::replace);
+    response.body = input::dump_json(json.value());
   }
   response.fields.set("cache-control", "no-store");
   exchange->respond(std::move(response));

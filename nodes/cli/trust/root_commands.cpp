@@ -2,6 +2,7 @@
 
 #include "nodes/cli/trust/root_commands.hpp"
 
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"

@@ -1,7 +1,9 @@
 #include "nodes/cluster/admin/known_edges.hpp"
 
 #include "actors/fleet/roster_machine.hpp"
+#include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/seal/ticket.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"

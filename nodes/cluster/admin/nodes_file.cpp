@@ -1,6 +1,5 @@
 #include "nodes/cluster/admin/nodes_file.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/nearest_key.hpp"
 #include "nodes/common/support/config/toml_file.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"

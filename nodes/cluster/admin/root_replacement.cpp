@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/root_replacement.hpp"
 
 #include "messages/seal/join_token.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/nodes_file.hpp"
 #include "nodes/common/link/list_fetch.hpp"

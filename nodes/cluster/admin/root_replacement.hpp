@@ -1,7 +1,6 @@
 #pragma once
 // Replacing root keys: docs/dev/decisions/0046-both-root-keys-sign-a-change.md.
 
-#include "messages/seal/root_changes.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
 
 #include <filesystem>

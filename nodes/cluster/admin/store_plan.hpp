@@ -6,9 +6,9 @@
 // of its own. A store is good up to an export if that has a whole state, or if it has changes and
 // is good up to the export that they go on from.
 
-#include "messages/base/limits.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
+#include "messages/directory/directory_messages.hpp"
 #include "messages/replication/export_header.hpp"
 
 #include <chrono>

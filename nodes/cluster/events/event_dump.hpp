@@ -2,6 +2,7 @@
 
 #include "actors/events/spool_machine.hpp"
 #include "nodes/cluster/events/event_uploader.hpp"
+#include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/process/order_desk.hpp"
 
@@ -63,7 +64,7 @@ class EventDump final : public HealthSource {
   events::Source source_;
   events::SpoolLimits limits_;
   std::string location_;
-  ActorInput<events::SpoolMachine> input_;
+  ActorInput<events::SpoolMachine::External> input_;
 
   mutable std::mutex mutex_;
   std::condition_variable changed_;

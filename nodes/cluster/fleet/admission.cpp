@@ -2,6 +2,7 @@
 
 #include "actors/fleet/fleet_machine.hpp"
 #include "nodes/cluster/fleet/join_tokens.hpp"
+#include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/support/files/file_watch.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
@@ -61,7 +62,7 @@ class TokenWatch final : public HealthSource {
  private:
   TokenSource source_;
   FileWatch file_;
-  ActorInput<fleet::FleetMachine> input_;
+  ActorInput<fleet::AcceptedTokens> input_;
   mutable std::mutex mutex_;
   std::vector<std::string> problems_;
 };

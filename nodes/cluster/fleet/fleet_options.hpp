@@ -2,7 +2,7 @@
 // The settings about join tokens: docs/operating/founding.md.
 
 #include "messages/edge/home_name.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <filesystem>
 #include <string>

@@ -3,6 +3,7 @@
 #include "messages/seal/edge_permit.hpp"
 #include "messages/seal/join_token.hpp"
 #include "messages/seal/root_changes.hpp"
+#include "messages/seal/ticket.hpp"
 #include "nodes/cluster/fleet/join_tokens.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/process/short_node.hpp"
@@ -41,10 +42,9 @@ Result<fleet::Joined> run_request(const seal::Identity& client, fleet::JoinMachi
     answered.notify_one();
   };
   const auto nodes = config.nodes;
-  const ShortNode node(
-      client, Role::client, nodes,
-      {node_actor<fleet::JoinMachine>(std::make_shared<fleet::JoinMachine>(std::move(config)), take,
-                                      [](const caf::actor& /*actor*/) {})});
+  const ShortNode node(client, Role::client, nodes,
+                       {node_actor<fleet::JoinMachine>(
+                           std::make_shared<fleet::JoinMachine>(std::move(config)), take)});
   std::unique_lock lock(mutex);
   answered.wait_for(lock, stop, request_patience, [&outcome] { return outcome.has_value(); });
   return outcome.value_or(Error{ErrorCode::unreachable, "no directory answered"});

@@ -5,6 +5,7 @@
 #include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/program/stop_signals.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -156,7 +157,7 @@ Result<std::vector<ResultTable::Row>> read_rows(const fs::path& file, std::size_
   std::vector<ResultTable::Row> rows;
   std::istringstream lines(text.value());
   for (std::string line; std::getline(lines, line);) {
-    const auto object = nlohmann::ordered_json::parse(line, nullptr, false);
+    const auto object = input::json_or_null<nlohmann::ordered_json>(line);
     if (!object.is_object() || object.size() != width) {
       return Error{ErrorCode::disk_failed, "duckdb wrote a result that cannot be read"};
     }

@@ -1,5 +1,5 @@
 #include "actors/replication/replicas.hpp"
-#include "actors/roles/roles.hpp"
+#include "actors/roles/directory_roles.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
@@ -104,7 +104,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   const auto checks = [&process, certificates, service, orders, &roster] {
     return operators_checks(process, *certificates, *service, *orders, roster);
   };
-  ActorInput<replication::OperatorInput> input;
+  ActorInput<replication::OperatorRequest> input;
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
   auto listening = OperatorSocket::serve(process.data(), {post, log_copier(process), checks});
   if (!listening) {

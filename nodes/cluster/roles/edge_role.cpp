@@ -1,8 +1,8 @@
 #include "nodes/cluster/roles/edge_role.hpp"
 
 #include "actors/edge/edge_machine.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/seal/edge_permit.hpp"
+#include "messages/seal/ticket.hpp"
 #include "nodes/cluster/edge/edge_engine.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/fleet/member.hpp"
@@ -58,7 +58,7 @@ std::function<fleet::ServerLoad()> load_of_edge(const NodeProcess& process,
 Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOptions& options,
                         Bytes permit, const edge::EdgeService& service) {
   auto listeners = listen_as_edge(options);
-  ActorInput<edge::EdgeMachine> input;
+  ActorInput<edge::EdgeMachine::External> input;
   const auto is_ready = [&process] { return process.is_ready(); };
   const auto browsers = browsers_within(descriptor_limit(), memory_limit(), conntrack_limit());
   const auto health = std::make_shared<EdgeHealth>(

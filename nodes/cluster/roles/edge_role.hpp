@@ -2,7 +2,7 @@
 
 #include "messages/base/address_range.hpp"
 #include "messages/base/result.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/cluster/fleet/fleet_options.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/support/program/stop_signals.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/cluster/roles/fleet_settings.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/seal/node_list.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"

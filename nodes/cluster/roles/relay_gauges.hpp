@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/relay/relay_machine.hpp"
+#include "actors/relay/relay_ports.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 
 #include <cstdint>

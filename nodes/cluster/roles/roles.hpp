@@ -4,7 +4,7 @@
 
 #include "actors/relay/share_limits.hpp"
 #include "messages/base/result.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/cluster/fleet/fleet_options.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/support/program/stop_signals.hpp"

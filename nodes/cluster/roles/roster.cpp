@@ -132,7 +132,7 @@ Bytes fetch_permit(const NodeProcess& process) {
   const auto machine =
       std::make_shared<fleet::RosterMachine>(process.identity().id, nodes, fleet::KnownEdges{});
   const ShortNode node(process.identity(), Role::client, nodes,
-                       {node_actor<fleet::RosterMachine>(machine, take, [](const caf::actor&) {})});
+                       {node_actor<fleet::RosterMachine>(machine, take)});
   std::unique_lock lock(mutex);
   handed.wait_for(lock, patience, [&permit] { return !permit.empty(); });
   return permit;

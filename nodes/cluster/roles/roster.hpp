@@ -2,6 +2,7 @@
 
 #include "actors/directory/service_view.hpp"
 #include "actors/fleet/roster_machine.hpp"
+#include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/node_process.hpp"
 
 #include <filesystem>
@@ -48,7 +49,7 @@ class Roster {
   bool is_of_server_;        ///< The process belongs to a `hearth serve`.
   fleet::KnownEdges saved_;  ///< What the file has.
   Bytes last_permit_;
-  ActorInput<fleet::RosterMachine> input_;
+  ActorInput<fleet::RosterFacts> input_;
   mutable std::mutex mutex_;
   fleet::RosterState state_;
   std::jthread thread_;

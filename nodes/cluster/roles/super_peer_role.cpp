@@ -1,4 +1,4 @@
-#include "actors/roles/roles.hpp"
+#include "actors/roles/relay_role.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/events/stream_events.hpp"
 #include "nodes/cluster/fleet/member.hpp"
@@ -80,7 +80,7 @@ relay::RelayLimits fitting_limits(const ServerRoom& room) {
 Result<std::unique_ptr<SpliceEngine>> start_engine(std::vector<UniqueFd> listeners,
                                                    const ServerRoom& room,
                                                    const relay::ShareLimits& shares,
-                                                   ActorInput<relay::RelayMachine>& input,
+                                                   ActorInput<relay::RelayExternal>& input,
                                                    events::StreamEvents& streams) {
   auto options = engine_beside(room);
   options.shares = shares;
@@ -96,7 +96,7 @@ Result<std::unique_ptr<SpliceEngine>> start_engine(std::vector<UniqueFd> listene
 
 std::shared_ptr<RelayGauges> watch_load(NodeProcess& process, const ServerRoom& room,
                                         const relay::ShareLimits& shares,
-                                        ActorInput<relay::RelayMachine>& input,
+                                        ActorInput<relay::RelayExternal>& input,
                                         const SpliceCounters& counters) {
   auto gauges = std::make_shared<RelayGauges>(
       fitting_limits(room), shares.capacity,
@@ -126,7 +126,7 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
   auto& dump = *opened_dump.value();
   events::StreamEvents streams([&dump](TelemetryEvent event) { dump.emit(std::move(event)); },
                                [&dump](TelemetryEvent event) { dump.tally(std::move(event)); });
-  ActorInput<relay::RelayMachine> input;
+  ActorInput<relay::RelayExternal> input;
   auto engine = start_engine(std::move(listeners.value().sockets), room.value(), options.shares,
                              input, streams);
   if (!engine) {

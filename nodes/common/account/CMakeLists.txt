@@ -14,7 +14,7 @@ hearth_layer(node_account FOLDER nodes/common/account
     device_name.hpp
     account_entry.hpp
   PUBLIC hearth::account_text hearth::node_support
-  PRIVATE hearth::node_process fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::node_process fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json)
 
 # The part that needs no actor system, so that the API links none.
 hearth_layer(account_text FOLDER nodes/common/account
@@ -24,4 +24,5 @@ hearth_layer(account_text FOLDER nodes/common/account
     ask_account.hpp device_text.hpp export_text.hpp other_devices.hpp share_text.hpp usage_text.hpp
     folder_names.hpp pairing_wait.hpp qr_text.hpp
   PUBLIC hearth::machines
-  PRIVATE PkgConfig::QRENCODE hearth::node_support fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE PkgConfig::QRENCODE hearth::node_support fmt::fmt hearth::input_bounds
+    nlohmann_json::nlohmann_json)

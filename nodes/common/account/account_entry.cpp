@@ -1,6 +1,5 @@
 #include "nodes/common/account/account_entry.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/directory/pairing_link.hpp"
 #include "messages/seal/key_words.hpp"

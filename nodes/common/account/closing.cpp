@@ -1,6 +1,5 @@
 #include "nodes/common/account/closing.hpp"
 
-#include "messages/base/limits.hpp"
 #include "nodes/common/account/questions.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"

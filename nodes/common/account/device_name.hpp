@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/ids.hpp"
-#include "messages/directory/directory_messages.hpp"
+#include "messages/directory/chain_event.hpp"
 
 #include <string>
 

@@ -1,5 +1,6 @@
 #include "nodes/common/account/directory_session.hpp"
 
+#include "actors/client/manager_machine.hpp"
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/placement.hpp"
 #include "nodes/common/link/nearest_region.hpp"
@@ -27,7 +28,7 @@ struct DirectorySession::State {
   std::uint64_t asked = 0;
   std::optional<client::AccountAnswer> answer;  ///< To the command `asked`.
   ChainMemory memory;
-  ActorInput<client::ManagerMachine> input;
+  ActorInput<client::AccountCommand> input;
   std::optional<ShortNode> node;  // ends first: its actors use the rest
 
   void take(const client::AccountAnswer& told) {

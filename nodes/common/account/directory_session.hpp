@@ -2,7 +2,8 @@
 // What a command says to the directories, over a link of its own; and a gateway's page, over the
 // gateway's.
 
-#include "actors/client/manager_machine.hpp"
+#include "actors/chain/chain_follower.hpp"
+#include "actors/client/account_wishes.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
-#include "messages/directory/directory_messages.hpp"
+#include "messages/directory/chain_event.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 

@@ -8,6 +8,7 @@
 #include "nodes/common/account/usage_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -144,7 +145,8 @@ std::string to_json(const AccountExport& all, const NodeId& self, WallTime now) 
                                  {"sessions", sessions_json(all.page)},
                                  {"usage", usage_json(all.usage)},
                                  {"events", events_json(all.events)}});
-  return escape_json_controls(nlohmann::ordered_json::parse(text).dump(2));
+  return escape_json_controls(
+      input::dump_json(input::json_or_null<nlohmann::ordered_json>(text), 2));
 }
 
 }  // namespace hearth::cli::account

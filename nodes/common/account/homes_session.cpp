@@ -18,7 +18,7 @@ struct HomesSession::State {
   std::condition_variable came;
   std::uint64_t asked = 0;
   std::optional<Result<client::Answer>> answer;
-  ActorInput<client::ClientMachine> input;
+  ActorInput<client::UiQuestion> input;
   std::optional<ShortNode> node;  // ends first: its actors use the rest
 
   void take(client::UiAnswer told) {
@@ -61,7 +61,7 @@ Result<client::HomesView> HomesSession::show(Millis budget) {
 Result<home::FolderFound> HomesSession::find_folder(const NodeId& home,
                                                     const home::FindFolder& question,
                                                     Millis budget) {
-  auto answer = ask(client::AskHome{home, question}, budget);
+  auto answer = ask(client::AskHome{home, home::share(question)}, budget);
   return answer ? Result<home::FolderFound>(std::get<home::FolderFound>(answer.value()))
                 : answer.error();
 }

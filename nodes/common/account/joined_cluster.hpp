@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/seal/node_list.hpp"
 #include "nodes/common/support/config/invitation.hpp"
 
 #include <filesystem>

@@ -1,8 +1,7 @@
 #pragma once
 // Shares as people and programs read them.
 
-#include "actors/client/account_wishes.hpp"
-#include "actors/client/client_ports.hpp"
+#include "actors/client/home_views.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/common/account/folder_names.hpp"
 

@@ -84,7 +84,7 @@ Result<Json> ApiClient::send(const char* method, const std::string& path,
   request.token = connection_.token;
   request.budget = budget;
   if (!content.is_null()) {
-    request.json_body = content.dump(-1, ' ', false, Json::error_handler_t::replace);
+    request.json_body = input::dump_json(content);
   }
   const auto answer = transfer_whole(std::move(request), answer_bytes_max);
   if (!answer) {

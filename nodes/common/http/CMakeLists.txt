@@ -24,6 +24,7 @@ hearth_layer(node_http FOLDER nodes/common
     http/http2_exchange.hpp http/http2_session.hpp http/http2_stream.hpp http/listener.hpp
     http/tls_transport.hpp http/transport.hpp
   PUBLIC hearth::messages Threads::Threads
-  PRIVATE hearth::machines fmt::fmt nlohmann_json::nlohmann_json PkgConfig::HTTPS_LIBRARIES)
+  PRIVATE hearth::machines fmt::fmt hearth::input_bounds
+    nlohmann_json::nlohmann_json PkgConfig::HTTPS_LIBRARIES)
 target_compile_definitions(hearth_node_http PUBLIC
   BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)

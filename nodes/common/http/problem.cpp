@@ -1,5 +1,7 @@
 #include "nodes/common/http/problem.hpp"
 
+#include "storage/input/bounded_json.hpp"
+
 #include <nlohmann/json.hpp>
 
 namespace hearth::http {
@@ -14,7 +16,7 @@ Response problem(unsigned status, std::string_view code, std::string_view detail
   response.status = status;
   response.fields.add("content-type", "application/problem+json");
   response.fields.add("cache-control", "no-store");
-  response.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  response.body = input::dump_json(body);
   return response;
 }
 

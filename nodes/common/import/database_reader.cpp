@@ -1,12 +1,13 @@
 #include "nodes/common/import/database_reader.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/home/personal_events.hpp"
+#include "messages/home/item_details.hpp"
 #include "nodes/common/import/database_export.hpp"
 #include "nodes/common/import/embedded_files.hpp"
 #include "nodes/common/import/playlist_parts.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <csignal>
@@ -231,7 +232,7 @@ class ServerDatabase {
   /// Appends an element to the list that is open. The text takes a tenth of a tree's memory.
   void write(const Row& element) {
     text_ += text_.ends_with('[') ? "" : ",";
-    text_ += element.dump(-1, ' ', false, Row::error_handler_t::replace);
+    text_ += input::dump_json(element);
     if (text_.size() > database_export_bytes_max) {
       fail("holds more than 128 MiB of history, which is more than an import takes");
     }

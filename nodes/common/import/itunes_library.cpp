@@ -4,6 +4,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/home/personal_events.hpp"
 #include "nodes/common/import/playlist_parts.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -100,7 +101,7 @@ void put_known(ItunesJson& json, const char* name, ItunesJson value) {
 }
 
 std::string itunes_text(const ItunesJson& json) {
-  return json.dump(-1, ' ', false, ItunesJson::error_handler_t::replace);
+  return input::dump_json(json);
 }
 
 /// ItunesConverter takes the records of a library, and writes the file as text.

@@ -2,7 +2,7 @@
 
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
-#include "messages/home/personal_events.hpp"
+#include "messages/home/item_details.hpp"
 #include "messages/seal/md5.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/import/playlist_parts.hpp"

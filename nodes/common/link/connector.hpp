@@ -1,6 +1,7 @@
 #pragma once
 
-#include "messages/seal/node_list.hpp"
+#include "messages/base/types.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/network/resolver.hpp"
 

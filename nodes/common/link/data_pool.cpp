@@ -1,5 +1,6 @@
 #include "nodes/common/link/data_pool.hpp"
 
+#include "actors/link/data_pool_machine.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/link/data_socket.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/link/data_pool_machine.hpp"
+#include "actors/link/data_pool_ports.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/network/address.hpp"
 

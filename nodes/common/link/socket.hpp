@@ -3,7 +3,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/network/address.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/runtime/machine_actor.hpp"
+#include "actors/runtime/wiring.hpp"
 
-#include <caf/send.hpp>
+#include <caf/actor.hpp>
 
 #include <functional>
 #include <mutex>
@@ -13,7 +13,7 @@ namespace hearth::cli {
 
 /// The way to a machine's actor for its node: inputs that come before the actor is there wait for
 /// it. Any thread; never blocks.
-template <class M>
+template <class External>
 class ActorInput {
  public:
   [[nodiscard]] std::function<void(caf::actor)> spawned() {
@@ -24,15 +24,15 @@ class ActorInput {
       }
       actor_ = std::move(actor);
       for (auto& input : std::exchange(waiting_, {})) {
-        caf::anon_send(actor_, ExternalInput<typename M::External>{std::move(input)});
+        send_external(actor_, std::move(input));
       }
     };
   }
 
-  void post(typename M::External input) {
+  void post(External input) {
     const std::lock_guard lock(mutex_);
     if (actor_) {
-      caf::anon_send(actor_, ExternalInput<typename M::External>{std::move(input)});
+      send_external(actor_, std::move(input));
     } else if (!is_closed_) {
       waiting_.push_back(std::move(input));
     }
@@ -49,7 +49,7 @@ class ActorInput {
   std::mutex mutex_;
   caf::actor actor_;
   bool is_closed_ = false;
-  std::vector<typename M::External> waiting_;
+  std::vector<External> waiting_;
 };
 
 }  // namespace hearth::cli

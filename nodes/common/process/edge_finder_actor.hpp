@@ -16,8 +16,7 @@ namespace hearth::cli {
   const auto keep = [folder = cluster_file.parent_path()](const edge::EdgeService& service) {
     remember_edge(folder, service);
   };
-  return node_actor<edge::EdgeFinder>(std::make_shared<edge::EdgeFinder>(self), keep,
-                                      [](const caf::actor& /*actor*/) {});
+  return node_actor<edge::EdgeFinder>(std::make_shared<edge::EdgeFinder>(self), keep);
 }
 
 }  // namespace hearth::cli

@@ -2,8 +2,8 @@
 // The settings and the data folder that the process of every role starts from.
 
 #include "messages/base/result.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "messages/seal/identity.hpp"
-#include "messages/seal/node_list.hpp"
 
 #include <cstdint>
 #include <filesystem>

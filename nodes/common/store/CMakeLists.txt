@@ -11,6 +11,6 @@ hearth_layer(node_store FOLDER nodes/common/store
   INTERNAL backend.hpp transfer.hpp s3_backend.hpp s3_http.hpp container_credentials.hpp
   PUBLIC hearth::messages
   PRIVATE hearth::node_support fmt::fmt PkgConfig::CRYPTO PkgConfig::CURL PkgConfig::LIBXML2
-    nlohmann_json::nlohmann_json)
+    hearth::input_bounds nlohmann_json::nlohmann_json)
 # Whoever uses only the interface then needs nothing of libcurl.
 hearth_alone(object_store.cpp sha256.cpp)

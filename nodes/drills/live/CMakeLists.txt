@@ -13,6 +13,7 @@ hearth_layer(node_drill FOLDER nodes/drills/live
   INTERNAL account_watch.hpp prober.hpp server_command.hpp
   PUBLIC hearth::drill hearth::node_support hearth::sim_base
   PRIVATE hearth::machines hearth::node_client hearth::sim_check fmt::fmt
+    hearth::input_bounds
     nlohmann_json::nlohmann_json Threads::Threads hearth::node_sandbox PkgConfig::TOMLPLUSPLUS)
 
 # Apart, because it needs CAF's io module, which hearth-drill must not load.
@@ -20,4 +21,4 @@ hearth_layer(account_prober FOLDER nodes/drills/live
   SOURCES account_prober.cpp
   HEADERS account_prober.hpp
   PUBLIC hearth::node_process
-  PRIVATE hearth::node_storage fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::node_storage fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json)

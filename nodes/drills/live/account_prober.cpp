@@ -94,7 +94,7 @@ std::uint64_t number_in(const std::string& name) {
 
 struct Manager {
   seal::Identity identity;
-  ActorInput<ManagerMachine> input;
+  ActorInput<client::AccountCommand> input;
   caf::actor root;
 };
 

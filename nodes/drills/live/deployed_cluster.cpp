@@ -177,12 +177,11 @@ class DeployedCluster final {
       // The probes alone tell how the cluster is.
       processes.push_back({{"name", "gateway"}, {"state", "serving"}});
     }
-    return Json{{"gateway", probe_.gateway},
-                {"token", probe_.token},
-                {"link", inventory_.link},
-                {"trusted_root", inventory_.trusted_root},
-                {"processes", processes}}
-        .dump(-1, ' ', false, Json::error_handler_t::replace);
+    return input::dump_json(Json{{"gateway", probe_.gateway},
+                                 {"token", probe_.token},
+                                 {"link", inventory_.link},
+                                 {"trusted_root", inventory_.trusted_root},
+                                 {"processes", processes}});
   }
 
   const Inventory inventory_;

@@ -1,5 +1,7 @@
 #include "nodes/drills/live/live_driver.hpp"
 
+#include "storage/input/bounded_json.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -29,7 +31,7 @@ std::string process_order(const std::string& order, const std::string& process, 
   if (lasts.count() > 0) {
     json["for_ms"] = lasts.count();
   }
-  return json.dump();
+  return input::dump_json(json);
 }
 
 }  // namespace
@@ -116,7 +118,7 @@ void LiveDriver::forget(const std::string& process) {
 
 /// Where that fails, the order's own end comes.
 void LiveDriver::end_disturbance(const std::string& name) {
-  static_cast<void>(give(true, Json{{"order", "end"}, {"name", name}}.dump()));
+  static_cast<void>(give(true, input::dump_json(Json{{"order", "end"}, {"name", name}})));
 }
 
 Result<void> LiveDriver::release(const std::string& process) {
@@ -221,12 +223,11 @@ Result<void> LiveDriver::on(const PauseProcess& fault, std::vector<Lasting>& las
 
 Result<void> LiveDriver::cut_off(const std::string& process, std::vector<Lasting>& lasting) {
   const auto name = cut_name(process);
-  const auto order = Json{
-      {"order", "disturb"},
-      {"name", name},
-      {"for_ms", lasts_.count()},
-      {"from", Json::array({process})},
-      {"block", true}}.dump();
+  const auto order = input::dump_json(Json{{"order", "disturb"},
+                                           {"name", name},
+                                           {"for_ms", lasts_.count()},
+                                           {"from", Json::array({process})},
+                                           {"block", true}});
   lasting.push_back({true, name, order});
   return give(true, order);
 }
@@ -271,7 +272,8 @@ Result<void> LiveDriver::lay_distances() {
   Result<void> laid;
   const auto lay = [&](const LinkChoice& links, Millis delay) {
     name_ = fmt::format("distance.{}", distances_.size());
-    laid = laid ? disturb(links, Json{{"delay_ms", delay.count()}}.dump(), distances_) : laid;
+    laid = laid ? disturb(links, input::dump_json(Json{{"delay_ms", delay.count()}}), distances_)
+                : laid;
   };
   const auto& regions = plan_.drill.topology.regions;
   for (auto from = regions.begin(); from != regions.end(); ++from) {
@@ -304,8 +306,8 @@ Result<void> LiveDriver::disturb(const LinkChoice& links, const std::string& eff
   }
   Json order = {{"order", "disturb"},   {"name", name_},    {"for_ms", lasts_.count()},
                 {"from", from.value()}, {"to", to.value()}, {"one_way", links.one_way}};
-  order.update(Json::parse(effect));
-  const auto text = order.dump();
+  order.update(input::json_or_null<Json>(effect));
+  const auto text = input::dump_json(order);
   auto given = give(true, text);
   if (given) {
     lasting.push_back({true, name_, text});
@@ -318,28 +320,30 @@ Result<void> LiveDriver::on(const PartitionLinks& fault, std::vector<Lasting>& l
 }
 
 Result<void> LiveDriver::on(const DelayLinks& fault, std::vector<Lasting>& lasting) {
-  return disturb(fault.links,
-                 Json{{"delay_ms", fault.add.count()}, {"jitter_ms", fault.jitter.count()}}.dump(),
-                 lasting);
+  return disturb(
+      fault.links,
+      input::dump_json(Json{{"delay_ms", fault.add.count()}, {"jitter_ms", fault.jitter.count()}}),
+      lasting);
 }
 
 Result<void> LiveDriver::on(const LoseFrames& fault, std::vector<Lasting>& lasting) {
-  return disturb(fault.links, Json{{"loss", fault.ratio}}.dump(), lasting);
+  return disturb(fault.links, input::dump_json(Json{{"loss", fault.ratio}}), lasting);
 }
 
 Result<void> LiveDriver::on(const DuplicateFrames& fault, std::vector<Lasting>& lasting) {
-  return disturb(fault.links, Json{{"duplicate", fault.ratio}}.dump(), lasting);
+  return disturb(fault.links, input::dump_json(Json{{"duplicate", fault.ratio}}), lasting);
 }
 
 Result<void> LiveDriver::on(const ReorderFrames& fault, std::vector<Lasting>& lasting) {
-  return disturb(fault.links,
-                 Json{{"reorder", fault.ratio}, {"reorder_within_ms", fault.within.count()}}.dump(),
-                 lasting);
+  return disturb(
+      fault.links,
+      input::dump_json(Json{{"reorder", fault.ratio}, {"reorder_within_ms", fault.within.count()}}),
+      lasting);
 }
 
 Result<void> LiveDriver::on(const LimitBandwidth& fault, std::vector<Lasting>& lasting) {
   const auto rate = draw_rate(fault, [this](auto bound) { return random_.below(bound); });
-  return disturb(fault.links, Json{{"rate_mbit", rate}}.dump(), lasting);
+  return disturb(fault.links, input::dump_json(Json{{"rate_mbit", rate}}), lasting);
 }
 
 Result<void> LiveDriver::on(const HealAll& /*fault*/, std::vector<Lasting>& /*lasting*/) {

@@ -7,4 +7,4 @@ hearth_layer(node_network FOLDER nodes/drills
     network/emulated_network.hpp network/host.hpp network/network_order.hpp network/ways.hpp
   INTERNAL network/emulator.hpp
   PUBLIC hearth::messages hearth::node_support
-  PRIVATE fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json)

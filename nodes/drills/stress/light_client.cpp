@@ -1,6 +1,6 @@
 #include "nodes/drills/stress/light_client.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/home/list_messages.hpp"
 #include "messages/seal/random.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "nodes/drills/stress/node_host.hpp"
 
-#include "actors/roles/watched_home.hpp"
+#include "actors/roles/home_role.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/connector.hpp"
@@ -67,8 +67,8 @@ struct NodeHost::State {
   ActorThreadCommits commits{system};
 };
 
-template <class Machine>
-class NodeHost::Node final : public HostedNode<typename Machine::External> {
+template <class External>
+class NodeHost::Node final : public HostedNode<External> {
  public:
   explicit Node(State& host) : host_(host) {}
   ~Node() override {
@@ -77,7 +77,7 @@ class NodeHost::Node final : public HostedNode<typename Machine::External> {
     host_.adopt(counters_->node_list.load());
   }
 
-  void post(typename Machine::External input) override { input_->post(std::move(input)); }
+  void post(External input) override { input_->post(std::move(input)); }
 
   /// Wraps `callback` so that actors can call it. It runs on the loop, if this node still exists.
   template <class Output>
@@ -92,7 +92,8 @@ class NodeHost::Node final : public HostedNode<typename Machine::External> {
     };
   }
 
-  [[nodiscard]] MachineDoor<Machine> door(Callback<typename Machine::Command> on_command) const {
+  template <class Command>
+  [[nodiscard]] MachineDoor<Command> door(Callback<Command> on_command) const {
     auto command = on_loop(std::move(on_command));
     std::function<void(caf::actor)> spawned = [input = input_](caf::actor actor) {
       input->spawned()(std::move(actor));
@@ -131,7 +132,7 @@ class NodeHost::Node final : public HostedNode<typename Machine::External> {
  private:
   State& host_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
-  std::shared_ptr<cli::ActorInput<Machine>> input_ = std::make_shared<cli::ActorInput<Machine>>();
+  std::shared_ptr<cli::ActorInput<External>> input_ = std::make_shared<cli::ActorInput<External>>();
   std::shared_ptr<link::LinkCounters> counters_ = std::make_shared<link::LinkCounters>();
   caf::actor root_;
 };
@@ -151,7 +152,7 @@ NodeHost::~NodeHost() {
 std::unique_ptr<HostedNode<client::AccountCommand>> NodeHost::start_manager(
     const Device& device, Callback<client::AccountAnswer> on_answer) {
   using client::ManagerMachine;
-  auto node = std::make_unique<Node<ManagerMachine>>(*state_);
+  auto node = std::make_unique<Node<client::AccountCommand>>(*state_);
   auto door = node->door(std::move(on_answer));
   auto machine = std::make_shared<ManagerMachine>(
       device.identity, choose_nodes(state_->cluster.nodes.list, Role::directory, device.region,
@@ -163,7 +164,7 @@ std::unique_ptr<HostedNode<client::AccountCommand>> NodeHost::start_manager(
 
 std::unique_ptr<HostedNode<client::UiQuestion>> NodeHost::start_client(
     const Device& device, Callback<client::UiAnswer> on_answer) {
-  auto node = std::make_unique<Node<client::ClientMachine>>(*state_);
+  auto node = std::make_unique<Node<client::UiQuestion>>(*state_);
   node->spawn(device, Role::client,
               client_actor(state_->membership(device), node->door(std::move(on_answer))));
   return node;
@@ -172,7 +173,7 @@ std::unique_ptr<HostedNode<client::UiQuestion>> NodeHost::start_client(
 std::unique_ptr<HostedNode<home::HomeExternal>> NodeHost::start_home(
     const Device& device, const std::string& media_folder, Callback<home::HomeCommand> on_command,
     Callback<Attachment> on_attachment) {
-  auto node = std::make_unique<Node<home::HomeMachine>>(*state_);
+  auto node = std::make_unique<Node<home::HomeExternal>>(*state_);
   const auto tell = node->on_loop(std::move(on_attachment));
   auto actor = watched_home_actor(state_->membership(device), {"Stress test", {media_folder}},
                                   state_->clock, node->door(std::move(on_command)),

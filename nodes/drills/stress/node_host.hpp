@@ -61,7 +61,7 @@ class NodeHost {
 
  private:
   struct State;
-  template <class Machine>
+  template <class External>
   class Node;
   std::unique_ptr<State> state_;
 };

@@ -1,5 +1,6 @@
 #include "nodes/drills/stress/track_set.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/home/scan/media_file.hpp"

@@ -34,5 +34,5 @@ hearth_layer(node_api FOLDER nodes/home/api
     grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp
   PUBLIC hearth::node_auth hearth::node_http hearth::node_media hearth::node_support
   PRIVATE hearth::account_text hearth::node_page hearth::node_scan hearth::node_subsonic
-    fmt::fmt nlohmann_json::nlohmann_json)
+    fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json)
 hearth_embed(node_api gateway ${embedded})

@@ -16,6 +16,7 @@
 #include "nodes/home/api/playback_route.hpp"
 #include "nodes/home/api/queue_route.hpp"
 #include "nodes/home/api/transfer_routes.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <array>
 #include <nlohmann/json.hpp>
@@ -214,7 +215,7 @@ http::Response json_response(unsigned status, std::string body) {
 }
 
 http::Response ok(const Json& json) {
-  return json_response(200, json.dump(-1, ' ', false, Json::error_handler_t::replace));
+  return json_response(200, input::dump_json(json));
 }
 
 void add_api_routes(http::Router& router, const ApiContext& context) {

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/embedded_files.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <map>
 #include <nlohmann/json.hpp>
@@ -28,7 +29,7 @@ struct ApiOperation {
 using ApiOperations = std::map<std::pair<std::string, std::string>, ApiOperation>;
 
 ApiOperations read_api_operations() {
-  const auto document = nlohmann::json::parse(embedded_file("openapi.json"));
+  const auto document = input::json_or_null<nlohmann::json>(embedded_file("openapi.json"));
   ApiOperations operations;
   for (const auto& path : document.at("paths").items()) {
     for (const auto& method : path.value().items()) {

@@ -1,8 +1,8 @@
 #include "nodes/home/api/grant_front.hpp"
 
 #include "actors/access/credentials.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/seal/password.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/support/program/version.hpp"

@@ -1,6 +1,7 @@
 #include "nodes/home/api/item_json.hpp"
 
 #include "messages/base/text.hpp"
+#include "messages/home/personal_messages.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"

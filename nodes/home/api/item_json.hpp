@@ -1,7 +1,7 @@
 #pragma once
 // What the API shows, as JSON. Fields that do not apply are absent.
 
-#include "actors/client/client_ports.hpp"
+#include "actors/client/home_views.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/auth/capability.hpp"

@@ -2,7 +2,7 @@
 // Turns the paths and queries of the library routes into questions.
 
 #include "messages/base/result.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/list_messages.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/http/uri.hpp"
 

@@ -11,6 +11,7 @@
 #include "nodes/home/media/key_frames.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -81,7 +82,7 @@ void serve_lyrics(media::MediaSource& library, const MediaName& name,
       exchange->respond(http::problem_of(found.error()));
       return;
     }
-    auto response = json_response(200, lyrics_json(found.value()).dump());
+    auto response = json_response(200, input::dump_json(lyrics_json(found.value())));
     const auto etag = '"' + short_digest(response.body) + '"';
     response.fields.add("etag", etag);
     const auto condition = http::evaluate_conditions(exchange->request().fields, etag);

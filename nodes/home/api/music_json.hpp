@@ -1,6 +1,5 @@
 #pragma once
 
-#include "messages/home/home_messages.hpp"
 #include "nodes/home/media/lyrics.hpp"
 
 #include <nlohmann/json_fwd.hpp>

@@ -1,7 +1,7 @@
 #include "nodes/home/api/page_arguments.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/home_messages.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 

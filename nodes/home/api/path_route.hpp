@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/client/client_ports.hpp"
+#include "actors/client/home_views.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "nodes/home/api/personal_file.hpp"
 
-#include "actors/library/marks/personal_data.hpp"
+#include "actors/library/marks/personal_checks.hpp"
 #include "actors/library/works/recording.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
@@ -85,8 +85,8 @@ class MemberReader {
   void text(const char* name, std::string& value, std::size_t bytes_max = limits::title_bytes_max) {
     if (const auto* member = find(name);
         member != nullptr && expect(member->is_string() || member->is_number(), name, "a text")) {
-      value = home::clean_text(member->is_string() ? member->get<std::string>() : member->dump(),
-                               bytes_max);
+      value = home::clean_text(
+          member->is_string() ? member->get<std::string>() : input::dump_json(*member), bytes_max);
     }
   }
 
@@ -348,7 +348,7 @@ home::ImportPlaylist read_playlist_head(MemberReader& in, bool is_export) {
     change.edit.comment = comment->get<std::string>();
   }
   if (const auto* rules = in.find("rules")) {
-    change.edit.rules = rules->dump();
+    change.edit.rules = input::dump_json(*rules);
   }
   const auto checked = home::check_edit(change.edit);
   in.expect(checked.ok(), "", checked ? "" : "valid, but " + checked.error().detail);

@@ -1,12 +1,14 @@
 #include "nodes/home/api/personal_routes.hpp"
 
-#include "actors/library/marks/personal_data.hpp"
+#include "actors/library/marks/personal_checks.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/history_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -118,7 +120,7 @@ Result<home::EditPlaylist> playlist_edit_in(const ItemId& playlist, const Body& 
     command.edit.comment = body.value("comment", "");
   }
   if (body.contains("rules")) {
-    command.edit.rules = body["rules"].dump();
+    command.edit.rules = input::dump_json(body["rules"]);
   }
   if (const auto edited = home::check_edit(command.edit); !edited) {
     return edited.error();

@@ -2,7 +2,8 @@
 // The last segment of a media URL and its query, which together name a rendition.
 
 #include "messages/base/result.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
+#include "messages/home/rendition.hpp"
 #include "nodes/common/http/uri.hpp"
 
 #include <string>

@@ -1,7 +1,5 @@
 #include "nodes/home/api/transfer_routes.hpp"
 
-#include "actors/library/marks/personal_data.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
@@ -31,7 +29,7 @@ using home::View;
 using TransferJson = nlohmann::ordered_json;
 
 std::string dumped(const TransferJson& json) {
-  return json.dump(-1, ' ', false, TransferJson::error_handler_t::replace);
+  return input::dump_json(json);
 }
 
 bool has_no_marks(const Item& item) {

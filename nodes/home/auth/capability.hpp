@@ -4,7 +4,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/home/access_messages.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/stream_messages.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <string>

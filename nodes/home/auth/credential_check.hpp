@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/home/access_commands.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/message.hpp"
 #include "nodes/home/auth/guess_pacer.hpp"

@@ -9,4 +9,4 @@ hearth_layer(node_backup FOLDER nodes/home/backup
   INTERNAL home_log.hpp replacement.hpp restore_plan.hpp
   PUBLIC hearth::node_process
   PRIVATE hearth::node_settings hearth::node_storage hearth::storage_rocks fmt::fmt ZLIB::ZLIB
-    PkgConfig::TOMLPLUSPLUS nlohmann_json::nlohmann_json)
+    PkgConfig::TOMLPLUSPLUS hearth::input_bounds nlohmann_json::nlohmann_json)

@@ -287,7 +287,7 @@ class Restoration {
       return;
     }
     settings["phonesUseRenderers"] = false;
-    const auto text = settings.dump() + "\n";
+    const auto text = input::dump_json(settings) + "\n";
     file->second.assign(text.begin(), text.end());
     told_.emplace_back(
         "Phones may not play on the TVs and speakers of this network until you run `hearth screen "

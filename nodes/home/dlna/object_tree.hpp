@@ -1,7 +1,7 @@
 #pragma once
 // The tree that devices browse: fixed menus, with the library's views and folders below them.
 
-#include "actors/client/client_ports.hpp"
+#include "actors/client/home_views.hpp"
 #include "messages/home/views.hpp"
 
 #include <array>

@@ -1,5 +1,7 @@
 #include "nodes/home/dlna/page_cache.hpp"
 
+#include "messages/home/library_question.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 

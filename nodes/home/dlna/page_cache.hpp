@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/home/list_options.hpp"
 #include "nodes/home/dlna/timed_source.hpp"
 
 #include <cstddef>

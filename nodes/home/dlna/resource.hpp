@@ -1,7 +1,6 @@
 #pragma once
 // The forms in which an item is offered, with their DLNA profile names and flags.
 
-#include "messages/home/home_messages.hpp"
 #include "nodes/home/dlna/device_profile.hpp"
 
 #include <cstdint>

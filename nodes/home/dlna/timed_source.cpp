@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/timed_source.hpp"
 
+#include "messages/home/personal_commands.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 
 #include <utility>

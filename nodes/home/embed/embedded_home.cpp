@@ -1,5 +1,6 @@
 #include "nodes/home/embed/embedded_home.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/embed/host_boundary.hpp"

@@ -1,6 +1,5 @@
 #include "nodes/home/gateway/data_connection.hpp"
 
-#include "messages/base/limits.hpp"
 #include "nodes/common/link/data_socket.hpp"
 #include "nodes/common/link/socket.hpp"
 

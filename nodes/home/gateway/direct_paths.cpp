@@ -1,6 +1,5 @@
 #include "nodes/home/gateway/direct_paths.hpp"
 
-#include "messages/base/limits.hpp"
 #include "nodes/common/link/local_subnets.hpp"
 #include "nodes/common/support/monitoring/metrics.hpp"
 #include "nodes/home/api/path_route.hpp"

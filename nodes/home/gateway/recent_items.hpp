@@ -2,7 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <cstddef>
 #include <list>

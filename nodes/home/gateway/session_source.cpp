@@ -1,5 +1,7 @@
 #include "nodes/home/gateway/session_source.hpp"
 
+#include "messages/home/library_question.hpp"
+#include "messages/home/list_messages.hpp"
 #include "nodes/home/gateway/stream_fetcher.hpp"
 
 #include <type_traits>

@@ -1,5 +1,6 @@
 #include "nodes/home/gateway/stream_fetcher.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "nodes/home/media/encoding.hpp"
 
 #include <utility>

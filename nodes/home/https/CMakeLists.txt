@@ -6,7 +6,7 @@ hearth_layer(node_https FOLDER nodes/home/https
     acme_certificate.hpp https_options.hpp https_routes.hpp https_service.hpp https_status.hpp
     own_certificate.hpp stored_state.hpp
   PUBLIC hearth::node_acme
-  PRIVATE hearth::node_api fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::node_api fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json)
 
 # A home's end of the connections that come through an edge. Apart, because it needs actors.
 hearth_layer(node_dialler FOLDER nodes/home/https

@@ -99,7 +99,7 @@ struct BrowserDialler::State : std::enable_shared_from_this<State> {
   http::EventLoop& loop;
   DataPool& pool;
   Ports ports;
-  cli::ActorInput<BrowserDialMachine> input;
+  cli::ActorInput<BrowserDialMachine::External> input;
   std::map<std::uint64_t, DataPool::Job> dials;
   std::vector<std::pair<Vouch, http::WindDown>> connections;
   std::uint64_t last_dial = 0;

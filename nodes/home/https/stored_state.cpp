@@ -3,6 +3,7 @@
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/text/tolerant_json.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -65,12 +66,12 @@ std::string encode_state(const StoredState& state) {
   if (state.is_renewal_asked) {
     json["renewalAsked"] = true;
   }
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+  return input::dump_json(json) + "\n";
 }
 
 Result<StoredState> decode_state(std::string_view text) {
   try {
-    const auto json = nlohmann::json::parse(text);
+    const auto json = input::json_or_null<nlohmann::json>(text);
     const auto version = tolerant::number_in(json, "version");
     if (version == 0) {
       return Error{ErrorCode::value_invalid, "it is damaged"};

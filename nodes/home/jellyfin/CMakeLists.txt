@@ -5,5 +5,5 @@ hearth_layer(node_jellyfin FOLDER nodes/home/jellyfin
     settings_routes.cpp source_dto.cpp system_routes.cpp
   HEADERS device_profile.hpp parameters.hpp service.hpp
   INTERNAL app_store.hpp call.hpp item_dto.hpp item_query.hpp routes.hpp source_dto.hpp
-  PUBLIC hearth::node_http hearth::node_media nlohmann_json::nlohmann_json
+  PUBLIC hearth::node_http hearth::node_media hearth::input_bounds nlohmann_json::nlohmann_json
   PRIVATE hearth::node_api hearth::node_support fmt::fmt)

@@ -1,8 +1,10 @@
 #include "nodes/home/jellyfin/call.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/api.hpp"
+#include "storage/input/bounded_json.hpp"
 
 namespace hearth::jellyfin {
 namespace {
@@ -135,7 +137,7 @@ home::PersonalChange change_by_app(home::PersonalCommand command, std::int64_t m
 }
 
 std::string dumped(const Json& json) {
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return input::dump_json(json);
 }
 
 }  // namespace hearth::jellyfin

@@ -1,6 +1,6 @@
 #include "nodes/home/jellyfin/item_query.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/media/film_versions.hpp"

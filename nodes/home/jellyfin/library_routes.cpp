@@ -2,8 +2,8 @@
 
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/named_ids.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/item_query.hpp"
 #include "nodes/home/jellyfin/routes.hpp"

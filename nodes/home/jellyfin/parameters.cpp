@@ -49,7 +49,7 @@ std::string text_of(const Json& value) {
   if (value.is_string()) {
     return value.get<std::string>();
   }
-  return value.is_null() ? "" : value.dump();
+  return value.is_null() ? "" : input::dump_json(value);
 }
 
 std::optional<double> number_of(std::string_view text) {

@@ -1,5 +1,6 @@
 // An app edits its person's playlists. The id of an entry is that of its item, as in Jellyfin.
 
+#include "messages/home/personal_commands.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/item_query.hpp"
 #include "nodes/home/jellyfin/routes.hpp"

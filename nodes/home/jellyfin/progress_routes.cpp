@@ -1,6 +1,7 @@
 // Places, plays and marks, which all of a person's players share.
 
 #include "messages/base/language.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"

@@ -2,9 +2,11 @@
 
 #include "messages/base/language.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
+#include "storage/input/bounded_json.hpp"
 
 namespace hearth::jellyfin {
 namespace {
@@ -48,7 +50,7 @@ void with_languages(const CallPtr& call, const std::function<void(const home::La
 }
 
 Json user_dto(const App& app, const home::Languages& languages) {
-  auto user = Json::parse(user_constants);
+  auto user = input::json_or_null<Json>(user_constants);
   user["Id"] = to_text(app.grant.id);
   user["ServerId"] = app.server_id;
   user["Name"] = app.grant.person.empty() ? app.grant.name : app.grant.person;
@@ -140,7 +142,7 @@ std::string display_key(const Parameters& in) {
 
 /// The defaults, with those members of `given` that have their types.
 Json display_dto(const Json& given) {
-  const auto defaults = Json::parse(display_preferences);
+  const auto defaults = input::json_or_null<Json>(display_preferences);
   auto json = Json::object();
   for (const auto& [name, value] : defaults.items()) {
     const auto& own = member_of(given, name);

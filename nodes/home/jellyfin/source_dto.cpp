@@ -7,6 +7,7 @@
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/track_choice.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -142,7 +143,7 @@ void describe_subtitle(const home::Item& film, std::uint32_t index, const Device
 
 void add_tracks(const home::Item& file, const DeviceProfile& profile,
                 const media::PlaybackPlan& plan, Json& source) {
-  static const auto constants = Json::parse(R"({
+  static const auto constants = input::json_or_null<Json>(R"({
     "IsInterlaced": false, "IsForced": false, "IsHearingImpaired": false, "IsOriginal": false,
     "IsTextSubtitleStream": false, "SupportsExternalStream": false, "VideoRange": "Unknown",
     "VideoRangeType": "Unknown", "AudioSpatialFormat": "None"})");
@@ -207,7 +208,7 @@ std::vector<home::Item> versions_of(const home::Item& item, const ItemId& first)
 
 Json source_dto(const App& app, const home::Item& file, const DeviceProfile& profile,
                 const media::PlaybackPlan& plan) {
-  static const auto constants = Json::parse(R"({
+  static const auto constants = input::json_or_null<Json>(R"({
     "Protocol": "File", "Type": "Default", "IsRemote": false, "ReadAtNativeFramerate": false,
     "IgnoreDts": false, "IgnoreIndex": false, "GenPtsInput": false, "IsInfiniteStream": false,
     "UseMostCompatibleTranscodingProfile": false, "RequiresOpening": false,

@@ -1,14 +1,15 @@
 // Signing in, and what apps ask about the server and the user.
 
-#include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "messages/directory/pairing_code.hpp"
+#include "messages/seal/password.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
+#include "storage/input/bounded_json.hpp"
 
 namespace hearth::jellyfin {
 namespace {
@@ -41,7 +42,7 @@ Json public_info(const Call& call) {
 
 void send_system_info(const CallPtr& call) {
   auto info = public_info(*call);
-  info.update(Json::parse(system_constants));
+  info.update(input::json_or_null<Json>(system_constants));
   call->send(info);
 }
 

@@ -5,4 +5,4 @@ hearth_layer(node_lan FOLDER nodes/home/lan
   HEADERS known_address.hpp lan_choice.hpp lan_front.hpp lan_routes.hpp vpn.hpp
   INTERNAL app_discovery.hpp
   PUBLIC hearth::node_api hearth::node_dlna hearth::node_process
-  PRIVATE hearth::node_sandbox fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::node_sandbox fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json)

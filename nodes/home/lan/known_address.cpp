@@ -4,6 +4,7 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/common/support/text/tolerant_json.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -12,7 +13,7 @@
 namespace hearth::lan {
 
 KnownAddress::KnownAddress(std::filesystem::path file) : file_(std::move(file)) {
-  const auto json = nlohmann::json::parse(choice_or_fallback(file_), nullptr, false);
+  const auto json = input::json_or_null<nlohmann::json>(choice_or_fallback(file_));
   known_ = {tolerant::text_in(json, "interfaces"), tolerant::text_in(json, "address"),
             static_cast<std::uint16_t>(tolerant::amount_in(json, "port", UINT16_MAX))};
 }
@@ -57,7 +58,7 @@ Result<void> KnownAddress::save(LanAddress address) {
                                     {"address", known_.address},
                                     {"port", known_.port}};
   // The name of an interface need not be UTF-8.
-  return save_choice(file_, json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  return save_choice(file_, input::dump_json(json));
 }
 
 HealthChecks KnownAddress::checks() const {

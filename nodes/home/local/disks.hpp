@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/stream_source.hpp"
 #include "nodes/home/local/blocking_pool.hpp"
 
 #include <map>

@@ -1,6 +1,5 @@
 #include "nodes/home/local/file_content.hpp"
 
-#include "actors/home/home_ports.hpp"
 #include "nodes/common/http/server.hpp"
 
 #include <algorithm>

@@ -104,7 +104,7 @@ void LocalSource::ask_as(const GrantId& grant, const NodeId& home, const Library
                          media::Reply<LibraryAnswer> reply) {
   const auto id = state_->answers.add(std::move(reply));
   if (home == state_->options.home) {
-    state_->options.post(LocalQuestion{id, question, grant});
+    state_->options.post(LocalQuestion{id, share(question), grant});
   } else {
     take(LocalAnswer{id, Error{ErrorCode::home_unknown, ""}});
   }

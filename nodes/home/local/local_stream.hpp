@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/home/home_ports.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/local/content_opener.hpp"

@@ -1,6 +1,5 @@
 #include "nodes/home/media/archive_files.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // repeats them, and tests/data/player_rules.json tests both.
 
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <cstdint>
 #include <optional>

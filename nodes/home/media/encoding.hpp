@@ -2,7 +2,7 @@
 // What an audio or video rendition consists of. The home encodes by it, and protocols announce it.
 
 #include "messages/base/result.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "messages/home/rendition.hpp"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 #include "nodes/home/media/grant_source.hpp"
 
 #include "actors/access/rights.hpp"
+#include "messages/home/library_question.hpp"
 
 #include <algorithm>
 #include <optional>

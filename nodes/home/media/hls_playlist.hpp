@@ -2,8 +2,9 @@
 // Video-on-demand media playlists (RFC 8216).
 
 #include "messages/base/result.hpp"
-#include "nodes/common/http/exchange.hpp"
-#include "nodes/home/media/media_source.hpp"
+#include "messages/home/item.hpp"
+#include "messages/home/rendition.hpp"
+#include "nodes/common/http/message.hpp"
 
 #include <cstdint>
 #include <functional>

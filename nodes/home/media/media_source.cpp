@@ -1,5 +1,6 @@
 #include "nodes/home/media/media_source.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/home/media/encoding.hpp"
 

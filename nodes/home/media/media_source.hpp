@@ -1,8 +1,9 @@
 #pragma once
 
-#include "actors/client/client_ports.hpp"
+#include "actors/client/home_views.hpp"
 #include "messages/base/result.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/library_answer.hpp"
+#include "messages/home/stream_messages.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,6 +1,7 @@
 #include "nodes/home/media/play_progress.hpp"
 
 #include "actors/library/names/stable_hash.hpp"
+#include "messages/home/personal_commands.hpp"
 
 #include <algorithm>
 #include <chrono>

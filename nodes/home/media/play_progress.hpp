@@ -2,7 +2,6 @@
 // When a player counts a play and saves a place. The web app's copy is play_rules/progress.ts, and
 // tests/data/play_progress.json holds both to the same cases.
 
-#include "messages/home/personal_commands.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 
 #include <cstddef>
@@ -11,6 +10,10 @@
 #include <optional>
 #include <string_view>
 #include <utility>
+
+namespace hearth::home {
+struct PersonalCommand;
+}
 
 namespace hearth::media {
 

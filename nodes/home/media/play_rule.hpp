@@ -3,7 +3,8 @@
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
+#include "messages/home/list_options.hpp"
 
 #include <cstddef>
 #include <optional>

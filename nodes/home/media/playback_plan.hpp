@@ -1,7 +1,7 @@
 #pragma once
 // The one decision on how a device gets an item: as it is, remuxed or converted.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "messages/home/rendition.hpp"
 
 #include <cstdint>

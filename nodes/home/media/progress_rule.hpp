@@ -3,7 +3,7 @@
 // web app through the members `resumeFromMs` and `playedFromMs` of an item.
 
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <optional>
 

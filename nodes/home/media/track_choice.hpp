@@ -1,7 +1,7 @@
 #pragma once
 // Which sound and which subtitles a person gets. `plan_playback` decides how.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,6 +1,6 @@
 #include "nodes/home/media/track_collector.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/reply_deadline.hpp"

@@ -70,8 +70,7 @@ std::optional<Listen> listen_of(const home::Item& item, std::int64_t at_ms) {
     track["release_name"] = item.album;
   }
   const Json listen{{"listened_at", at_ms / 1000}, {"track_metadata", std::move(track)}};
-  return Listen{fmt::format("{:015}-{}.json", at_ms, to_text(item.id)),
-                listen.dump(-1, ' ', false, Json::error_handler_t::replace)};
+  return Listen{fmt::format("{:015}-{}.json", at_ms, to_text(item.id)), input::dump_json(listen)};
 }
 
 Result<void> add_listen(const std::filesystem::path& folder, const Listen& listen) {

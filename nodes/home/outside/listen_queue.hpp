@@ -2,7 +2,7 @@
 // The plays that wait for ListenBrainz. Each is a file of its own, so that adding one rewrites
 // nothing and a torn write loses no other.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "nodes/home/outside/service_json.hpp"
 
 #include <filesystem>

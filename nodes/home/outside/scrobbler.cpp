@@ -298,7 +298,7 @@ Result<OutsideAnswer> Scrobbler::submit(const Credential& credential, Json liste
                     {"payload", listens}};
     auto answer = ask_({.url = credential.server + "/1/submit-listens",
                         .authorization = "Token " + credential.token,
-                        .json_body = body.dump(),
+                        .json_body = input::dump_json(body),
                         .bytes_max = scrobble_answer_bytes_max,
                         .stop = stop});
     if (!answer || answer.value().status != 409 || listens.size() != 1 ||

@@ -19,7 +19,7 @@ Json load_versioned(const std::filesystem::path& file) {
 
 Result<void> save_versioned(const std::filesystem::path& file, Json object) {
   object["version"] = 1;
-  return save_choice(file, object.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
+  return save_choice(file, input::dump_json(object) + "\n");
 }
 
 Result<std::string> read_credential(std::string_view typed, std::string_view what) {

@@ -2,7 +2,6 @@
 
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/name_pattern.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 

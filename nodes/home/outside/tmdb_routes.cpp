@@ -1,8 +1,8 @@
 #include "nodes/home/outside/tmdb_routes.hpp"
 
-#include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/list_messages.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/account_thread.hpp"

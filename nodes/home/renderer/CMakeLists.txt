@@ -18,4 +18,4 @@ hearth_layer(node_renderer FOLDER nodes/home/renderer
     inspection.hpp order_guard.hpp
     device.hpp player_errors.hpp upnp_faults.hpp volume_control.hpp
   PUBLIC hearth::node_dlna hearth::node_api
-  PRIVATE fmt::fmt nlohmann_json::nlohmann_json PkgConfig::GUPNP)
+  PRIVATE fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json PkgConfig::GUPNP)

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "nodes/home/renderer/track_list.hpp"
 
 #include <cstdint>

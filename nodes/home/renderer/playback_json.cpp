@@ -5,6 +5,7 @@
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/media/film_versions.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -64,7 +65,7 @@ http::Response playback_response(const PlaybackJson& playback, const Result<void
     return gateway::ok(playback);
   }
   auto response = http::problem_of(outcome.error());
-  auto problem = PlaybackJson::parse(response.body);
+  auto problem = input::json_or_null<PlaybackJson>(response.body);
   problem["playback"] = playback;
   response.body = gateway::ok(problem).body;
   return response;

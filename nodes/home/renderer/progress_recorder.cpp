@@ -1,5 +1,6 @@
 #include "nodes/home/renderer/progress_recorder.hpp"
 
+#include "messages/home/personal_commands.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
 #include <cstdint>

@@ -9,6 +9,10 @@
 #include <set>
 #include <string>
 
+namespace hearth::home {
+struct SaveQueue;
+}
+
 namespace hearth::renderer {
 
 /// ProgressRecorder saves a queue at the home, and the places and plays that `media::PlayProgress`

@@ -17,4 +17,5 @@ hearth_layer(home_roles FOLDER nodes/home/roles
   PRIVATE
     hearth::node_storage hearth::storage_rocks hearth::node_dialler hearth::node_reach
     hearth::node_outside
-    hearth::node_gateway hearth::node_home fmt::fmt nlohmann_json::nlohmann_json)
+    hearth::node_gateway hearth::node_home fmt::fmt hearth::input_bounds
+    nlohmann_json::nlohmann_json)

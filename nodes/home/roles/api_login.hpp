@@ -1,8 +1,8 @@
 #pragma once
 // What homes and gateways share to let their user into the API.
 
+#include "messages/seal/endpoint.hpp"
 #include "messages/seal/identity.hpp"
-#include "messages/seal/node_list.hpp"
 
 #include <string>
 #include <string_view>

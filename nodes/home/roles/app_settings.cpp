@@ -6,6 +6,7 @@
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/roles/https_settings.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -78,7 +79,7 @@ http::Response AppSettings::change(const http::Request& request) {
   if (setup_.status().is_busy()) {
     return http::problem_of({ErrorCode::in_use, "the home is joining or being restored: wait"});
   }
-  const auto text = wish->is_string() ? wish->get<std::string>() : wish->dump();
+  const auto text = wish->is_string() ? wish->get<std::string>() : input::dump_json(*wish);
   auto values = options_.settings.all();
   values[setting.name] = {{text}, app_origin};
   const Settings settings(std::move(values));
@@ -86,7 +87,8 @@ http::Response AppSettings::change(const http::Request& request) {
   const auto file = options_.node.data /
                     std::ranges::find(home_choices, setting.name, &HomeChoice::setting)->file;
   const nlohmann::ordered_json stored{{"version", 1}, {"value", text}};
-  if (const auto saved = https ? save_choice(file, stored.dump() + "\n") : https.error(); !saved) {
+  if (const auto saved = https ? save_choice(file, input::dump_json(stored) + "\n") : https.error();
+      !saved) {
     return http::problem_of(saved.error());
   }
   override_flag(file);

@@ -1,5 +1,6 @@
 #include "nodes/home/roles/device_gateway.hpp"
 
+#include "actors/client/client_machine.hpp"
 #include "actors/roles/roles.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/account/questions.hpp"
@@ -22,7 +23,7 @@ struct DeviceGateway::State {
   account::OwnDevice own;
   std::string token = to_text(seal::random_id<NodeId>());
   DirectorySession directories;
-  ActorInput<client::ClientMachine> input;
+  ActorInput<client::UiQuestion> input;
   std::unique_ptr<gateway::Gateway> http;
   std::optional<ShortNode> node;  // Destroyed first, because its actors use the other members.
 };

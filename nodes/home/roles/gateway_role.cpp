@@ -1,6 +1,8 @@
+#include "actors/client/client_machine.hpp"
 #include "actors/roles/roles.hpp"
 #include "nodes/common/account/chain_memory.hpp"
 #include "nodes/common/account/directory_session.hpp"
+#include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/support/files/token_file.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
@@ -82,7 +84,7 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
     return memory.error();
   }
   DirectorySession account(std::move(memory.value()));
-  ActorInput<client::ClientMachine> input;
+  ActorInput<client::UiQuestion> input;
   gateway::GatewayOptions http;
   http.host = options.http.host;
   http.port = options.http.port;

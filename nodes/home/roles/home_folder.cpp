@@ -1,7 +1,7 @@
 #include "nodes/home/roles/home_folder.hpp"
 
-#include "actors/home/home_ports.hpp"
 #include "actors/library/catalogue/catalogue_log.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/config/home_choices.hpp"

@@ -1,9 +1,10 @@
 #include "nodes/home/roles/home_node.hpp"
 
 #include "actors/access/credentials.hpp"
-#include "actors/roles/watched_home.hpp"
+#include "actors/roles/home_role.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/link/data_pool.hpp"
+#include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/sandbox/kernel_check.hpp"
 #include "nodes/common/support/files/token_file.hpp"
@@ -240,7 +241,7 @@ class HomeNode::Impl {
         [this](home::HomeExternal input) { input_.post(std::move(input)); }});
     auto scan = scanner_options(options_);
     scan.lookup = outside_->film_lookup();
-    scanner_.emplace(std::move(scan), [this](home::HomeExternal found) {
+    scanner_.emplace(std::move(scan), [this](home::ScanInput found) {
       input_.post(std::move(found));
       report_scan();
     });
@@ -453,7 +454,7 @@ class HomeNode::Impl {
   std::shared_ptr<ConversionHealth> conversions_ = std::make_shared<ConversionHealth>();
   HealthMonitor folder_health_;             ///< The checks that the owner's app shows.
   backup::DailyBackup* backups_ = nullptr;  ///< Owned by `process_`.
-  ActorInput<home::HomeMachine> input_;
+  ActorInput<home::HomeExternal> input_;
   std::optional<home::StreamServer> streams_;
   std::optional<DirectPort> direct_;
   http::EventLoop loop_;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/scan_ports.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/program/stop_signals.hpp"

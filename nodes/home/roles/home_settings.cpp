@@ -14,6 +14,7 @@
 #include "nodes/common/support/text/typed_duration.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/https_settings.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -200,7 +201,7 @@ Settings with_app_settings(const Settings& settings) {
     }
     auto& value = values.at(std::string(choice.setting));
     if (fixing_origin(value.origin).empty() && !value.origin.starts_with("--")) {
-      const auto json = nlohmann::json::parse(text, nullptr, false);
+      const auto json = input::json_or_null<nlohmann::json>(text);
       value = {{tolerant::text_in(json, "value")}, app_origin};
     }
   }

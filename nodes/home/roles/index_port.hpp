@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/library/lists/index_file.hpp"
+#include "actors/library/lists/index_port.hpp"
 
 #include <filesystem>
 

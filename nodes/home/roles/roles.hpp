@@ -6,11 +6,9 @@
 // serves, and waits on `stop`. Errors end the process with `exit_code_of`: `in_use` (a port, the
 // data folder), `wrong_role`, `format_newer`, `not_readable`, `disk_full`, `log_lost`, …
 
-#include "actors/client/account_wishes.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
-#include "messages/seal/identity.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/common/account/page_signer.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/support/network/outside_port.hpp"

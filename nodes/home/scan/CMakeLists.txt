@@ -58,7 +58,7 @@ hearth_layer(node_prober FOLDER nodes/home/scan
   PUBLIC hearth::node_scan
   PRIVATE
     fmt::fmt PkgConfig::TAGLIB PkgConfig::AVFORMAT PkgConfig::VIPS PkgConfig::XXHASH
-    PkgConfig::LIBXML2 nlohmann_json::nlohmann_json
+    PkgConfig::LIBXML2 hearth::input_bounds nlohmann_json::nlohmann_json
     ${LIBRAW_LINK_LIBRARIES})  # Its imported target would add -fopenmp.
 add_executable(hearth-prober prober_main.cpp)
 target_link_libraries(hearth-prober PRIVATE hearth::node_database_reader hearth::node_prober)

@@ -2,7 +2,6 @@
 
 #include "actors/library/names/text_tags.hpp"
 #include "messages/base/legacy_text.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/probe_answer.hpp"

@@ -1,14 +1,14 @@
 #include "nodes/home/scan/descriptions.hpp"
 
 #include "actors/library/entries/artwork.hpp"
-#include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/names/capture_dates.hpp"
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/video_roles.hpp"
 #include "messages/base/legacy_text.hpp"
-#include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

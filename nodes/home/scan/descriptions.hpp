@@ -2,7 +2,7 @@
 // The NFO, XMP and JSON files that describe videos and photos: which belongs to which, and what
 // they add up to. Only the prober reads their content.
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/scan_ports.hpp"
 #include "nodes/home/scan/film_lookup.hpp"
 #include "nodes/home/scan/media_type.hpp"
 #include "nodes/home/scan/probe_answer.hpp"

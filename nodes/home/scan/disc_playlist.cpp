@@ -1,7 +1,7 @@
 #include "nodes/home/scan/disc_playlist.hpp"
 
-#include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/entries/scan_scope.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/scan_scope.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 
 #include <array>

@@ -73,7 +73,7 @@ class FolderScanner {
     return std::exchange(mailbox_.order, std::nullopt);
   }
 
-  void send(HomeExternal input) const {
+  void send(ScanInput input) const {
     const std::lock_guard lock(hub_.mutex);
     if (!mailbox_.is_stopped) {
       hub_.output(std::move(input));
@@ -162,7 +162,7 @@ class FolderScanner {
     options.workers =
         std::max<std::size_t>(1, options.workers / (1 + others_in(ScanPhase::probing)));
     ScanRun current(options, order, context_, std::move(findings),
-                    [this](HomeExternal batch) { send(std::move(batch)); });
+                    [this](ScanInput batch) { send(std::move(batch)); });
     while (!is_interrupted() && !current.advance()) {
       progress_ = order.is_requested ? current.progress() : ScanProgress{};
       wait(current.wake_at(), current.lanes());

@@ -1,6 +1,9 @@
 #include "nodes/home/scan/folder_walk.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/item_trace.hpp"
+#include "actors/library/names/stable_hash.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
 #include "nodes/home/scan/cue_files.hpp"
 #include "nodes/home/scan/disc_playlist.hpp"

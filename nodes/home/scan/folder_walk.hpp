@@ -1,7 +1,6 @@
 #pragma once
 // Lists the media files under one folder, without opening any.
 
-#include "actors/home/home_ports.hpp"
 #include "nodes/home/scan/descriptions.hpp"
 #include "nodes/home/scan/folder_watcher.hpp"
 #include "nodes/home/scan/media_file.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/folder_watcher.hpp"
 
-#include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "nodes/home/scan/cue_files.hpp"
 #include "nodes/home/scan/descriptions.hpp"
 #include "nodes/home/scan/media_type.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/media_file.hpp"
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/entries/stream_source.hpp"
 
 #include <algorithm>
 #include <array>

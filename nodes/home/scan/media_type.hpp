@@ -1,7 +1,7 @@
 #pragma once
 // Which files are media, by extension, and who reads them.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <string>
 #include <string_view>

@@ -5,7 +5,6 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/home/cue_sheet.hpp"
-#include "messages/home/home_messages.hpp"
 #include "nodes/home/scan/media_type.hpp"
 
 #include <cstdint>

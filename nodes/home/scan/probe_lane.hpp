@@ -2,7 +2,6 @@
 // A probe worker with the tasks that are out with it: a few at once, so that it need not wait for
 // the scanner between two files.
 
-#include "actors/home/home_ports.hpp"
 #include "messages/base/types.hpp"
 #include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/scan_ports.hpp"
 
 #include <cstdint>
 #include <map>

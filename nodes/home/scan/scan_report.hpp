@@ -1,7 +1,7 @@
 #pragma once
 // What people see of a run: a bar on a terminal, and a log line for every file that was left out.
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/scan_ports.hpp"
 
 #include <cstdint>
 

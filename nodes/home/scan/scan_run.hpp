@@ -1,7 +1,6 @@
 #pragma once
 // Probes what a walk found, and reports it in batches. Lives on the media folder's thread.
 
-#include "actors/home/home_ports.hpp"
 #include "nodes/home/scan/folder_walk.hpp"
 #include "nodes/home/scan/probe_lane.hpp"
 #include "nodes/home/scan/scanner.hpp"

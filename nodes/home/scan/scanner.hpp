@@ -3,7 +3,7 @@
 // no link is followed unasked, only regular files are opened, nothing unchanged is opened at
 // all, and what parses untrusted bytes are child processes (probe_worker.hpp).
 
-#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue/scan_ports.hpp"
 #include "messages/base/types.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
 
@@ -37,7 +37,7 @@ struct ScannerOptions {
 /// more thread notices when a disk stops answering.
 class Scanner final {
  public:
-  using Output = std::function<void(HomeExternal)>;
+  using Output = std::function<void(ScanInput)>;
 
   /// `output` is called from the scanner's threads, one at a time, and must not block.
   Scanner(ScannerOptions options, Output output);

@@ -1,8 +1,8 @@
 #include "nodes/home/scan/sidecars.hpp"
 
-#include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/track_labels.hpp"
 #include "actors/library/names/video_roles.hpp"
 #include "messages/base/legacy_text.hpp"

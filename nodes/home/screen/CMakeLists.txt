@@ -5,4 +5,5 @@ hearth_layer(node_screen FOLDER nodes/home/screen
   HEADERS household_tvs.hpp screen_device.hpp screen_front.hpp screen_routes.hpp
     screen_service.hpp screen_settings.hpp screen_track.hpp tv_library.hpp
   PUBLIC hearth::node_api hearth::node_renderer hearth::machines
-  PRIVATE hearth::account_text hearth::node_page fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::account_text hearth::node_page fmt::fmt hearth::input_bounds
+    nlohmann_json::nlohmann_json)

@@ -2,6 +2,7 @@
 
 #include "actors/access/credentials.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/library_question.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,7 @@
 #pragma once
 // The household's own TVs. Each is a grant that the home stores, and a screen while it is on.
 
+#include "messages/home/access_commands.hpp"
 #include "nodes/home/screen/screen_service.hpp"
 
 #include <optional>

@@ -1,5 +1,7 @@
 #include "nodes/home/screen/screen_device.hpp"
 
+#include "storage/input/bounded_json.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
@@ -61,11 +63,11 @@ void ScreenDevice::send() {
       R"("subtitleStyle":{{"sizePercent":{},"delayMs":{}}},"continues":{},)"
       R"("asksIfWatching":{}}})"
       "\n\n",
-      version_, nlohmann::json(description_.name).dump(), track_ ? track_->offer.metadata : "null",
-      next_ ? next_->offer.metadata : "null", is_paused_, seeks_, seek_target_.count(),
-      last_.seen.position.count(), volume_, browser_ && browser_->is_household,
-      overlay_.subtitles.size_percent, overlay_.subtitles.delay.count(), overlay_.continues,
-      overlay_.asks_if_watching);
+      version_, input::dump_json(nlohmann::json(description_.name)),
+      track_ ? track_->offer.metadata : "null", next_ ? next_->offer.metadata : "null", is_paused_,
+      seeks_, seek_target_.count(), last_.seen.position.count(), volume_,
+      browser_ && browser_->is_household, overlay_.subtitles.size_percent,
+      overlay_.subtitles.delay.count(), overlay_.continues, overlay_.asks_if_watching);
   const auto exchange = listening_->exchange;
   exchange->write(Bytes(text.begin(), text.end()), [this, weak = std::weak_ptr(listening_)] {
     if (const auto listening = weak.lock()) {

@@ -2,6 +2,7 @@
 
 #include "actors/access/credentials.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 

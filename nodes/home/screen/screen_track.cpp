@@ -8,6 +8,7 @@
 #include "nodes/home/media/film_plan.hpp"
 #include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/renderer/playback_json.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -121,7 +122,7 @@ Track track_for(const Browser& browser, const NodeId& home, const home::Item& ca
     renderer::add_track_names(json, item, track.offer);
   }
   json["url"] = track.offer.url;
-  track.offer.metadata = json.dump(-1, ' ', false, TrackJson::error_handler_t::replace);
+  track.offer.metadata = input::dump_json(json);
   return track;
 }
 

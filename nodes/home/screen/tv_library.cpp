@@ -1,6 +1,7 @@
 #include "nodes/home/screen/tv_library.hpp"
 
 #include "actors/library/entries/music_tags.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/api/amended_exchange.hpp"

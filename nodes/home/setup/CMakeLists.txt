@@ -12,5 +12,5 @@ hearth_layer(node_setup FOLDER nodes/home/setup
     import_route.hpp
   PUBLIC hearth::node_http hearth::node_process hearth::node_sandbox hearth::node_support
   PRIVATE hearth::node_api hearth::node_backup hearth::node_dlna fmt::fmt
-    hearth::node_import nlohmann_json::nlohmann_json)
+    hearth::node_import hearth::input_bounds nlohmann_json::nlohmann_json)
 hearth_embed(node_setup setup ${embedded})

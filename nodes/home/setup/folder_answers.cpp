@@ -3,6 +3,7 @@
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -15,8 +16,7 @@ http::Response slow_disk() {
 }
 
 http::Response fresh_json(const nlohmann::ordered_json& json, unsigned status) {
-  auto response = gateway::json_response(
-      status, json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
+  auto response = gateway::json_response(status, input::dump_json(json));
   response.fields.set("cache-control", "no-store");
   return response;
 }

@@ -10,6 +10,7 @@
 #include "nodes/home/media/media_source.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
 #include "nodes/home/setup/upkeep.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -99,8 +100,8 @@ http::Response doctor_response(const std::filesystem::path& data) {
     return http::problem_of(run.error());
   }
   static_cast<void>(run.value().wait(doctor_patience));
-  const auto report = nlohmann::json::parse(
-      sandbox::last_bytes(run.value().output, report_bytes_max), nullptr, false);
+  const auto report = input::json_or_null<nlohmann::json>(
+      sandbox::last_bytes(run.value().output, report_bytes_max));
   if (!report.contains("steps")) {
     return http::problem_of({ErrorCode::timed_out,
                              "the check did not finish: try again, or run `hearth doctor` on the "

@@ -7,6 +7,7 @@
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/common/support/text/tolerant_json.hpp"
 #include "nodes/home/setup/autostart.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <cstring>
@@ -76,8 +77,8 @@ void Upkeep::take_release() {
   if (!question_->child->exit_status()) {
     return;
   }
-  const auto answer = nlohmann::json::parse(
-      sandbox::last_bytes(question_->output, release_text_bytes_max), nullptr, false);
+  const auto answer = input::json_or_null<nlohmann::json>(
+      sandbox::last_bytes(question_->output, release_text_bytes_max));
   question_.reset();
   if (!answer.is_object()) {
     return;  // What was known stays.

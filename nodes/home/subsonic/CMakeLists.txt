@@ -12,4 +12,4 @@ hearth_layer(node_subsonic FOLDER nodes/home/subsonic
     selection.hpp stream_choice.hpp
     client_info.hpp music_folders.hpp rendition_token.hpp tag_fields.hpp
   PUBLIC hearth::node_http hearth::node_media
-  PRIVATE hearth::node_support fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::node_support fmt::fmt hearth::input_bounds nlohmann_json::nlohmann_json)

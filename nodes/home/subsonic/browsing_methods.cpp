@@ -5,6 +5,7 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"

@@ -1,6 +1,7 @@
 #include "nodes/home/subsonic/call.hpp"
 
 #include "messages/base/text.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 

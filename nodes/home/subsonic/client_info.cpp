@@ -90,7 +90,7 @@ CodecLimitation read_limitation(const std::string& codec, const ClientJson& json
                              {},
                              member_or(json, "required", true)};
   for (const auto& value : objects_in(json, "values")) {
-    const auto text = value.is_string() ? value.get<std::string>() : value.dump();
+    const auto text = value.is_string() ? value.get<std::string>() : input::dump_json(value);
     std::from_chars(text.data(), text.data() + text.size(), limitation.values.emplace_back());
   }
   return limitation;

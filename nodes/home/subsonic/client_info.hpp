@@ -2,7 +2,8 @@
 // What an app of the extension "transcoding" says that it plays, and what it therefore gets.
 
 #include "messages/base/result.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
+#include "messages/home/rendition.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -2,6 +2,7 @@
 // comes from the library's own tags and the caller's plays.
 
 #include "actors/library/entries/tag_values.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/http/text.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 // Library items as the specification's types.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "nodes/home/subsonic/element.hpp"
 
 #include <string>

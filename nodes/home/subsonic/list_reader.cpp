@@ -1,6 +1,6 @@
 #include "nodes/home/subsonic/list_reader.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/home/library_question.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,7 @@
 #pragma once
 // Reads the home's lists a page at a time. An error answers the call, and `done` is not called.
 
+#include "messages/home/list_options.hpp"
 #include "nodes/home/subsonic/call.hpp"
 
 #include <cstddef>

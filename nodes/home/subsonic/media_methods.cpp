@@ -6,6 +6,7 @@
 #include "nodes/home/subsonic/entities.hpp"
 #include "nodes/home/subsonic/methods.hpp"
 #include "nodes/home/subsonic/stream_choice.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -32,7 +33,7 @@ class MediaExchange final : public http::Exchange {
       inner_.respond(std::move(response));
       return;
     }
-    const auto problem = nlohmann::json::parse(response.body, nullptr, false);
+    const auto problem = input::json_or_null<nlohmann::json>(response.body);
     call_->fail(
         Failure{status == 404 || status == 410 ? FailureCode::not_found : FailureCode::generic,
                 problem.is_object() ? problem.value("detail", "") : ""});

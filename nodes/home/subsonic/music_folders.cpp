@@ -1,5 +1,7 @@
 #include "nodes/home/subsonic/music_folders.hpp"
 
+#include "messages/home/library_question.hpp"
+
 #include <algorithm>
 #include <utility>
 

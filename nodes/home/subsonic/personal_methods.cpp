@@ -1,6 +1,7 @@
 // Stars, ratings, plays, bookmarks and the play queue. All the account's devices see them.
 
 #include "messages/base/names.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/subsonic/entities.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"

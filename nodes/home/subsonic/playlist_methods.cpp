@@ -1,7 +1,8 @@
 // The account's playlists. Files, the family's playlists and smart ones' entries are read-only.
 
-#include "actors/library/marks/personal_data.hpp"
+#include "actors/library/marks/personal_checks.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/subsonic/entities.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"

@@ -2,7 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/stream_messages.hpp"
 #include "nodes/home/media/encoding.hpp"
 
 namespace hearth::subsonic {

@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "messages/seal/random.hpp"
 

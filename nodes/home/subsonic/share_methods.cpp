@@ -2,6 +2,7 @@
 
 #include "actors/access/credentials.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/home/subsonic/entities.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "nodes/home/subsonic/methods.hpp"

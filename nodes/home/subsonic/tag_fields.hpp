@@ -2,7 +2,7 @@
 // The fields that tags fill. OpenSubsonic's are present even when they are empty, because that is
 // how an app learns that a server supports them.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "nodes/home/subsonic/element.hpp"
 
 namespace hearth::subsonic {

@@ -1,7 +1,7 @@
 #pragma once
 // The parts of FFmpeg's command that songs and films share. Options are separated by spaces.
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 
 #include <cstdint>
 #include <optional>

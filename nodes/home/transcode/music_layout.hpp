@@ -1,7 +1,6 @@
 #pragma once
 
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/home/media/encoding.hpp"
 

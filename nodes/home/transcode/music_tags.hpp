@@ -2,7 +2,7 @@
 // The tags of an item as a converted file states them, by the mappings of MusicBrainz Picard.
 
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "messages/home/rendition.hpp"
 
 namespace hearth::transcode {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/home/home_messages.hpp"
+#include "messages/home/item.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/home/transcode/segment_format.hpp"
 

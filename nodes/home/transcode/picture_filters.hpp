@@ -1,6 +1,5 @@
 #pragma once
 
-#include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/home/media/encoding.hpp"
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/home/transcode/open_gop.hpp"
 #include "nodes/home/transcode/pause_filler.hpp"

@@ -3,7 +3,6 @@
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/media/slow_films.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/visit/visit_source.hpp"
 
-#include "messages/base/limits.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/home/list_messages.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/home/media/media_source.hpp"
 

@@ -6,6 +6,7 @@
 #include "sim/drill/html/html_text.hpp"
 #include "sim/drill/json/findings_json.hpp"
 #include "sim/drill/summary.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <set>
@@ -71,8 +72,7 @@ std::string cluster_part(const Report& report) {
           R"( min="0" max="{}" value="{}"><output></output></label>)"
           R"(<div id="cluster" data-run="{}"></div></section><script>{}{}</script>)",
           seconds(duration_of(report.input.drill)),
-          seconds(first + detection_time(run).value_or(Millis{0})),
-          escaped(data.dump(-1, ' ', false, Json::error_handler_t::replace)),
+          seconds(first + detection_time(run).value_or(Millis{0})), escaped(input::dump_json(data)),
           embedded_file("picture.js"), embedded_file("slider.js")));
 }
 

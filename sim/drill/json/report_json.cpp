@@ -4,6 +4,7 @@
 #include "sim/drill/story.hpp"
 #include "sim/drill/summary.hpp"
 #include "sim/drill/writer.hpp"
+#include "storage/input/bounded_json.hpp"
 
 namespace hearth::drill {
 namespace {
@@ -190,7 +191,7 @@ std::string to_json(const Report& report) {
   json["speed"] = speed_of(input);
   json["runs"] = runs_of(drill, input.runs);
   json["live"] = live_runs_of(input);
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return input::dump_json(json);
 }
 
 }  // namespace hearth::drill

@@ -5,6 +5,7 @@
 #include "actors/access/grant_rules.hpp"
 #include "actors/access/login_requests.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/library_question.hpp"
 #include "tests/support/identities.hpp"
 #include "tests/support/machine_bench.hpp"
 

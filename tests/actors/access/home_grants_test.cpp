@@ -1,6 +1,8 @@
 // What logins and links see of a home's library, and when they end.
 
 #include "messages/home/access_wire.hpp"
+#include "messages/home/list_messages.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "messages/home/views.hpp"
 #include "tests/actors/home/home_guests_fixture.hpp"
 

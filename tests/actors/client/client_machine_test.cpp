@@ -1,5 +1,6 @@
 // A client session as the service, the home and the user interface see it.
 
+#include "messages/home/library_question.hpp"
 #include "messages/home/sealed_request.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "tests/support/client_bench.hpp"
@@ -14,7 +15,7 @@ using ClientMachineTest = ClientBench;
 TEST_F(ClientMachineTest, OpensASessionThroughATunnelOfTheFirstSuperPeer) {
   find_home();
   peer_up(relay_a, Role::super_peer, 2, false);
-  answer(MessageKind::open_tunnel, Accepted{});
+  answer(relay::OpenTunnel::kind, Accepted{});
   const auto tunnel = last_order<AttachTunnel>();
   ASSERT_TRUE(tunnel);
   EXPECT_EQ(tunnel->via, relay_a.id);
@@ -28,10 +29,10 @@ TEST_F(ClientMachineTest, TurnsToTheOtherSuperPeerWhenOneRefuses) {
   find_home();
   peer_up(relay_a, Role::super_peer, 2, false);
   peer_up(relay_b, Role::super_peer, 3, false);
-  refuse(MessageKind::open_tunnel, ErrorCode::home_offline);
+  refuse(relay::OpenTunnel::kind, ErrorCode::home_offline);
   tick(1s);
-  answer(MessageKind::request_ticket, directory::TicketIssued{ticket()});
-  const auto second = asked(MessageKind::open_tunnel);
+  answer(directory::RequestTicket::kind, directory::TicketIssued{ticket()});
+  const auto second = asked(relay::OpenTunnel::kind);
   ASSERT_TRUE(second);
   EXPECT_EQ(second->to, relay_b.id);
 }
@@ -40,9 +41,9 @@ TEST_F(ClientMachineTest, ASuperPeerWithAWrongClockDoesNotLengthenThePauses) {
   find_home();
   peer_up(relay_a, Role::super_peer, 2, false);
   for (int attempt = 0; attempt < 5; ++attempt) {
-    refuse(MessageKind::open_tunnel, ErrorCode::clock_wrong);
+    refuse(relay::OpenTunnel::kind, ErrorCode::clock_wrong);
     tick(500ms);
-    const auto wanted = asked(MessageKind::request_ticket);
+    const auto wanted = asked(directory::RequestTicket::kind);
     ASSERT_TRUE(wanted) << attempt;
     take(bench.step(Answered{wanted->token, pack({}, directory::TicketIssued{ticket()})}));
   }
@@ -56,13 +57,13 @@ TEST_F(ClientMachineTest, TunnelsToSeveralHomesHaveNumbersOfTheirOwn) {
   peer_up(relay_a, Role::super_peer, 2, false);
   tick();
   for (int i = 0; i < 2; ++i) {
-    const auto wanted = asked(MessageKind::request_ticket);
+    const auto wanted = asked(directory::RequestTicket::kind);
     ASSERT_TRUE(wanted);
     const auto home = unpack<directory::RequestTicket>(wanted->envelope).value().home;
     take(bench.step(Answered{wanted->token, pack({}, directory::TicketIssued{ticket(home)})}));
   }
-  const auto first = asked(MessageKind::open_tunnel);
-  const auto second = asked(MessageKind::open_tunnel);
+  const auto first = asked(relay::OpenTunnel::kind);
+  const auto second = asked(relay::OpenTunnel::kind);
   ASSERT_TRUE(first && second);
   EXPECT_LT(unpack<relay::OpenTunnel>(first->envelope).value().tunnel,
             unpack<relay::OpenTunnel>(second->envelope).value().tunnel);
@@ -72,10 +73,10 @@ TEST_F(ClientMachineTest, AFailedTunnelIsGivenUpAtOnce) {
   find_home();
   peer_up(relay_a, Role::super_peer, 2, false);
   peer_up(relay_b, Role::super_peer, 3, false);
-  answer(MessageKind::open_tunnel, Accepted{});
+  answer(relay::OpenTunnel::kind, Accepted{});
   take(bench.step(PeerDown{attic.id, 9}));
   tick();
-  const auto second = asked(MessageKind::open_tunnel);
+  const auto second = asked(relay::OpenTunnel::kind);
   ASSERT_TRUE(second);
   EXPECT_EQ(second->to, relay_b.id);
 }
@@ -83,7 +84,7 @@ TEST_F(ClientMachineTest, AFailedTunnelIsGivenUpAtOnce) {
 TEST_F(ClientMachineTest, TheAnswerToATunnelThatIsNoLongerAwaitedHarmsNoSession) {
   find_home();
   peer_up(relay_a, Role::super_peer, 2, false);
-  const auto late = asked(MessageKind::open_tunnel);
+  const auto late = asked(relay::OpenTunnel::kind);
   ASSERT_TRUE(late);
   peer_up(attic, Role::home, 4, true);
   take(bench.step(Answered{late->token, pack({}, Accepted{})}));
@@ -96,9 +97,9 @@ TEST_F(ClientMachineTest, AQuestionWaitsForTheSession) {
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
   EXPECT_EQ(answer_to(1), nullptr);
   peer_up(relay_a, Role::super_peer, 2, false);
-  answer(MessageKind::open_tunnel, Accepted{});
+  answer(relay::OpenTunnel::kind, Accepted{});
   peer_up(attic, Role::home, 4, true);
-  answer(MessageKind::browse_items, home::ItemsPage{});
+  answer(home::BrowseItems::kind, home::ItemsPage{});
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_TRUE(answer_to(1)->ok());
 }
@@ -106,7 +107,7 @@ TEST_F(ClientMachineTest, AQuestionWaitsForTheSession) {
 TEST_F(ClientMachineTest, AHomeWithoutTheFeatureIsNotAskedAboutAccess) {
   open_session();
   ask_ui(1, AskHome{attic.id, home::AccessQuestion{}});
-  EXPECT_FALSE(asked(MessageKind::manage_access));
+  EXPECT_FALSE(asked(home::access_question_kind));
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(answer_to(1)->error().code, ErrorCode::home_outdated);
 }
@@ -114,9 +115,9 @@ TEST_F(ClientMachineTest, AHomeWithoutTheFeatureIsNotAskedAboutAccess) {
 TEST_F(ClientMachineTest, AQuestionThatABreakCutOffIsAskedAgain) {
   open_session();
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-  refuse(MessageKind::browse_items, ErrorCode::unreachable);
+  refuse(home::BrowseItems::kind, ErrorCode::unreachable);
   tick();
-  answer(MessageKind::browse_items, home::ItemsPage{});
+  answer(home::BrowseItems::kind, home::ItemsPage{});
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_TRUE(answer_to(1)->ok());
 }
@@ -125,19 +126,19 @@ TEST_F(ClientMachineTest, AQuestionThatABreakCutOffIsAskedAgain) {
 TEST_F(ClientMachineTest, WaitsForATickBeforeItAsksAFullLinkAgain) {
   open_session();
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-  refuse(MessageKind::browse_items, ErrorCode::overloaded);
-  EXPECT_FALSE(asked(MessageKind::browse_items));
+  refuse(home::BrowseItems::kind, ErrorCode::overloaded);
+  EXPECT_FALSE(asked(home::BrowseItems::kind));
   tick();
-  EXPECT_TRUE(asked(MessageKind::browse_items));
+  EXPECT_TRUE(asked(home::BrowseItems::kind));
 }
 
 TEST_F(ClientMachineTest, WaitsBeforeItAsksForTheNextTicketAgain) {
   open_session();
   tick(limits::ticket_renewal);
-  refuse(MessageKind::renew_ticket, ErrorCode::overloaded);
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+  refuse(home::RenewTicket::kind, ErrorCode::overloaded);
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
   tick(1s);
-  EXPECT_TRUE(asked(MessageKind::renew_ticket));
+  EXPECT_TRUE(asked(home::RenewTicket::kind));
 }
 
 TEST_F(ClientMachineTest, WithoutADirectoryTriesTheTicketItHasForAsLongAsItLasts) {
@@ -145,13 +146,13 @@ TEST_F(ClientMachineTest, WithoutADirectoryTriesTheTicketItHasForAsLongAsItLasts
   peer_up(relay_a, Role::super_peer, 2, false);
   take(bench.step(PeerDown{directory_node.id, 1}));
   for (int i = 0; i < 3; ++i) {
-    refuse(MessageKind::open_tunnel, ErrorCode::home_offline);
+    refuse(relay::OpenTunnel::kind, ErrorCode::home_offline);
     tick(2s);
   }
-  EXPECT_TRUE(asked(MessageKind::open_tunnel));
+  EXPECT_TRUE(asked(relay::OpenTunnel::kind));
   tick(limits::ticket_life);
   tick(2s);
-  EXPECT_FALSE(asked(MessageKind::open_tunnel));
+  EXPECT_FALSE(asked(relay::OpenTunnel::kind));
 }
 
 TEST_F(ClientMachineTest, FindsHomesThroughAnotherDirectoryWhereOneIsCutOff) {
@@ -162,13 +163,13 @@ TEST_F(ClientMachineTest, FindsHomesThroughAnotherDirectoryWhereOneIsCutOff) {
   take(bench.step(NodesListed{newer}));
   peer_up(directory_node, Role::directory, 1, false);
   peer_up(far, Role::directory, 2, false);
-  refuse(MessageKind::list_homes, ErrorCode::no_quorum);
-  const auto again = asked(MessageKind::list_homes);
+  refuse(directory::ListHomes::kind, ErrorCode::no_quorum);
+  const auto again = asked(directory::ListHomes::kind);
   ASSERT_TRUE(again);
   EXPECT_EQ(again->to, far.id);
   take(bench.step(
       Answered{again->token, pack({}, directory::HomesListed{{}, book.events().size()})}));
-  EXPECT_TRUE(asked(MessageKind::fetch_chain)) << "it goes on as if the first had answered";
+  EXPECT_TRUE(asked(directory::FetchChain::kind)) << "it goes on as if the first had answered";
 }
 
 TEST_F(ClientMachineTest, TriesTheTicketItHasWhenADirectoryGivesNoOther) {
@@ -177,22 +178,22 @@ TEST_F(ClientMachineTest, TriesTheTicketItHasWhenADirectoryGivesNoOther) {
   take(bench.step(PeerDown{relay_a.id, 2}));
   take(bench.step(PeerDown{relay_b.id, 3}));
   tick(1s);
-  refuse(MessageKind::request_ticket, ErrorCode::unreachable);
+  refuse(directory::RequestTicket::kind, ErrorCode::unreachable);
   peer_up(relay_a, Role::super_peer, 5, false);
   tick(3s);
-  const auto opened = asked(MessageKind::open_tunnel);
+  const auto opened = asked(relay::OpenTunnel::kind);
   ASSERT_TRUE(opened);
   EXPECT_EQ(opened->to, relay_a.id);
 
   take(bench.step(Answered{opened->token, Error{ErrorCode::not_allowed, {}}}));
   tick(3s);
-  EXPECT_TRUE(asked(MessageKind::request_ticket)) << "refused, it is no longer tried";
+  EXPECT_TRUE(asked(directory::RequestTicket::kind)) << "refused, it is no longer tried";
 }
 
 TEST_F(ClientMachineTest, ARefusalIsToldAtOnce) {
   open_session();
   ask_ui(1, AskHome{attic.id, home::ShowItem{}});
-  refuse(MessageKind::show_item, ErrorCode::item_gone);
+  refuse(home::ShowItem::kind, ErrorCode::item_gone);
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(answer_to(1)->error().code, ErrorCode::item_gone);
 }
@@ -209,7 +210,7 @@ TEST_F(ClientMachineTest, AQuestionSaysThatTheHomesAccountHasUsedUpItsQuota) {
   find_home();
   peer_up(relay_a, Role::super_peer, 2, false);
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-  refuse(MessageKind::open_tunnel, ErrorCode::quota_exceeded);
+  refuse(relay::OpenTunnel::kind, ErrorCode::quota_exceeded);
   tick(10s);
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(answer_to(1)->error().code, ErrorCode::quota_exceeded);
@@ -218,7 +219,7 @@ TEST_F(ClientMachineTest, AQuestionSaysThatTheHomesAccountHasUsedUpItsQuota) {
 TEST_F(ClientMachineTest, AQuestionThatFindsNoRoomSaysSoInTheEnd) {
   open_session();
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-  refuse(MessageKind::browse_items, ErrorCode::overloaded);
+  refuse(home::BrowseItems::kind, ErrorCode::overloaded);
   tick(10s);
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(answer_to(1)->error().code, ErrorCode::overloaded) << "the home was there all the time";
@@ -266,10 +267,10 @@ TEST_F(ClientMachineTest, EveryPlanIsAStreamOfItsOwn) {
 TEST_F(ClientMachineTest, AsksTheHomeForOtherSuperPeersWhereNoneOfThoseKnownTakesAStream) {
   open_session();
   ask_ui(1, PlanStream{attic.id, {}, 1});
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
   ask_ui(2, PlanStream{attic.id, {}, 2});
   tick(0ms);
-  EXPECT_TRUE(asked(MessageKind::renew_ticket));
+  EXPECT_TRUE(asked(home::RenewTicket::kind));
 }
 
 TEST_F(ClientMachineTest, BeginsNothingNewAtASuperPeerThatDrains) {
@@ -289,22 +290,22 @@ TEST_F(ClientMachineTest, BeginsNothingNewAtASuperPeerThatDrains) {
 
 TEST_F(ClientMachineTest, BringsTheNextTicketOfTheHomeInTime) {
   open_session();
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
   tick(limits::ticket_renewal);
   asks.clear();
   tick(0ms);
   tick(limits::ticket_renewal);
   // The first renewal is under way and is not asked twice.
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
 }
 
 TEST_F(ClientMachineTest, PresentsANewTicketToEverySuperPeerOfIt) {
   open_session();
   asks.clear();
   tick(limits::ticket_renewal);
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
-  const auto first = asked(MessageKind::present_ticket);
-  const auto second = asked(MessageKind::present_ticket);
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
+  const auto first = asked(relay::PresentTicket::kind);
+  const auto second = asked(relay::PresentTicket::kind);
   ASSERT_TRUE(first && second);
   EXPECT_NE(first->to, second->to);
 }
@@ -330,7 +331,7 @@ TEST_F(ClientMachineTest, LetsASuperPeerGoThatNoTicketNamesAndNoTunnelUses) {
     });
   };
   tick(limits::ticket_renewal);
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_c.id})});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket(attic.id, {relay_c.id})});
   EXPECT_TRUE(let_go(relay_b));
   EXPECT_FALSE(let_go(relay_a)) << "the tunnel goes through it";
   take(bench.step(PeerDown{attic.id, 4}));
@@ -347,7 +348,7 @@ TEST_F(ClientMachineTest, WakesSeldomWhileNobodyAsks) {
     timers.erase(timers.begin());
     take(bench.step(TimerFired{1}));
     ++woken;
-    if (const auto ask = asked(MessageKind::list_homes)) {
+    if (const auto ask = asked(directory::ListHomes::kind)) {
       ++polls;
       take(bench.step(
           Answered{ask->token,
@@ -371,12 +372,12 @@ class ClientAtRestTest : public ClientMachineTest {
 TEST_F(ClientAtRestTest, KeepsItsSessionAndNoTicket) {
   list_again();
   tick(20s);
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
   ASSERT_TRUE(last_order<LetGo>());
   EXPECT_EQ(last_order<LetGo>()->node, relay_b.id) << "the tunnel goes through the other";
   ask_ui(1, PlanStream{attic.id, {}, 0});
   EXPECT_EQ(answer_to(1), nullptr) << "its ticket is over";
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_TRUE(answer_to(1)->ok());
   EXPECT_EQ(last_order<Dial>()->node, relay_b.id);
@@ -390,29 +391,29 @@ TEST_F(ClientAtRestTest, SaysSoToTheLinkUntilItIsUsed) {
 }
 
 TEST_F(ClientAtRestTest, LooksForDirectoriesThatDoNotAnswer) {
-  refuse(MessageKind::list_homes, ErrorCode::timed_out);
+  refuse(directory::ListHomes::kind, ErrorCode::timed_out);
   ASSERT_TRUE(last_order<Rest>());
   EXPECT_FALSE(last_order<Rest>()->is_at_rest);
 }
 
 TEST_F(ClientAtRestTest, HasATicketOfTheHomeWhereNoDirectoryWouldGiveOne) {
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
-  refuse(MessageKind::list_homes, ErrorCode::no_quorum);
-  EXPECT_TRUE(asked(MessageKind::renew_ticket));
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
+  refuse(directory::ListHomes::kind, ErrorCode::no_quorum);
+  EXPECT_TRUE(asked(home::RenewTicket::kind));
 }
 
 TEST_F(ClientAtRestTest, HasATicketOfTheHomeWhenItsDirectoriesAreGone) {
   list_again();
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
   take(bench.step(PeerDown{directory_node.id, 1}));
-  EXPECT_TRUE(asked(MessageKind::renew_ticket));
+  EXPECT_TRUE(asked(home::RenewTicket::kind));
 }
 
 TEST_F(ClientMachineTest, AStreamKeepsItsTicketWhileNobodyAsks) {
   open_session();
   ask_ui(1, PlanStream{attic.id, {}, 0});
   tick(31s);
-  EXPECT_TRUE(asked(MessageKind::renew_ticket));
+  EXPECT_TRUE(asked(home::RenewTicket::kind));
   EXPECT_FALSE(last_order<Rest>()) << "it has to hear at once when its way is lost";
 }
 
@@ -421,7 +422,7 @@ TEST_F(ClientMachineTest, ABusyClientKeepsFewTimers) {
   open_session();
   for (std::uint64_t id = 1; id <= 100; ++id) {
     ask_ui(id, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-    refuse(MessageKind::browse_items, ErrorCode::overloaded);
+    refuse(home::BrowseItems::kind, ErrorCode::overloaded);
     bench.now += 7ms;
     while (!timers.empty() && *timers.begin() <= bench.now) {
       timers.erase(timers.begin());
@@ -446,7 +447,7 @@ TEST_F(ClientMachineTest, RemembersTheNameOfAHomeOverARestart) {
   book.add(directory::DeviceRenamed{attic.id, "Attic"}, owner);
   open_session();
   ask_ui(1, ShowHomes{});
-  answer(MessageKind::describe_home, home::HomeDescribed{"Attic", {}, 0, {}});
+  answer(home::DescribeHome::kind, home::HomeDescribed{"Attic", {}, 0, {}});
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_TRUE(std::get<HomesView>(answer_to(1)->value()).homes.at(0).online);
 

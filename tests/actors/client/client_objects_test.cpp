@@ -12,7 +12,7 @@ class ClientObjects : public ClientBench {
   void open_session_with(std::uint64_t features) {
     find_home();
     peer_up(relay_a, Role::super_peer, 2, false);
-    answer(MessageKind::open_tunnel, Accepted{});
+    answer(relay::OpenTunnel::kind, Accepted{});
     PeerInfo peer{attic.id, Role::home, attic.keys, 4, true, test::noon, {}, secret_of(4)};
     peer.features = features;
     take(bench.step(PeerUp{peer}));
@@ -20,13 +20,13 @@ class ClientObjects : public ClientBench {
 
   void renew_ticket() {
     tick(limits::ticket_renewal);
-    answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+    answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
   }
 
   /// Whether the question `id` for an object fails at once, without a word to the home.
   bool is_left_to_a_stream(std::uint64_t id) {
     ask_ui(id, AskObject{attic.id, {}});
-    return !asked(MessageKind::fetch_object) && answer_to(id) != nullptr && !answer_to(id)->ok();
+    return !asked(home::FetchObject::kind) && answer_to(id) != nullptr && !answer_to(id)->ok();
   }
 };
 
@@ -34,7 +34,7 @@ TEST_F(ClientObjects, AHomeThatAnnouncesTheFeatureIsAsked) {
   open_session_with(link::feature_small);
   const home::ObjectFetched cover{{0, {}, 1, 0, "image/png"}, {9}};
   ask_ui(1, AskObject{attic.id, {}});
-  answer(MessageKind::fetch_object, cover);
+  answer(home::FetchObject::kind, cover);
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(std::get<home::ObjectFetched>(answer_to(1)->value()), cover);
 }
@@ -52,9 +52,9 @@ TEST_F(ClientObjects, AnObjectDoesNotWaitForASession) {
 TEST_F(ClientObjects, AFailedRequestIsNotRepeated) {
   open_session_with(link::feature_small);
   ask_ui(1, AskObject{attic.id, {}});
-  refuse(MessageKind::fetch_object, ErrorCode::timed_out);
+  refuse(home::FetchObject::kind, ErrorCode::timed_out);
   tick();
-  EXPECT_FALSE(asked(MessageKind::fetch_object));
+  EXPECT_FALSE(asked(home::FetchObject::kind));
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_FALSE(answer_to(1)->ok());
 }
@@ -62,10 +62,10 @@ TEST_F(ClientObjects, AFailedRequestIsNotRepeated) {
 TEST_F(ClientObjects, ObjectsPauseWhileTheQuotaIsUsedUp) {
   open_session_with(link::feature_small);
   renew_ticket();
-  refuse(MessageKind::present_ticket, ErrorCode::quota_exceeded);
+  refuse(relay::PresentTicket::kind, ErrorCode::quota_exceeded);
   EXPECT_TRUE(is_left_to_a_stream(1));
   renew_ticket();
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   EXPECT_FALSE(is_left_to_a_stream(2));
 }
 

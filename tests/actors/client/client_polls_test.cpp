@@ -1,5 +1,6 @@
 // When a client asks a directory for the list of its homes.
 
+#include "messages/home/library_question.hpp"
 #include "tests/support/client_bench.hpp"
 
 #include <gtest/gtest.h>
@@ -21,8 +22,8 @@ class ClientPolls : public ClientBench {
     for (int second = 0; second < seconds; ++second) {
       tick(1s);
       ask_ui(++question_, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-      refuse(MessageKind::browse_items, ErrorCode::item_gone);
-      if (const auto ask = asked(MessageKind::list_homes)) {
+      refuse(home::BrowseItems::kind, ErrorCode::item_gone);
+      if (const auto ask = asked(directory::ListHomes::kind)) {
         ++polls;
         const directory::HomesListed listed{{{attic.keys, super_peers}}, book.events().size()};
         take(bench.step(Answered{ask->token, pack({}, listed)}));
@@ -76,7 +77,7 @@ TEST_F(ClientPolls, EveryTwoSecondsWhileAHomeLacksItsStandby) {
 TEST_F(ClientPolls, AtOnceWhenItLosesAHomeInUse) {
   tick(5s);
   take(bench.step(PeerDown{attic.id, 4}));
-  EXPECT_TRUE(asked(MessageKind::list_homes));
+  EXPECT_TRUE(asked(directory::ListHomes::kind));
 }
 
 TEST_F(ClientPolls, EverySecondWhileAUserWaitsForAnOfflineHome) {
@@ -87,7 +88,7 @@ TEST_F(ClientPolls, EverySecondWhileAUserWaitsForAnOfflineHome) {
   tick(2s);
   list({{attic.keys, {}}});
   tick(1s);
-  EXPECT_TRUE(asked(MessageKind::list_homes));
+  EXPECT_TRUE(asked(directory::ListHomes::kind));
 }
 
 TEST_F(ClientPolls, NotWhenItLosesAHomeAtRest) {
@@ -95,13 +96,13 @@ TEST_F(ClientPolls, NotWhenItLosesAHomeAtRest) {
   list({{attic.keys, {relay_a.id, relay_b.id}}});
   tick(5s);
   take(bench.step(PeerDown{attic.id, 4}));
-  EXPECT_FALSE(asked(MessageKind::list_homes));
+  EXPECT_FALSE(asked(directory::ListHomes::kind));
 }
 
 TEST_F(ClientPolls, BeforeItShowsItsHomes) {
   tick(10s);
   ask_ui(1, ShowHomes{});
-  answer(MessageKind::describe_home, home::HomeDescribed{});
+  answer(home::DescribeHome::kind, home::HomeDescribed{});
   ASSERT_EQ(answer_to(1), nullptr);
   add_cellar();
   ASSERT_NE(answer_to(1), nullptr);

@@ -1,5 +1,6 @@
 // Homes of other accounts: a client believes in those that the owner's verified chain shares.
 
+#include "messages/home/library_question.hpp"
 #include "tests/support/client_bench.hpp"
 
 namespace hearth::client {
@@ -29,7 +30,7 @@ class ClientShares : public ClientBench {
         book.events().size(),
         {{lent.account(), "lender", lent.events().size()}}};
     tick(3s);
-    answer(MessageKind::list_homes, listed);
+    answer(directory::ListHomes::kind, listed);
     tell_chains();
   }
   void list_without_barn() {
@@ -37,7 +38,7 @@ class ClientShares : public ClientBench {
     list({{attic.keys, {relay_a.id}}});
   }
   void tell_chains() {
-    while (const auto ask = asked(MessageKind::fetch_chain)) {
+    while (const auto ask = asked(directory::FetchChain::kind)) {
       const auto request = unpack<directory::FetchChain>(ask->envelope).value();
       fetched.push_back(request.account);
       const auto& told = request.account.is_zero() ? book : lent;
@@ -59,7 +60,7 @@ TEST_F(ClientShares, ASharedHomeIsOneOfItsHomes) {
   lend();
   list_with_barn();
   EXPECT_EQ(look(1), ErrorCode::none);
-  const auto ticket = asked(MessageKind::request_ticket);
+  const auto ticket = asked(directory::RequestTicket::kind);
   ASSERT_TRUE(ticket);
   ask_ui(2, ShowHomes{});
   tick(4s);
@@ -78,11 +79,11 @@ TEST_F(ClientShares, WhoAsksForHomesWaitsForTheirOwnersChains) {
   lend();
   ask_ui(1, ShowHomes{});
   tick(3s - 1ms);
-  answer(MessageKind::list_homes,
+  answer(directory::ListHomes::kind,
          directory::HomesListed{{{barn.keys, {}, lent.account()}},
                                 book.events().size(),
                                 {{lent.account(), "lender", lent.events().size()}}});
-  const auto own = asked(MessageKind::fetch_chain);
+  const auto own = asked(directory::FetchChain::kind);
   ASSERT_TRUE(own);
   take(bench.step(Answered{own->token, pack({}, book.page())}));
   ASSERT_EQ(answer_to(1), nullptr);
@@ -110,7 +111,7 @@ TEST_F(ClientShares, ReportsItsRevocationAfterTwoRefusalsUntilItIsListedAgain) {
   for (int refusals = 0; refusals < 2; ++refusals) {
     EXPECT_EQ(answer_to(1), nullptr);
     tick(2s);
-    refuse(MessageKind::list_homes, ErrorCode::device_unknown);
+    refuse(directory::ListHomes::kind, ErrorCode::device_unknown);
   }
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(answer_to(1)->error().detail, ClientMachine::revoked_detail);
@@ -155,16 +156,16 @@ TEST_F(ClientShares, AHomeThatServesItOutlastsAListThatLags) {
   lend();
   const directory::HomesListed lagging{{}, book.events().size()};
   tick(3s);
-  answer(MessageKind::list_homes, lagging);
+  answer(directory::ListHomes::kind, lagging);
   tell_chains();
   EXPECT_EQ(look(1), ErrorCode::none);
   tick(3s);
-  answer(MessageKind::list_homes, lagging);
-  refuse(MessageKind::fetch_chain, ErrorCode::no_quorum);
+  answer(directory::ListHomes::kind, lagging);
+  refuse(directory::FetchChain::kind, ErrorCode::no_quorum);
   EXPECT_EQ(look(2), ErrorCode::none);
   tick(3s);
-  answer(MessageKind::list_homes, lagging);
-  refuse(MessageKind::fetch_chain, ErrorCode::account_unknown);
+  answer(directory::ListHomes::kind, lagging);
+  refuse(directory::FetchChain::kind, ErrorCode::account_unknown);
   EXPECT_EQ(look(3), ErrorCode::home_unknown);
 }
 
@@ -172,7 +173,7 @@ TEST_F(ClientShares, AnUnlistedHomeWithoutASessionIsForgottenAtOnce) {
   lend();
   list_with_barn();
   tick(3s);
-  answer(MessageKind::list_homes, directory::HomesListed{{}, book.events().size()});
+  answer(directory::ListHomes::kind, directory::HomesListed{{}, book.events().size()});
   EXPECT_EQ(look(1), ErrorCode::home_unknown);
 }
 

@@ -1,5 +1,6 @@
 // A client finds its home without servers, and returns to a tunnel when they are back.
 
+#include "messages/home/library_question.hpp"
 #include "tests/support/client_bench.hpp"
 
 #include <gtest/gtest.h>
@@ -119,7 +120,7 @@ TEST_F(LanSearchTest, AnswersAndPlansStreamsWithoutATicket) {
   EXPECT_TRUE(plan.ticket.empty());
 
   ask_ui(2, ShowHomes{});
-  answer(MessageKind::describe_home, home::HomeDescribed{});
+  answer(home::DescribeHome::kind, home::HomeDescribed{});
   ASSERT_NE(answer_to(2), nullptr);
   EXPECT_TRUE(std::get<HomesView>(answer_to(2)->value()).homes.at(0).online);
 }
@@ -132,7 +133,7 @@ TEST_F(LanSearchTest, ATunnelTakesOverWhenTheServersReturn) {
   asks.clear();
   peer_up(relay_a, Role::super_peer, 10, false);
   tick(3s);
-  answer(MessageKind::open_tunnel, Accepted{});
+  answer(relay::OpenTunnel::kind, Accepted{});
   EXPECT_EQ(last_order<AttachTunnel>().value().via_session, 10U);
   EXPECT_FALSE(last_order<DropPeer>()) << "the old session serves until the new one is proven";
   take(bench.step(PeerDown{attic.id, 9}));
@@ -147,7 +148,7 @@ TEST_F(LanSearchTest, TriesTheLastAddressWhileSomebodyWaits) {
   take(bench.step(home_at({}, 5)));
   const auto tell_addresses = [this](std::uint64_t id) {
     ask_ui(id, AskAddresses{attic.id});
-    answer(MessageKind::show_addresses,
+    answer(home::ShowAddresses::kind,
            home::AddressesShown{
                {{home::PathKind::lan, {"10.0.0.7", 24377}}, {home::PathKind::lan, attic_address}}});
   };

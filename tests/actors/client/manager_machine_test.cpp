@@ -51,12 +51,12 @@ class ManagerMachineTest : public ::testing::Test {
   }
   /// The directory tells the chain.
   void tell(const ChainBook& told) {
-    const auto ask = asked(MessageKind::fetch_chain);
+    const auto ask = asked(directory::FetchChain::kind);
     answer(ask, pack({}, told.page(unpack<directory::FetchChain>(ask.envelope).value().after)));
   }
   void tell() { tell(book); }
   directory::SignedEvent appended() {
-    last = asked(MessageKind::append_event);
+    last = asked(directory::AppendEvent::kind);
     return unpack<directory::AppendEvent>(last.envelope).value().event;
   }
   void accept() { answer(last, pack({}, directory::EventAppended{book.account(), 0})); }
@@ -138,12 +138,12 @@ TEST_F(ManagerMachineTest, TriesAgainWithTheSameEvent) {
 TEST_F(ManagerMachineTest, LeavesADirectoryThatCannotGoOnAfterFiveRetries) {
   wish(EnrolDevice{new_phone});
   for (int round = 0; round <= 5; ++round) {
-    const auto ask = asked(MessageKind::fetch_chain);
+    const auto ask = asked(directory::FetchChain::kind);
     EXPECT_EQ(ask.to, id(1));
     answer(ask, Error{ErrorCode::not_leader, {}});
     take(machine.step(TimerFired{1}, {}));
   }
-  EXPECT_EQ(asked(MessageKind::fetch_chain).to, id(2));
+  EXPECT_EQ(asked(directory::FetchChain::kind).to, id(2));
 }
 
 TEST_F(ManagerMachineTest, DoesNothingForWhatIsSoAlready) {
@@ -244,7 +244,7 @@ TEST_F(ManagerMachineTest, OpensAnAccountWhereThereIsNone) {
   const directory::Device device{owner.keys, DeviceKind::manager, "pc"};
   const CreateAccount create{"demo", hearth::testing::recovery_key, device};
   wish(create);
-  answer(asked(MessageKind::fetch_chain), Error{ErrorCode::device_unknown, {}});
+  answer(asked(directory::FetchChain::kind), Error{ErrorCode::device_unknown, {}});
   EXPECT_EQ(appended(), book.events()[0].event);
   accept();
   EXPECT_EQ(outcome(), ErrorCode::none);
@@ -262,12 +262,12 @@ TEST_F(ManagerMachineTest, AChangeThatComesBeforeItsAccountIsMadeAgain) {
   const directory::Device pc{owner.keys, DeviceKind::manager, "pc"};
   wish(CreateAccount{"demo", hearth::testing::recovery_key, pc});
   wish(EnrolDevice{new_phone});
-  answer(asked(MessageKind::fetch_chain), no_quorum);
+  answer(asked(directory::FetchChain::kind), no_quorum);
   take(machine.step(TimerFired{1}, {}));
-  answer(asked(MessageKind::fetch_chain), unknown);
+  answer(asked(directory::FetchChain::kind), unknown);
   ASSERT_EQ(asks.size(), 2U);
-  const auto opening = asked(MessageKind::append_event);
-  const auto enrolment = asked(MessageKind::append_event);
+  const auto opening = asked(directory::AppendEvent::kind);
+  const auto enrolment = asked(directory::AppendEvent::kind);
   answer(opening, no_quorum);
   answer(enrolment, unknown);
   EXPECT_TRUE(answers.empty());
@@ -375,7 +375,7 @@ TEST_F(ManagerMachineTest, HoldsTheDirectoriesToWhatAnEarlierLifeVerified) {
 TEST_F(ManagerMachineTest, SaysNoToADevice) {
   const AccountCommand command{1, DirectoryQuestion{directory::RefusePairing{"AAAAAA"}}};
   take(machine.step(command, {}));
-  const auto ask = asked(MessageKind::refuse_pairing);
+  const auto ask = asked(directory::RefusePairing::kind);
   EXPECT_EQ(unpack<directory::RefusePairing>(ask.envelope).value().code, "AAAAAA");
   answer(ask, pack({}, Accepted{}));
   EXPECT_EQ(outcome(), ErrorCode::none);
@@ -398,9 +398,9 @@ constexpr Instant too_late{budget};
 
 TEST_F(ManagerMachineTest, SaysInTimeThatThereIsNoMajority) {
   take(machine.step(AccountCommand{1, Wish{ListDevices{}}, budget}, {}));
-  answer(asked(MessageKind::fetch_chain), Error{ErrorCode::no_quorum, {}});
+  answer(asked(directory::FetchChain::kind), Error{ErrorCode::no_quorum, {}});
   take(machine.step(TimerFired{1}, in_time));
-  answer(asked(MessageKind::fetch_chain), Error{ErrorCode::unreachable, {}});
+  answer(asked(directory::FetchChain::kind), Error{ErrorCode::unreachable, {}});
   take(machine.step(TimerFired{2}, in_time));
   EXPECT_TRUE(answers.empty());
   take(machine.step(TimerFired{2}, too_late));
@@ -421,7 +421,7 @@ TEST_F(ManagerMachineTest, SaysThatAChangeMayHaveHappened) {
 
 TEST_F(ManagerMachineTest, GoesOnWithOthersWhenACommandIsOver) {
   take(machine.step(AccountCommand{1, Wish{ListDevices{}}, budget}, {}));
-  const auto late = asked(MessageKind::fetch_chain);
+  const auto late = asked(directory::FetchChain::kind);
   take(machine.step(TimerFired{2}, too_late));
   EXPECT_EQ(outcome(), ErrorCode::timed_out);
   wish(ListDevices{});
@@ -434,9 +434,9 @@ TEST_F(ManagerMachineTest, GoesOnWithOthersWhenACommandIsOver) {
 TEST_F(ManagerMachineTest, AsksTwoDirectoriesForAnAccountWhereOneIsSilent) {
   const DirectoryQuestion question{directory::FindAccount{"ann", {}}};
   take(machine.step(AccountCommand{1, question, budget}, {}));
-  const auto first = asked(MessageKind::find_account);
+  const auto first = asked(directory::FindAccount::kind);
   take(machine.step(TimerFired{2}, Instant{HedgedReads::patience_most}));
-  const auto second = asked(MessageKind::find_account);
+  const auto second = asked(directory::FindAccount::kind);
   EXPECT_EQ(first.to, id(1));
   EXPECT_EQ(second.to, id(2));
   answer(second, pack({}, directory::AccountFound{book.account(), "ann"}));
@@ -450,12 +450,12 @@ TEST_F(ManagerMachineTest, WhatIsAnsweredIsNotAskedAgainWhateverComesLate) {
   const Instant slow{HedgedReads::patience_most};
   const Result<Envelope> overloaded = Error{ErrorCode::overloaded, {}};
   take(machine.step(AccountCommand{1, DirectoryQuestion{directory::FindAccount{"ann", {}}}}, {}));
-  const auto first = asked(MessageKind::find_account);
+  const auto first = asked(directory::FindAccount::kind);
   take(machine.step(TimerFired{2}, slow));
-  const auto second = asked(MessageKind::find_account);
+  const auto second = asked(directory::FindAccount::kind);
   answer(first, overloaded);
   take(machine.step(TimerFired{1}, slow));
-  const auto again = asked(MessageKind::find_account);
+  const auto again = asked(directory::FindAccount::kind);
   answer(second, overloaded);
   answer(again, pack({}, directory::AccountFound{book.account(), "ann"}));
   EXPECT_EQ(outcome(), ErrorCode::none);
@@ -465,10 +465,10 @@ TEST_F(ManagerMachineTest, WhatIsAnsweredIsNotAskedAgainWhateverComesLate) {
 
 TEST_F(ManagerMachineTest, HasMorePatienceWithTheNextDirectoryThanWithASilentOne) {
   wish(EnrolDevice{new_phone});
-  const auto first = asked(MessageKind::fetch_chain);
+  const auto first = asked(directory::FetchChain::kind);
   answer(first, Error{ErrorCode::timed_out, {}});
   take(machine.step(TimerFired{1}, {}));
-  const auto second = asked(MessageKind::fetch_chain);
+  const auto second = asked(directory::FetchChain::kind);
   EXPECT_EQ(second.to, id(2));
   EXPECT_GT(second.budget, first.budget);
 }

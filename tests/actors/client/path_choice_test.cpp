@@ -401,7 +401,7 @@ TEST_F(AskingForAddresses, GivesTheKeyOfTheSessionAndTheRoundTrip) {
   take(bench.step(PeerUp{peer}));
   ask_ui(7, AskAddresses{attic.id});
   bench.now += 80ms;
-  answer(MessageKind::show_addresses, home::AddressesShown{{lan}});
+  answer(home::ShowAddresses::kind, home::AddressesShown{{lan}});
   EXPECT_EQ(told().shown.addresses, std::vector{lan});
   EXPECT_EQ(told().key.name, seal::data_key(secret_of(5)).name);
   EXPECT_EQ(told().round_trip, 80ms);
@@ -410,8 +410,8 @@ TEST_F(AskingForAddresses, GivesTheKeyOfTheSessionAndTheRoundTrip) {
 TEST_F(AskingForAddresses, SendsAnOlderHomeNoMessageThatItDoesNotKnow) {
   open_session();
   ask_ui(7, AskAddresses{attic.id});
-  EXPECT_FALSE(asked(MessageKind::show_addresses));
-  answer(MessageKind::describe_home, home::HomeDescribed{});
+  EXPECT_FALSE(asked(home::ShowAddresses::kind));
+  answer(home::DescribeHome::kind, home::HomeDescribed{});
   EXPECT_TRUE(told().is_outdated);
 }
 

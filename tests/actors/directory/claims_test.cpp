@@ -112,7 +112,7 @@ TEST_F(Claims, NothingIsClaimedForAnEventThatItsSignerDidNotSign) {
 }
 
 TEST_F(Claims, ANameThatWasClaimedAndNotUsedIsFreeAgain) {
-  lose(MessageKind::append_event);
+  lose(AppendEvent::kind);
   EXPECT_EQ(create(owner), ErrorCode::timed_out) << "its directory has died on the way";
   lose_nothing();
   EXPECT_EQ(create(rival), ErrorCode::claim_under_way) << "nobody knows yet";
@@ -127,7 +127,7 @@ TEST_F(Claims, ANameThatWasClaimedAndNotUsedIsFreeAgain) {
 }
 
 TEST_F(Claims, WhoAsksAgainGoesOnWithItsClaim) {
-  lose(MessageKind::append_event);
+  lose(AppendEvent::kind);
   EXPECT_EQ(create(owner), ErrorCode::timed_out);
   restart();
   clock.time += 1s;
@@ -136,7 +136,7 @@ TEST_F(Claims, WhoAsksAgainGoesOnWithItsClaim) {
 }
 
 TEST_F(Claims, WhoBeginsAnewWithAnotherRecoveryKeyGivesItsFirstTryUp) {
-  lose(MessageKind::append_event);
+  lose(AppendEvent::kind);
   EXPECT_EQ(create(owner), ErrorCode::timed_out);
   lose_nothing();
   restart();
@@ -156,7 +156,7 @@ TEST_F(Claims, WhoBeginsAnewWithAnotherRecoveryKeyGivesItsFirstTryUp) {
 }
 
 TEST_F(Claims, WhoBeginsAnewThoughItsAccountWasMadeHearsSo) {
-  lose(MessageKind::end_claim);
+  lose(EndClaim::kind);
   ASSERT_EQ(create(owner), ErrorCode::none);
   lose_nothing();
   restart();
@@ -167,7 +167,7 @@ TEST_F(Claims, WhoBeginsAnewThoughItsAccountWasMadeHearsSo) {
 }
 
 TEST_F(Claims, AnAccountThatWasMadeKeepsItsNameThoughNobodyConfirmedIt) {
-  lose(MessageKind::end_claim);
+  lose(EndClaim::kind);
   ASSERT_EQ(create(owner), ErrorCode::none);
   EXPECT_FALSE(claim_on(claim_on_name("demo"))->holds);
   EXPECT_EQ(outcome(owner, FetchChain{}), ErrorCode::none) << "its claim shows the way";
@@ -219,9 +219,9 @@ TEST_F(Claims, ACommandThatComesAfterItsClaimWasGivenUpIsRefused) {
 }
 
 TEST_F(Claims, SettlingAsksTheAccountsGroupAndNobodyElse) {
-  lose(MessageKind::append_event);
+  lose(AppendEvent::kind);
   EXPECT_EQ(create(owner), ErrorCode::timed_out);
-  lose(MessageKind::settle_claim);
+  lose(SettleClaim::kind);
   wait(10 * ClaimBook::overdue);
   ASSERT_TRUE(claim_on(claim_on_name("demo"))) << "without an answer nothing is known";
   EXPECT_FALSE(claim_on(claim_on_name("demo"))->holds);

@@ -123,7 +123,7 @@ TEST_F(DirectoryClosing, ItsNameIsNobodysEverAfter) {
 
 /// The directory that made the account died before it could say that the name is its.
 TEST_F(DirectoryClosing, ItsNameIsNobodysThoughItsClaimWasNeverConfirmed) {
-  bench->loses = [](MessageKind kind, ForwardStep) { return kind == MessageKind::end_claim; };
+  bench->loses = [](MessageKind kind, ForwardStep) { return kind == EndClaim::kind; };
   ASSERT_EQ(open(newcomer, "brief"), ErrorCode::none);
   ASSERT_EQ(append(newcomer, AccountClosed{}), ErrorCode::none);
   restart();

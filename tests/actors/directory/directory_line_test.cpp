@@ -104,7 +104,7 @@ TEST_F(DirectoryLine, ClaimsAreAskedForAtOnceAndEventsGoInOrder) {
   EXPECT_TRUE(hand_in(DeviceRenamed{owner.id, "desk"}).empty()) << "comes behind both";
 
   const auto second_claim = allow(second_check[0]);
-  ASSERT_EQ(second_claim.at(0).kind, MessageKind::reserve_claim);
+  ASSERT_EQ(second_claim.at(0).kind, ReserveClaim::kind);
   EXPECT_TRUE(show(second_claim[0]).empty()) << "the first event goes first";
   const auto events = show(allow(first_check[0]).at(0));
   ASSERT_EQ(events.size(), 3U);
@@ -120,7 +120,7 @@ TEST_F(DirectoryLine, WhoIsKnownHereToSignIsNotAskedAbout) {
   fresh_since = Instant::max();
   const auto claim = enrol(20);
   ASSERT_EQ(claim.size(), 1U);
-  EXPECT_EQ(claim[0].kind, MessageKind::reserve_claim);
+  EXPECT_EQ(claim[0].kind, ReserveClaim::kind);
   EXPECT_EQ(show(claim[0]).at(0).forwarded.step, ForwardStep::commit);
 }
 

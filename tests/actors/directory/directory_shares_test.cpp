@@ -114,7 +114,7 @@ TEST_F(DirectoryShares, NewsOutliveALeader) {
 }
 
 TEST_F(DirectoryShares, NewsAreToldUntilTheyAreTaken) {
-  bench->loses = [](MessageKind kind, ForwardStep) { return kind == MessageKind::share_news; };
+  bench->loses = [](MessageKind kind, ForwardStep) { return kind == ShareNews::kind; };
   grant();
   carry_news();
   EXPECT_TRUE(homes_of(friend_phone).homes.empty());

@@ -4,6 +4,7 @@
 #include "actors/fleet/list_changes.hpp"
 #include "actors/fleet/member_timing.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 #include "messages/seal/edge_permit.hpp"
 #include "messages/seal/join_token.hpp"
 

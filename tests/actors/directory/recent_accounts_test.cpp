@@ -135,7 +135,7 @@ TEST_F(RecentAccountsTest, AClaimThatHoldsIsNotReadAgain) {
 }
 
 TEST_F(RecentAccountsTest, AClaimThatMayComeToNothingIs) {
-  place.loses = [](MessageKind inner, ForwardStep) { return inner == MessageKind::append_event; };
+  place.loses = [](MessageKind inner, ForwardStep) { return inner == AppendEvent::kind; };
   ASSERT_EQ(open(owner), ErrorCode::timed_out);
   EXPECT_FALSE(claim_on(owner)->holds);
   for (const auto end = place.now + ClaimBook::overdue + 1s; place.now < end; place.now += 1s) {

@@ -1,6 +1,7 @@
 #include "actors/fleet/roster_machine.hpp"
 
 #include "messages/envelope/codec.hpp"
+#include "messages/link/features.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,6 +3,7 @@
 #include "actors/directory/service_agreement.hpp"
 
 #include "actors/edge/browser_dial_machine.hpp"
+#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 #include <algorithm>

@@ -3,6 +3,7 @@
 #include "actors/edge/edge_machine.hpp"
 
 #include "actors/edge/browser_dial_machine.hpp"
+#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 namespace hearth::test {

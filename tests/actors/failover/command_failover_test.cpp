@@ -109,7 +109,7 @@ TEST_F(ManagerFailover, SignsAFurtherChangeWithoutAFetchUntilTheChainHasMoved) {
   const Error moved{ErrorCode::chain_moved, {}};
   EXPECT_TRUE(machine.step(Answered{first.token, moved}, {}).asks.empty());
   const auto fetch = machine.step(Answered{next.token, moved}, {}).asks.at(0);
-  EXPECT_EQ(header_of(fetch.envelope).value().kind, MessageKind::fetch_chain);
+  EXPECT_EQ(header_of(fetch.envelope).value().kind, directory::FetchChain::kind);
 }
 
 TEST_F(ManagerFailover, AReadThatAChangeOvertakesShowsThatChange) {

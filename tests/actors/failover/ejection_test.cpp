@@ -2,6 +2,7 @@
 
 #include "actors/client/resume_policy.hpp"
 #include "messages/home/sealed_request.hpp"
+#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 namespace hearth::relay {

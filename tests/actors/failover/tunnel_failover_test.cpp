@@ -1,5 +1,6 @@
 // When a client moves its tunnel to another super-peer.
 
+#include "messages/home/library_question.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "tests/support/client_bench.hpp"
 
@@ -22,7 +23,7 @@ class TunnelFailover : public ClientBench {
     find_home();
     connect(relay_a, 2, 17ms);
     connect(relay_b, 3, 97ms);
-    answer(MessageKind::open_tunnel, Accepted{});
+    answer(relay::OpenTunnel::kind, Accepted{});
     peer_up(attic, Role::home, 4, true);
     asks.clear();
   }
@@ -31,7 +32,7 @@ class TunnelFailover : public ClientBench {
     EXPECT_EQ(last_order<DropPeer>().value_or(DropPeer{}).session, old_session);
     take(bench.step(PeerDown{attic.id, old_session}));
     tick();
-    const auto opened = asked(MessageKind::open_tunnel).value_or(Ask{});
+    const auto opened = asked(relay::OpenTunnel::kind).value_or(Ask{});
     take(bench.step(Answered{opened.token, pack({}, Accepted{})}));
     peer_up(attic, Role::home, new_session, true);
     orders.clear();
@@ -43,7 +44,7 @@ class TunnelFailover : public ClientBench {
   }
   void flee() {
     report(relay_a, true);
-    answer(MessageKind::present_ticket, Accepted{});
+    answer(relay::PresentTicket::kind, Accepted{});
     ASSERT_EQ(complete_move(4, 5), relay_b.id);
   }
 };
@@ -51,15 +52,15 @@ class TunnelFailover : public ClientBench {
 TEST_F(TunnelFailover, LeavesASilentSuperPeerOnceAnotherHasAnswered) {
   report(relay_a, true);
   EXPECT_FALSE(last_order<DropPeer>());
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   EXPECT_EQ(complete_move(4, 5), relay_b.id);
 }
 
 TEST_F(TunnelFailover, OpensTheNextTunnelWithoutAPause) {
   report(relay_a, true);
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   take(bench.step(PeerDown{attic.id, 4}));
-  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_b.id);
+  EXPECT_EQ(asked(relay::OpenTunnel::kind).value_or(Ask{}).to, relay_b.id);
 }
 
 /// The ticket has expired, and the first page meets a silent super-peer.
@@ -70,27 +71,27 @@ class RestedTunnel : public TunnelFailover {
     tick(60s);
     list({{attic.keys, {relay_a.id, relay_b.id}}});
     ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-    ASSERT_FALSE(asked(MessageKind::request_ticket));
+    ASSERT_FALSE(asked(directory::RequestTicket::kind));
     report(relay_a, true);
   }
 };
 
 TEST_F(RestedTunnel, MovesWithATicketOfADirectory) {
-  answer(MessageKind::request_ticket, directory::TicketIssued{ticket()});
+  answer(directory::RequestTicket::kind, directory::TicketIssued{ticket()});
   EXPECT_EQ(complete_move(4, 5), relay_b.id);
 }
 
 TEST_F(RestedTunnel, StaysWhileNoDirectoryGivesATicket) {
-  refuse(MessageKind::request_ticket, ErrorCode::no_quorum);
-  EXPECT_FALSE(asked(MessageKind::request_ticket));
+  refuse(directory::RequestTicket::kind, ErrorCode::no_quorum);
+  EXPECT_FALSE(asked(directory::RequestTicket::kind));
   tick(1s);
-  EXPECT_TRUE(asked(MessageKind::request_ticket));
+  EXPECT_TRUE(asked(directory::RequestTicket::kind));
   EXPECT_FALSE(last_order<DropPeer>());
 }
 
 TEST_F(RestedTunnel, TakesTheHomesTicketIfTheSilenceEnds) {
   report(relay_a, false);
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
   ask_ui(2, PlanStream{attic.id, {}, 0});
   ASSERT_NE(answer_to(2), nullptr);
   EXPECT_TRUE(answer_to(2)->ok());
@@ -98,16 +99,16 @@ TEST_F(RestedTunnel, TakesTheHomesTicketIfTheSilenceEnds) {
 
 TEST_F(RestedTunnel, DoesNotShowItsHomeAsOfflineWhileItMoves) {
   ask_ui(2, ShowHomes{});
-  refuse(MessageKind::describe_home, ErrorCode::timed_out);
-  answer(MessageKind::describe_home, home::HomeDescribed{});
+  refuse(home::DescribeHome::kind, ErrorCode::timed_out);
+  answer(home::DescribeHome::kind, home::HomeDescribed{});
   ASSERT_NE(answer_to(2), nullptr);
   EXPECT_TRUE(std::get<HomesView>(answer_to(2)->value()).homes.at(0).online);
 }
 
 TEST_F(TunnelFailover, MovesWithoutABreakFromASuperPeerThatTheHomeNoLongerNames) {
   tick(25s);
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_b.id})});
-  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_b.id);
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket(attic.id, {relay_b.id})});
+  EXPECT_EQ(asked(relay::OpenTunnel::kind).value_or(Ask{}).to, relay_b.id);
   tick(100ms);
   EXPECT_FALSE(last_order<DropPeer>());
   EXPECT_NE(last_order<LetGo>().value_or(LetGo{}).node, relay_a.id) << "it carries the old tunnel";
@@ -115,62 +116,62 @@ TEST_F(TunnelFailover, MovesWithoutABreakFromASuperPeerThatTheHomeNoLongerNames)
 
 TEST_F(TunnelFailover, WaitsForANewPrimaryToConnectInsteadOfMovingToTheStandby) {
   tick(25s);
-  answer(MessageKind::renew_ticket,
+  answer(home::RenewTicket::kind,
          directory::TicketIssued{ticket(attic.id, {relay_c.id, relay_b.id})});
-  EXPECT_FALSE(asked(MessageKind::open_tunnel));
+  EXPECT_FALSE(asked(relay::OpenTunnel::kind));
   connect(relay_c, 5, 17ms);
-  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_c.id);
+  EXPECT_EQ(asked(relay::OpenTunnel::kind).value_or(Ask{}).to, relay_c.id);
 }
 
 TEST_F(TunnelFailover, MovesToTheStandbyIfANewPrimaryDoesNotConnect) {
   tick(25s);
-  answer(MessageKind::renew_ticket,
+  answer(home::RenewTicket::kind,
          directory::TicketIssued{ticket(attic.id, {relay_c.id, relay_b.id})});
   tick(500ms);
-  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_b.id);
+  EXPECT_EQ(asked(relay::OpenTunnel::kind).value_or(Ask{}).to, relay_b.id);
 }
 
 TEST_F(TunnelFailover, SoonRenewsATicketThatLacksTheStandby) {
   tick(25s);
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_a.id})});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket(attic.id, {relay_a.id})});
   tick(2s);
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
   tick(2s);
-  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+  EXPECT_FALSE(asked(home::RenewTicket::kind));
 }
 
 TEST_F(TunnelFailover, DoesNotWaitForASuperPeerThatFallsSilentWhileTheTunnelOpens) {
   take(bench.step(PeerDown{attic.id, 4}));
   tick(100ms);
-  const auto first = asked(MessageKind::open_tunnel).value_or(Ask{}).to;
+  const auto first = asked(relay::OpenTunnel::kind).value_or(Ask{}).to;
   ASSERT_EQ(first, relay_b.id);
   asks.clear();
   report(relay_b, true);
   tick(200ms);
-  answer(MessageKind::request_ticket, directory::TicketIssued{ticket()});
-  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_a.id);
+  answer(directory::RequestTicket::kind, directory::TicketIssued{ticket()});
+  EXPECT_EQ(asked(relay::OpenTunnel::kind).value_or(Ask{}).to, relay_a.id);
 }
 
 TEST_F(TunnelFailover, SoonAsksTheHomeWhichItPrefersAfterOpeningADistantTunnel) {
   take(bench.step(PeerDown{attic.id, 4}));
   tick(100ms);
-  answer(MessageKind::open_tunnel, Accepted{});
+  answer(relay::OpenTunnel::kind, Accepted{});
   peer_up(attic, Role::home, 5, true);
   tick(2s);
-  EXPECT_TRUE(asked(MessageKind::renew_ticket));
+  EXPECT_TRUE(asked(home::RenewTicket::kind));
 }
 
 TEST_F(TunnelFailover, SoonFollowsTheHomeToANearStandInForADeadSuperPeer) {
   take(bench.step(PeerDown{attic.id, 4}));
   take(bench.step(PeerDown{relay_a.id, 2}));
   tick(100ms);
-  answer(MessageKind::open_tunnel, Accepted{});
+  answer(relay::OpenTunnel::kind, Accepted{});
   peer_up(attic, Role::home, 5, true);
   tick(5s);
-  answer(MessageKind::renew_ticket,
+  answer(home::RenewTicket::kind,
          directory::TicketIssued{ticket(attic.id, {relay_c.id, relay_b.id})});
   connect(relay_c, 6, 17ms);
-  while (const auto presented = asked(MessageKind::present_ticket)) {
+  while (const auto presented = asked(relay::PresentTicket::kind)) {
     take(bench.step(Answered{presented->token, pack({}, Accepted{})}));
   }
   EXPECT_EQ(complete_move(5, 7), relay_c.id);
@@ -192,50 +193,50 @@ TEST_F(TunnelFailover, BlamesOnlyANearSuperPeerForASlowStream) {
 TEST_F(TunnelFailover, StaysIfTheSilenceEndsFirst) {
   report(relay_a, true);
   report(relay_a, false);
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   EXPECT_FALSE(last_order<DropPeer>());
 }
 
 TEST_F(TunnelFailover, ReturnsToTheNearSuperPeerWhenTheHomeNamesItAgain) {
   flee();
   report(relay_a, false);
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   tick(6s);
   EXPECT_FALSE(last_order<DropPeer>());
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
   EXPECT_EQ(complete_move(5, 6), relay_a.id);
 }
 
 TEST_F(TunnelFailover, ReturnsWithoutABreakWhenAQuestionIsAlwaysUnderWay) {
   flee();
   report(relay_a, false);
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   tick(6s);
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
-  EXPECT_FALSE(asked(MessageKind::open_tunnel));
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
+  EXPECT_FALSE(asked(relay::OpenTunnel::kind));
   tick(2s);
-  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_a.id);
+  EXPECT_EQ(asked(relay::OpenTunnel::kind).value_or(Ask{}).to, relay_a.id);
   EXPECT_FALSE(last_order<DropPeer>());
 }
 
 TEST_F(TunnelFailover, DoesNotReturnWhileItAsksWhetherTheHomeIsOnline) {
   flee();
   report(relay_a, false);
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   tick(6s);
   ask_ui(1, ShowHomes{});
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
   EXPECT_FALSE(last_order<DropPeer>());
 }
 
 TEST_F(TunnelFailover, AsksAgainWhetherTheHomeIsOnlineIfAMoveLosesTheQuestion) {
   ask_ui(1, ShowHomes{});
-  const auto lost = asked(MessageKind::describe_home).value_or(Ask{});
+  const auto lost = asked(home::DescribeHome::kind).value_or(Ask{});
   peer_up(attic, Role::home, 5, true);
   take(bench.step(Answered{lost.token, Error{ErrorCode::outcome_unknown, ""}}));
   ASSERT_TRUE(answers.empty());
-  answer(MessageKind::describe_home, home::HomeDescribed{});
+  answer(home::DescribeHome::kind, home::HomeDescribed{});
   EXPECT_TRUE(std::get<HomesView>(answers.at(0).answer.value()).homes.at(0).online);
 }
 
@@ -246,9 +247,9 @@ TEST_F(TunnelFailover, ReturnsToASuperPeerThatWasSlowOnlyInItsHandshake) {
   asks.clear();
   take(bench.step(PeerHealth{relay_a.id, 6, 35ms, false}));
   tick(1s);
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   tick(6s);
-  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
   EXPECT_EQ(complete_move(5, 7), relay_a.id);
 }
 
@@ -256,7 +257,7 @@ TEST_F(TunnelFailover, MovesWithoutADirectoryWhileItsTicketIsBeingRenewed) {
   tick(limits::ticket_renewal);
   asks.clear();
   report(relay_a, true);
-  answer(MessageKind::present_ticket, Accepted{});
+  answer(relay::PresentTicket::kind, Accepted{});
   EXPECT_EQ(complete_move(4, 5), relay_b.id);
 }
 
@@ -270,7 +271,7 @@ TEST_F(TunnelFailover, StreamsMoveToANewPrimaryInAnotherRegionThanTheTunnel) {
   std::uint64_t question = 0;
   const auto route_with = [&](const std::vector<NodeId>& super_peers) {
     tick(25s);
-    answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, super_peers)});
+    answer(home::RenewTicket::kind, directory::TicketIssued{ticket(attic.id, super_peers)});
     connect(newcomer, 5, 17ms);
     ask_ui(++question, PlanStream{attic.id, {}});
     return std::get<StreamPlan>(answer_to(question)->value()).route.super_peer;
@@ -284,11 +285,11 @@ class TunnelDrain : public TunnelFailover {
   /// Drains the super-peer of the tunnel, and returns the request for the next tunnel.
   Ask drain() {
     take(bench.step(Delivered{{}, relay_a.id, Role::super_peer, 2, pack({}, relay::LeaveRelay{})}));
-    return asked(MessageKind::open_tunnel).value_or(Ask{});
+    return asked(relay::OpenTunnel::kind).value_or(Ask{});
   }
   bool sends_a_page_at_once() {
     ask_ui(++question, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-    return asked(MessageKind::browse_items).has_value();
+    return asked(home::BrowseItems::kind).has_value();
   }
 
   std::uint64_t question = 0;
@@ -303,7 +304,7 @@ TEST_F(TunnelDrain, UsesTheOldTunnelUntilTheNewOneDisplacesIt) {
   EXPECT_TRUE(sends_a_page_at_once());
   take(bench.step(PeerDown{attic.id, 4}));
   tick(1s);
-  EXPECT_FALSE(asked(MessageKind::open_tunnel)) << "the new tunnel is still awaited";
+  EXPECT_FALSE(asked(relay::OpenTunnel::kind)) << "the new tunnel is still awaited";
   peer_up(attic, Role::home, 5, true);
   EXPECT_TRUE(sends_a_page_at_once());
   EXPECT_FALSE(last_order<DropPeer>());
@@ -315,7 +316,7 @@ TEST_F(TunnelDrain, ReturnsWhenTheNearSuperPeerNoLongerAsksToBeLeft) {
   const auto renew = [this] {
     asks.clear();
     tick(25s);
-    answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+    answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
     for (const auto& ask : std::exchange(asks, {})) {
       take(bench.step(Answered{ask.token, pack({}, Accepted{})}));
     }
@@ -334,8 +335,8 @@ TEST_F(TunnelDrain, KeepsTheOldTunnelIfTheNewOneIsRefused) {
   take(bench.step(Answered{drain().token, Error{ErrorCode::home_offline, {}}}));
   EXPECT_TRUE(sends_a_page_at_once());
   tick(1s);
-  answer(MessageKind::request_ticket, directory::TicketIssued{ticket()});
-  EXPECT_TRUE(asked(MessageKind::open_tunnel));
+  answer(directory::RequestTicket::kind, directory::TicketIssued{ticket()});
+  EXPECT_TRUE(asked(relay::OpenTunnel::kind));
 }
 
 TEST_F(TunnelFailover, TellsAStreamThatWatchesItsSuperPeerWhenThatFallsSilent) {

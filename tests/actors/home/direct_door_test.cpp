@@ -1,6 +1,7 @@
 // A home's direct port: the door machine and the home machine, joined as the home's node does it.
 
 #include "actors/home/door_machine.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "messages/home/sealed_request.hpp"
 #include "tests/support/home_bench.hpp"
 

@@ -6,6 +6,7 @@
 #include "actors/link/dial_plan.hpp"
 #include "actors/link/handshake_queue.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/directory/directory_messages.hpp"
 #include "messages/link/frame.hpp"
 
 #include <gtest/gtest.h>

@@ -57,8 +57,8 @@ TEST_F(HomeClosing, LeavesItsSuperPeersAndAsksForNoCertificate) {
   ASSERT_NE(find_order<LetGo>(effects), nullptr);
   EXPECT_EQ(find_order<LetGo>(effects)->node, super_peer.id);
   pass(24h * 11);
-  EXPECT_TRUE(asks_for(MessageKind::fetch_chain)) << "a directory may have to be told";
-  EXPECT_FALSE(asks_for(MessageKind::register_home));
+  EXPECT_TRUE(asks_for(directory::FetchChain::kind)) << "a directory may have to be told";
+  EXPECT_FALSE(asks_for(directory::RegisterHome::kind));
   EXPECT_TRUE(effects.commands.empty()) << "it has said so";
 }
 
@@ -111,7 +111,7 @@ TEST_F(HomeClosing, TellsADirectoryThatSaysOtherwise) {
   before.enrol(self, directory::DeviceKind::home, owner)
       .enrol(gateway, directory::DeviceKind::gateway, owner);
   tell(before.page());
-  const auto handed = unpack<directory::AppendEvent>(effects_of(MessageKind::append_event));
+  const auto handed = unpack<directory::AppendEvent>(effects_of(directory::AppendEvent::kind));
   ASSERT_TRUE(handed);
   EXPECT_EQ(handed.value().event, book.events().back().event);
   EXPECT_FALSE(ask(super_peer, Role::super_peer, relay::OfferTunnel{7, gateway.id}));

@@ -1,5 +1,7 @@
 // A home that nobody uses leaves its directories, and asks them again before it lets anybody in.
 
+#include "messages/home/library_question.hpp"
+#include "messages/link/features.hpp"
 #include "tests/actors/home/home_guests_fixture.hpp"
 
 namespace hearth::home::guests {

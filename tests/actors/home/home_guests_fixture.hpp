@@ -2,7 +2,9 @@
 // A home with a small library, its owner, a friend, and a directory that tells the truth.
 
 #include "actors/home/home_machine.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/sealed_request.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/ticket.hpp"
@@ -107,9 +109,9 @@ class HomeGuests : public ::testing::Test {
   }
   Result<Envelope> answer_to(const Envelope& question) {
     switch (header_of(question).value().kind) {
-      case MessageKind::register_home:
+      case directory::RegisterHome::kind:
         return pack({}, directory::HomeRegistered{book.account(), {1}});
-      case MessageKind::fetch_chain: {
+      case directory::FetchChain::kind: {
         const auto request = unpack<directory::FetchChain>(question).value();
         if (request.account.is_zero()) {
           return pack({}, book.page(request.after));

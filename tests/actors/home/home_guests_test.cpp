@@ -1,5 +1,6 @@
 // A home and the devices of other accounts: whom it lets in, what they see, when that ends.
 
+#include "messages/home/library_question.hpp"
 #include "tests/actors/home/home_guests_fixture.hpp"
 
 namespace hearth::home::guests {

@@ -2,8 +2,10 @@
 
 #include "actors/home/home_machine.hpp"
 
+#include "actors/library/entries/item_id.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/sealed_request.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/ticket.hpp"
@@ -177,7 +179,7 @@ TEST_F(HomeMachineTest, AShorterChainChangesNothingAndIsToldTheRest) {
   effects = bench.step(TimerFired{1});
   tell(before);
   EXPECT_FALSE(ask(gateway, Role::client, DescribeHome{}).ok()) << "it was revoked for good";
-  const auto handed = unpack<directory::AppendEvent>(effects_of(MessageKind::append_event));
+  const auto handed = unpack<directory::AppendEvent>(effects_of(directory::AppendEvent::kind));
   ASSERT_TRUE(handed);
   EXPECT_EQ(handed.value().event, book.events().back().event);
 }

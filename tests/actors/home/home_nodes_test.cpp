@@ -82,7 +82,7 @@ TEST_F(HomeMoves, AttachesElsewhereBeforeItLeavesASuperPeerThatDrains) {
   EXPECT_EQ(find_order<LetGo>(effects), nullptr);
   EXPECT_EQ(named_by_tickets(), std::vector{super_peer.id});
   peer_up(stranger, Role::super_peer, 6, false);
-  answer(MessageKind::attach_home, Accepted{});
+  answer(relay::AttachHome::kind, Accepted{});
   EXPECT_EQ(named_by_tickets(), std::vector{stranger.id});
   tick();
   tick();
@@ -114,7 +114,7 @@ TEST_F(HomeMoves, AsksAFullSuperPeerSeldom) {
   int asked = 0;
   for (int each = 0; each < 60; ++each) {
     for (const auto& ask : std::vector(effects.asks)) {
-      if (header_of(ask.envelope).value().kind == MessageKind::attach_home) {
+      if (header_of(ask.envelope).value().kind == relay::AttachHome::kind) {
         ++asked;
         effects = bench.step(Answered{ask.token, Error{ErrorCode::limit_reached, {}}});
       }
@@ -139,16 +139,16 @@ TEST_F(HomeMachineTest, AsksForACertificateAnewWhereItsOwnIsRefused) {
           Answered{effects.asks[0].token, Error{ErrorCode::certificate_invalid, "still"}});
     }
   }
-  effects_of(MessageKind::register_home);
+  effects_of(directory::RegisterHome::kind);
 }
 
 TEST_F(HomeMachineTest, AttachesOnlyWithACertificate) {
   peer_up(super_peer, Role::super_peer, 2, false);
   EXPECT_TRUE(effects.asks.empty());
   peer_up(directory_node, Role::directory, 1, false);
-  answer(MessageKind::register_home, directory::HomeRegistered{account, {1, 2, 3}});
+  answer(directory::RegisterHome::kind, directory::HomeRegistered{account, {1, 2, 3}});
   ASSERT_EQ(effects.asks.size(), 1U);
-  EXPECT_EQ(header_of(effects.asks[0].envelope).value().kind, MessageKind::attach_home);
+  EXPECT_EQ(header_of(effects.asks[0].envelope).value().kind, relay::AttachHome::kind);
 }
 
 TEST_F(HomeMachineTest, AttachesAgainWhenTheSuperPeerComesBack) {

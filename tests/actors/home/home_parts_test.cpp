@@ -3,6 +3,7 @@
 #include "actors/home/attachments.hpp"
 #include "actors/home/directory_schedule.hpp"
 #include "actors/home/guest_accounts.hpp"
+#include "messages/link/features.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

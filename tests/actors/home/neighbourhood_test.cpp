@@ -4,6 +4,7 @@
 
 #include "actors/home/super_peer_choice.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/directory/directory_messages.hpp"
 #include "messages/link/frame.hpp"
 #include "messages/seal/node_list.hpp"
 

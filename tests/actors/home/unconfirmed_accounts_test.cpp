@@ -1,6 +1,7 @@
 // A home whose history of an account may lack revocations, across restarts.
 
 #include "messages/home/access_wire.hpp"
+#include "messages/home/list_messages.hpp"
 #include "tests/actors/home/home_guests_fixture.hpp"
 
 #include <gtest/gtest.h>

@@ -69,7 +69,7 @@ void try_all(Role role, Standing who) {
     const bool is_allowed = test::is_allowed(role, Place::actor, kind, who);
     const bool is_stopped = !link::may_send(role, kind, Place::actor);
     EXPECT_FALSE(is_stopped && is_allowed);
-    const bool has_no_bytes = kind == MessageKind::none;
+    const bool has_no_bytes = kind == MessageKind{};
     if (!has_no_bytes && (!is_stopped || !test::is_allowed_at_all(Place::actor, kind, who))) {
       try_one(place, who, kind, is_allowed);
     }
@@ -93,13 +93,13 @@ TYPED_TEST(AuthorizationMatrix, RefusesAllThatIsNotAllowedAndDoesNothing) {
 
 TEST(AuthorizationByAnotherDirectory, GivesNobodyWhatItMayNotHaveItself) {
   Directory of_player(Role::client, Standing::player);
-  const auto own = of_player.request(MessageKind::fetch_chain);
-  EXPECT_TRUE(of_player.pass_on(MessageKind::fetch_chain, own).ok());
+  const auto own = of_player.request(directory::FetchChain::kind);
+  EXPECT_TRUE(of_player.pass_on(directory::FetchChain::kind, own).ok());
   for (const auto role : {Role::home, Role::client}) {
     for (const auto who : test::everybody) {
       Directory place(role, who);
       for (const auto kind : test::every_kind()) {
-        if (kind == MessageKind::none || test::is_allowed_at_all(Directory::actor, kind, who)) {
+        if (kind == MessageKind{} || test::is_allowed_at_all(Directory::actor, kind, who)) {
           continue;
         }
         SCOPED_TRACE(std::string(test::name_of(who)) + " sends " + std::string(name_of(kind)));

@@ -1,6 +1,7 @@
 #include "actors/link/link_machine.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/home/trust_messages.hpp"
 #include "tests/support/link_world.hpp"
 
 #include <gtest/gtest.h>

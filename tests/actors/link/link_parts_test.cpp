@@ -7,6 +7,7 @@
 #include "actors/link/keep_alive.hpp"
 #include "actors/link/session_table.hpp"
 #include "actors/link/twin_arbiter.hpp"
+#include "messages/link/features.hpp"
 #include "tests/support/link_cluster.hpp"
 
 #include <gtest/gtest.h>

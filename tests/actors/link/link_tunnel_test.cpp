@@ -1,6 +1,7 @@
 // A phone and a home that meet at a super-peer.
 
 #include "actors/link/link_machine.hpp"
+#include "messages/home/trust_messages.hpp"
 #include "tests/support/link_world.hpp"
 
 #include <gtest/gtest.h>

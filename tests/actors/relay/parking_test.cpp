@@ -3,6 +3,9 @@
 #include "actors/home/home_parking.hpp"
 #include "actors/link/data_preface.hpp"
 #include "actors/link/parking_policy.hpp"
+#include "messages/home/list_messages.hpp"
+#include "messages/home/trust_messages.hpp"
+#include "messages/link/features.hpp"
 #include "messages/link/frame.hpp"
 #include "tests/support/relay_fixture.hpp"
 
@@ -135,13 +138,13 @@ TEST(HomeParking, TakesBrowsingForUseAndUpkeepForNone) {
   EXPECT_EQ(first.places, (std::vector{place_of(2), place_of(1)}));
   EXPECT_FALSE(first.is_use);
   for (const auto kind :
-       {MessageKind::renew_ticket, MessageKind::describe_home, MessageKind::show_scan}) {
+       {home::RenewTicket::kind, home::DescribeHome::kind, home::ShowScan::kind}) {
     parking.asked(someone, kind);
     EXPECT_TRUE(parking.changes({session}, around, start).empty());
   }
-  parking.asked(someone, MessageKind::browse_items);
+  parking.asked(someone, home::BrowseItems::kind);
   EXPECT_TRUE(parking.changes({session}, around, start).at(0).is_use);
-  parking.asked(someone, MessageKind::browse_items);
+  parking.asked(someone, home::BrowseItems::kind);
   EXPECT_TRUE(parking.changes({session}, around, start + 1s).empty());
   EXPECT_TRUE(parking.changes({}, around, start + 1s).at(0).places.empty());
 }

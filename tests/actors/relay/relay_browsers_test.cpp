@@ -1,6 +1,8 @@
 // What a super-peer does for the browsers that an edge passes on.
 
 #include "messages/edge/edge_messages.hpp"
+#include "messages/link/features.hpp"
+#include "messages/relay/relay_events.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 namespace hearth::test {

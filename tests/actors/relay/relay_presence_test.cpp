@@ -4,6 +4,7 @@
 #include "actors/relay/relay_machine.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/edge/edge_messages.hpp"
+#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 #include <algorithm>

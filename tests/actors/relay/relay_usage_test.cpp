@@ -1,6 +1,8 @@
 // What a super-peer meters and for whom, and how the account's group comes to hear of it.
 
 #include "actors/relay/relay_machine.hpp"
+#include "messages/link/features.hpp"
+#include "messages/relay/relay_events.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 namespace hearth::relay {

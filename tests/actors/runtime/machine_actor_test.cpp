@@ -10,6 +10,7 @@
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 #include <caf/scheduler/test_coordinator.hpp>
+#include <caf/send.hpp>
 #include <gtest/gtest.h>
 
 #include <concepts>
@@ -75,15 +76,14 @@ class MachineActorTest : public ::testing::Test {
     const auto failed = [this](const Error& error) { failures_.push_back(error.code); };
     writer_ = system_.spawn(log_writer, LogWriterPorts{&disk_.log, &door_, failed});
     machine_ = std::make_shared<EchoMachine>();
-    echo_ = system_.spawn(
-        machine_actor<EchoMachine>, machine_,
-        MachinePorts<EchoMachine>{&disk_.log, &door_, writer_, link_of_this(),
-                                  [this](int number) { told_.push_back(number); }, failed});
+    echo_ = system_.spawn<MachineActor>(
+        any_machine(machine_, [this](int number) { told_.push_back(number); }),
+        MachinePorts{&disk_.log, &door_, writer_, link_of_this(), failed});
     run();
   }
 
   void tell(int number) {
-    caf::anon_send(echo_, ExternalInput<int>{number});
+    caf::anon_send(echo_, ExternalInput{number});
     run();
   }
 
@@ -214,11 +214,10 @@ class GroupActorTest : public MachineActorTest {
         },
         &said_);
     group_ = std::make_shared<GroupEcho>();
-    echo_ = system_.spawn(
-        machine_actor<GroupEcho>, group_,
-        MachinePorts<GroupEcho>{&disk_.log, &door_, writer_, link_of_this(),
-                                [this](int number) { told_.push_back(number); },
-                                [this](const Error& error) { failures_.push_back(error.code); }});
+    echo_ = system_.spawn<MachineActor>(
+        any_machine(group_, [this](int number) { told_.push_back(number); }),
+        MachinePorts{&disk_.log, &door_, writer_, link_of_this(),
+                     [this](const Error& error) { failures_.push_back(error.code); }});
     say(LeadershipChanged{1, true, {}});
   }
 

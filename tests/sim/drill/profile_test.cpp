@@ -1,5 +1,9 @@
 #include "sim/drill/profile.hpp"
 
+#include "messages/directory/directory_messages.hpp"
+#include "messages/envelope/codec.hpp"
+#include "messages/home/list_messages.hpp"
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -21,7 +25,7 @@ TEST(Profile, ComesBackFromItsFile) {
   profile.piece_ns = 12'345;
   profile.byte_ns = 0.7251;
   profile.slow_sync_ratio = 0.0175;
-  profile.message_ns = {{MessageKind::ticket_issued, 1'234}, {MessageKind::accepted, 0}};
+  profile.message_ns = {{directory::TicketIssued::kind, 1'234}, {Accepted::kind, 0}};
   profile.other_message_ns = 4'321;
   EXPECT_EQ(parse_profile(to_toml(profile), "p.toml").value(), profile);
 }
@@ -51,10 +55,10 @@ TEST(Profile, NamesLineAndNearestKeyOfWhatIsWrong) {
 
 TEST(Profile, ChargesKindsThatAreNotListedByDefault) {
   Profile profile;
-  profile.message_ns = {{MessageKind::browse_items, 10}};
+  profile.message_ns = {{home::BrowseItems::kind, 10}};
   profile.other_message_ns = 20;
-  EXPECT_EQ(profile.cost_ns(MessageKind::browse_items), 10U);
-  EXPECT_EQ(profile.cost_ns(MessageKind::search_items), 20U);
+  EXPECT_EQ(profile.cost_ns(home::BrowseItems::kind), 10U);
+  EXPECT_EQ(profile.cost_ns(home::SearchItems::kind), 20U);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // That checkers complain of what they are there for, and of nothing else.
 
 #include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "messages/seal/folder_id.hpp"
 #include "sim/run/record.hpp"
 #include "sim/world/clock.hpp"

@@ -1,5 +1,6 @@
 // Two homes of one account, of which each is shown another history of it.
 
+#include "actors/home/home_machine.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
 

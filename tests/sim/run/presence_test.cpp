@@ -1,5 +1,7 @@
 // How old what directories say of homes is: measured, judged, and without touching the run.
 
+#include "actors/directory/presence_table.hpp"
+#include "actors/relay/presence_reporter.hpp"
 #include "sim/drill/parser.hpp"
 #include "sim/run/drill_run.hpp"
 #include "sim/run/town.hpp"

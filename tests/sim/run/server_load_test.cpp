@@ -1,5 +1,6 @@
 // Homes that nobody uses, and what a drill reports of the servers' load.
 
+#include "actors/home/home_machine.hpp"
 #include "sim/drill/parser.hpp"
 #include "sim/run/dormant_homes.hpp"
 #include "sim/run/drill_run.hpp"

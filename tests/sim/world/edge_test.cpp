@@ -1,6 +1,8 @@
 // Browsers reach their homes through the real edge machines, in a whole simulated cluster.
 
 #include "actors/directory/usage_book.hpp"
+#include "actors/home/home_machine.hpp"
+#include "actors/relay/relay_machine.hpp"
 #include "messages/directory/group_map.hpp"
 #include "sim/promises/group_copy.hpp"
 #include "sim/run/town.hpp"

@@ -1,5 +1,6 @@
 // Parked and direct connections in a whole simulated cluster. All checkers watch each test.
 
+#include "actors/home/home_machine.hpp"
 #include "sim/run/town.hpp"
 #include "sim/world/sim_door.hpp"
 #include "sim/world/sim_pool.hpp"

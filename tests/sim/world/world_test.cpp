@@ -2,6 +2,8 @@
 
 #include "sim/world/world.hpp"
 
+#include "actors/library/entries/item_id.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/seal/identity.hpp"
 #include "sim/run/record.hpp"
 #include "sim/run/sim_driver.hpp"
@@ -185,7 +187,7 @@ std::chrono::nanoseconds wait_for_answers(BareTown& town, int questions) {
 
 Waits waits_where_a_scan_costs(std::uint64_t show_scan_ns, double factor) {
   auto options = small_cluster(6);
-  options.profile.message_ns[MessageKind::show_scan] = show_scan_ns;
+  options.profile.message_ns[home::ShowScan::kind] = show_scan_ns;
   BareTown town(options);
   town.enrol();
   EXPECT_TRUE(town.everybody_browses(60s));

@@ -1,7 +1,8 @@
 #pragma once
 // The one line with which a machine joins a cluster. Source: docs/dev/formats/invitation.md.
 
-#include "messages/seal/node_list.hpp"
+#include "messages/base/result.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "messages/seal/sign_up.hpp"
 
 #include <filesystem>

@@ -4,7 +4,7 @@
 
 #include "messages/base/health_check.hpp"
 #include "messages/base/result.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/common/support/monitoring/metrics.hpp"
 
 #include <filesystem>

@@ -1,7 +1,7 @@
 #pragma once
 // Socket addresses of endpoints, for IPv4 and IPv6 alike.
 
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <optional>
 #include <sys/socket.h>

@@ -2,7 +2,7 @@
 // A server's public address as its own machine sees it. /etc/hosts may give the name another
 // meaning there, and a router without NAT loopback does not lead back from the address.
 
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/network/address.hpp"
 

@@ -4,7 +4,7 @@
 // the address of the admin port and those that it listens at, divided by spaces.
 
 #include "messages/base/result.hpp"
-#include "messages/seal/node_list.hpp"
+#include "messages/seal/endpoint.hpp"
 
 #include <string>
 #include <string_view>

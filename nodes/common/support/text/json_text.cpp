@@ -2,6 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -11,8 +12,7 @@
 namespace hearth {
 
 std::string json_text(std::string_view text) {
-  return escape_json_controls(
-      nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  return escape_json_controls(input::dump_json(nlohmann::json(text)));
 }
 
 std::string json_text_or_null(std::string_view text) {

@@ -2,6 +2,8 @@
 // Reads JSON that may have any shape: what is missing, null or of another type is empty or zero.
 // `Json` is nlohmann's `json` or `ordered_json`.
 
+#include "storage/input/bounded_json.hpp"
+
 #include <algorithm>
 #include <cstdint>
 #include <limits>
@@ -34,7 +36,7 @@ template <class Json>
 template <class Json>
 [[nodiscard]] std::string text_or_digits_in(const Json& object, std::string_view name) {
   const auto& value = member_of(object, name);
-  return value.is_number() ? value.dump() : text_in(object, name);
+  return value.is_number() ? input::dump_json(value) : text_in(object, name);
 }
 
 /// For ids and versions: a fraction, or a number that does not fit, is zero.

@@ -2,6 +2,7 @@
 
 #include "actors/library/library_machine.hpp"
 
+#include "actors/home/home_machine.hpp"
 #include "messages/envelope/codec.hpp"
 #include "tests/support/catalogue_samples.hpp"
 #include "tests/support/machine_bench.hpp"

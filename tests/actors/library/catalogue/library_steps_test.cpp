@@ -4,6 +4,7 @@
 #include "actors/library/entries/list_key.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/indexes/sorted_list.hpp"
+#include "messages/home/library_question.hpp"
 #include "tests/support/identities.hpp"
 #include "tests/support/stored_library.hpp"
 

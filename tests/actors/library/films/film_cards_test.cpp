@@ -5,6 +5,7 @@
 #include "actors/library/lists/linked_item.hpp"
 #include "actors/library/names/video_roles.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/personal_changed.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>
@@ -56,7 +57,7 @@ class FilmCardsTest : public ::testing::Test, public testing::StoredLibrary {
   Item show(const ItemId& id) { return index.show({id}, view()).value().items.at(0); }
   /// Without `spreads`, it is stored as an earlier release did.
   void mark(const PersonalChange& change, bool spreads = false) {
-    PersonalChanged event{{}, ++now_ms, to_wire(change)};
+    PersonalChanged event{{}, ++now_ms, change};
     if (spreads) {
       const auto seen = view();
       spread_marks(event, index.items(seen));

@@ -2,6 +2,7 @@
 // A library whose files are added and deleted one by one, with the personal data that follows them.
 
 #include "actors/library/names/video_roles.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

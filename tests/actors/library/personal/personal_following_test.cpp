@@ -1,6 +1,8 @@
 // Personal data while people change their files: a real library machine over a model of two disks.
 
+#include "actors/home/home_machine.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "messages/home/library_question.hpp"
 #include "tests/support/stored_library.hpp"
 #include "tests/support/suite.hpp"
 
@@ -62,7 +64,7 @@ class ChangingHome {
     restart();
   }
 
-  std::vector<HomeCommand> take(const HomeExternal& input) {
+  std::vector<HomeCommand> take(const ScanInput& input) {
     HomeEffects effects;
     static_cast<void>(library_->take(input, caller.now += Millis(1), effects));
     write(effects);
@@ -122,7 +124,7 @@ class ChangingHome {
     }
   }
 
-  std::vector<HomeExternal> findings(const StartScan& order) const {
+  std::vector<ScanInput> findings(const StartScan& order) const {
     const auto& folder = order.scope.folder;
     std::map<ItemId, KnownFile> known(order.known.begin(), order.known.end());
     ScanWalked walked;

@@ -1,8 +1,10 @@
 #include "actors/library/marks/personal_log.hpp"
 
 #include "actors/home/home_ports.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "actors/library/marks/personal_budget.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/personal_changed.hpp"
 
 #include <gtest/gtest.h>
 
@@ -28,7 +30,7 @@ TEST(PersonalLog, KeepsAccountsApartAndRecognisesARetry) {
   PersonalLog log;
   const AccountId guest{{7}};
   const auto play = numbered_change(CountPlay{ItemId{{1}}}, 1);
-  ASSERT_TRUE(record(log, {guest, 5, to_wire(play)}));
+  ASSERT_TRUE(record(log, {guest, 5, play}));
   EXPECT_TRUE(log.of(guest).has_applied(play.id));
   EXPECT_EQ(log.of(guest).marks().at(play.target()), (PersonalMarks{0, 1, 5, 0}));
   EXPECT_FALSE(log.of({}).has_applied(play.id));
@@ -41,11 +43,11 @@ TEST(PersonalLog, ARelinkAddsPlaysAndAnImportDoesNot) {
   const ItemId new_copy{{2}};
   const PersonalChanged imported{
       .imported = {{old_copy, {7, 3, 20, 500}}, {new_copy, {9, 2, 10, 0}}}};
-  data.apply(decode<PersonalChanged>(encode(imported)).value());
+  data.apply(decode_record(encode_record(imported)).value());
   data.apply(imported);
   EXPECT_EQ(data.marks().at(old_copy), (PersonalMarks{7, 3, 20, 500}));
   data.apply(
-      decode<PersonalChanged>(encode(PersonalChanged{.relinks = {{old_copy, new_copy}}})).value());
+      decode_record(encode_record(PersonalChanged{.relinks = {{old_copy, new_copy}}})).value());
   EXPECT_EQ(data.referenced(), std::vector{new_copy});
   EXPECT_EQ(data.marks().at(new_copy), (PersonalMarks{7, 5, 20, 500}));
 }
@@ -54,9 +56,9 @@ TEST(PersonalLog, AFullPlaylistRefusesMoreAndLosesNothing) {
   PersonalLog log;
   const CreatePlaylist full{"Name", std::vector(playlist_items_max, ItemId{{2}})};
   const auto create = numbered_change(full, 1);
-  ASSERT_TRUE(record(log, {{}, 1, to_wire(create)}));
+  ASSERT_TRUE(record(log, {{}, 1, create}));
   const auto extend = numbered_change(AppendEntries{subject_of(create), {ItemId{{3}}}}, 2);
-  EXPECT_EQ(record(log, {{}, 2, to_wire(extend)}).error().code, ErrorCode::value_invalid);
+  EXPECT_EQ(record(log, {{}, 2, extend}).error().code, ErrorCode::value_invalid);
   EXPECT_EQ(log.of({}).playlists().at(extend.target()).items, full.items);
 }
 
@@ -64,7 +66,7 @@ TEST(PersonalLog, AnErasureLeavesNoRecordOfTheData) {
   PersonalLog log;
   const AccountId person{{7}};
   for (const auto& account : {AccountId{}, person}) {
-    ASSERT_TRUE(record(log, {account, 5, to_wire(numbered_change(CreatePlaylist{"Name"}, 1))}));
+    ASSERT_TRUE(record(log, {account, 5, numbered_change(CreatePlaylist{"Name"}, 1)}));
   }
   log.add({.account = person, .change = neutral_change(), .erases = true});
   const auto append = log.take_append();
@@ -89,7 +91,7 @@ TEST(PersonalBudget, DataThatWasStoredAboveItMayChangeButNotGrow) {
   const PersonalData data(stored);
   PersonalBudget budget;
   const auto allows = [&](const PersonalChange& change) {
-    return budget.charge({}, added_bytes({.change = to_wire(change)}, data), data, known).ok();
+    return budget.charge({}, added_bytes({.change = change}, data), data, known).ok();
   };
   EXPECT_FALSE(allows({AddFavourite{ItemId{{1}}}}));
   EXPECT_FALSE(allows({CreatePlaylist{"New"}}));
@@ -119,13 +121,13 @@ TEST(PersonalLog, TheLastSnapshotAndTheRecordsAfterItGiveTheSameState) {
                                                 SaveQueue{items}};
     const auto change = numbered_change(commands.at(random() % commands.size()), number);
     playlist = change.is<CreatePlaylist>() ? subject_of(change) : playlist;
-    const auto append = record(log, {{}, number, to_wire(change)});
+    const auto append = record(log, {{}, number, change});
     if (append && append.value().snapshot) {
       ++snapshots;
       replayed =
           PersonalData(decode<PersonalSnapshot>(*append.value().snapshot).value().accounts.at(0));
     } else if (append) {
-      const auto event = decode<PersonalChanged>(append.value().records.at(0));
+      const auto event = decode_record(append.value().records.at(0));
       replayed.apply(event.value());
     }
   }

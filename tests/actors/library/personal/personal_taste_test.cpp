@@ -1,5 +1,9 @@
+#include "actors/home/home_machine.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/library_question.hpp"
+#include "messages/home/personal_changed.hpp"
+#include "messages/home/personal_wire.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>
@@ -122,8 +126,8 @@ TEST_F(PersonalTaste, TheRecordsReplayAndHoldNoActionThatAReleaseRefuses) {
   EXPECT_EQ(shown(testing::id_at("show/1.mkv")).languages, languages);
   PersonalData replayed;
   for (const auto& record : records) {
-    const auto event = decode<PersonalChanged>(record).value();
-    EXPECT_LE(event.change.action, PersonalAction::set_queue);
+    const auto event = decode_record(record).value();
+    EXPECT_LE(decode<PersonalRecord>(record).value().change.action, PersonalAction::set_queue);
     replayed.apply(event);
     EXPECT_TRUE(replayed.has_applied(event.change.id));
   }
@@ -171,7 +175,7 @@ TEST_F(PersonalTaste, APlayIsRecognisedAfterManyOtherChangesAndInASnapshot) {
   EXPECT_EQ(shown(id("a")).marks.play_count, 1U);
   PersonalData replayed;
   for (const auto& record : records) {
-    replayed.apply(decode<PersonalChanged>(record).value());
+    replayed.apply(decode_record(record).value());
   }
   const auto snapshot = decode<PersonalSnapshot>(encode(PersonalSnapshot{{replayed.snapshot({})}}));
   EXPECT_TRUE(PersonalData(snapshot.value().accounts.at(0)).has_applied(play.id));

@@ -1,4 +1,6 @@
+#include "actors/home/home_machine.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "messages/home/library_question.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

@@ -2,6 +2,7 @@
 
 #include "nodes/home/api/api_server.hpp"
 
+#include "messages/home/library_question.hpp"
 #include "tests/support/identities.hpp"
 #include "tests/support/raw_http.hpp"
 

@@ -2,6 +2,7 @@
 
 #include "actors/home/stream_sender_machine.hpp"
 #include "actors/link/data_preface.hpp"
+#include "messages/home/library_question.hpp"
 #include "tests/support/data_socket.hpp"
 #include "tests/support/sealed_stream.hpp"
 
@@ -243,7 +244,7 @@ Result<client::Answer> FakeHome::answer_home(const client::AskHome& asked) {
     return Error{ErrorCode::home_offline, "no session with the home"};
   }
   std::vector<home::Item> found;
-  if (const auto* browse = std::get_if<home::BrowseItems>(&asked.question)) {
+  if (const auto* browse = std::get_if<home::BrowseItems>(&*asked.question)) {
     for (const auto& entry : items) {
       if (entry.item.parent == browse->parent && !entry.gone) {
         found.push_back(entry.item);
@@ -251,7 +252,7 @@ Result<client::Answer> FakeHome::answer_home(const client::AskHome& asked) {
     }
     return page_of(found, browse->cursor, browse->limit);
   }
-  if (const auto* search = std::get_if<home::SearchItems>(&asked.question)) {
+  if (const auto* search = std::get_if<home::SearchItems>(&*asked.question)) {
     for (const auto& entry : items) {
       if (entry.item.title.find(search->query) != std::string::npos) {
         found.push_back(entry.item);
@@ -259,17 +260,17 @@ Result<client::Answer> FakeHome::answer_home(const client::AskHome& asked) {
     }
     return page_of(found, search->cursor, search->limit);
   }
-  if (const auto* show = std::get_if<home::ShowItem>(&asked.question)) {
+  if (const auto* show = std::get_if<home::ShowItem>(&*asked.question)) {
     const auto* entry = find(show->item);
     if (entry == nullptr || entry->gone) {
       return Error{entry == nullptr ? ErrorCode::item_unknown : ErrorCode::item_gone, "no item"};
     }
     return client::Answer{home::ItemsPage{{entry->item}, ""}};
   }
-  if (const auto* folder = std::get_if<home::FindFolder>(&asked.question)) {
+  if (const auto* folder = std::get_if<home::FindFolder>(&*asked.question)) {
     return find_folder(*folder);
   }
-  if (std::holds_alternative<home::StartRescan>(asked.question)) {
+  if (std::holds_alternative<home::StartRescan>(*asked.question)) {
     scan.finished = ++scan.run;
     on_rescan();
   }

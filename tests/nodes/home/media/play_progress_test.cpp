@@ -1,5 +1,7 @@
 #include "nodes/home/media/play_progress.hpp"
 
+#include "messages/home/personal_commands.hpp"
+
 #include <gtest/gtest.h>
 
 #include "checkout_paths.hpp"

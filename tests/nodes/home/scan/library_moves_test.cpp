@@ -1,4 +1,5 @@
 #include "actors/library/catalogue/library_scan.hpp"
+#include "actors/library/entries/item_id.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <gtest/gtest.h>
@@ -50,7 +51,7 @@ class MovingLibrary {
   }
 
   void scan(const std::vector<std::string>& folders = {"/a", "/b"}) {
-    std::vector<std::deque<HomeExternal>> runs;
+    std::vector<std::deque<ScanInput>> runs;
     for (const auto& command : take(SetMediaFolders{folders})) {
       if (const auto* order = std::get_if<StartScan>(&command)) {
         runs.push_back(walk(*order));
@@ -88,9 +89,9 @@ class MovingLibrary {
   }
 
   /// Reports the walk, and returns the rest of the run.
-  std::deque<HomeExternal> walk(const StartScan& order) {
+  std::deque<ScanInput> walk(const StartScan& order) {
     std::map<ItemId, KnownFile> known(order.known.begin(), order.known.end());
-    std::deque<HomeExternal> rest;
+    std::deque<ScanInput> rest;
     ScanWalked walked;
     ScanFinished finished;
     walked.run = finished.run = order.run;
@@ -123,8 +124,8 @@ class MovingLibrary {
     return rest;
   }
 
-  std::vector<HomeCommand> take(const HomeExternal& input) {
-    std::vector<HomeCommand> commands;
+  std::vector<ScanCommand> take(const ScanInput& input) {
+    std::vector<ScanCommand> commands;
     ScanStep step{catalogue, [this](const auto& event) { catalogue.apply(event); }, commands,
                   now_ += Millis{1}};
     scans.take(input, step);

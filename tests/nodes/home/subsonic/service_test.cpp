@@ -3,6 +3,7 @@
 #include "nodes/home/subsonic/service.hpp"
 
 #include "actors/library/entries/tag_values.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "tests/support/stored_library.hpp"
 #include "tests/support/suite.hpp"

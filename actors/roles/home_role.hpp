@@ -1,11 +1,25 @@
 #pragma once
 
+#include "actors/home/home_ports.hpp"
 #include "actors/home/reachability.hpp"
 #include "actors/roles/roles.hpp"
 
 #include <functional>
+#include <string>
+#include <vector>
 
 namespace hearth {
+
+struct HomeSettings {
+  std::string name;                        ///< As its household sees it.
+  std::vector<std::string> media_folders;  ///< Absolute.
+  home::LibraryLimits library = {};
+  Millis offline_grace = home::offline_grace_default;
+};
+
+/// `clock` outlives the actor.
+[[nodiscard]] NodeActor home_actor(const Membership& member, HomeSettings settings,
+                                   const WallClock& clock, MachineDoor<home::HomeCommand> door);
 
 /// Called on the home's actor whenever its reachability has changed. Must not block.
 using ReachabilityPort = std::function<void(const home::Reachability&)>;
@@ -17,6 +31,6 @@ using BrowsePort = std::function<void()>;
 /// it is used.
 [[nodiscard]] NodeActor watched_home_actor(
     const Membership& member, HomeSettings settings, const WallClock& clock,
-    MachineDoor<home::HomeMachine> door, ReachabilityPort report, BrowsePort browsed = [] {});
+    MachineDoor<home::HomeCommand> door, ReachabilityPort report, BrowsePort browsed = [] {});
 
 }  // namespace hearth

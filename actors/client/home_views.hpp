@@ -1,0 +1,64 @@
+#pragma once
+// What a user interface shows of the homes that it can reach.
+
+#include "messages/base/ids.hpp"
+#include "messages/directory/share_messages.hpp"
+#include "messages/home/home_messages.hpp"
+#include "messages/home/path_messages.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::client {
+
+struct HomeView {
+  NodeId home;
+  std::string name;
+  bool online = false;
+  home::ScanProgress scan;
+  std::uint64_t account_sequence = 0;  ///< Up to which it is known to have the account's history.
+  AccountId owner = {};                ///< Zero: this client's account.
+  std::string owner_name = {};         ///< As a directory says; empty likewise.
+  /// Of another account's home: what is shared of it, with this client's account.
+  std::vector<directory::Share> shares = {};
+};
+
+struct HomesView {
+  std::vector<HomeView> homes;
+};
+
+/// Why streams take the path that they take.
+enum class PathReason : std::uint8_t {
+  local,
+  same_network,
+  ipv6,
+  port_mapped,
+  no_server,
+  // The rest explain the relay.
+  home_outdated,
+  turned_off,
+  turned_off_here,
+  cannot_listen,
+  not_allowed,
+  searching,
+  no_router,
+  router_refused,
+  double_nat,
+  no_address,
+  unreachable,
+  broke,
+  too_slow,
+};
+
+/// PathView is what people are told about the path to one home.
+struct PathView {
+  home::PathKind path = home::PathKind::local;
+  PathReason reason = PathReason::local;
+  std::chrono::microseconds round_trip{0};
+  std::optional<std::uint64_t> bytes_per_s = {};  ///< Of recent streams, if there were any.
+};
+
+}  // namespace hearth::client

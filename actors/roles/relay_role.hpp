@@ -1,0 +1,13 @@
+#pragma once
+
+#include "actors/relay/relay_ports.hpp"
+#include "actors/roles/roles.hpp"
+
+namespace hearth {
+
+/// `clock` outlives the actor.
+[[nodiscard]] NodeActor super_peer_actor(const Membership& member, const WallClock& clock,
+                                         MachineDoor<relay::RelayCommand> door,
+                                         const relay::RelayLimits& limits = {});
+
+}  // namespace hearth

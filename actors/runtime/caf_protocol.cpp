@@ -1,1 +1,0 @@
-#include "actors/runtime/caf_protocol.hpp"
