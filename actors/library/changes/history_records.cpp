@@ -152,7 +152,12 @@ struct EntryWriter {
     }
     // A book has one place, which may be in any of its files by the time of an undo.
     if (kind <= HistoryKind::jump) {
-      for (const auto file : files_with(change.target())) {
+      // An undo names the book and none of its files, so one that it changes stands for it.
+      const auto part = std::ranges::find_if(event.replaced, [this](const MarkedItem& each) {
+        return book_of(items, each.item) != no_slot;
+      });
+      for (const auto file :
+           files_with(part != event.replaced.end() ? part->item : change.target())) {
         note(items.id(file));
       }
     }

@@ -5,6 +5,8 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
+#include <random>
 #include <string>
 #include <vector>
 
@@ -59,6 +61,66 @@ TEST_F(PersonalViews, AnAudiobookOfSeveralFilesIsContinuedInOnePlace) {
   EXPECT_EQ(list(View::resume), "2|a");
   stop_in(id_at("book/1.mp3"), true);
   EXPECT_EQ(list(View::resume), "1|2|a");
+}
+
+/// A book of three files of five minutes each.
+class BookHistory : public PersonalViews {
+ public:
+  using Places = std::map<ItemId, std::uint64_t>;
+
+  void SetUp() override {
+    for (std::uint32_t number = 1; number <= 3; ++number) {
+      auto part = track_at("book/" + std::to_string(number) + ".mp3",
+                           {"X", "Book", number, {.is_audiobook = true}});
+      part.item.duration_ms = 300'000;
+      parts.push_back(part.item.id);
+      stored.put({part});
+    }
+    ASSERT_TRUE(library.recover(stored.disk.log));
+  }
+
+  std::vector<HistoryStep> history() {
+    return ask(BrowseItems{{}, "", 500, {.lists_history = true}}).value().history;
+  }
+  void undo(const HistoryStep& step) { change({UndoChange{step.item, step.id}}); }
+  Places places() {
+    Places found;
+    for (const auto& part : parts) {
+      const auto item = ask(ShowItem{part}).value().items.at(0);
+      if (item.context.marks.position_ms != 0) {
+        found[part] = item.context.marks.position_ms;
+      }
+    }
+    return found;
+  }
+
+  std::vector<ItemId> parts;
+};
+
+TEST_F(BookHistory, UndoingAnUndoEndsThePlaceInALaterPart) {
+  change({SetPosition{parts[1], 290'000}});
+  change({SetPosition{parts[0], 10'000}});
+  undo(history().at(0));
+  const auto undone = history().at(0);
+  ASSERT_TRUE(undone.is_undo);
+  change({SetPosition{parts[2], 5000}});
+  undo(undone);
+  EXPECT_EQ(places(), (Places{{parts[0], 10'000}}));
+}
+
+TEST_F(BookHistory, UndoingAnyDrawnStepLeavesThePlaceThatItNamesAndNoOther) {
+  std::mt19937 random(1);
+  for (int round = 0; round < 200; ++round) {
+    const auto steps = history();
+    if (steps.empty() || random() % 2 == 0) {
+      change({SetPosition{parts[random() % parts.size()], 1000 + random() % 290'000}});
+      continue;
+    }
+    const auto& step = steps[random() % std::min<std::size_t>(steps.size(), 5)];
+    undo(step);
+    const auto promised = step.file.is_zero() ? Places{} : Places{{step.file, step.position_ms}};
+    ASSERT_EQ(places(), promised) << "round " << round;
+  }
 }
 
 TEST_F(PersonalViews, APlaylistExpandsContainersAndPagesThroughRepeats) {
