@@ -4,6 +4,8 @@
 
 #include <cstdlib>
 
+namespace fuzz_apt_index {
+
 namespace {
 
 void check_safe(const hearth::site::IndexedFile& file) {
@@ -17,7 +19,7 @@ void check_safe(const hearth::site::IndexedFile& file) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   if (const auto files = hearth::site::parse_release(text)) {
     for (const auto& file : files.value()) {
@@ -35,3 +37,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_apt_index

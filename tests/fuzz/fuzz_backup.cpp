@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <zlib.h>
 
+namespace fuzz_backup {
+
 using namespace hearth;
 
 namespace {
@@ -25,7 +27,7 @@ void check_frame(BytesView packed, std::uint64_t plain_bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   auto packed_bytes = ::compressBound(size);
   Bytes packed(packed_bytes);
   HEARTH_CHECK(::compress2(packed.data(), &packed_bytes, data, size, Z_BEST_SPEED) == Z_OK);
@@ -33,3 +35,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_frame({data, size}, UINT32_MAX);  // As a frame that claims to inflate to any size.
   return 0;
 }
+
+}  // namespace fuzz_backup

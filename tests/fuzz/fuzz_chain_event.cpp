@@ -9,7 +9,9 @@
 #include <cstddef>
 #include <cstdint>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_chain_event {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace hearth;
   static const auto signer = testing::identity_of(1);
   const directory::SignedEvent event{Bytes(data, data + size), {}};
@@ -21,3 +23,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static_cast<void>(seal::read_recovery_key({reinterpret_cast<const char*>(data), size}));
   return 0;
 }
+
+}  // namespace fuzz_chain_event

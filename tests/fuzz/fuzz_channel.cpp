@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+namespace fuzz_channel {
+
 namespace {
 
 using namespace hearth;
@@ -49,8 +51,10 @@ void be_a_peer(BytesView input) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   be_a_stranger({data, size});
   be_a_peer({data, size});
   return 0;
 }
+
+}  // namespace fuzz_channel

@@ -10,6 +10,8 @@
 #include <cstdint>
 #include <optional>
 
+namespace fuzz_client_hello {
+
 namespace {
 
 using hearth::BytesView;
@@ -41,7 +43,7 @@ Outcome read(BytesView bytes, std::size_t piece) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const auto whole = read({data, size}, size);
   HEARTH_CHECK(whole == read({data, size}, 1 + size % 7));
   if (!whole.hello) {
@@ -54,3 +56,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_client_hello

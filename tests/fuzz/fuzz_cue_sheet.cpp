@@ -8,6 +8,8 @@
 #include <cstddef>
 #include <cstdint>
 
+namespace fuzz_cue_sheet {
+
 namespace {
 
 namespace home = hearth::home;
@@ -36,7 +38,7 @@ void check_tracks_of(const home::CueSheet& sheet) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   for (const auto& file : home::parse_cue_sheet(text)) {
     check_tracks_of(file.sheet);
@@ -44,3 +46,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_tracks_of(home::parse_flac_cue_block(text, 44'100));
   return 0;
 }
+
+}  // namespace fuzz_cue_sheet

@@ -11,7 +11,9 @@
 #include <cstdint>
 #include <string_view>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_cursor {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace hearth::home;  // NOLINT(google-build-using-namespace)
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   const auto position = read_cursor("scope", text);
@@ -38,3 +40,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(ListKey().text(text).then("").size() <= 256);
   return 0;
 }
+
+}  // namespace fuzz_cursor

@@ -11,6 +11,8 @@
 #include <cstddef>
 #include <cstdint>
 
+namespace fuzz_data_preface {
+
 namespace {
 
 using hearth::Bytes;
@@ -103,7 +105,7 @@ void be_a_false_super_peer(BytesView bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const BytesView bytes(data, size);
   be_a_stranger(bytes);
   replay(bytes);
@@ -114,3 +116,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   be_a_false_super_peer(bytes);
   return 0;
 }
+
+}  // namespace fuzz_data_preface

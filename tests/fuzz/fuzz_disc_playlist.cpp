@@ -7,7 +7,9 @@
 #include <cstdint>
 #include <set>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_disc_playlist {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const auto playlist =
       hearth::home::parse_disc_playlist({reinterpret_cast<const char*>(data), size});
   const std::set<std::string> distinct(playlist.clips.begin(), playlist.clips.end());
@@ -18,3 +20,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_disc_playlist

@@ -13,6 +13,8 @@
 #include <fmt/format.h>
 #include <string>
 
+namespace fuzz_dlna {
+
 using namespace hearth;
 using namespace hearth::dlna;
 
@@ -58,7 +60,7 @@ void check_id(const std::string& text) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string text(data, data + size);
   const auto call = parse_soap(text);
   check_search(call ? call.value().argument("SearchCriteria") : text);
@@ -82,3 +84,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(!UrlSigner("secret").verify(text));
   return 0;
 }
+
+}  // namespace fuzz_dlna

@@ -4,6 +4,8 @@
 #include "messages/envelope/codec.hpp"
 #include "tests/support/message_types.hpp"
 
+namespace fuzz_envelope {
+
 namespace {
 
 using namespace hearth;
@@ -23,7 +25,7 @@ void read_body(const Envelope& envelope, const Header& header) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const auto envelope = Envelope::from_bytes({data, size});
   if (!envelope) {
     return 0;
@@ -37,3 +39,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   });
   return 0;
 }
+
+}  // namespace fuzz_envelope

@@ -7,7 +7,9 @@
 #include <cstddef>
 #include <cstdint>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_event_object {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace hearth::events;
   const std::string_view key(reinterpret_cast<const char*>(data), size);
   if (const auto name = name_in(key)) {
@@ -19,3 +21,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_event_object

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <array>
 
+namespace fuzz_frame {
+
 namespace {
 
 using namespace hearth;
@@ -31,8 +33,10 @@ void read_introduction(BytesView bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   read_frame({data, size});
   read_introduction({data, size});
   return 0;
 }
+
+}  // namespace fuzz_frame

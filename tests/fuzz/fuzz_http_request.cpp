@@ -8,6 +8,8 @@
 #include <variant>
 #include <vector>
 
+namespace fuzz_http_request {
+
 namespace {
 
 using namespace hearth::http;
@@ -37,7 +39,7 @@ std::string read_all(const std::vector<std::string_view>& parts) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   if (size < 2) {
     return 0;
   }
@@ -49,3 +51,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(whole.substr(0, whole.rfind('\n') + 1) == halves.substr(0, halves.rfind('\n') + 1));
   return 0;
 }
+
+}  // namespace fuzz_http_request

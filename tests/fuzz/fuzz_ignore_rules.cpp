@@ -7,7 +7,9 @@
 #include <cstdint>
 #include <string>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_ignore_rules {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const hearth::home::IgnoreRules rules({reinterpret_cast<const char*>(data), size}, "", nullptr);
   std::string deep;
   for (int level = 0; level < 32; ++level) {
@@ -18,3 +20,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_ignore_rules

@@ -9,9 +9,11 @@
 #include <cstdint>
 #include <string>
 
+namespace fuzz_input_text {
+
 using namespace hearth;
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const auto text = decode_text({reinterpret_cast<const char*>(data), size});
   static_cast<void>(input::parse_toml(text));
   const auto masked = mask_controls(text);
@@ -24,3 +26,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_input_text

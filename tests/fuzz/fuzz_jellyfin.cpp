@@ -8,9 +8,11 @@
 #include <cstdint>
 #include <string>
 
+namespace fuzz_jellyfin {
+
 using namespace hearth;
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   http::Request request;
   request.body.assign(reinterpret_cast<const char*>(data), size);
   request.query = request.body.substr(0, 16'384);  // The server takes no longer head.
@@ -41,3 +43,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_jellyfin

@@ -6,7 +6,9 @@
 #include "nodes/cluster/admin/server_entry.hpp"
 #include "nodes/common/support/config/invitation.hpp"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_joining {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace hearth;
   const std::string text(data, data + size);
   if (const auto read = parse_invitation(text)) {
@@ -23,3 +25,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_joining

@@ -10,6 +10,8 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+namespace fuzz_json_body {
+
 using namespace hearth;
 
 namespace {
@@ -25,7 +27,7 @@ nlohmann::json from_children(std::string_view text, bool is_array) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   const auto ordered = input::parse_json<nlohmann::ordered_json>(text);
   HEARTH_CHECK(ordered.ok() == input::check_json(text).ok());
@@ -41,3 +43,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static_cast<void>(subsonic::read_client_info(text));
   return 0;
 }
+
+}  // namespace fuzz_json_body

@@ -16,7 +16,9 @@
 #include <cstddef>
 #include <cstdint>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_media_parsers {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   namespace home = hearth::home;
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   const home::ByteSource file(text);
@@ -52,3 +54,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(signs.find("-->") == signs.rfind("-->"));
   return 0;
 }
+
+}  // namespace fuzz_media_parsers

@@ -16,7 +16,9 @@
 #include <cstdint>
 #include <utility>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_music_tags {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   namespace home = hearth::home;
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   const auto lyrics = hearth::media::parse_lyrics(text);
@@ -59,3 +61,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_music_tags

@@ -9,6 +9,8 @@
 #include <cstddef>
 #include <cstdint>
 
+namespace fuzz_node_list {
+
 namespace {
 
 using hearth::Bytes;
@@ -33,9 +35,11 @@ void try_list(BytesView bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const BytesView bytes(data, size);
   try_list(bytes);
   try_list(hearth::testing::signed_bytes("hearth node list 1", bytes, root().signing_seed));
   return 0;
 }
+
+}  // namespace fuzz_node_list

@@ -13,6 +13,8 @@
 #include <string_view>
 #include <utility>
 
+namespace fuzz_noise_message {
+
 namespace {
 
 using hearth::Bytes;
@@ -78,7 +80,7 @@ void try_as_stream(BytesView bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   if (size < 2 || size > 32'768) {
     return 0;
   }
@@ -89,3 +91,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   try_as_stream(bytes);
   return 0;
 }
+
+}  // namespace fuzz_noise_message

@@ -12,7 +12,9 @@
 #include <cstdint>
 #include <string_view>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_personal_file {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   auto file = hearth::gateway::read_personal_file({reinterpret_cast<const char*>(data), size});
   while (file && !file.value().unread.empty()) {
     if (!hearth::gateway::read_more_items(file.value())) {
@@ -29,3 +31,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_personal_file

@@ -7,7 +7,9 @@
 #include <cstddef>
 #include <cstdint>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_playlist {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const auto answer = hearth::home::parse_playlist({reinterpret_cast<const char*>(data), size});
   HEARTH_CHECK(answer.playlist.size() <= hearth::home::playlist_items_max);
   for (const auto& entry : answer.playlist) {
@@ -15,3 +17,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_playlist

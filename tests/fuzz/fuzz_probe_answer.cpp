@@ -10,6 +10,8 @@
 #include <cstddef>
 #include <cstdint>
 
+namespace fuzz_probe_answer {
+
 namespace {
 
 bool is_clean(const std::string& text) {
@@ -20,7 +22,7 @@ bool is_clean(const std::string& text) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const auto answer = hearth::home::decode_probe_answer({data, size});
   if (answer) {
     HEARTH_CHECK(is_clean(answer.value().title));
@@ -37,3 +39,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_probe_answer

@@ -7,7 +7,9 @@
 #include <cstddef>
 #include <cstdint>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_proxy_header {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using hearth::edge::parse_proxy_header;
   using hearth::edge::proxy_header_bytes_max;
   const auto whole = parse_proxy_header({data, size});
@@ -28,3 +30,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_proxy_header

@@ -9,9 +9,11 @@
 #include <string>
 #include <string_view>
 
+namespace fuzz_public_site {
+
 using namespace hearth;
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view text{reinterpret_cast<const char*>(data), size};
   const auto line_end = text.find('\n');
   const http::PublicSite site{{"music.example", 8443}, {*AddressRange::parse("10.0.0.0/8")}};
@@ -30,3 +32,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(https::explain_lego_output(text).problem.detail.find('\n') == std::string::npos);
   return 0;
 }
+
+}  // namespace fuzz_public_site

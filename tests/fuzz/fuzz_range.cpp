@@ -8,9 +8,11 @@
 #include <string>
 #include <string_view>
 
+namespace fuzz_range {
+
 using namespace hearth;
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   std::uint64_t file_size = 0;
   if (size < sizeof file_size) {
     return 0;
@@ -29,3 +31,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_range

@@ -5,7 +5,9 @@
 
 #include <vector>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_record_run {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace hearth;
   const auto views = storage::decode_run({data, size});
   if (!views) {
@@ -20,3 +22,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(again == Bytes(data, data + size));
   return 0;
 }
+
+}  // namespace fuzz_record_run

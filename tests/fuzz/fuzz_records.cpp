@@ -4,6 +4,8 @@
 #include "messages/envelope/codec.hpp"
 #include "tests/support/message_types.hpp"
 
+namespace fuzz_records {
+
 namespace {
 
 using namespace hearth;
@@ -22,9 +24,11 @@ void read_each(auto types, BytesView bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   read_each(test::Records{}, {data, size});
   read_each(test::TypeList<home::AccessChanged>{}, {data, size});
   read_each(DataMessages{}, {data, size});
   return 0;
 }
+
+}  // namespace fuzz_records

@@ -6,6 +6,8 @@
 #include <cstddef>
 #include <cstdint>
 
+namespace fuzz_replica_rows {
+
 namespace {
 
 template <class Value>
@@ -15,7 +17,7 @@ void check_same(const hearth::Result<Value>& value, hearth::BytesView bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace hearth;               // NOLINT(google-build-using-namespace)
   using namespace hearth::replication;  // NOLINT(google-build-using-namespace)
   const BytesView bytes{data, size};
@@ -28,3 +30,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(!sequence || encode_sequence(sequence.value()) == Bytes(data, data + size));
   return 0;
 }
+
+}  // namespace fuzz_replica_rows

@@ -23,6 +23,8 @@
 #include <string>
 #include <vector>
 
+namespace fuzz_saved_index {
+
 using namespace hearth;
 using namespace hearth::home;
 
@@ -127,7 +129,7 @@ void edit_file(std::string& file, BytesView edit) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   static SavedLibrary library;
   if (size < 3) {
     return 0;
@@ -144,3 +146,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(was_used == (missing == 0 && file.starts_with(whole_blocks)));
   return 0;
 }
+
+}  // namespace fuzz_saved_index

@@ -6,9 +6,11 @@
 #include <algorithm>
 #include <cstdint>
 
+namespace fuzz_segment_cutter {
+
 using namespace hearth;
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   constexpr std::size_t piece_bytes = 5000;
   home::Item film;
   film.kind = home::ItemKind::video;
@@ -40,3 +42,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(!is_ts || taken % 188 == 0);
   return 0;
 }
+
+}  // namespace fuzz_segment_cutter

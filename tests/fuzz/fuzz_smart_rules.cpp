@@ -6,7 +6,9 @@
 #include <cstddef>
 #include <cstdint>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_smart_rules {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   namespace home = hearth::home;
   if (const auto file = home::read_smart_file({reinterpret_cast<const char*>(data), size})) {
     const auto& json = file.value().json;
@@ -17,3 +19,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_smart_rules

@@ -10,7 +10,9 @@
 #include <filesystem>
 #include <string_view>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_store {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   using namespace hearth;  // NOLINT(google-build-using-namespace)
   const BytesView bytes(data, size);
   const std::string_view text(reinterpret_cast<const char*>(data), size);
@@ -30,3 +32,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_store

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace fuzz_stream_receiver {
+
 namespace {
 
 using namespace hearth;
@@ -60,7 +62,7 @@ Bytes genuine(bool with_header, bool is_gcm) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   if (size < 2) {
     return 0;
   }
@@ -79,3 +81,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_stream_receiver

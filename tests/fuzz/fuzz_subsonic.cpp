@@ -11,9 +11,11 @@
 #include <string>
 #include <string_view>
 
+namespace fuzz_subsonic {
+
 using namespace hearth;
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const std::string_view form{reinterpret_cast<const char*>(data), size};
   subsonic::Parameters parameters;
   parameters.parse(form);
@@ -38,3 +40,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   return 0;
 }
+
+}  // namespace fuzz_subsonic

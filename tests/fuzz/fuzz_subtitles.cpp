@@ -8,7 +8,9 @@
 #include <cstdint>
 #include <string_view>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+namespace fuzz_subtitles {
+
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   namespace home = hearth::home;
   const home::ByteSource file(std::string_view(reinterpret_cast<const char*>(data), size));
   const auto text =
@@ -16,3 +18,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   HEARTH_CHECK(hearth::is_utf8({reinterpret_cast<const char*>(text.data()), text.size()}));
   return 0;
 }
+
+}  // namespace fuzz_subtitles

@@ -9,6 +9,8 @@
 #include <cstddef>
 #include <cstdint>
 
+namespace fuzz_ticket {
+
 namespace {
 
 using hearth::Bytes;
@@ -42,7 +44,7 @@ void try_certificate(BytesView bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int test_one_input(const std::uint8_t* data, std::size_t size) {
   const BytesView bytes(data, size);
   const auto& seed = issuer().signing_seed;
   try_ticket(bytes);
@@ -51,3 +53,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   try_certificate(hearth::testing::signed_bytes("hearth home certificate 1", bytes, seed));
   return 0;
 }
+
+}  // namespace fuzz_ticket

@@ -1,14 +1,16 @@
 // Drives a fuzz target where there is no libFuzzer: the seeds as they are, then mutations of them.
 // A target with a limit spends half of its time on inputs that have grown by repetition.
 //
-//   <name>_fuzz [--seconds N] [--seed N] [FILE...]
+//   hearth-fuzz TARGET [--seconds N] [--seed N] [FILE...]
 //
 // The same seed makes the same inputs in the same order. An input that ends the process is left in
 // the file fuzz_failure; naming files runs these alone.
 
 #include "tests/support/suite.hpp"
 
+#include "checkout_paths.hpp"
 #include "cost_guard.hpp"
+#include "targets.hpp"
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
@@ -21,24 +23,18 @@
 #include <iterator>
 #include <optional>
 #include <random>
-#include <sstream>
 #include <string>
 #include <string_view>
 #include <unistd.h>
 #include <vector>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 // Of the sanitizers' runtime, where there is one.
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" void __sanitizer_set_death_callback(void (*callback)()) __attribute__((weak));
 
-/// Separated by colons. CMake generates the definition for each target.
-extern const char* const seed_folders;
-/// Zero: the target has no limit, and no bounds on its cost.
-extern const unsigned input_limit_kib;
-
 namespace {
 
+using hearth::fuzz::chosen_target;
 using Input = std::vector<std::uint8_t>;
 
 constexpr std::size_t input_bytes_max = 64U << 10U;
@@ -68,10 +64,10 @@ void on_abort(int) {
 void run(Input input) {
   current = std::move(input);
   std::optional<hearth::fuzz::CostGuard> guard;
-  if (input_limit_kib != 0) {
+  if (chosen_target().input_limit_kib != 0) {
     guard.emplace(current.size());
   }
-  LLVMFuzzerTestOneInput(current.data(), current.size());
+  chosen_target().test_one_input(current.data(), current.size());
 }
 
 Input read_file(const std::filesystem::path& path) {
@@ -82,12 +78,10 @@ Input read_file(const std::filesystem::path& path) {
 /// Sorted by path, so that every machine runs the same.
 std::vector<Input> read_seeds() {
   std::vector<std::filesystem::path> paths;
-  std::istringstream folders(seed_folders);
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
-      if (entry.is_regular_file()) {
-        paths.push_back(entry.path());
-      }
+  const auto folder = std::filesystem::path(HEARTH_SOURCE_DIR) / "tests" / chosen_target().seeds;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
+    if (entry.is_regular_file()) {
+      paths.push_back(entry.path());
     }
   }
   std::sort(paths.begin(), paths.end());
@@ -202,6 +196,7 @@ Options parse(int argc, char** argv) {
 }
 
 std::uint64_t run_mutations(const Options& options) {
+  const auto input_limit_kib = chosen_target().input_limit_kib;
   auto seeds = read_seeds();
   std::for_each(seeds.begin(), seeds.end(), [](const Input& seed) { run(seed); });
   std::uint64_t runs = seeds.size();
@@ -223,6 +218,7 @@ std::uint64_t run_mutations(const Options& options) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  LLVMFuzzerInitialize(&argc, &argv);
   const auto options = parse(argc, argv);
   std::signal(SIGABRT, on_abort);
   if (__sanitizer_set_death_callback != nullptr) {

@@ -333,7 +333,8 @@ bool is_listed(const std::string& path, const std::set<std::string>& words) {
     return false;
   }
   const auto stem = std::filesystem::path(path).stem().string();
-  return words.contains(stem) || words.contains(stem.substr(0, stem.rfind('_')));
+  return words.contains(stem) || words.contains(stem.substr(0, stem.rfind('_'))) ||
+         (stem.starts_with("fuzz_") && words.contains(stem.substr(stem.find('_') + 1)));
 }
 
 TEST(Tidy, NoFileIsDead) {

@@ -71,7 +71,7 @@ class CommandsTest(unittest.TestCase):
             elif target in run:
                 compiled.add(file)
         tests = {path for path in sources("*.cpp")
-                 if re.search(r"^(TYPED_)?TEST\w*\(|LLVMFuzzerTestOneInput.*\{$", path.read_text(),
+                 if re.search(r"^(TYPED_)?TEST\w*\(|^int test_one_input\(", path.read_text(),
                               re.MULTILINE)}
         self.assertGreater(len(tests), 200)
         self.assertEqual(tests - {path.resolve() for path in compiled}, set())
