@@ -103,6 +103,16 @@ TEST(Layout, AStageOfTheLibraryIncludesOnlyEarlierOnes) {
   EXPECT_GT(checked, 0);
 }
 
+TEST(Layout, TheLibraryKnowsNothingOfTheHomeThatItIsPartOf) {
+  for (const auto& file : read_sources()) {
+    for (const auto& line : file.code) {
+      EXPECT_FALSE(file.path.starts_with("actors/library/") &&
+                   line.starts_with("#include \"actors/home/"))
+          << file.path << ": " << line;
+    }
+  }
+}
+
 TEST(Layout, NoFolderHasMoreFilesThanANewcomerCanSurvey) {
   namespace fs = std::filesystem;
   constexpr int files_max = 80;
