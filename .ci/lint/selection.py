@@ -48,8 +48,7 @@ def exempt_files(root: Path, baseline: str) -> set[str]:
 
 def new_files(root: Path, baseline: str, changed_since: str | None = None) -> list[str]:
     """Returns the files that are not exempt, including untracked ones."""
-    tracked = (git(root, "diff", "-z", "--name-only", changed_since, "--") if changed_since
-               else git(root, "ls-files", "-z"))
+    tracked = edited_files(root, changed_since) if changed_since else git(root, "ls-files", "-z")
     untracked = git(root, "ls-files", "-z", "--others", "--exclude-standard")
     names = {*tracked, *untracked} - exempt_files(root, baseline)
     return sorted(name for name in names if (root / name).is_file())
