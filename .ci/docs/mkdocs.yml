@@ -16,6 +16,7 @@ theme:
 nav:
   - Overview: README.md
   - Contents: docs/README.md
+  - docs/tour.md
   - Households:
       - docs/install.md
       - docs/getting_started.md
@@ -23,7 +24,6 @@ nav:
       - docs/films.md
       - docs/photos.md
       - docs/playlists.md
-      - docs/smart_playlists.md
       - docs/phone.md
       - docs/tv.md
       - docs/tv_apps.md
@@ -32,10 +32,8 @@ nav:
       - docs/remote_access.md
       - docs/offline.md
       - docs/laptop.md
-      - docs/https.md
       - docs/library.md
       - docs/film_library.md
-      - docs/formats.md
       - docs/outside_services.md
       - docs/moving.md
       - docs/family.md
@@ -44,7 +42,6 @@ nav:
       - docs/managing.md
       - docs/backup.md
       - docs/questions.md
-      - docs/troubleshooting.md
   - Operators:
       - docs/operating/README.md
       - docs/operating/first_server.md
@@ -79,7 +76,6 @@ nav:
       - docs/api.md
       - docs/embedding.md
       - CONTRIBUTING.md
-      - docs/dev/tour.md
       - docs/dev/first_change.md
       - docs/dev/architecture.md
       - The map of nodes/: nodes/README.md
@@ -88,15 +84,18 @@ nav:
       - docs/dev/drills.md
       - docs/dev/promise_checks.md
       - docs/dev/load_generator.md
+      - docs/dev/playback.md
+      - docs/dev/bounds.md
       - docs/dev/formats/README.md
       - docs/dev/glossary.md
       - docs/dev/dependencies.md
+      - docs/dev/early_releases.md
       - Packaging: deploy/README.md
       - bench/results.md
   - Reference:
       - docs/configuration.md
-      - docs/playback.md
-      - docs/device_profiles.md
+      - docs/commands.md
+      - docs/formats.md
       - docs/limits.md
       - docs/promises.md
       - docs/threat_model.md

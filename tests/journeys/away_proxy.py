@@ -9,7 +9,7 @@ from home.backup_site import Home
 from home.https_site import make_certificate
 from machine import eventually, step
 
-# The location is that of docs/https.md. The log has the bytes of each request and its answer.
+# The location is that of docs/remote_access.md. The log has the bytes of each request and answer.
 CONFIGURATION = """
 daemon off; master_process off; pid nginx.pid;
 events {{}}

@@ -1,4 +1,4 @@
-"""The accounts tour of docs/dev/tour.md, typed as written, and what its people do with names."""
+"""The accounts tour of docs/tour.md, typed as written, and what its people do with names."""
 
 import json
 import os

@@ -37,7 +37,7 @@ class ManualTest(LanTest):
             items = json.loads(self.pc.operate(*command, "--json"))["items"]
             return " ".join(sorted(item["title"] for item in items))
         wait_for("the scan", lambda: titles("library", "ls", "--view=tracks") == "Lullaby Sprint")
-        page, chosen = (DOCS / "smart_playlists.md").read_text(), []
+        page, chosen = (DOCS / "playlists.md").read_text(), []
         for number, rules in enumerate(re.findall(r"`(?:json\n)?({[^`]*)`", page)):
             (self.pc.folder / "rules.nsp").write_text(rules)
             self.pc.operate("playlist", "create", f"List {number}", "--rules", "rules.nsp")
