@@ -7,10 +7,15 @@ const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const scripts = ["search/index.js", "search.js"].map((name) => read(`../../build/manual/${name}`));
 const ask = runInNewContext(`${scripts.join(";")}; (question) => search(searchIndex, question)`);
 
-for (const [, name, question] of read("questions.txt").matchAll(/^([^#\s]+) +(.+)$/gm)) {
+const lines = read("questions.txt").matchAll(/^([^#\s]+)(#\S+)? +(.+)$/gm);
+for (const [, name, section = "", question] of lines) {
   const first = ask(question).slice(0, 3);
-  if (first.some(({ page }) => page.location === `docs/${name}.html`)) continue;
+  const wanted = `docs/${name}.html${section}`;
+  const isFound = section
+    ? first[0]?.entry.location === wanted
+    : first.some(({ page }) => page.location === wanted);
+  if (isFound) continue;
   const places = first.map(({ entry }) => entry.location).join(", ");
-  console.error(`The search for "${question}" should find docs/${name}.md, but finds: ${places}`);
+  console.error(`The search for "${question}" should find ${wanted}, but finds: ${places}`);
   process.exitCode = 1;
 }

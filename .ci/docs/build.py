@@ -18,6 +18,7 @@ SOURCE = ROOT / "build/manual-source"
 SITE = ROOT / "build/manual"
 SHOWN_BY_BROWSERS = {".md", ".png", ".svg", ".json"}
 LINK = re.compile(r'(\]\(|src=")([^\s()"#:]+)(?=[)"#])')
+APP_LINK = re.compile(r'"/manual/([^"#]+)#?([^"]*)"')
 FENCE_OR_LIST_ITEM = re.compile(r"^```(?s:.*?)^```|^(-|\d+\.) .*\n(?:(?:  .*)?\n)*", re.MULTILINE)
 
 
@@ -66,6 +67,17 @@ def broken_links() -> list[str]:
     return broken
 
 
+def broken_links_of_app() -> list[str]:
+    """The web app opens pages of the manual, which a move or a new heading must not break."""
+    broken = []
+    for source in sorted((ROOT / "web/src").rglob("*.tsx")):
+        for path, anchor in APP_LINK.findall(source.read_text("utf-8")):
+            page = SITE / path
+            if not page.is_file() or (anchor and f'id="{anchor}"' not in page.read_text("utf-8")):
+                broken.append(f"{source.relative_to(ROOT)}: broken link to {path}#{anchor}")
+    return broken
+
+
 def main() -> None:
     shutil.rmtree(SOURCE, ignore_errors=True)
     for page in [ROOT / "README.md", *ROOT.glob("docs/**/*.md")]:
@@ -80,7 +92,7 @@ def main() -> None:
     # Sitemaps hold the date, which would make every package differ.
     for unused in [index, *SITE.glob("sitemap.*")]:
         unused.unlink()
-    if broken := broken_links():
+    if broken := broken_links() + broken_links_of_app():
         sys.exit("\n".join(broken))
     print(SITE / "index.html")
 
