@@ -1,4 +1,4 @@
-// hearth: one program for every role and every command. docs/troubleshooting.md has the exit
+// hearth: one program for every role and every command. docs/commands.md has the exit
 // codes.
 
 #include "nodes/cli/access/commands.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// Reads whole files within a size limit. docs/limits.md lists the limits.
+// Reads whole files within a size limit. docs/dev/bounds.md lists the limits.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 // The rules of a smart playlist. They are JSON in the shape of Navidrome's .nsp files, which
-// docs/smart_playlists.md describes.
+// docs/formats.md describes.
 
 #include "actors/library/marks/smart_fields.hpp"
 #include "messages/base/ids.hpp"

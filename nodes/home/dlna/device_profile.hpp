@@ -17,7 +17,7 @@
 namespace hearth::dlna {
 
 /// What one family of devices plays, and how it deviates from the standard. The members are named
-/// like the keys of the profiles file, which docs/device_profiles.md explains.
+/// like the keys of the profiles file, which docs/configuration.md explains.
 struct DeviceProfile {
   std::string name = {};
   std::vector<std::string> match = {};  ///< In lower case.

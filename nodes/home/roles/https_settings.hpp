@@ -1,5 +1,5 @@
 #pragma once
-// The settings of a home's public HTTPS server. docs/https.md explains them.
+// The settings of a home's public HTTPS server. docs/configuration.md explains them.
 
 #include "nodes/common/support/config/config.hpp"
 #include "nodes/home/https/https_options.hpp"

@@ -6,7 +6,7 @@
 
 namespace hearth {
 
-/// What the process tells its caller. In docs/troubleshooting.md: never renumber.
+/// What the process tells its caller. In docs/commands.md: never renumber.
 enum class ExitCode : int {
   ok = 0,
   failed = 1,
