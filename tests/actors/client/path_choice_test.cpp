@@ -103,6 +103,7 @@ TEST(MayDial, TakesALanAddressOnlyInsideAnOwnSubnet) {
 TEST(MayDial, TakesOtherKindsOnlyAtPublicAddressesInTheirUsualSpelling) {
   EXPECT_TRUE(may_dial(ipv6, {}));
   EXPECT_TRUE(may_dial(mapped, {}));
+  // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): a later release may send it.
   EXPECT_FALSE(may_dial({static_cast<PathKind>(9), mapped.endpoint}, {}));
   for (const auto* host : {"192.168.1.7",
                            "10.1.1.1",
