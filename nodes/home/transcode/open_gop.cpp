@@ -75,9 +75,14 @@ void edit_units(Sample& picture, bool is_annex_b, Edit edit) {
   }
 }
 
-/// If the unit promises exact pictures from this one on, returns it with that message under a
-/// reserved type, which decoders ignore.
-std::optional<Bytes> without_recovery_point(BytesView unit) {
+struct RecoveryPoint {
+  std::uint32_t frames = 0;  ///< After so many, the pictures are right.
+  Bytes unit;                ///< With that message under a reserved type, which decoders ignore.
+};
+
+/// Broadcasters' encoders leave exact_match_flag at zero although their pictures match, so it is
+/// not read.
+std::optional<RecoveryPoint> recovery_point_in(BytesView unit) {
   constexpr std::uint32_t recovery_point = 6;
   constexpr std::uint32_t reserved_type = 250;
   constexpr std::uint32_t goes_on = 255;
@@ -87,7 +92,8 @@ std::optional<Bytes> without_recovery_point(BytesView unit) {
     if (type == recovery_point) {
       sei.put(reserved_type, 8);
       sei.bits(8);  // The size.
-      return sei.code() == 0 && sei.flag() ? std::optional(sei.finish()) : std::nullopt;
+      const auto frames = sei.code();
+      return RecoveryPoint{frames, sei.finish()};
     }
     for (sei.put(type, 8); type == goes_on;) {
       type = sei.bits(8);
@@ -177,8 +183,8 @@ struct Distances {
   }
 };
 
-/// Each entry is stated relative to the one before. A list may name a picture that is gone, but by
-/// the recovery point's promise no block uses it, so the key frame can stand in.
+/// Each entry is stated relative to the one before. A list may name a picture that is gone, but
+/// after a key frame no block uses it, so the key frame can stand in.
 void renumber_list(NalEditor& slice, const Distances& distances) {
   enum Command : std::uint32_t { further_back, nearer, long_term, end };
   std::uint32_t old_back = 0;
@@ -282,13 +288,14 @@ void GopCloser::note_parameters(BytesView unit) {
 
 bool GopCloser::opens_gop(const Sample& picture) const {
   auto trial = *this;  // The picture's parameter sets do not hold for those that wait before it.
-  bool is_exact = false;
   bool has_slices = false;
   for (const auto unit : nal_units_of(picture.data, is_annex_b_)) {
     trial.note_parameters(unit);
-    is_exact = is_exact || without_recovery_point(unit);
+    if (const auto point = recovery_point_in(unit); point && point->frames != 0) {
+      return false;
+    }
     if (nal_type_of(unit) == nal_slice) {
-      if (!is_exact || !trial.renumbered(unit, true)) {
+      if (!trial.renumbered(unit, true)) {
         return false;
       }
       has_slices = true;
@@ -299,7 +306,10 @@ bool GopCloser::opens_gop(const Sample& picture) const {
 
 void GopCloser::hide_key_frame(Sample& picture) const {
   picture.is_key = false;
-  edit_units(picture, is_annex_b_, without_recovery_point);
+  edit_units(picture, is_annex_b_, [](BytesView unit) {
+    auto point = recovery_point_in(unit);
+    return point ? std::optional(std::move(point->unit)) : std::nullopt;
+  });
 }
 
 std::optional<std::size_t> GopCloser::split(std::deque<Sample>& pictures, std::size_t key,

@@ -16,7 +16,8 @@ namespace hearth::transcode {
 /// both it and the GOP before. A strict decoder, such as Chromium's, fails if it begins there. So
 /// `split` puts them into the earlier segment, behind a copy of the key frame, and `rewrite` turns
 /// the key frame into an IDR frame and numbers the later pictures from it. No pixel changes.
-/// A key frame is left alone unless a recovery point promises exact pictures from it on.
+/// As for the planner, every key frame that is no IDR frame opens a GOP. It is left alone only if
+/// it cannot become one: it is a field or no I frame, or its recovery point lies further on.
 class GopCloser {
  public:
   struct Sequence {

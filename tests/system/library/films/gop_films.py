@@ -6,6 +6,10 @@ import random
 
 from ffmpeg_tools import make
 
+# The message that x264 writes, that of broadcasters, and one of a type that decoders ignore.
+RECOVERY_POINTS = {"exact": bytes.fromhex("060601c480"), "inexact": bytes.fromhex("0606018480"),
+                   "absent": bytes.fromhex("06fa01c480")}
+
 
 @dataclasses.dataclass(frozen=True)
 class GopFilm:
@@ -16,6 +20,7 @@ class GopFilm:
     sound: str = ""
     key_times: str = ""  # Of further key frames.
     length: int = 36
+    recovery_point: str = "exact"
 
     @property
     def file_name(self):
@@ -31,7 +36,11 @@ class GopFilm:
             options += f" -c:a {self.sound}"
         if self.key_times:
             options += f" -force_key_frames {self.key_times}"
-        return make(folder / self.file_name, sources, options)
+        path = make(folder / self.file_name, sources, options)
+        if self.encoder == "x264":
+            path.write_bytes(path.read_bytes().replace(RECOVERY_POINTS["exact"],
+                                                       RECOVERY_POINTS[self.recovery_point]))
+        return path
 
 
 def gop_film_of(seed):
@@ -53,12 +62,15 @@ def gop_film_of(seed):
     gaps = [pick([0.1, 0.4, 1, 3, 7]) * chance.uniform(1, 1.5) for _ in range(pick([0, 0, 14]))]
     return GopFilm(f"Gop{seed}", ":".join(f"{key}={value}" for key, value in settings.items()),
                    pick(["mkv", "mp4"]), encoder, pick(["", "aac", "ac3", "ac3"]),
-                   ",".join(f"{time:.2f}" for time in itertools.accumulate(gaps)))
+                   ",".join(f"{time:.2f}" for time in itertools.accumulate(gaps)),
+                   recovery_point=pick(list(RECOVERY_POINTS)))
 
 
 CASES = (
     GopFilm("Household", "open-gop=1:keyint=48:ref=3:bframes=3", sound="ac3"),
     GopFilm("BluRay", "open-gop=1:bluray-compat=1:keyint=24:ref=3:bframes=3", "mp4"),
+    GopFilm("Broadcast", "open-gop=1:keyint=48:ref=3:bframes=3", "mp4", recovery_point="inexact"),
+    GopFilm("Unmarked", "open-gop=1:keyint=48:ref=3:bframes=3", recovery_point="absent"),
     # Each key frame has frame_num 0, so a decoder that begins there makes up no earlier frames.
     GopFilm("Wrapping", "open-gop=1:keyint=32:ref=3:bframes=3:b-adapt=0:scenecut=0:cabac=0"),
     # Its key frames are no places to begin, and later frames need those before them.
