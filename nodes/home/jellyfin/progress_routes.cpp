@@ -119,10 +119,12 @@ void take_item_report(const CallPtr& call, const home::Item& item, Report report
   }
 }
 
-Handler take_report(Report report) {
-  return [report](const CallPtr& call) {
+/// `item_parameter` names the item: a member of the body, or in the older routes the path's id.
+Handler take_report(Report report, const char* item_parameter = "ItemId") {
+  return [report, item_parameter](const CallPtr& call) {
     // Versions differ in length, so the one that plays decides what a position means.
-    const auto id = call->id(call->in.text("MediaSourceId").empty() ? "ItemId" : "MediaSourceId");
+    const auto id =
+        call->id(call->in.text("MediaSourceId").empty() ? item_parameter : "MediaSourceId");
     if (id.is_zero()) {
       call->in.reject("ItemId is missing");
     }
@@ -209,6 +211,9 @@ Routes progress_routes() {
       {"POST Sessions/Playing", take_report(Report::start)},
       {"POST Sessions/Playing/Progress", take_report(Report::progress)},
       {"POST Sessions/Playing/Stopped", take_report(Report::stop)},
+      {"POST PlayingItems/{id}", take_report(Report::start, "id")},
+      {"POST PlayingItems/{id}/Progress", take_report(Report::progress, "id")},
+      {"DELETE PlayingItems/{id}", take_report(Report::stop, "id")},
       {"GET UserItems/{id}/UserData", send_marks},
       {"POST UserItems/{id}/UserData", take_marks},
       {"POST UserPlayedItems/{id}", mark<home::SetWatched>()},

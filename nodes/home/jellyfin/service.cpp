@@ -34,7 +34,9 @@ Words route_words(const http::Request& request) {
   auto words = split_at_any(ascii_lower(request.path), "/");
   if (words.size() > 2 && words[0] == "users") {
     words.erase(words.begin(), words.begin() + 2);
-    words[0].insert(0, words[0] != "items" || words.back() == "resume" ? "user" : "");
+    const bool stays =
+        words[0] == "playingitems" || (words[0] == "items" && words.back() != "resume");
+    words[0].insert(0, stays ? "" : "user");
   }
   words.insert(words.begin(), request.method == "HEAD" ? "get" : ascii_lower(request.method));
   return words;

@@ -101,8 +101,11 @@ void describe_sound(const home::SoundTrack& sound, Json& json) {
 }
 
 /// Swiftfin restarts the film for a name that its profile lacks. Kodi makes it a file's extension.
+/// An app that lists neither name expects Jellyfin's own.
 const char* name_of_srt(const DeviceProfile& profile) {
-  return profile.embeds("subrip") && !profile.embeds("srt") ? "subrip" : "srt";
+  const bool wants_srt = profile.embeds("srt") ||
+                         (!profile.embeds("subrip") && profile.takes_subtitles("srt", "external"));
+  return wants_srt ? "srt" : "subrip";
 }
 
 /// Jellyfin calls SRT "subrip", and converts it for an app that does not list that name. Roku

@@ -74,10 +74,19 @@ class DataTest(TvSite):
     def test_a_subtitles_codec_names_what_its_url_gives(self) -> None:
         for formats, codec, start in ((["vtt", "srt", "subrip"], "subrip", b"1\n"),
                                       (["vtt", "srt"], "webvtt", b"WEBVTT"),
-                                      (["srt"], "srt", b"1")):
+                                      (["srt"], "srt", b"1"), ([], "subrip", b"1")):
             track = self.source(subtitles_in(*formats))["MediaStreams"][TEXT]
             self.assertEqual((track["Codec"], self.app.fetch(track["DeliveryUrl"])[2][:len(start)]),
                              (codec, start))
+
+    def test_the_older_routes_report_a_place(self) -> None:
+        for path, method, seconds in ((f"PlayingItems/{self.ferry}/Progress", "POST", 30),
+                                      (f"Users/{'0' * 32}/PlayingItems/{self.ferry}",
+                                       "DELETE", 40)):
+            self.app.call(f"PlayingItems/{self.ferry}", "POST")
+            self.app.call(path, method, positionTicks=seconds * SECOND)
+            self.assertEqual(self.app.call(f"UserItems/{self.ferry}/UserData")
+                             ["PlaybackPositionTicks"], seconds * SECOND)
 
     def test_samsungs_app_gets_subtitles_as_json(self) -> None:
         url = self.source(subtitles_in("vtt"))["MediaStreams"][TEXT]["DeliveryUrl"]
