@@ -2,7 +2,7 @@
 
 #include "actors/events/event_object.hpp"
 #include "messages/base/check.hpp"
-#include "nodes/cluster/events/gzip.hpp"
+#include "nodes/common/support/text/gzip.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -16,8 +16,9 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     HEARTH_CHECK(key.starts_with(key_prefix) && key.find("..") == std::string_view::npos);
     HEARTH_CHECK(coverage_of({*name, *name}).has_overlap);
   }
-  if (const auto text = gunzip({data, size}, object_bytes_max)) {
-    HEARTH_CHECK(gunzip(gzip(text.value()).value(), object_bytes_max).value() == text.value());
+  if (const auto text = hearth::gunzip({data, size}, object_bytes_max)) {
+    HEARTH_CHECK(hearth::gunzip(hearth::gzip(text.value()).value(), object_bytes_max).value() ==
+                 text.value());
   }
   return 0;
 }

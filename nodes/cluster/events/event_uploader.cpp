@@ -1,8 +1,8 @@
 #include "nodes/cluster/events/event_uploader.hpp"
 
 #include "actors/events/event_object.hpp"
-#include "nodes/cluster/events/gzip.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/gzip.hpp"
 
 #include <chrono>
 #include <utility>

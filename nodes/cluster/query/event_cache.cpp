@@ -1,8 +1,8 @@
 #include "nodes/cluster/query/event_cache.hpp"
 
 #include "actors/events/event_object.hpp"
-#include "nodes/cluster/events/gzip.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/gzip.hpp"
 
 #include <atomic>
 #include <cerrno>
@@ -33,7 +33,7 @@ std::string copy_name_of(const store::ObjectInfo& object) {
 }
 
 Result<void> verify_member(const std::string& key, BytesView member) {
-  const auto lines = events::gunzip(member, events::object_bytes_max);
+  const auto lines = gunzip(member, events::object_bytes_max);
   const auto name = events::name_in(key);
   if (!name) {
     return Error{ErrorCode::object_damaged, "no server of Hearth writes such a name"};

@@ -1,4 +1,5 @@
 # What every process needs: files, configuration, logs, metrics, signals.
+hearth_find_package(ZLIB)
 hearth_layer(node_support FOLDER nodes/common/support
   SOURCES
     config/cluster_file.cpp config/config.cpp config/home_choices.cpp config/invitation.cpp
@@ -12,7 +13,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     network/runtime_socket.cpp network/trusted_roots.cpp network/tunnel_routes.cpp
     program/companion_program.cpp program/descriptors.cpp program/exit_code.cpp
     program/ready_pipe.cpp program/stop_signals.cpp
-    text/account_line.cpp text/endpoint_text.cpp text/json_text.cpp text/quantity.cpp
+    text/account_line.cpp text/endpoint_text.cpp text/gzip.cpp text/json_text.cpp text/quantity.cpp
     text/terminal.cpp text/time_text.cpp text/typed_duration.cpp
   HEADERS
     config/cluster_file.hpp config/config.hpp config/home_choices.hpp config/invitation.hpp
@@ -27,11 +28,11 @@ hearth_layer(node_support FOLDER nodes/common/support
     network/tunnel_routes.hpp
     program/companion_program.hpp program/descriptors.hpp program/exit_code.hpp
     program/ready_pipe.hpp program/stop_signals.hpp program/version.hpp program/worker_queue.hpp
-    text/account_line.hpp text/endpoint_text.hpp text/json_text.hpp text/quantity.hpp
+    text/account_line.hpp text/endpoint_text.hpp text/gzip.hpp text/json_text.hpp text/quantity.hpp
     text/terminal.hpp text/time_text.hpp text/tolerant_json.hpp text/typed_duration.hpp
   PUBLIC hearth::input_bounds hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
-    PkgConfig::PROMETHEUS Threads::Threads)
+    PkgConfig::PROMETHEUS Threads::Threads ZLIB::ZLIB)
 
 set(version_source "${CMAKE_CURRENT_BINARY_DIR}/version.cpp")
 add_custom_target(hearth_version_source BYPRODUCTS "${version_source}" COMMENT "Reading the commit"

@@ -1,7 +1,7 @@
 #include "actors/events/event_object.hpp"
 #include "nodes/cluster/events/event_uploader.hpp"
-#include "nodes/cluster/events/gzip.hpp"
 #include "nodes/common/store/open_store.hpp"
+#include "nodes/common/support/text/gzip.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,11 +1,11 @@
-#include "nodes/cluster/events/gzip.hpp"
+#include "nodes/common/support/text/gzip.hpp"
 
 #include "messages/base/little_endian.hpp"
 
 #define ZLIB_CONST
 #include <zlib.h>
 
-namespace hearth::events {
+namespace hearth {
 
 namespace {
 
@@ -23,7 +23,7 @@ Result<Bytes> gzip(std::string_view text) {
   z_stream stream{};
   if (::deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzip_window_bits, memory_level,
                      Z_DEFAULT_STRATEGY) != Z_OK) {
-    return Error{ErrorCode::overloaded, "no memory to compress events"};
+    return Error{ErrorCode::overloaded, "no memory to compress"};
   }
   Bytes member(::deflateBound(&stream, text.size()));
   stream.next_in = reinterpret_cast<const Bytef*>(text.data());
@@ -34,7 +34,7 @@ Result<Bytes> gzip(std::string_view text) {
   member.resize(stream.total_out);
   ::deflateEnd(&stream);
   return is_whole ? Result<Bytes>(std::move(member))
-                  : Error{ErrorCode::overloaded, "events could not be compressed"};
+                  : Error{ErrorCode::overloaded, "the text could not be compressed"};
 }
 
 Result<std::string> gunzip(BytesView member, std::size_t bytes_max) {
@@ -58,4 +58,4 @@ Result<std::string> gunzip(BytesView member, std::size_t bytes_max) {
   return is_whole ? Result<std::string>(std::move(text)) : no_gzip();
 }
 
-}  // namespace hearth::events
+}  // namespace hearth

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace hearth::events {
+namespace hearth {
 
 /// Errors: `overloaded` (no memory). Precondition: `text` is shorter than 1 GiB.
 [[nodiscard]] Result<Bytes> gzip(std::string_view text);
@@ -17,4 +17,4 @@ namespace hearth::events {
 /// text. Precondition: both sizes are below 1 GiB.
 [[nodiscard]] Result<std::string> gunzip(BytesView member, std::size_t bytes_max);
 
-}  // namespace hearth::events
+}  // namespace hearth
