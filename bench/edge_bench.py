@@ -36,7 +36,7 @@ import network
 from browsers import chromium, started
 from cluster import EdgeCluster, padded_film
 from dlna_bench import report
-from edge_bench_kept import measure_kept
+from edge_bench_kept import measure_bytes, measure_kept
 from ffmpeg_tools import make
 from library.catalogue.prober_test import id3v2
 from machine import eventually, run
@@ -278,7 +278,7 @@ def measure(work: Path) -> None:
     print(f"{'metric (peer)':48}{'ours':>9}{'peer':>9}{'ratio':>7}{'rounds':>7}", flush=True)
     for name, part in (("cpu", measure_cpu), ("latency", measure_latency),
                        ("away", measure_away), ("away", measure_kept),
-                       ("screen", measure_screens)):
+                       ("bytes", measure_bytes), ("screen", measure_screens)):
         if os.environ.get("HEARTH_BENCH_PART", "") in ("", name):
             part(work / part.__name__)
 

@@ -10,6 +10,7 @@ import os
 import signal
 import statistics
 import time
+import uuid
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -92,6 +93,59 @@ def measure_songs(site: Any, browser: Steps, nginx: int) -> None:
     report("Offline start, 1,200 songs, CPU ms (2 songs)", [(each, few) for each in starts()])
     browser("repeatAlbums", (MANY_SONGS - SOME_SONGS) // ALBUM_SONGS + 1)
     report("Offline start, 10,000 songs, CPU ms (2 songs)", [(each, few) for each in starts()])
+
+
+def make_tagged_songs(media: Path) -> None:
+    """Albums with the tags that Picard writes, and one of ten files of 5.76 MB."""
+    sound = make(media.parent / "song.mp3", ["sine=r=8000:d=2"], "-id3v2_version 0").read_bytes()
+    for number in range(SOME_SONGS):
+        album, track = divmod(number, ALBUM_SONGS)
+        ids = {"Album Id": album, "Release Group Id": album, "Artist Id": album // 4,
+               "Album Artist Id": album // 4, "Release Track Id": number}
+        own = [(b"TXXX",
+                f"\0MusicBrainz {name}\0{uuid.uuid5(uuid.NAMESPACE_OID, f'{name}{of}')}".encode())
+               for name, of in ids.items()]
+        tags = id3v2((b"TIT2", b"\0The Song %d" % number), (b"TALB", b"\0The Album %d" % album),
+                     (b"TPE1", b"\0The Artist %d" % (album // 4)), (b"TRCK", b"\0%d" % (track + 1)),
+                     (b"TCON", b"\0Folk"), (b"TYER", b"\0%d" % (1960 + album % 60)), *own)
+        (media / str(album)).mkdir(parents=True, exist_ok=True)
+        (media / f"{album}/{track}.mp3").write_bytes(tags + sound)
+    sound = make(media.parent / "long.mp3", ["anoisesrc=d=180:c=pink:r=44100"],
+                 "-ac 2 -b:a 256k -id3v2_version 0").read_bytes()
+    (media / "Long").mkdir()
+    for track in range(1, 11):
+        tags = id3v2((b"TALB", b"\0Long"), (b"TPE1", b"\0Ann"), (b"TRCK", b"\0%d" % track))
+        (media / f"Long/{track}.mp3").write_bytes(tags + sound)
+
+
+def measure_costs(site: Any, browser: Steps) -> list[float]:
+    """The bytes of a search and of a first song, and the time until that song sounds."""
+    def sent(asked: list[list[str]], part: str) -> float:
+        return sum(int(size) for _, size, _, path in asked if part in path) / 1000
+
+    (album,) = site.pc.call("GET", "search?view=albums&q=Long")["items"]
+    song = site.pc.call("GET", f"items?parent={album['id']}")["items"][0]["id"]
+    waits: list[float] = []
+    searched = requests_during(site, lambda: browser("search", "the"))
+    played = requests_during(site, lambda: waits.append(browser("playAhead", album["id"])))
+    return [sent(searched, "/search?"), sent(played, f"/{song}"), waits[0]]
+
+
+def measure_bytes(work: Path) -> None:
+    """The peer is the last release. Each round has a new browser, which has stored nothing."""
+    work.mkdir(parents=True)
+    make_tagged_songs(work / "Media")
+    rounds: list[list[list[float]]] = [[], []]
+    for number in range(2 * ROUNDS):
+        site = ProxiedHome(work / str(number))
+        site.pc.program = Path(os.environ["HEARTH_OLD_PROGRAM" if number % 2 else "HEARTH_PROGRAM"])
+        with (site.running(work / "Media"), site.nginx(),
+              chromium(None, site.work / "phone", STEPS, site.certificate, site.url) as browser):
+            browser("signIn", site.invitation())
+            rounds[number % 2].append(measure_costs(site, browser))
+    for at, metric in enumerate(("A search, kB", "An album's first song, kB", "Play to sound, ms")):
+        report(f"{metric} (the last release)",
+               [(ours[at], peer[at]) for ours, peer in zip(*rounds, strict=True)])
 
 
 def make_film(media: Path) -> None:

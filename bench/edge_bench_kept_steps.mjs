@@ -81,6 +81,31 @@ async function playHidden(page, album) {
   await page.waitForTimeout(settlingMs);
 }
 
+async function search(page, words) {
+  await page.goto(`${url}/#/search?q=${words}`);
+  await page.locator(".found").waitFor();
+  await page.waitForTimeout(settlingMs);
+}
+
+/** Plays until the third song is being fetched. Returns the milliseconds from the tap to sound. */
+async function playAhead(page, album) {
+  await page.goto(`${url}/#/item/${album}`);
+  await page.waitForTimeout(settlingMs);
+  const songs = new Set();
+  const isAhead = page.waitForRequest(
+    (asked) => asked.url().includes("/media/") && songs.add(asked.url()).size > 2,
+  );
+  const ms = await button(page.getByRole("main"), "Play").evaluate(async (play) => {
+    const began = performance.now();
+    play.click();
+    await new Promise((go) => addEventListener("playing", go, true));
+    return performance.now() - began;
+  });
+  await isAhead;
+  await leave(page, false); // The proxy logs a request when it has ended.
+  return ms;
+}
+
 /** This screen has no covers, which would be counted too. */
 async function loseContact(page) {
   await page.goto(`${url}/#/search`);
@@ -150,7 +175,10 @@ async function watch(page, film, lacksIndex) {
   return { "first picture": picture, seek: await untilSeek() };
 }
 
-const steps = { signIn, keep, start, playHidden, loseContact, regainContact, repeatAlbums, watch };
+const steps = {
+  ...{ signIn, keep, start, playHidden, loseContact, regainContact, repeatAlbums, watch },
+  ...{ search, playAhead },
+};
 await serveSteps(
   steps,
   ["--disable-gpu", "--autoplay-policy=no-user-gesture-required"],

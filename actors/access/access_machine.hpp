@@ -29,10 +29,15 @@ struct AccessCaller {
   std::string person = {};  ///< Whose that grant is. Empty: the account's.
   Rights rights = {};
   bool knows_cards = true;  ///< See `LibraryView::knows_cards`.
+  GrantId tv = {};          ///< The household's TV that asks, for itself or for a viewer.
 
   /// The holder of a grant that has been verified, or of `local_token()`.
   [[nodiscard]] static AccessCaller of(const Grant& held) {
-    return {held.account, held.device, held.id, held.person, rights_of(held)};
+    AccessCaller caller{held.account, held.device, held.id, held.person, rights_of(held)};
+    if (held.kind == GrantKind::screen) {
+      caller.tv = held.item.is_zero() ? held.id : held.item;  // See viewers.hpp.
+    }
+    return caller;
   }
   /// The home's own process verifies the credentials of every account.
   [[nodiscard]] bool is_home() const { return rights.kind == UserKind::local; }

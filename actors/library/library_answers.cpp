@@ -70,6 +70,16 @@ FoundStream found_kept(std::string path, const Item& shown, const StreamRequest&
 }
 
 /// A retry is no further play, so this has to be asked before the change is made.
+bool asks_for_last_plays(const LibraryQuestion& question) {
+  const auto* browse = std::get_if<BrowseItems>(&question);
+  const auto* search = std::get_if<SearchItems>(&question);
+  const auto is_by_last_play = [](const ItemId& list) {
+    return list == view_id(View::history) || list == view_id(View::played_albums);
+  };
+  return (browse != nullptr && !browse->options.lists_history && is_by_last_play(browse->parent)) ||
+         (search != nullptr && is_by_last_play(search->parent));
+}
+
 bool is_new_play(const PersonalChange& wanted, const LibraryView& view) {
   return wanted.is<CountPlay>() && !view.personal().has_applied(wanted.id);
 }
@@ -166,6 +176,9 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
     }
   }
   const auto view = personal_.view_for(caller, catalogue_);
+  if (!caller.tv.is_zero() && asks_for_last_plays(question)) {
+    return LibraryAnswer(ItemsPage{});  // A play does not say where it was made.
+  }
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
     // A link browses the index with its owner's data, so the history is not answered there.
     return as_answer(query->options.lists_history

@@ -31,7 +31,7 @@ LinkMachine::LinkMachine(LinkOptions options)
                    feature_erase | feature_playlists | feature_agreement |
                    (signed_list().empty() ? 0 : feature_node_lists);
   self_.features |= feature_names | feature_wind_down | feature_heirs | feature_troubles |
-                    feature_roster | feature_history |
+                    feature_roster | feature_history | feature_forgetting |
                     std::uint64_t{self_.release} << release_shift;
   self_.binding = seal::bind_keys(self_.identity, self_.role);
 }

@@ -75,9 +75,8 @@ struct ListOptions {
   bool only_filters = false;
   FilmFilter filter = {};  ///< An older home ignores this: see `FilmContext::has_filter`.
   bool shuffles = false;   ///< The order is drawn from `seed`. An older home ignores this.
-  /// The view `resume` also has the next episodes, the albums and playlists that were played, and a
-  /// begun queue of songs, all in the order of last use. A home up to 0.6 ignores this and the
-  /// rest.
+  /// The view `resume` is that of the start screen: see `open_continue_list`. A home up to 0.6
+  /// ignores this and the rest.
   bool continues = false;
   bool lists_history = false;  ///< The answer is a page of `ItemsPage::history`.
   ItemId history_of = {};      ///< Only the steps of this item. Zero: all.

@@ -26,6 +26,7 @@ struct PersonalChanged {
   /// Replaces that of its former item, or without heirs removes it. It comes with `replaced`.
   Succession succession = {};
   HistoryEntry noted = {};  ///< What it adds to the history, unless its step has no id.
+  std::vector<ChangeId> forgotten = {};  ///< The steps that it removes from the history.
   friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
 };
 

@@ -76,7 +76,8 @@ struct RestoreProgress {
   friend bool operator==(const RestoreProgress&, const RestoreProgress&) = default;
 };
 
-/// "Next up" leaves out the series `item` until one of its episodes is watched.
+/// "Next up" leaves out the series `item` until one of its episodes is watched. Likewise, the start
+/// screen leaves out an album, a playlist or a book's next file until more of it is played.
 struct HideSeries {
   ItemId item = {};
   friend bool operator==(const HideSeries&, const HideSeries&) = default;
@@ -93,6 +94,13 @@ struct UndoChange {
   ItemId item = {};  ///< For the answer.
   ChangeId change = {};
   friend bool operator==(const UndoChange&, const UndoChange&) = default;
+};
+
+/// Removes steps from the caller's history, and changes no mark. Its answer is an empty page.
+struct ForgetHistory {
+  std::vector<ChangeId> changes = {};  ///< Those that the history lacks are ignored.
+  bool is_all = false;
+  friend bool operator==(const ForgetHistory&, const ForgetHistory&) = default;
 };
 
 // ---- playlists, the queue and languages. Among `items`, a container stands for its files. ----
@@ -198,9 +206,9 @@ struct ImportNfoMarks {
 struct PersonalCommand
     : std::variant<AddFavourite, RemoveFavourite, CountPlay, SetPosition, SetRating, SetWatched,
                    SetUnwatched, RestoreProgress, HideSeries, UnhideSeries, UndoChange,
-                   CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist,
-                   SaveQueue, SetLanguages, ImportMarks, ImportPlaylist, ImportQueue,
-                   ImportNfoMarks> {
+                   ForgetHistory, CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries,
+                   DeletePlaylist, SaveQueue, SetLanguages, ImportMarks, ImportPlaylist,
+                   ImportQueue, ImportNfoMarks> {
   using variant::variant;
   HEARTH_DECLARE_SPECIAL_MEMBERS(PersonalCommand);
 };

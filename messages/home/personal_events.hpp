@@ -133,6 +133,7 @@ struct HistoryEntry {
   HistoryStep step = {};
   std::vector<MarkedItem> marks = {};
   PlayQueue queue = {};  ///< Of `HistoryKind::queue`.
+  ItemId tv = {};        ///< The grant of the household's TV on which it was made, if any.
   friend bool operator==(const HistoryEntry&, const HistoryEntry&) = default;
 };
 

@@ -62,6 +62,10 @@ struct PersonalWriter {
     name(undo, command.item);
     wire.undone = command.change;
   }
+  void operator()(const ForgetHistory& command) const {
+    name(command.is_all ? clear_history : forget_history);
+    wire.forgotten = command.changes;
+  }
 
   void operator()(const CreatePlaylist& command) const {
     name(create_playlist);
@@ -172,6 +176,8 @@ PersonalCommand wire_command(const ChangePersonal& wire) {
     case hide_series: return HideSeries{wire.item};
     case unhide_series: return UnhideSeries{wire.item};
     case undo: return UndoChange{wire.item, wire.undone};
+    case forget_history:
+    case clear_history: return ForgetHistory{wire.forgotten, wire.action == clear_history};
     case create_playlist: return CreatePlaylist{wire.name, wire.items, wire.edit};
     case rename_playlist: return EditPlaylist{wire.item, wire.name, wire.edit};
     case replace_playlist:
@@ -199,7 +205,9 @@ PersonalCommand wire_command(const ChangePersonal& wire) {
 /// The feature that came with the command itself, whatever its fields say.
 template <class Command>
 constexpr std::uint64_t personal_feature() {
-  if constexpr (OneOf<Command, UndoChange>) {
+  if constexpr (OneOf<Command, ForgetHistory>) {
+    return link::feature_forgetting;
+  } else if constexpr (OneOf<Command, UndoChange>) {
     return link::feature_history;
   } else if constexpr (OneOf<Command, RestoreProgress, HideSeries, UnhideSeries>) {
     return link::feature_heirs;
@@ -237,6 +245,7 @@ PersonalChange from_wire(const ChangePersonal& wire) {
 Bytes encode_record(const PersonalChanged& event) {
   auto change = to_wire(event.change);
   change.languages = event.languages.value_or(change.languages);
+  change.forgotten = event.forgotten;
   return encode(PersonalRecord{event.account, event.at_ms, std::move(change), event.imported,
                                event.relinks, event.replaced, event.languages.has_value(),
                                event.erases, event.followed, event.stamps, event.succession,
@@ -261,7 +270,8 @@ Result<PersonalChanged> decode_record(BytesView bytes) {
       .followed = std::move(record.followed),
       .stamps = std::move(record.stamps),
       .succession = std::move(record.succession),
-      .noted = std::move(record.noted)};
+      .noted = std::move(record.noted),
+      .forgotten = std::move(record.change.forgotten)};
 }
 
 std::uint64_t feature_needed(const PersonalChange& change) {

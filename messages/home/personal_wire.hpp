@@ -33,6 +33,8 @@ enum class PersonalAction : std::uint8_t {
   hide_series = 18,
   unhide_series = 19,
   undo = 20,
+  forget_history = 21,
+  clear_history = 22,
 };
 
 /// ChangePersonal is the form in which a `PersonalChange` travels and is stored. What a field means
@@ -58,6 +60,7 @@ struct ChangePersonal {
   std::uint32_t revision = 0;
   ItemId list = {};
   ChangeId undone = {};
+  std::vector<ChangeId> forgotten = {};  ///< In a record too, whatever its action is.
   friend bool operator==(const ChangePersonal&, const ChangePersonal&) = default;
 };
 

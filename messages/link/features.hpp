@@ -33,8 +33,9 @@ inline constexpr std::uint64_t feature_agreement = 2'097'152;  ///< `directory::
 inline constexpr std::uint64_t feature_heirs = 33'554'432;
 /// `edge::ListTroubles`, and the reports in `edge::IntroduceEdge`.
 inline constexpr std::uint64_t feature_troubles = 67'108'864;
-inline constexpr std::uint64_t feature_history = 536'870'912;   ///< `home::UndoChange`.
-inline constexpr std::uint64_t feature_roster = 1'073'741'824;  ///< `fleet::ReportServer`.
+inline constexpr std::uint64_t feature_history = 536'870'912;       ///< `home::UndoChange`.
+inline constexpr std::uint64_t feature_roster = 1'073'741'824;      ///< `fleet::ReportServer`.
+inline constexpr std::uint64_t feature_forgetting = 2'147'483'648;  ///< `home::ForgetHistory`.
 /// From this bit upward, a home names its release: patch, minor and major, in a byte each.
 inline constexpr unsigned release_shift = 39;
 /// This bit names no frames. The server is sending callers away.

@@ -31,6 +31,8 @@ enum PersonalAction {
   hideSeries @18;
   unhideSeries @19;
   undo @20;
+  forgetHistory @21;
+  clearHistory @22;
 }
 
 struct PlaylistEdit {
@@ -60,6 +62,8 @@ struct ChangePersonal $Codec.message {
   revision @16 :UInt32;
   list @17 :Data $Codec.id("ItemId") $Codec.omitEmpty;
   undone @18 :Data $Codec.id("home::ChangeId") $Codec.omitEmpty;
+  forgotten @19 :List(Data) $Codec.id("home::ChangeId") $Codec.max("home::history_steps_max")
+    $Codec.omitEmpty;
 }
 
 struct Relink {
@@ -121,6 +125,7 @@ struct HistoryEntry {
   step @0 :Library.HistoryStep;
   marks @1 :List(MarkedItem) $Codec.max("home::playlist_items_max") $Codec.omitEmpty;
   queue @2 :PlayQueue $Codec.omitEmpty;
+  tv @3 :Data $Codec.id("ItemId") $Codec.omitEmpty;
 }
 
 struct Playlist {

@@ -205,6 +205,12 @@ TEST(Golden, VersionEightOfPersonalDataHasTheBytesItAlwaysHad) {
                 home::ItemsPage{.items = {}, .next = {}, .history = {step}});
 }
 
+TEST(Golden, VersionNineOfPersonalDataHasTheBytesItAlwaysHad) {
+  const home::HistoryEntry entry{.step = {home::ChangeId{{1}}}, .tv = ItemId{{2}}};
+  expect_golden("personal_forgotten",
+                home::PersonalRecord{.change = {.forgotten = {entry.step.id}}, .noted = entry});
+}
+
 TEST(Golden, VersionFourOfGrantsHasTheBytesItAlwaysHad) {
   const home::Work work{1, 2, {3, 4, 5}, 6, 7, 8, 9, 10, 11, 12, 13};
   const home::Grant link{.kind = home::GrantKind::link,

@@ -51,6 +51,7 @@ std::vector<PersonalCommand> draw_personal_commands(DrawnFields& draw) {
           HideSeries{draw.id()},
           UnhideSeries{draw.id()},
           UndoChange{draw.id(), ChangeId{draw.id().bytes}},
+          ForgetHistory{std::vector(draw.below(3), ChangeId{draw.id().bytes}), draw.flag()},
           CreatePlaylist{draw.text(), draw.ids(), draw_edit(draw)},
           EditPlaylist{draw.id(), draw.text(), draw_edit(draw)},
           ReplaceEntries{draw.id(), draw.ids(), draw_edit(draw), draw.flag(), draw.below(9)},

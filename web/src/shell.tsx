@@ -13,6 +13,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { isOffline, messageOf } from "./requests/client";
 import { homeName } from "./text/format";
 import { PlayerBar } from "./player_controls/controls";
+import { ContinueScreen } from "./pages/continue";
 import { ItemScreen } from "./pages/item";
 import { HomeChooser, MusicScreen, PlaceScreen, StartScreen } from "./pages/lists";
 import { SongsScreen } from "./pages/music";
@@ -66,6 +67,7 @@ function Screen() {
   if (name === "" || name === "signin") return <StartScreen />;
   if (name === "music" || name === "library") return <MusicScreen />;
   if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
+  if (name === "resume" || name === "next-up") return <ContinueScreen />;
   if (name === "undo") return <HistoryScreen home={homeId.value} />;
   if (name === "photos") return <PhotosScreen part={id} />;
   if (id && (name === "top" || name === "similar"))

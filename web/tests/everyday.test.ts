@@ -43,13 +43,16 @@ const idOf = (name: string) => items.find(({ title }) => title === name)?.id ?? 
 const visit = (hash: string) => tour.follow({ hash, labels: [] });
 const pageOf = (title: string) => `#/item/${idOf(title)}`;
 const play = (title: string) => ask(page, `${home}/items/${idOf(title)}/plays`, "POST");
-const queue = (...titles: string[]) =>
-  ask(page, `${home}/queue`, "PUT", { items: titles.map(idOf) });
+const queue = (titles: string[], list?: string) =>
+  ask(page, `${home}/queue${list ? `?list=${idOf(list)}` : ""}`, "PUT", {
+    items: titles.map(idOf),
+  });
 
 for (const title of ["Episode 1", "Episode 1", "Anchor", "Daisy", "Fern"]) await play(title);
 for (const title of ["Salt", "Voyage, read aloud", "Episode 2"])
   await ask(page, `${home}/items/${idOf(title)}/position`, "PUT", { positionMs: 120_000 });
-await queue("Anchor", "Buoy");
+await queue(["Daisy"], "Meadow");
+await queue(["Anchor", "Buoy"], "Harbour");
 await page.reload();
 await button(page, /^Open the player/).waitFor();
 
@@ -64,14 +67,25 @@ async function offerOfUndo(act: () => Promise<unknown>): Promise<() => Promise<v
   return () => undo.evaluate((one) => one?.click());
 }
 
-test("a phone's first screen has six things to go on with, and the time left", async () => {
+test("a phone's first screen has the unfinished works with the time left, and music", async () => {
   await visit("#/");
   const entries = main.locator(".continue li");
-  const latestFirst = ["Tides", "Voyage", "Salt", "Wood", "Meadow", "Harbour"];
+  const latestFirst = ["Tides", "Voyage", "Salt", "Harbour", "Meadow"];
   assert.deepEqual(await entries.locator(".title").allInnerTexts(), latestFirst);
   assert.equal(await entries.getByText("8 min left").count(), 3);
   assert.ok(((await entries.last().boundingBox())?.y ?? Infinity) < 400);
   await inspect(page, "start");
+});
+
+test("an album's tile is removed without any loss, and returns when it is started", async () => {
+  const before = await view("history");
+  await tour.follow({ hash: "#/", labels: ["More for Meadow", "Remove from the start screen"] });
+  await main.locator(".recent-music").getByText("Meadow").waitFor({ state: "detached" });
+  assert.deepEqual(await view("history"), before);
+  await queue(["Daisy"], "Meadow");
+  await queue(["Anchor", "Buoy"], "Harbour");
+  await page.reload();
+  await main.locator(".recent-music").getByText("Meadow").waitFor();
 });
 
 test("the main screens have their recorded layouts", async () => {
@@ -204,7 +218,7 @@ test("an edited queue that another device replaces can be brought back", async (
   await page.reload();
   await button(page, /^Open the player.*Fern/).waitFor();
   await tour.call("look");
-  const undo = await offerOfUndo(() => queue("Daisy"));
+  const undo = await offerOfUndo(() => queue(["Daisy"]));
   await undo();
   await until("it is back", async () => (await titlesIn("queue")).join() === "Fern,Buoy");
 });
@@ -250,11 +264,20 @@ test("a book that was marked as finished gets its place back from the history", 
   await says(page, "You have finished this book.");
   await visit("#/");
   await main.getByRole("link", { name: "History" }).click();
-  const undo = button(main, /^Undo: Voyage, Marked as finished/);
-  await undo.waitFor();
+  await main.getByRole("heading", { name: "Today" }).waitFor();
   await inspect(page, "history");
-  await undo.click();
+  await button(main, "More for Voyage").click();
+  await button(page.getByRole("dialog"), /^Undo “Finished” · Go back to 2:/).click();
   await until("it is begun", async () => (await titlesIn("resume")).includes("Voyage, read aloud"));
+});
+
+test("a row of the history is removed, and then all, and the places stay", async () => {
+  await tour.follow({ hash: "#/undo", labels: ["More for Salt", "Remove from history"] });
+  await button(main, "More for Salt").waitFor({ state: "detached" });
+  await button(main, "Clear history").click();
+  await button(page.getByRole("dialog"), "Clear history").click();
+  await says(page, "What you play or mark will appear here.");
+  assert.ok((await titlesIn("resume")).includes("Salt"));
 });
 
 test("cast music comes from URLs that need no login, also after the first song", async () => {
@@ -355,13 +378,13 @@ test("an album is ordered by hand, and by time again", async () => {
   await showsTiles("23615");
 });
 
-test("a playlist that was played leads the start screen", async () => {
+test("a playlist that was played leads the row of music", async () => {
   const items = ["Fern", "Daisy"].map(idOf);
   const { id } = await ask<Item>(page, `${home}/playlists`, "POST", { name: "Morning", items });
   await tour.follow({ hash: `#/item/${id}`, labels: ["Play"] });
   await until("it is saved", async () => (await titlesIn("continue")).includes("Morning"));
   await tour.follow({ hash: "#/", labels: ["Pause"] });
-  assert.equal(await main.locator(".continue .title").first().innerText(), "Morning");
+  assert.equal(await main.locator(".recent-music .title").first().innerText(), "Morning");
   await ask(page, `${home}/playlists/${id}`, "DELETE");
 });
 
@@ -398,6 +421,14 @@ test("a selection stays when a newer photo arrives", async () => {
   for (const name of ["IMG_7", "IMG_5", "IMG_1"])
     await main.getByRole("checkbox", { name, checked: true }).waitFor();
   await says(page, "3 selected");
+});
+
+test("a selection stays when its dialog is cancelled", async () => {
+  for (const name of ["Add to album", "Download"]) {
+    await button(main, name).click();
+    await button(dialog, "Close").click();
+    await says(page, "3 selected");
+  }
 });
 
 test("an album with a deleted photo stays a grid", async () => {

@@ -49,8 +49,12 @@ const isAt = (least: number, most = least + 100) =>
   });
 
 test("the queue and the songs ahead outlast a second tab and a reload in a tunnel", async () => {
+  const fetched: string[] = [];
+  page.on("request", (asked) => /\/media\//.test(asked.url()) && fetched.push(asked.url()));
   await play(page, tunnel, "Portal");
   await holds(day.id);
+  const first = await named("Portal");
+  assert.equal(fetched.filter((url) => url.includes(first.id)).length, 1, "it is fetched once");
   await tap(page, "Pause");
   const second = await page.context().newPage();
   await second.goto(site.url);

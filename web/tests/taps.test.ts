@@ -1,14 +1,14 @@
 // After any two taps that move a place or change marks, the person can get back to where they were,
-// on any device. Each seed draws a pair for the phone and one for the TV, on one kind of item.
+// on that device and on their phone. Each seed draws a pair for the phone and one for the TV, on one kind of item.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import type { History, HistoryEntry } from "../src/api/types";
+import { sittingsOf, waysBack } from "../src/text/history";
 import { site } from "./browser";
 import { sweep } from "./suite";
 import { calm, calmTv, onPhone, onTv, pressOnTv, stopTv, type Device } from "./taps_devices";
-import { api, furnish, holdings, lossesSince, phone, tv } from "./taps_site";
+import { furnish, holdings, lossesSince, phone, tv } from "./taps_site";
 
 /** A book in parts, a series, a film, a book in one file, an episode, an album and a playlist. */
 const titles = ["Saga", "Tides", "Salt", "Voyage", "Episode 2", "Meadow", "Morning"];
@@ -75,10 +75,6 @@ async function tapTwice(device: Device, title: string, story: string[]): Promise
   }
 }
 
-/** A home without a history has no entries. */
-const history = async (): Promise<HistoryEntry[]> =>
-  (await api<Partial<History>>("history?limit=200")).entries ?? [];
-
 async function takeOffer(): Promise<boolean> {
   const isTaken = await phone.evaluate(() => {
     const offer = document.querySelector<HTMLElement>(".notice .button");
@@ -89,13 +85,17 @@ async function takeOffer(): Promise<boolean> {
   return isTaken;
 }
 
-/** Undoes what the history has gained, the latest first, until nothing is lost any more. */
+/** Goes back through what the history has gained, the latest first, until nothing is lost. */
 async function getBack(device: Device, known: Set<string>, losses: () => Promise<string[]>) {
-  const due = (await history()).filter(({ id, isUndo }) => !known.has(id) && !isUndo);
+  const due = (await onPhone.history()).filter(({ id, isUndo }) => !known.has(id) && !isUndo);
   for (const { id } of due) {
     if ((await losses()).length === 0) return;
     known.add(id);
-    await device.undo((await history()).findIndex((entry) => entry.id === id));
+    const ways = sittingsOf(await device.history()).map((sitting) =>
+      waysBack(sitting).findIndex(({ entry }) => entry.id === id),
+    );
+    const row = ways.findIndex((way) => way >= 0);
+    if (row >= 0) await device.goBack(row, ways[row] ?? 0);
     await settle();
   }
 }
@@ -107,13 +107,14 @@ async function tryPair(device: Device, title: string, story: string[]): Promise<
   await Promise.all([phone.goto("about:blank"), stopTv()]);
   const furnishedAt = Date.now();
   await furnish(new Date(furnishedAt - (draw() < 0.5 ? 0 : 86_400_000)).toISOString());
-  const [before, entries] = await Promise.all([holdings(), history()]);
+  const [before, entries] = await Promise.all([holdings(), onPhone.history()]);
   const losses = () => lossesSince(before, furnishedAt);
   await phone.goto(new URL("/#/", site.login).href);
   await phone.getByRole("button", { name: /^Open the player.*Daisy/ }).waitFor();
 
   story.push(`on the ${device.name}:`);
-  const [isOfferTaken, helper] = [draw() < 0.5, draw() < 0.5 ? onPhone : onTv];
+  // A TV knows only what was done on it.
+  const [isOfferTaken, helper] = [draw() < 0.5, draw() < 0.5 ? onPhone : device];
   await tapTwice(device, title, story);
   await settle();
   const lost = await losses();
@@ -121,9 +122,7 @@ async function tryPair(device: Device, title: string, story: string[]): Promise<
   if (lost.length === 0) return;
   tally.withLoss += 1;
   story.push(`lost ${lost.join(", ")};`);
-  // Without a history, the notice is the only way back.
-  while ((isOfferTaken || entries.length === 0) && (await losses())[0] && (await takeOffer()))
-    story.push("Undo;");
+  while (isOfferTaken && (await losses())[0] && (await takeOffer())) story.push("Undo;");
   if ((await losses()).length === 0) return;
   tally.byHistory += 1;
   story.push(`history on the ${helper.name};`);

@@ -1,10 +1,11 @@
-// How a drawn tap is made on the phone and on the TV, and how an entry of the history is undone.
+// How a drawn tap is made on the phone and on the TV, and how the history leads back.
 // The controls are whatever the screen shows at that moment.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import type { History, HistoryEntry } from "../src/api/types";
 import { button, until } from "./browser";
-import { itemNamed, phone, tv } from "./taps_site";
+import { api, itemNamed, phone, tv } from "./taps_site";
 import { Tour } from "./tour";
 
 export interface Device {
@@ -14,8 +15,10 @@ export interface Device {
   show(title?: string): Promise<void>;
   /** Takes two numbers below 1. Returns the control's label, or nothing if it has led astray. */
   tap(drawn: [number, number]): Promise<string | undefined>;
-  /** Undoes the entry of the history with this index. */
-  undo(index: number): Promise<void>;
+  /** The history as this device gets it. */
+  history(): Promise<HistoryEntry[]>;
+  /** Takes one of the ways back that a row of the history offers. */
+  goBack(row: number, way: number): Promise<void>;
 }
 
 const tour = new Tour(phone, { kinds: new Map() });
@@ -48,13 +51,17 @@ export const onPhone: Device = {
   show: async (title) =>
     void (await tour.call("visit", title ? `#/item/${itemNamed(title).id}` : "#/")),
   tap: (drawn) => phone.evaluate(tapOnPhone, drawn).finally(calm),
-  async undo(index) {
+  history: async () => (await api<History>("history?limit=200")).entries,
+  async goBack(row, way) {
     await this.show();
     const link = phone.getByRole("link", { name: "History" });
     await link.dispatchEvent("click");
     await calm();
-    await button(phone.locator(".history"), /^Undo/).nth(index).dispatchEvent("click");
-    await phone.getByText("That is undone.").waitFor();
+    await button(phone.locator(".history"), /^More for/)
+      .nth(row)
+      .dispatchEvent("click");
+    await phone.locator("dialog .menu button").nth(way).dispatchEvent("click");
+    await phone.getByText(/That is undone|You are back/).waitFor();
   },
 };
 
@@ -131,16 +138,19 @@ export const onTv: Device = {
     await calmTv();
     return labels[at]?.replace(/\s+/g, " ");
   },
-  async undo(index) {
+  async history() {
     // Back closes a menu, stops a film, and leaves a book in the player.
     await until("the library is open", async () => {
       if (await tv.locator("#library").isHidden()) await pressOnTv(backKey);
       return tv.locator("#library").isVisible();
     });
+    const listed = tv.waitForResponse(/\/history\?limit=200/);
     await pressPill(".tabs", "History");
-    const undone = tv.waitForResponse(/\/undo/);
-    await tv.locator(".page .song").nth(index).dispatchEvent("click");
-    assert.ok((await undone).ok());
+    return ((await (await listed).json()) as History).entries;
+  },
+  async goBack(row, way) {
+    const cells = tv.locator(".page .cells:has(.sitting)").nth(row);
+    await cells.locator(".pill").nth(way).dispatchEvent("click");
     await calmTv();
   },
 };

@@ -284,7 +284,9 @@ test("a song is levelled within its album, and has its cover and timed lyrics", 
 });
 
 test("the start page offers the song that was left", async () => {
-  await find("Home", "<b>Dusk</b>");
+  await openTab("Home");
+  await shows(".page", "Recent music");
+  await pressUntil("Down", "<b>Dusk</b>");
   await press("OK");
   await plays(tv, 0.1, "#media").then(({ time }) => assert.ok(time > 29, `it is at ${time} s`));
   await stop();

@@ -4,6 +4,7 @@
 #include "actors/library/changes/inheritance.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/film_marks.hpp"
+#include "actors/library/lists/history_lists.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "actors/library/marks/personal_checks.hpp"
 #include "actors/library/names/film_names.hpp"
@@ -149,6 +150,16 @@ struct RecordWriter {
     return write_undo(command, event, order, items);
   }
 
+  Result<void> operator()(const ForgetHistory& command) const {
+    for (const auto& entry : items.view().personal().history().entries()) {
+      if (is_for_device(items, entry) &&
+          (command.is_all || std::ranges::count(command.changes, entry.step.id) != 0)) {
+        event.forgotten.push_back(entry.step.id);
+      }
+    }
+    return {};
+  }
+
   Result<void> operator()(const SaveQueue& command) const {
     event.change = {with_its_list(command, items), change.id, change.made_at_ms};
     return {};
@@ -182,11 +193,15 @@ struct RecordWriter {
     return event.replaced.back().marks;
   }
 
-  [[nodiscard]] Result<void> hide(const ItemId& series, bool is_hidden) const {
-    replace_marks(series).is_hidden = is_hidden;
-    if (items.item(items.find(series).value()).collection != Collection::series) {
-      return Error{ErrorCode::value_invalid,
-                   "only a series can be hidden: give an episode's seriesId"};
+  [[nodiscard]] Result<void> hide(const ItemId& id, bool is_hidden) const {
+    replace_marks(id).is_hidden = is_hidden;
+    const auto ref = items.find(id).value();
+    if (const auto collection = items.item(ref).collection; collection != Collection::series &&
+                                                            collection != Collection::album &&
+                                                            !is_any_playlist(items, ref)) {
+      return Error{
+          ErrorCode::value_invalid,
+          "only a series, an album or a playlist can be hidden: give a seriesId or albumId"};
     }
     return {};
   }
@@ -219,6 +234,31 @@ PersonalChange further_change(PersonalChange change, const ItemId& item) {
   return change;
 }
 
+/// The series, book, album or playlist of which `wanted` plays more.
+std::optional<Ref> played_further_by(const PersonalChange& wanted, const LibraryItems& items) {
+  if (const auto* saved = wanted.as<SaveQueue>()) {
+    // A player saves its queue all the time, also while it stays in one song.
+    const auto& former = items.view().personal().queue();
+    const auto list = with_its_list(*saved, items).list;
+    const bool stays = list == former.list && saved->index == former.index &&
+                       saved->position_ms >= former.position_ms;
+    const auto ref = stays || list.is_zero() ? std::nullopt : items.find(list);
+    return ref && is_list_of_music(items, *ref) ? ref : std::nullopt;
+  }
+  const auto file = wanted.is<CountPlay, SetWatched>() ? items.find(wanted.target()) : std::nullopt;
+  if (!file || !file->is_entry()) {
+    return std::nullopt;
+  }
+  if (const auto book = book_of(items, wanted.target()); book != no_slot) {
+    return Ref(Ref::Table::groups, book);
+  }
+  if (film_facts(items.store().at(file->slot())).role != VideoRole::episode) {
+    return std::nullopt;
+  }
+  const auto season = items.groups().group_of(items.index().cards().lead_of(file->slot()));
+  return Ref(Ref::Table::groups, series_holding(items.groups(), season));
+}
+
 }  // namespace
 
 Result<void> complete_record(PersonalChange change, PersonalChanged& event, ChangeOrder& order,
@@ -233,6 +273,7 @@ Result<void> complete_record(PersonalChange change, PersonalChanged& event, Chan
   spread_marks(event, items);
   if (written) {
     event.noted = history_entry_of(change, event, items);
+    event.noted.tv = event.noted.step.id.is_zero() ? ItemId{} : items.view().tv();
   }
   return written;
 }
@@ -308,16 +349,13 @@ std::optional<PersonalChange> queue_after_undo(const PersonalChange& wanted,
 }
 
 std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted, const LibraryItems& items) {
-  const auto file = wanted.is<CountPlay, SetWatched>() ? items.find(wanted.target()) : std::nullopt;
-  if (!file || !file->is_entry() ||
-      film_facts(items.store().at(file->slot())).role != VideoRole::episode) {
+  const auto played = played_further_by(wanted, items);
+  if (!played || !items.marks(*played).is_hidden) {
     return std::nullopt;
   }
-  const auto season = items.groups().group_of(items.index().cards().lead_of(file->slot()));
-  const Ref series(Ref::Table::groups, series_holding(items.groups(), season));
-  auto change = further_change(wanted, items.id(series));
-  change.command = UnhideSeries{items.id(series)};
-  return items.marks(series).is_hidden ? std::optional(change) : std::nullopt;
+  auto change = further_change(wanted, items.id(*played));
+  change.command = UnhideSeries{items.id(*played)};
+  return change;
 }
 
 }  // namespace hearth::home

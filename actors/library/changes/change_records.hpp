@@ -28,7 +28,8 @@ namespace hearth::home {
 [[nodiscard]] std::optional<PersonalChange> queue_after_undo(const PersonalChange& wanted,
                                                              const LibraryItems& items);
 
-/// Watching an episode brings a hidden series back into "Next up". Nothing if `wanted` does not.
+/// Playing more of a hidden series, book, album or playlist brings it back. Nothing if `wanted`
+/// does not. Precondition: `wanted` has not been applied yet.
 [[nodiscard]] std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted,
                                                         const LibraryItems& items);
 

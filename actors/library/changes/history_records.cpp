@@ -81,8 +81,14 @@ struct EntryWriter {
   HistoryEntry operator()(const SetWatched&) const { return of_marks(HistoryKind::watched); }
   HistoryEntry operator()(const SetUnwatched&) const { return of_marks(HistoryKind::unwatched); }
   HistoryEntry operator()(const SetRating&) const { return of_marks(HistoryKind::rating); }
-  HistoryEntry operator()(const HideSeries&) const { return of_marks(HistoryKind::hide); }
-  HistoryEntry operator()(const UnhideSeries&) const { return of_marks(HistoryKind::unhide); }
+
+  /// An album or a playlist loses only its tile, which returns when it is played.
+  HistoryEntry operator()(const OneOf<HideSeries, UnhideSeries> auto& command) const {
+    if (items.item(items.find(command.item).value()).collection != Collection::series) {
+      return {};
+    }
+    return of_marks(change.is<HideSeries>() ? HistoryKind::hide : HistoryKind::unhide);
+  }
 
   /// That is how the app of 0.6 undoes a tick.
   HistoryEntry operator()(const RestoreProgress& /*command*/) const {
@@ -106,7 +112,9 @@ struct EntryWriter {
     return replaces_queue(data.queue(), queue) ? of_queue(queue) : HistoryEntry{};
   }
 
-  HistoryEntry operator()(const OneOf<CreatePlaylist, SetLanguages> auto&) const { return {}; }
+  HistoryEntry operator()(const OneOf<CreatePlaylist, SetLanguages, ForgetHistory> auto&) const {
+    return {};
+  }
   HistoryEntry operator()(const PlaylistCommand auto&) const { return {}; }
   HistoryEntry operator()(const ImportCommand auto&) const { return {}; }
 
@@ -261,7 +269,7 @@ Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOr
                         const LibraryItems& items) {
   const auto& data = items.view().personal();
   const auto* entry = data.history().find(undo.change);
-  if (entry == nullptr || !shown_step(items, entry->step)) {
+  if (entry == nullptr || !shown_step(items, *entry)) {
     return Error{ErrorCode::not_found, "your history no longer has this change"};
   }
   if (const auto& queue = entry->queue; entry->step.kind == HistoryKind::queue &&
@@ -288,8 +296,10 @@ SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items) {
     const auto book = book_of(items, queue.list);
     queue.list = list && book != no_slot ? items.groups().at(book).id : ItemId{};
   }
+  // A mix can happen to hold most of a short album, but is far longer.
   if (const auto& former = items.view().personal().queue();
-      queue.list.is_zero() && !replaces_queue(former, queue)) {
+      queue.list.is_zero() && !replaces_queue(former, queue) &&
+      queue.items.size() <= 3 * former.items.size()) {
     queue.list = former.list;
   }
   return queue;

@@ -17,14 +17,6 @@ bool is_same_device(const ChangeId& one, const ChangeId& other) {
 
 }  // namespace
 
-Slot book_of(const LibraryItems& items, const ItemId& item) {
-  const auto& store = items.store();
-  const auto file = store.find(item);
-  const bool is_part = file != no_slot && store.at(file).is_audiobook &&
-                       (store.at(file).album != TextId::empty || store.at(file).track != 0);
-  return is_part ? items.groups().group_of(file) : no_slot;
-}
-
 ChangeOrder::ChangeOrder(const PersonalChange& wanted, PersonalChanged& event,
                          const LibraryItems& items)
     : wanted_(wanted), event_(event), items_(items) {
@@ -77,7 +69,7 @@ bool ChangeOrder::admit() {
       [&](const CountPlay&) { return admit_play(item); },
       [](const OneOf<SetWatched, SetUnwatched, RestoreProgress, UndoChange> auto&) { return true; },
       // The last of these to arrive counts.
-      [](const OneOf<CreatePlaylist, SetLanguages> auto&) { return true; },
+      [](const OneOf<CreatePlaylist, SetLanguages, ForgetHistory> auto&) { return true; },
       [](const PlaylistCommand auto&) { return true; },
       [](const ImportCommand auto&) { return true; }};
   return std::visit(admit_command, wanted_.command);

@@ -29,8 +29,4 @@ class ChangeOrder {
   const LibraryItems& items_;
 };
 
-/// The audiobook whose one place `item` shares, or `no_slot`. Files with neither an album nor a
-/// number may be several books in one folder.
-[[nodiscard]] Slot book_of(const LibraryItems& items, const ItemId& item);
-
 }  // namespace hearth::home

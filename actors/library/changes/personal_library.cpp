@@ -97,6 +97,7 @@ LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
   view.set_household({&log_.accounts(), caller.family, std::max(caller.now, now_),
                       caller.family_scopes, caller.scope});
   view.set_knows_cards(caller.knows_cards);
+  view.set_tv(caller.tv);
   return view;
 }
 
@@ -200,6 +201,7 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     }
     auto change = wanted;
     change.set_entries(std::move(files.value()));
+    const auto unhiding = unhiding_by(change, items);  // It compares with the former queue.
     const auto completed =
         complete_record(std::move(change), event, order, bool(caller.family), items);
     if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
@@ -208,13 +210,13 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     for (const auto& other : positions_in_other_versions(event.change, items)) {
       static_cast<void>(record({event.account, event.at_ms, other}, items, step));
     }
-    for (const auto& further : {unhiding_by(wanted, items), queue_after_undo(wanted, items)}) {
+    for (const auto& further : {unhiding, queue_after_undo(wanted, items)}) {
       if (further) {
         static_cast<void>(make_change(*further, caller, step));
       }
     }
   }
-  return wanted.is<DeletePlaylist>() || drops_missing
+  return wanted.is<DeletePlaylist, ForgetHistory>() || drops_missing
              ? ItemsPage{}
              : step.index.show({subject_of(wanted)}, view_for(caller, step.catalogue));
 }

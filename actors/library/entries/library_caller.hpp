@@ -24,6 +24,7 @@ struct LibraryCaller {
   FamilyNames family = {};  ///< Empty: the caller is a guest.
   bool knows_cards = true;  ///< See `LibraryView::knows_cards`.
   FamilyScopes family_scopes = {};
+  ItemId tv = {};  ///< See `LibraryView::tv`.
 };
 
 }  // namespace hearth::home

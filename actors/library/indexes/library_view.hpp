@@ -51,6 +51,7 @@ class LibraryView {
                    const CatalogueStore* known = nullptr);
   void set_household(Household household) { household_ = std::move(household); }
   void set_knows_cards(bool knows_cards) { knows_cards_ = knows_cards; }
+  void set_tv(const ItemId& tv) { tv_ = tv; }
   void set_approved(const LinkApproval& approved) { approved_ = approved; }
   /// The view of only those of `folders` that are in this one. No folders, or the root among them,
   /// leave it as it is.
@@ -87,6 +88,9 @@ class LibraryView {
   /// False for a gateway of an earlier release. It gets each file of a film as an item by itself,
   /// and each part leads to the next. Cached lists and stored marks must not depend on this.
   [[nodiscard]] bool knows_cards() const { return knows_cards_; }
+  /// The grant of the household's TV that asks, or zero. Anybody in the room can use a TV, so it is
+  /// not told what was done elsewhere.
+  [[nodiscard]] const ItemId& tv() const { return tv_; }
 
   [[nodiscard]] std::optional<CatalogueEntry> find(const ItemId& id) const;
   [[nodiscard]] std::optional<CatalogueEntry> find(const LibraryPlace& place) const;
@@ -107,6 +111,7 @@ class LibraryView {
   Household household_;
   mutable std::optional<std::vector<ForeignPlaylist>> foreign_playlists_;
   LinkApproval approved_;
+  ItemId tv_;
   bool is_narrowed_ = false;
   bool knows_cards_ = true;
 };

@@ -143,6 +143,14 @@ Slot group_formerly(const LibraryItems& items, const ItemId& id) {
              : series_holding(items.groups(), season);
 }
 
+Slot book_of(const LibraryItems& items, const ItemId& item) {
+  const auto& store = items.store();
+  const auto file = store.find(item);
+  const bool is_part = file != no_slot && store.at(file).is_audiobook &&
+                       (store.at(file).album != TextId::empty || store.at(file).track != 0);
+  return is_part ? items.groups().group_of(file) : no_slot;
+}
+
 std::optional<PersonalMarks> shared_marks(const LibraryItems& items, Ref ref) {
   const auto holders = holders_with(items, ref);
   if (holders.empty()) {

@@ -12,6 +12,10 @@ namespace hearth::home {
 /// The series or season that has the episodes of the one that had `id`, or `no_slot`.
 [[nodiscard]] Slot group_formerly(const LibraryItems& items, const ItemId& id);
 
+/// The audiobook whose one place `item` shares, or `no_slot`. Files with neither an album nor a
+/// number may be several books in one folder.
+[[nodiscard]] Slot book_of(const LibraryItems& items, const ItemId& item);
+
 /// Nothing if `ref` shares its marks with no other id.
 [[nodiscard]] std::optional<PersonalMarks> shared_marks(const LibraryItems& items, Ref ref);
 /// What a list of marks shows for a marked item: the card of a film, and else the item itself.

@@ -3,13 +3,13 @@
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/item_context.hpp"
 #include "actors/library/lists/marked_lists.hpp"
+#include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/home/views.hpp"
 
 #include <range/v3/range/conversion.hpp>
 #include <range/v3/view/map.hpp>
-#include <range/v3/view/take.hpp>
 
 #include <algorithm>
 #include <charconv>
@@ -22,51 +22,15 @@ namespace hearth::home {
 
 namespace {
 
-/// So many of each kind are offered to go on with.
-constexpr std::size_t continued_max = 40;
-/// A TV saves its queue when a song begins, and counts the song up to four minutes later.
-constexpr std::int64_t count_after_save_ms = 300'000;
 /// More than a step takes in an envelope.
 constexpr std::size_t history_step_bytes = 256;
 
-/// The time for which the queue came from one list.
-struct ListUse {
-  Ref list;
-  std::int64_t from_ms = 0;
-  std::int64_t last_ms = 0;   ///< The queue's last save.
-  std::int64_t until_ms = 0;  ///< The last moment at which one of its songs can have counted.
-};
+/// When each item was last used.
+using Uses = std::map<Ref, std::int64_t>;
 
-bool is_music_album(const LibraryItems& items, Ref ref) {
-  return ref.is_group() && items.groups().at(ref.slot()).collection == Collection::album &&
-         !items.groups().at(ref.slot()).is_audiobook;
-}
-
-bool is_any_playlist(const LibraryItems& items, Ref ref) {
-  return ref.table() == Ref::Table::playlists ||
-         (ref.is_entry() && items.store().at(ref.slot()).is_playlist());
-}
-
-/// Each entry for a queue ends the use of one list, and begins that of the next.
-std::vector<ListUse> list_uses(const LibraryItems& items) {
-  const auto& data = items.view().personal();
-  std::vector<ListUse> uses;
-  std::int64_t from_ms = INT64_MAX;
-  const auto end = [&](const PlayQueue& queue, std::int64_t at_ms) {
-    const auto list = queue.list.is_zero() ? std::nullopt : items.find(queue.list);
-    if (list && (is_any_playlist(items, *list) || is_music_album(items, *list))) {
-      uses.push_back({*list, std::min(from_ms, queue.changed_at_ms), queue.changed_at_ms,
-                      std::min(at_ms, queue.changed_at_ms + count_after_save_ms)});
-    }
-    from_ms = at_ms;
-  };
-  for (const auto& entry : data.history().entries()) {
-    if (entry.step.kind == HistoryKind::queue) {
-      end(entry.queue, entry.step.at_ms);
-    }
-  }
-  end(data.queue(), INT64_MAX);
-  return uses;
+bool is_song(const LibraryItems& items, Ref ref) {
+  return items.is_media(ref) && items.store().at(ref.slot()).kind == ItemKind::audio &&
+         !items.store().at(ref.slot()).is_audiobook;
 }
 
 /// What keeps a place of its own is offered by itself.
@@ -75,44 +39,93 @@ bool is_queue_left_in_song(const LibraryItems& items) {
   const auto song = queue.index < queue.items.size() && (queue.index != 0 || queue.position_ms != 0)
                         ? items.find(queue.items[queue.index])
                         : std::nullopt;
-  return song && items.is_media(*song) && items.store().at(song->slot()).kind == ItemKind::audio &&
-         !items.store().at(song->slot()).is_audiobook && items.marks(*song).position_ms == 0;
+  return song && is_song(items, *song) && items.marks(*song).position_ms == 0;
 }
 
-Refs by_last_use(const LibraryItems& items, const Refs& begun, const Refs& next,
-                 const Refs& albums) {
-  std::map<Ref, std::int64_t> used_at;
-  const auto use = [&used_at](Ref ref, std::int64_t at_ms) {
-    used_at[ref] = std::max(used_at[ref], at_ms);
+/// The files of books that the caller has played, the latest first.
+OpenList played_book_files(const LibraryItems& items) {
+  auto source = marked_source(items, View::history, Missing::hidden);
+  source.contains = [&items, is_played = source.contains](Ref ref) {
+    return ref.is_entry() && is_played(ref) && items.store().at(ref.slot()).is_audiobook;
   };
-  for (const auto file : begun | ranges::views::take(continued_max)) {
-    use(file, items.marks(file).played_at_ms);
-  }
-  for (const auto episode : next | ranges::views::take(continued_max)) {
-    const auto series = series_holding(items.groups(), items.groups().group_of(episode.slot()));
-    use(episode, progress_in(items, series).played_at_ms);
-  }
-  const auto uses = list_uses(items);
-  for (const auto& each : uses) {
-    use(each.list, each.last_ms);
-  }
-  for (const auto album : albums | ranges::views::take(continued_max)) {
-    PersonalMarks plays;
-    add_plays_of_tracks(items, album.slot(), plays);
-    const auto has_played_it = [&](const ListUse& each) {
-      return each.list != album && each.from_ms <= plays.played_at_ms &&
-             plays.played_at_ms < each.until_ms && is_any_playlist(items, each.list);
-    };
-    if (is_music_album(items, album) && std::ranges::none_of(uses, has_played_it)) {
-      use(album, plays.played_at_ms);
+  return kept_list(items, "played book files", std::move(source));
+}
+
+/// Offers the file after the one that was played last, if that has ended and no file has a place.
+/// A book that was marked as finished has one date on all its files, so the last of them counts.
+void add_next_file(const LibraryItems& items, Ref book, Uses& uses) {
+  const auto list = open_list(items, {book});
+  const auto& files = list.sorted();
+  PersonalMarks last;
+  std::size_t next = 0;
+  for (std::size_t at = 0; at < files.size(); ++at) {
+    const auto marks = items.marks(files[at]);
+    if (marks.position_ms != 0) {
+      return;
+    }
+    if (marks.played_at_ms >= last.played_at_ms) {
+      last = marks;
+      next = at + 1;
     }
   }
-  if (is_queue_left_in_song(items)) {
-    use({Ref::Table::views, static_cast<Slot>(View::queue)},
-        items.view().personal().queue().changed_at_ms);
+  if (last.play_count != 0 && next < files.size() && !items.marks(book).is_hidden) {
+    uses[files[next]] = last.played_at_ms;
   }
-  auto refs = used_at | ranges::views::keys | ranges::to<Refs>();
-  std::ranges::stable_sort(refs, std::greater(), [&used_at](Ref ref) { return used_at.at(ref); });
+}
+
+Uses unfinished_works(const LibraryItems& items, const Refs& begun, const Refs& next_episodes,
+                      const Refs& book_files) {
+  Uses uses;
+  for (const auto file : begun) {
+    if (!is_song(items, file)) {
+      uses[file] = items.marks(file).played_at_ms;
+    }
+  }
+  for (const auto episode : next_episodes) {
+    const auto series = series_holding(items.groups(), items.groups().group_of(episode.slot()));
+    uses[episode] = std::max(uses[episode], progress_in(items, series).played_at_ms);
+  }
+  std::set<Slot> books{no_slot};
+  for (const auto file : book_files) {
+    if (const auto book = book_of(items, items.id(file)); books.insert(book).second) {
+      add_next_file(items, {Ref::Table::groups, book}, uses);
+    }
+  }
+  return uses;
+}
+
+Uses started_music(const LibraryItems& items, const Refs& begun) {
+  const auto& data = items.view().personal();
+  Uses uses;
+  const auto use = [&](const ItemId& id, std::int64_t at_ms) {
+    const auto list = id.is_zero() ? std::nullopt : items.find(id);
+    if (list && is_list_of_music(items, *list) && !items.marks(*list).is_hidden &&
+        !is_photo_album(items, *list)) {
+      uses[*list] = std::max(uses[*list], at_ms);
+    }
+  };
+  for (const auto& entry : data.history().entries()) {
+    if (entry.step.kind == HistoryKind::queue && is_for_device(items, entry)) {
+      use(entry.step.list, entry.step.at_ms);
+    }
+  }
+  if (items.view().tv().is_zero()) {
+    use(data.queue().list, data.queue().changed_at_ms);
+  }
+  if (is_queue_left_in_song(items)) {
+    uses[{Ref::Table::views, static_cast<Slot>(View::queue)}] = data.queue().changed_at_ms;
+  }
+  for (const auto file : begun) {
+    if (is_song(items, file)) {
+      uses[file] = items.marks(file).played_at_ms;
+    }
+  }
+  return uses;
+}
+
+Refs by_last_use(const Uses& uses) {
+  auto refs = uses | ranges::views::keys | ranges::to<Refs>();
+  std::ranges::stable_sort(refs, std::greater(), [&uses](Ref ref) { return uses.at(ref); });
   return refs;
 }
 
@@ -124,7 +137,26 @@ ItemId id_for_caller(const LibraryItems& items, const ItemId& id) {
 
 }  // namespace
 
-std::optional<HistoryStep> shown_step(const LibraryItems& items, HistoryStep step) {
+bool is_any_playlist(const LibraryItems& items, Ref ref) {
+  return ref.table() == Ref::Table::playlists ||
+         (ref.is_entry() && items.store().at(ref.slot()).is_playlist());
+}
+
+bool is_list_of_music(const LibraryItems& items, Ref ref) {
+  return is_any_playlist(items, ref) ||
+         (ref.is_group() && items.groups().at(ref.slot()).collection == Collection::album &&
+          !items.groups().at(ref.slot()).is_audiobook);
+}
+
+bool is_for_device(const LibraryItems& items, const HistoryEntry& entry) {
+  return items.view().tv().is_zero() || entry.tv == items.view().tv();
+}
+
+std::optional<HistoryStep> shown_step(const LibraryItems& items, const HistoryEntry& entry) {
+  if (!is_for_device(items, entry)) {
+    return std::nullopt;
+  }
+  auto step = entry.step;
   for (auto* id : {&step.item, &step.list, &step.file}) {
     *id = id_for_caller(items, *id);
   }
@@ -149,7 +181,7 @@ Result<ItemsPage> history_page(const LibraryItems& items, const BrowseItems& que
   std::size_t bytes = 0;
   std::size_t seen = 0;
   for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry) {
-    const auto step = shown_step(items, entry->step);
+    const auto step = shown_step(items, *entry);
     if (!step || (!only.is_zero() && step->item != id_for_caller(items, only)) ||
         seen++ < to_skip) {
       continue;
@@ -173,19 +205,27 @@ Result<ItemsPage> history_page(const LibraryItems& items, const BrowseItems& que
   return page;
 }
 
-OpenList open_continue_list(const LibraryItems& items) {
+OpenList open_continue_list(const LibraryItems& items, bool only_music) {
   const auto open = [&items](View view) {
     return open_list(items, {Ref(Ref::Table::views, static_cast<Slot>(view))});
   };
   const auto begun = open(View::resume);
   const auto next = open(View::next_up);
-  const auto albums = open(View::played_albums);
-  OpenList list{.source = {}, .cached = {}, .name = begun.name + " continued", .is_sequence = true};
-  list.source.candidates = [&items, begun, next, albums] {
-    return by_last_use(items, begun.sorted(), next.sorted(), albums.sorted());
+  const auto books = played_book_files(items);
+  const auto name =
+      begun.name + (only_music ? " music " : " continued ") + to_text(items.view().tv());
+  OpenList list{.source = {}, .cached = {}, .name = name, .is_sequence = true};
+  list.source.candidates = [&items, begun, next, books, only_music] {
+    Refs refs;
+    if (!only_music) {
+      refs = by_last_use(unfinished_works(items, begun.sorted(), next.sorted(), books.sorted()));
+    }
+    const auto music = by_last_use(started_music(items, begun.sorted()));
+    refs.insert(refs.end(), music.begin(), music.end());
+    return refs;
   };
-  list.source.prepare = [begun, next, albums](WorkBudget& budget) {
-    return begun.advance(budget) && next.advance(budget) && albums.advance(budget);
+  list.source.prepare = [begun, next, books](WorkBudget& budget) {
+    return begun.advance(budget) && next.advance(budget) && books.advance(budget);
   };
   list.cached = items.index().lists().containers.get(list.name);
   return list;

@@ -416,7 +416,7 @@ std::string sort_name(const std::vector<SortKey>& sort) {
 
 OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
   if (choice.continues && items.id(choice.container) == view_id(View::resume)) {
-    return open_continue_list(items);
+    return open_continue_list(items, choice.only_music);
   }
   if (choice.shuffles) {
     return open_shuffled_list(items, choice);

@@ -20,7 +20,7 @@ namespace hearth::home {
 namespace {
 
 bool replaces(const PersonalChanged& event) {
-  return !event.replaced.empty() || event.languages;
+  return !event.replaced.empty() || event.languages || !event.forgotten.empty();
 }
 
 Error too_many_marks() {
@@ -138,6 +138,7 @@ Result<void> PersonalData::check(const PersonalChange& change) const {
         return check_playlist(change);
       },
       [](const SaveQueue& queue) { return check_queue(queue); },
+      [](const ForgetHistory&) { return Result<void>(); },
       [](const SetLanguages& command) { return check_languages(command.languages); },
       [](const ImportCommand auto&) -> Result<void> {
         return Error{ErrorCode::value_invalid, "an import is not stored as such"};
@@ -256,7 +257,7 @@ struct PersonalData::Replay {
   // No record has these. They are stored as what they leave: see change_records.cpp.
   void operator()(const ImportCommand auto& /*command*/) const {}
   void operator()(const OneOf<SetRating, SetWatched, SetUnwatched, RestoreProgress, HideSeries,
-                              UnhideSeries, UndoChange, SetLanguages> auto& /*command*/) const {}
+                              UnhideSeries, UndoChange, ForgetHistory, SetLanguages> auto&) const {}
 
   void store(Playlist edited, const PlaylistEdit& edit, bool is_dated = true) const {
     auto& stored = data.playlists_[subject];
@@ -293,6 +294,9 @@ void PersonalData::apply(const PersonalChanged& event) {
   }
   stamps_.add(event.stamps);
   history_.add(event.noted);
+  if (!event.forgotten.empty()) {
+    history_.forget(event.forgotten);
+  }
   if (!event.followed.id.is_zero()) {
     ++revision_;
     playlists_.erase(event.followed.id);

@@ -1,6 +1,7 @@
 #include "actors/library/marks/personal_history.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace hearth::home {
 
@@ -31,13 +32,31 @@ void PersonalHistory::add(const HistoryEntry& entry) {
   }
 }
 
+void PersonalHistory::forget(const std::vector<ChangeId>& ids) {
+  const auto is_forgotten = [&ids](const HistoryEntry& entry) {
+    return std::ranges::find(ids, entry.step.id) != ids.end();
+  };
+  bool is_queue_forgotten = false;
+  ids_ = 0;
+  for (auto& entry : entries_) {
+    if (entry.step.kind == HistoryKind::queue &&
+        std::exchange(is_queue_forgotten, is_forgotten(entry))) {
+      entry.queue = {};
+      entry.step.file = {};
+      entry.step.position_ms = 0;
+    }
+    ids_ += is_forgotten(entry) ? 0 : history_ids_of(entry);
+  }
+  std::erase_if(entries_, is_forgotten);
+}
+
 void PersonalHistory::relink(const std::map<ItemId, Relink>& by_former) {
   const auto follow = [&by_former](ItemId& id) {
     if (const auto found = by_former.find(id); found != by_former.end()) {
       id = found->second.to;
     }
   };
-  for (auto& [step, marks, queue] : entries_) {
+  for (auto& [step, marks, queue, tv] : entries_) {
     for (auto* id : {&step.item, &step.list, &step.file, &queue.list}) {
       follow(*id);
     }

@@ -18,6 +18,8 @@ class PersonalHistory {
  public:
   /// An entry with the id of the latest one is merged into that. One without an id is ignored.
   void add(const HistoryEntry& entry);
+  /// The entry that has replaced a forgotten queue forgets that queue too.
+  void forget(const std::vector<ChangeId>& ids);
   void relink(const std::map<ItemId, Relink>& by_former);
 
   [[nodiscard]] const std::vector<HistoryEntry>& entries() const { return entries_; }

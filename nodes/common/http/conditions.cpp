@@ -1,5 +1,6 @@
 #include "nodes/common/http/conditions.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 
 #include <algorithm>
@@ -30,6 +31,16 @@ Condition evaluate_conditions(const Fields& fields, std::string_view etag) {
     return Condition::not_modified;
   }
   return Condition::proceed;
+}
+
+bool accepts_gzip(const Fields& fields) {
+  const auto accepted = ascii_lower(fields.find("accept-encoding").value_or(""));
+  return std::ranges::any_of(list_elements(accepted), [](std::string_view element) {
+    const auto weight = element.find(';');
+    return trimmed(element.substr(0, weight)) == "gzip" &&
+           (weight == std::string_view::npos ||
+            element.find_first_of("123456789", weight) != std::string_view::npos);
+  });
 }
 
 }  // namespace hearth::http

@@ -16,4 +16,7 @@ enum class Condition {
 /// For GET and HEAD of a file that exists.
 [[nodiscard]] Condition evaluate_conditions(const Fields& fields, std::string_view etag);
 
+/// Whether Accept-Encoding names gzip with a weight above zero. Source: RFC 9110, 12.5.3.
+[[nodiscard]] bool accepts_gzip(const Fields& fields);
+
 }  // namespace hearth::http

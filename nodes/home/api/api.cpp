@@ -41,6 +41,16 @@ media::Reply<Expected> answering(ExchangePtr exchange, Show<Expected> show) {
   };
 }
 
+/// What a search finds only among all files, because no view lists it.
+home::ItemsPage folders_and_extras_in(home::ItemsPage page) {
+  std::erase_if(page.items, [](const home::Item& item) {
+    return item.kind == home::ItemKind::container
+               ? item.collection != home::Collection::folder
+               : item.details.film.role != home::VideoRole::extra;
+  });
+  return page;
+}
+
 /// A route below /homes/{home} whose question is made of the request.
 template <class Question, class Operation>
 http::RouteHandler page_route(const ApiContext& context,
@@ -49,13 +59,17 @@ http::RouteHandler page_route(const ApiContext& context,
   return [context, make, operation](const ExchangePtr& exchange, const PathValues& values) {
     const auto home = home_of(values);
     const auto question = home ? make(exchange->request(), values) : home.error();
-    if (!question) {
-      exchange->respond(http::problem_of(question.error()));
+    const auto query = http::Query::parse(exchange->request().query);
+    const auto narrows = question ? flag_in(query.value(), "foldersAndExtras") : question.error();
+    if (!narrows) {
+      exchange->respond(http::problem_of(narrows.error()));
       return;
     }
     const auto show = [urls = urls_for(context, exchange->request(), home.value()),
-                       counts = question.value().options.counts](const home::ItemsPage& page) {
-      auto json = page_json(page, urls);
+                       counts = question.value().options.counts,
+                       is_narrowed = narrows.value()](const home::ItemsPage& page) {
+      auto json =
+          is_narrowed ? page_json(folders_and_extras_in(page), urls) : page_json(page, urls);
       if (counts) {
         json["total"] = page.total;
       }

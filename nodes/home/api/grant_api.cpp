@@ -1,5 +1,9 @@
 #include "nodes/home/api/grant_api.hpp"
 
+#include "messages/base/split.hpp"
+#include "messages/seal/digest.hpp"
+#include "nodes/common/http/conditions.hpp"
+#include "nodes/common/support/text/gzip.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/grant_routes.hpp"
@@ -8,17 +12,67 @@
 #include "nodes/home/api/session_routes.hpp"
 #include "nodes/home/api/shared_routes.hpp"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 namespace hearth::gateway {
 
 namespace {
 
-void amend_for_link(const http::Request& /*request*/, http::Response& response) {
-  response.fields.set("x-robots-tag", "noindex");
+/// A smaller answer fits into one packet as it is.
+constexpr std::size_t compressed_bytes_min = 1200;
+
+/// Whether this is a whole answer about items. Its only secrets can be in the URLs of its media.
+bool tells_of_items(const http::Request& request, const http::Response& response) {
+  constexpr std::array<std::string_view, 5> routes{"items", "views", "search", "queue", "history"};
+  if (request.method != "GET" || response.status != 200 || response.body.empty() ||
+      !(request.path.starts_with("/api/v1/homes/") ||
+        request.path.starts_with("/api/v1/shared/"))) {
+    return false;
+  }
+  const auto segments = split_at_any(request.path, "/");  // The fourth names the home or the link.
+  return segments.size() > 4 && std::ranges::count(routes, segments[4]) != 0;
 }
 
+/// The app asks for each list on its screen again and again, and mostly has the answer already.
+/// The tag is weak, because it also stands for the compressed answer.
+void omit_known_body(const http::Request& request, http::Response& response) {
+  const auto digest = seal::digest_as<ItemId>(Bytes(response.body.begin(), response.body.end()));
+  const auto etag = '"' + to_text(digest) + '"';
+  response.fields.set("etag", "W/" + etag);
+  if (http::evaluate_conditions(request.fields, etag) == http::Condition::not_modified) {
+    response.status = 304;
+    response.body.clear();
+  }
+}
+
+void compress(const http::Request& request, http::Response& response) {
+  response.fields.set("vary", "accept-encoding");
+  if (response.body.size() < compressed_bytes_min || !http::accepts_gzip(request.fields)) {
+    return;
+  }
+  if (const auto packed = gzip(response.body)) {
+    response.body.assign(packed.value().begin(), packed.value().end());
+    response.fields.set("content-encoding", "gzip");
+  }
+}
+
+/// A link's secret is in every URL, beside names that others can choose. The length of a compressed
+/// answer would tell them how much of it they have guessed (BREACH), so none is compressed.
+void amend_for_link(const http::Request& request, http::Response& response) {
+  response.fields.set("x-robots-tag", "noindex");
+  if (tells_of_items(request, response)) {
+    omit_known_body(request, response);
+  }
+}
+
+/// A login's URLs work only with its cookie, so they are no secret.
 void amend_for_login(const http::Request& request, http::Response& response) {
+  if (tells_of_items(request, response)) {
+    omit_known_body(request, response);
+    compress(request, response);
+  }
   response.fields.set("cross-origin-resource-policy", "same-origin");
   if (response.status < 400 && request.path.starts_with("/art/")) {
     response.fields.set("cache-control", "private, max-age=3600, stale-while-revalidate=604800");

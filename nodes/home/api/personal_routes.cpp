@@ -88,6 +88,23 @@ ReadCommand read_undo(const ItemId& item, const Body& body) {
   return change ? ReadCommand(home::UndoChange{item, change.value()}) : change.error();
 }
 
+ReadCommand read_forgotten(const ItemId& /*item*/, const Body& body) {
+  home::ForgetHistory command;
+  for (const auto& text : body.value("changes", std::vector<std::string>{})) {
+    const auto id = home::ChangeId::parse(text);
+    if (!id || command.changes.size() == home::history_steps_max) {
+      return Error{ErrorCode::value_invalid,
+                   "changes takes up to 200 ids of the history's entries"};
+    }
+    command.changes.push_back(*id);
+  }
+  return {std::move(command)};
+}
+
+ReadCommand read_clearing(const ItemId& /*item*/, const Body& /*body*/) {
+  return {home::ForgetHistory{.is_all = true}};
+}
+
 ReadCommand read_languages(const ItemId& /*item*/, const Body& body) {
   const home::SetLanguages command{{body.value("sound", ""), body.value("subtitles", "")}};
   const auto checked = home::check_languages(command.languages);
@@ -190,6 +207,8 @@ std::vector<PersonalRoute> personal_routes() {
       {"PUT", "items/{item}/hidden", without_body<home::HideSeries>, {}},
       {"DELETE", "items/{item}/hidden", without_body<home::UnhideSeries>, {}},
       {"POST", "items/{item}/undo", read_undo, {{"change", Type::text, true}}},
+      {"POST", "history/remove", read_forgotten, {{"changes", Type::texts, true}}},
+      {"DELETE", "history", read_clearing, {}},
       {"PUT", "languages", read_languages, {{"sound"}, {"subtitles"}}},
       {"PUT", "items/{item}/position", read_position, {{"positionMs", Type::number, true}}},
       {"POST",

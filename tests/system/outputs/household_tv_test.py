@@ -1,6 +1,7 @@
 """The household's own TV: first with a script as its browser, and then in Chromium."""
 
 import contextlib
+import gzip
 import http.client
 import json
 import pathlib
@@ -112,9 +113,9 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         with self.public.open("/api/v1/session", PAGE, "POST", wish) as answer:
             return {**PAGE, "Cookie": answer.getheader("set-cookie").split(";")[0]}
 
-    def add_tv(self):
+    def add_tv(self, name=""):
         """The TV has the test's name, and so has its person."""
-        page, name = self.enterContext(Page(self.lan)), self._testMethodName[:40]
+        page, name = self.enterContext(Page(self.lan)), name or self._testMethodName[:40]
         page.id = self.home.run("screen", "approve", page.code, "--name", name, "--household",
                                 "--person", name, "--folder", self.work / "Media/Open")["id"]
         page.start()
@@ -168,6 +169,54 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
                 self.lan.status(f"{page.path}play?{viewer}", {}, "POST", {"item": diary}), 404)
         begun = self.public.json(f"/api/v1/homes/{self.home_id}/views/resume", vera)["items"]
         self.assertEqual([film["title"] for film in begun], ["Anchor", "Diary"])
+
+    def test_a_tv_lists_and_undoes_only_what_was_done_on_it(self):
+        page, other = self.add_tv(), self.add_tv("Bedroom")
+        self.home.run("person", "add", "Ida", "--folder", "Open")
+        phone = self.sign_in("--person", "Ida")
+        as_ida, api = self.allow(page, phone, "Ida"), f"/api/v1/homes/{self.home_id}"
+        self.public.json(f"{api}/items/{self.item('Anchor')}/position", phone, "PUT",
+                         {"positionMs": 40_000})
+        (album,) = self.lan.json(page.path + "items?view=albums")["items"]
+        self.public.json(f"{api}/queue?list={album['id']}", phone, "PUT", {"items": [album["id"]]})
+        on_phone = self.public.json(f"{api}/history", phone)["entries"]
+        self.assertEqual(self.lan.json(f"{page.path}history?{as_ida}"), {"entries": []})
+        for entry in on_phone:
+            undo = {"item": entry["item"]["id"], "change": entry["id"]}
+            self.assertEqual(self.lan.status(f"{page.path}undo?{as_ida}", {}, "POST", undo), 404)
+        self.assertEqual(self.titles(page, f"view=continue&{as_ida}"), ["Anchor"])
+        self.assertEqual(self.titles(page, f"view=history&{as_ida}"), [])
+
+        self.lan.json(f"{page.path}play?{as_ida}", {}, "POST", {"item": self.item("Ferry")})
+        page.report(state="paused", positionMs=40_000)
+        on_tv = wait_for("its entry",
+                         lambda: self.lan.json(f"{page.path}history?{as_ida}")["entries"])
+        self.assertEqual({each["item"]["title"] for each in on_tv}, {"Ferry"})
+        self.assertEqual(self.lan.json(f"{other.path}history?{self.allow(other, phone, 'Ida')}"),
+                         {"entries": []})
+        self.assertGreater(len(self.public.json(f"{api}/history", phone)["entries"]), len(on_phone))
+
+    def test_a_login_gets_lists_compressed_and_only_when_they_have_changed(self):
+        phone, path = self.sign_in(), f"/api/v1/homes/{self.home_id}/views/recent"
+        with self.public.open(path, phone | {"Accept-Encoding": "gzip"}) as answer:
+            known = {"If-None-Match": answer.headers["ETag"]}
+            self.assertEqual(json.loads(gzip.decompress(answer.read())),
+                             self.public.json(path, phone))
+        with self.public.open(path, phone | known) as answer:
+            self.assertEqual((answer.status, answer.read()), (304, b""))
+        favourite = f"/api/v1/homes/{self.home_id}/items/{self.item('Ferry')}/favourite"
+        self.public.json(favourite, phone, "PUT")
+        self.addCleanup(self.public.json, favourite, phone, "DELETE")
+        self.assertEqual(self.public.status(path, phone | known), 200)
+
+    def test_an_answer_with_a_links_secret_is_not_compressed(self):
+        api, phone = f"/api/v1/homes/{self.home_id}", self.sign_in()
+        (album,) = self.public.json(f"{api}/views/albums", phone)["items"]
+        link = self.public.json(f"{api}/links", phone, "POST", {"item": album["id"]})
+        shared = f"/api/v1/shared/{token_in(link['url'])}/items?parent={album['id']}"
+        for path, headers in ((shared, {}), (f"{api}/links", phone)):
+            with self.public.open(path, headers | {"Accept-Encoding": "gzip"}) as answer:
+                self.assertIn(token_in(link["url"]).encode(), answer.read())
 
     def test_a_viewer_without_a_common_folder_sees_nothing(self):
         page = self.add_tv()

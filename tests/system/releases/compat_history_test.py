@@ -7,12 +7,17 @@ from releases import compat_links_test
 from releases.compat_history import (DISPLAY, KEPT, LONG_FILM, OVERWRITTEN, RIVAL, SPARE,
                                      HistorySite)
 from releases.compat_links import SONGS
-from releases.compat_test import restore
+from releases.compat_test import known_part, restore
 
 
 class HistoryFolderTest(compat_links_test.LinksFolderTest):
     release, make_site = "8bcf09d5", HistorySite
     display_settings = {"PosterSize": "LARGE"}
+
+    def test_it_reports_what_the_release_reported(self) -> None:
+        """But music now follows the works, and an album that was never started is left out."""
+        recorded = {**self.recorded["report"], "continue": ["Salt", "Episode 2", "Morning"]}
+        self.assertEqual(known_part(self.site.report(), recorded), recorded)
 
     def test_links_that_hide_originals_give_pictures_without_the_place(self) -> None:
         """The pictures are rendered, so their bytes may change with the encoder."""

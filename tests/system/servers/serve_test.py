@@ -26,7 +26,7 @@ class Machine:
         self.data = folder / ".local/share/hearth/server"
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder),
                             "XDG_RUNTIME_DIR": str(folder / "run")}
-        self.process = None
+        self.process, self.program = None, PROGRAM
 
     def attempt(self, *arguments):
         return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
@@ -42,11 +42,11 @@ class Machine:
     def operate(self, *arguments, code=OK):
         return self.run(*arguments, "--data", self.data, code=code)
 
-    def start(self, *arguments, until, program=PROGRAM):
+    def start(self, *arguments, until, program=None):
         with open(self.folder / "log", "wb") as log:
             self.process = subprocess.Popen(
-                [program, *map(str, arguments), "--data", self.data], env=self.environment,
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                [program or self.program, *map(str, arguments), "--data", self.data],
+                env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         return self.said(until)
 
     def said(self, pattern):

@@ -4,6 +4,33 @@ import { concat, zeros, type Bytes } from "./bytes";
 /** Reading through this many bytes costs about as much as a new request. */
 const skipMax = 256 * 1024;
 
+/** The songs ahead are fetched as soon as a few seconds have been buffered, if at all. */
+const offerMs = 120_000;
+/** What one reader of a shared body has read waits in memory for the other. */
+const sharedBytesMax = 200_000_000;
+const offers = new Map<string, Response>();
+
+/** Lets one other reader have the whole answer too, so that a song crosses the network once. */
+function share(url: string, response: Response, signal: AbortSignal): ReadableStream<Bytes> {
+  const [own, other] = response.body!.tee();
+  const offer = new Response(other, response);
+  const withdraw = () => {
+    if (offers.get(url) === offer) offers.delete(url);
+    if (!other.locked) other.cancel().catch(() => {});
+  };
+  offers.set(url, offer);
+  setTimeout(withdraw, offerMs);
+  signal.addEventListener("abort", withdraw);
+  return own;
+}
+
+/** The answer that a Reader is getting for `url`, from its first byte. `signal` ends only this copy. */
+export function takeShared(url: string, signal: AbortSignal): Response | undefined {
+  const offer = offers.get(url);
+  offers.delete(url);
+  return offer && new Response(offer.body?.pipeThrough(new TransformStream(), { signal }), offer);
+}
+
 /** Reads a URL from any offset as it arrives, and continues where a connection broke. */
 export class Reader {
   offset = 0;
@@ -88,6 +115,7 @@ export class Reader {
     this.bodyOffset = response.status === 206 ? end : 0;
     const length = response.headers.get("Content-Length");
     if (length) this.size = this.bodyOffset + Number(length);
-    return response.body.getReader();
+    const mayShare = end === 0 && /^http/.test(url) && Number(length) <= sharedBytesMax;
+    return (mayShare ? share(url, response, signal) : response.body).getReader();
   }
 }

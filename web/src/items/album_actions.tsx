@@ -6,7 +6,7 @@ import { useList } from "../library/paged_list";
 import { childrenOf } from "../requests/library";
 import { attempt, offerUndo, tell } from "../state/notices";
 import { Button } from "../ui/controls";
-import { closeDialogs, Dialog, openDialog } from "../ui/dialog";
+import { closeDialogs, Dialog, openTask } from "../ui/dialog";
 import { tiles, Virtual } from "../ui/virtual";
 import { Cover } from "./cover";
 import { rearrange } from "./playlist_actions";
@@ -62,9 +62,10 @@ function Places({ album, choose }: { album: Item; choose: (next?: Item) => Promi
   );
 }
 
-export function movePhotos(album: Item, photos: Item[]): void {
-  void openDialog((close) => {
+export function movePhotos(album: Item, photos: Item[]): Promise<boolean> {
+  return openTask((done, close) => {
     const choose = (next?: Item) => {
+      done();
       close();
       return arrange(album, (all) => withMoved(all, photos, next), t("The order is changed."));
     };

@@ -21,7 +21,7 @@ import { useLoad } from "../ui/use_load";
 import { offerUndo, tell } from "../state/notices";
 import { hrefOf, revision } from "../state/session";
 import { Button, Check, Field, Form, Icon, Select } from "../ui/controls";
-import { Dialog, openDialog } from "../ui/dialog";
+import { Dialog, openDialog, openTask } from "../ui/dialog";
 import { Entry } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
@@ -108,13 +108,17 @@ function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
 
 const isPhoto = ({ kind, role }: Item) => kind === "image" || role === "clip";
 
-export function addToPlaylist(first: Item, others: Item[] = []): void {
+export function addToPlaylist(first: Item, others: Item[] = []): Promise<boolean> {
   const chosen = [first, ...others].filter(({ home }) => home === first.home);
   const isAlbum = chosen.every(isPhoto);
   const items = isAlbum ? byTime(chosen) : chosen;
-  void openDialog((close) => (
-    <Playlists isAlbum={isAlbum} home={first.home} items={items} close={close} />
-  ));
+  return openTask((done, close) => {
+    const finish = () => {
+      done();
+      close();
+    };
+    return <Playlists isAlbum={isAlbum} home={first.home} items={items} close={finish} />;
+  });
 }
 
 export function LinkDetails({ link }: { link: Link }) {
@@ -175,10 +179,11 @@ interface NewLinkProps {
   photos?: Item[];
   /** What the dialog chooses at first. Undefined: it offers no choice. */
   hidesAtFirst?: boolean;
+  onCreated?: () => void;
 }
 
 /** Photos become an album when their link is created. */
-function NewLink({ item, photos, hidesAtFirst }: NewLinkProps) {
+function NewLink({ item, photos, hidesAtFirst, onCreated }: NewLinkProps) {
   const album = useRef<Item>();
   const [link, setLink] = useState<Link>();
   const [hides, setHides] = useState(hidesAtFirst);
@@ -195,6 +200,7 @@ function NewLink({ item, photos, hidesAtFirst }: NewLinkProps) {
       originals: hides ? false : undefined,
     };
     setLink(await send<Link>("POST", `${homePath(item.home)}/links`, body));
+    onCreated?.();
     revision.value += 1;
   };
   return (
@@ -245,12 +251,14 @@ function nameOfPhotos(photos: Item[]): string {
   return [...new Set([days[0], days.pop()])].join(" – ") || t("Photos");
 }
 
-export function sharePhotos(chosen: Item[]): void {
+export async function sharePhotos(chosen: Item[]): Promise<boolean> {
   const photos = byTime(chosen.filter(({ missing }) => !missing));
   const [first, second] = photos;
-  if (!first) return;
+  if (!first) return false;
   const item = second ? { ...first, title: nameOfPhotos(photos) } : first;
-  void openDialog(() => <NewLink item={item} photos={second && photos} hidesAtFirst />);
+  return openTask((done) => (
+    <NewLink item={item} photos={second && photos} hidesAtFirst onCreated={done} />
+  ));
 }
 
 const tagNames: Record<string, string> = {
@@ -392,9 +400,10 @@ interface DownloadsProps {
   title: string;
   load: () => Promise<Item[]>;
   archive?: string;
+  onSave?: () => void;
 }
 
-function Downloads({ title, load, archive }: DownloadsProps) {
+function Downloads({ title, load, archive, onSave }: DownloadsProps) {
   const files = useLoad(load);
   const sizeOf = (all: Item[]) => bytes(all.reduce((sum, { size }) => sum + (size ?? 0), 0));
   const action = (all: Item[]) => {
@@ -422,7 +431,10 @@ function Downloads({ title, load, archive }: DownloadsProps) {
               icon={mdiDownload}
               class="primary"
               disabled={!all.length}
-              onClick={() => (archive ? saveUrl(`${title}.zip`, archive) : saveFiles(all))}
+              onClick={() => {
+                onSave?.();
+                return archive ? saveUrl(`${title}.zip`, archive) : saveFiles(all);
+              }}
             >
               {action(all)}
             </Button>
@@ -446,10 +458,14 @@ export function download(item: Item): void {
   else saveFile(item);
 }
 
-export function downloadPhotos(chosen: Item[]): void {
+export function downloadPhotos(chosen: Item[]): Promise<boolean> {
   const photos = chosen.filter((file) => urlOf(file, "media"));
-  void openDialog(() => (
-    <Downloads title={nameOfPhotos(byTime(photos))} load={() => Promise.resolve(photos)} />
+  return openTask((done) => (
+    <Downloads
+      title={nameOfPhotos(byTime(photos))}
+      load={() => Promise.resolve(photos)}
+      onSave={done}
+    />
   ));
 }
 

@@ -43,8 +43,7 @@ export interface ItemProps {
   within?: Item;
 }
 
-const isToContinue = ({ listing }: PagedList) =>
-  /^(continue|resume|next-up)$/.test(listing.view ?? "");
+const isToContinue = ({ listing }: PagedList) => /^(continue|next-up)$/.test(listing.view ?? "");
 
 /** Containers and films have screens of their own. Tracks play, and photos open in the viewer. */
 export function Opener({
@@ -148,15 +147,10 @@ export function Card(props: ItemProps) {
   const { item } = props;
   const caption = useAbout(item);
   return (
-    <>
-      <Opener {...props} class="card">
-        <Cover item={item} size={320} isPoster={isFeature(item)} hasMarks />
-        <Words title={item.title} about={obstacleOf(item) ?? caption} />
-      </Opener>
-      {isToContinue(props.list) && (
-        <MoreButton item={item} play={() => playListed(props.list, props.index, item)} />
-      )}
-    </>
+    <Opener {...props} class="card">
+      <Cover item={item} size={320} isPoster={isFeature(item)} hasMarks />
+      <Words title={item.title} about={obstacleOf(item) ?? caption} />
+    </Opener>
   );
 }
 
@@ -285,7 +279,7 @@ export function SectionHead({ title, more }: { title: string; more?: string }) {
   );
 }
 
-const firstRowsMax = 5;
+export const firstRowsMax = 5;
 
 interface FirstRowsProps {
   title: string;

@@ -148,6 +148,18 @@ function hidingChoice({ home, id, collection, seriesId, hiddenFromNextUp }: Item
     : { text: t("Hide the series from “Next up”"), icon: mdiCloseCircleOutline, run: hide };
 }
 
+/** An album, a playlist or a book's next file has no place to forget. Its tile is only hidden. */
+function tileChoice({ home, id, kind, audiobook, albumId, positionMs }: Item): Choice | false {
+  const list = kind === "container" ? id : audiobook && !positionMs && albumId;
+  if (!list || isOffline.value) return false;
+  const run = async () => {
+    await setHidden(home, list, true);
+    tell(t("It is off the start screen until you play it again."));
+    offerUndo(() => setHidden(home, list, false));
+  };
+  return { text: t("Remove from the start screen"), icon: mdiCloseCircleOutline, run };
+}
+
 function progressChoices(item: Item): (Choice | false)[] {
   if (linkSecret) return [];
   const canWatch = isFeature(item) || item.kind === "video";
@@ -218,6 +230,8 @@ interface MoreProps {
   contents?: Contents;
   /** What "Play on …" plays, if not the item by itself. With false, it is not offered. */
   play?: (() => Promise<void>) | false;
+  /** Whether the start screen offers the item to go on with. */
+  isOffered?: boolean;
 }
 
 type DialogName =
@@ -231,7 +245,7 @@ type DialogName =
   | `${"rename" | "edit" | "delete"}Playlist`;
 
 function openItemMenu(
-  { item, place, play = () => playOne(item) }: MoreProps,
+  { item, place, isOffered, play = () => playOne(item) }: MoreProps,
   { hasMusic }: Contents,
 ): void {
   const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
@@ -247,6 +261,7 @@ function openItemMenu(
   if (item.missing) return openMenu(item.title, [isFavourite(item) && favourite, ...inPlaylist]);
   const isOwnPlaylist = item.collection === "playlist" && item.sharedBy === undefined;
   openMenu(item.title, [
+    isOffered && tileChoice(item),
     ...progressChoices(item),
     hasMusic && { text: t("Play next"), icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
     hasMusic && { text: t("Add to queue"), icon: mdiTrayPlus, run: () => enqueue(item, "last") },

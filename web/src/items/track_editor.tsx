@@ -41,10 +41,10 @@ async function tracksAmong(items: Item[]): Promise<Item[]> {
   return tracks;
 }
 
-export async function addToPlaylist(items: Item[]): Promise<void> {
+export async function addToPlaylist(items: Item[]): Promise<boolean> {
   const [first, ...others] = items.filter(({ missing }) => !missing);
   if (!first) throw new Error(t("These files are missing from the library."));
-  (await dialogs()).addToPlaylist(first, others);
+  return (await dialogs()).addToPlaylist(first, others);
 }
 
 export const action = (text: string, icon: string, run: RowAction<Item>["run"]) => ({

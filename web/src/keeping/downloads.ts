@@ -174,7 +174,7 @@ async function attempt(job: Job): Promise<void> {
   const transfer = new Transfer();
   let hasGivenWay = false;
   const watch = () => {
-    hasGivenWay ||= nextJob.peek()?.item.id !== item.id || needsLine();
+    hasGivenWay ||= nextJob.peek()?.item.id !== item.id || (!transfer.isShared && needsLine());
     if (hasGivenWay) transfer.stop();
   };
   const timer = setInterval(watch, watchMs);

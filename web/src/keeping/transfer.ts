@@ -2,6 +2,7 @@
 
 import type { Item, SegmentList } from "../api/types";
 import { inOneTab } from "../browser/locks";
+import { takeShared } from "../gapless/reader";
 import { planQuestion } from "../player/film";
 import { subtitleNames } from "../player/film_copy";
 import { withIndex } from "../player/film_index";
@@ -47,6 +48,8 @@ const emptyCopy = (name: string): Copy => ({
 
 /** Transfer ends with an error as soon as `stop` is called, or a connection falls silent. */
 export class Transfer {
+  /** Whether it reads the player's own connection, and so takes nothing from the player. */
+  isShared = false;
   private readonly abort = new AbortController();
   private timer: number | undefined;
 
@@ -132,12 +135,17 @@ export class Transfer {
 
   /** A range with an end makes the home tell the size and the version of a conversion too. */
   private async file(url: string, start: Copy, known?: Copy): Promise<void> {
-    const from = known?.version ? known.size : 0;
-    const response = await this.open(url.includes("?") ? withQuery(url, { background: 1 }) : url, {
-      Range: `bytes=${from}-${Number.MAX_SAFE_INTEGER}`,
-    }).catch((error: ApiError) =>
-      error.status === 416 && from ? undefined : Promise.reject(error),
-    );
+    const shared = takeShared(url, this.abort.signal);
+    this.isShared = !!shared;
+    this.heard();
+    const from = known?.version && !shared ? known.size : 0;
+    const response =
+      shared ??
+      (await this.open(url.includes("?") ? withQuery(url, { background: 1 }) : url, {
+        Range: `bytes=${from}-${Number.MAX_SAFE_INTEGER}`,
+      }).catch((error: ApiError) =>
+        error.status === 416 && from ? undefined : Promise.reject(error),
+      ));
     const header = (name: string) => response?.headers.get(name) ?? "";
     const version = header("ETag");
     if (!response || (from > 0 && (response.status !== 206 || version !== known?.version))) {

@@ -14,7 +14,7 @@ import { keptList } from "../store/kept_library";
 import { textOf, useFollowing, type Mark } from "./following";
 import { t } from "../words/words";
 
-const pageSize = 100;
+const usualPageSize = 100;
 const pagesKept = 30;
 const listsKept = 60;
 const requestsAtOnce = 2;
@@ -62,7 +62,10 @@ export class PagedList implements Sequence {
   private unsaved = 0;
   private editedInRound = 0;
 
-  constructor(readonly listing: Listing) {
+  constructor(
+    readonly listing: Listing,
+    private readonly pageSize = usualPageSize,
+  ) {
     const items = remembered.get(JSON.stringify(listing)) as Item[] | undefined;
     if (items) this.preview(items);
     else
@@ -82,7 +85,7 @@ export class PagedList implements Sequence {
   at(index: number): Item | undefined {
     const isInside = index < (this.total ?? 0);
     return isInside
-      ? this.pages.get(Math.floor(index / pageSize))?.items[index % pageSize]
+      ? this.pages.get(Math.floor(index / this.pageSize))?.items[index % this.pageSize]
       : undefined;
   }
 
@@ -103,10 +106,10 @@ export class PagedList implements Sequence {
 
   want(first: number, last: number): void {
     const offset = Math.max(first, 0);
-    const from = Math.floor(offset / pageSize);
+    const from = Math.floor(offset / this.pageSize);
     this.inView = { offset, limit: Math.max(1, Math.min(last - offset + 1, checkedMax)) };
     this.wanted = Array.from(
-      { length: Math.floor(last / pageSize) - from + 1 },
+      { length: Math.floor(last / this.pageSize) - from + 1 },
       (_, n) => from + n,
     );
     this.fetchWanted();
@@ -145,8 +148,8 @@ export class PagedList implements Sequence {
   move(from: number, to: number): void {
     const by = Math.sign(to - from);
     const put = (index: number, item?: Item) => {
-      const page = this.pages.get(Math.floor(index / pageSize));
-      if (page && item) page.items[index % pageSize] = item;
+      const page = this.pages.get(Math.floor(index / this.pageSize));
+      if (page && item) page.items[index % this.pageSize] = item;
     };
     const moved = this.at(from);
     for (let index = from; index !== to; index += by) put(index, this.at(index + by));
@@ -175,7 +178,7 @@ export class PagedList implements Sequence {
   private previewKept(): void {
     const isWaiting = this.total === undefined && !this.error && !this.listing.filter;
     const items = isWaiting && keeps.peek()[0] && keptList(this.listing);
-    if (items && items.length > 0) this.preview(items.slice(0, pageSize));
+    if (items && items.length > 0) this.preview(items.slice(0, this.pageSize));
   }
 
   private fetchWanted(): void {
@@ -190,13 +193,13 @@ export class PagedList implements Sequence {
   private async fetch(number: number): Promise<void> {
     const { round, usesCursors } = this;
     const { total } = this.state.peek();
-    const offset = number * pageSize;
+    const offset = number * this.pageSize;
     const cursor = this.pages.get(number - 1)?.next;
     if (usesCursors && number > 0 && !cursor) return;
     this.fetching.add(number);
     try {
       const paging = usesCursors ? { cursor } : { offset };
-      const page = await fetchPage(this.listing, { ...paging, limit: pageSize });
+      const page = await fetchPage(this.listing, { ...paging, limit: this.pageSize });
       if (round >= this.editedInRound) this.keep(number, { ...page, round });
       const seen = offset + page.items.length;
       const length = Math.max(page.total ?? 0, page.next ? seen + 1 : page.items.length && seen);
@@ -226,9 +229,9 @@ export class PagedList implements Sequence {
 const lists = new Map<string, PagedList>();
 
 /** Lists that were used lately are kept, so that going back shows them at once. */
-export function listOf(listing: Listing): PagedList {
-  const key = JSON.stringify(listing);
-  const list = lists.get(key) ?? new PagedList(listing);
+export function listOf(listing: Listing, pageSize?: number): PagedList {
+  const key = JSON.stringify([listing, pageSize]);
+  const list = lists.get(key) ?? new PagedList(listing, pageSize);
   lists.delete(key);
   lists.set(key, list);
   const [oldest = ""] = lists.keys();
@@ -244,9 +247,10 @@ export function useRemembered(list: PagedList, length: number): void {
   }, [list, list.total, list.at(0)]);
 }
 
-export function useList(listing: Listing): PagedList {
+/** A screen that shows only the first entries gives their number as `pageSize`. */
+export function useList(listing: Listing, pageSize?: number): PagedList {
   const list = useMemo(() => {
-    const known = listOf(listing);
+    const known = listOf(listing, pageSize);
     known.refresh();
     return known;
   }, [JSON.stringify(listing), revision.value]);

@@ -5,6 +5,7 @@ import type { Item } from "../api/types";
 import { notice, offerUndo, tell } from "../state/notices";
 import { revision } from "../state/session";
 import { keptFiles, markKept, withMarks } from "../store/keeps";
+import { setHidden } from "./changes";
 import { record } from "./outbox";
 import { t } from "../words/words";
 
@@ -83,6 +84,9 @@ export function setWatched(item: Item, wanted: boolean): Promise<void> {
 
 /** Takes an item off "Continue playing". */
 export function forgetPosition(item: Item): Promise<void> {
+  const { home, audiobook, albumId, playCount } = item;
+  // A file that was heard before would now count as ended, and the next one would be offered.
+  if (audiobook && albumId && playCount) setHidden(home, albumId, true).catch(() => {});
   return overwrite(
     item,
     () => record(item, ["PUT", "position"], { positionMs: 0 }),

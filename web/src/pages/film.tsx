@@ -9,6 +9,7 @@ import type { Item, Version } from "../api/types";
 import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../text/film_format";
 import { bytes, clock, count, episodeNumber, facts, length, timeLeft } from "../text/format";
 import { useFresh } from "../library/use_fresh";
+import { playOne } from "../player/commands";
 import { isWatched } from "../library/changes";
 import { setWatched } from "../library/progress";
 import { Cover } from "../items/cover";
@@ -296,6 +297,11 @@ export function SeriesScreen({ item }: { item: Item }) {
         details={details}
         badges={[isBegun ? plural(unwatchedCount, "{n} unwatched", "{n} unwatched") : ""]}
       >
+        {loaded.value && !next && episodeCount > 0 && (
+          <Button icon={mdiPlay} class="primary" onClick={() => playOne(item)}>
+            {t("Play again")}
+          </Button>
+        )}
         {next && (
           <PlayLink item={next}>
             {next.positionMs

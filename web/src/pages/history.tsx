@@ -1,22 +1,25 @@
-// The person's last starts, jumps and changes of marks on all devices, each with its undo.
+// What the person has played and marked on all devices, and the ways back from each.
 
-import { mdiHistory } from "@mdi/js";
+import { mdiDeleteOutline, mdiDotsVertical, mdiHistory, mdiPlay, mdiUndo } from "@mdi/js";
 import type { JSX } from "preact";
 import type { History, HistoryEntry, Item } from "../api/types";
 import { Cover } from "../items/cover";
-import { rereadMarks } from "../library/changes";
+import { Words } from "../items/items";
+import { rereadMarks, rereadWhenSaved, savePosition } from "../library/changes";
 import { undoAtHome } from "../library/progress";
 import { useFresh } from "../library/use_fresh";
 import { queueOf } from "../play_rules/queue";
+import { playOne } from "../player/commands";
 import { isPlaying, output } from "../player/output";
 import { saveQueue } from "../player/saved_queue";
 import { movePlayerTo } from "../player/way_back";
-import { get, withQuery } from "../requests/client";
-import { fetchAll, homePath, itemOf } from "../requests/library";
-import { tell } from "../state/notices";
-import { hrefOf } from "../state/session";
-import { linesOfEntry, titleOfEntry } from "../text/history";
-import { Button } from "../ui/controls";
+import { get, send, withQuery } from "../requests/client";
+import { fetchAll, fetchItem, homePath, itemOf } from "../requests/library";
+import { attempt, tell } from "../state/notices";
+import { revision } from "../state/session";
+import { aboutSitting, sittingsOf, waysBack, type Sitting, type WayBack } from "../text/history";
+import { Button, Icon } from "../ui/controls";
+import { confirm, openMenu } from "../ui/dialog";
 import { Empty, Heading, Loaded } from "../ui/states";
 import { t } from "../words/words";
 import "../styles/history.css";
@@ -37,37 +40,72 @@ async function takeSavedQueue(home: string): Promise<void> {
   await output.peek()[verb](queueOf(items, index), positionMs / 1000);
 }
 
-async function undo(home: string, entry: HistoryEntry): Promise<void> {
+async function goBack(home: string, { entry, undoes }: WayBack): Promise<void> {
   const { id, kind, item, file, positionMs = 0 } = entry;
   const place = file && { item: itemOf(home, file), seconds: positionMs / 1000 };
   // Whatever the player saves of the present must arrive before the undo.
   if (kind === "queue") await saveQueue();
   else if (place) await movePlayerTo(place);
-  await undoAtHome(itemOf(home, item), id);
+  if (undoes) await undoAtHome(itemOf(home, item), id);
+  else if (place) savePosition(place.item, place.seconds);
   if (kind === "queue") await takeSavedQueue(home);
   rereadMarks();
-  tell(t("That is undone."));
+  rereadWhenSaved();
+  tell(place ? t("You are back at that place.") : t("That is undone."));
 }
 
-function Entry({ home, entry }: { home: string; entry: HistoryEntry }): JSX.Element {
-  const item = itemOf(home, (entry.kind === "queue" && entry.list) || entry.item);
-  const [title, [deed, place]] = [titleOfEntry(entry), linesOfEntry(entry)];
+async function forget(home: string, { entries }: Sitting): Promise<void> {
+  await send("POST", `${homePath(home)}/history/remove`, { changes: entries.map(({ id }) => id) });
+  revision.value += 1;
+}
+
+async function clear(home: string): Promise<void> {
+  const text = t("Your places, watched marks and play counts stay. This cannot be undone.");
+  if (!(await confirm(t("Clear history"), text, t("Clear history")))) return;
+  await send("DELETE", `${homePath(home)}/history`);
+  revision.value += 1;
+}
+
+function SittingRow({ home, sitting }: { home: string; sitting: Sitting }): JSX.Element {
+  const { work, title, entries } = sitting;
+  const play = attempt(async () => playOne(await fetchItem(home, work)));
+  const showMenu = (): void =>
+    openMenu(title, [
+      ...waysBack(sitting).map((way) => ({
+        text: way.text,
+        icon: mdiUndo,
+        run: () => goBack(home, way),
+      })),
+      { text: t("Remove from history"), icon: mdiDeleteOutline, run: () => forget(home, sitting) },
+    ]);
   return (
     <li>
-      <a class="row-main" href={hrefOf(item)}>
-        <Cover item={item} size={128} />
-        <span class="words">
-          <span class="title" dir="auto">
-            {title}
-          </span>
-          <span class="about">{deed}</span>
-          {place && <span class="about">{place}</span>}
-        </span>
-      </a>
-      <Button label={`${t("Undo")}: ${title}, ${deed}`} onClick={() => undo(home, entry)}>
-        {t("Undo")}
-      </Button>
+      <button type="button" class="row-main" onClick={play}>
+        <Cover item={itemOf(home, entries[0].item)} size={128} />
+        <Words title={title} about={aboutSitting(sitting)} />
+        <Icon path={mdiPlay} />
+      </button>
+      <Button icon={mdiDotsVertical} label={t("More for {title}", { title })} onClick={showMenu} />
     </li>
+  );
+}
+
+function Days({ home, sittings }: { home: string; sittings: Sitting[] }): JSX.Element {
+  return (
+    <div class="history">
+      {[...new Set(sittings.map(({ day }) => day))].map((day) => (
+        <section key={day}>
+          <h2>{day}</h2>
+          <ul>
+            {sittings
+              .filter((sitting) => sitting.day === day)
+              .map((sitting) => (
+                <SittingRow key={sitting.entries[0].id} home={home} sitting={sitting} />
+              ))}
+          </ul>
+        </section>
+      ))}
+    </div>
   );
 }
 
@@ -75,19 +113,15 @@ export function HistoryScreen({ home }: { home: string }): JSX.Element {
   const history = useFresh(() => fetchHistory(home), home);
   return (
     <>
-      <Heading title={t("History")} />
+      <Heading title={t("History")}>
+        {history.value?.[0] && <Button onClick={() => clear(home)}>{t("Clear history")}</Button>}
+      </Heading>
       <Loaded of={history}>
         {(entries) =>
           entries.length > 0 ? (
-            <ul class="history">
-              {entries.map((entry) => (
-                <Entry key={entry.id} home={home} entry={entry} />
-              ))}
-            </ul>
+            <Days home={home} sittings={sittingsOf(entries)} />
           ) : (
-            <Empty icon={mdiHistory}>
-              {t("What you start, skip or mark will appear here, and can be undone.")}
-            </Empty>
+            <Empty icon={mdiHistory}>{t("What you play or mark will appear here.")}</Empty>
           )
         }
       </Loaded>

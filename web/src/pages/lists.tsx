@@ -19,6 +19,7 @@ import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
 import { isOffline, lacksView, withQuery } from "../requests/client";
+import { isConfirmed } from "../requests/offline";
 import { homeName, shownTitle } from "../text/format";
 import { isPlayable, knownContents } from "../library/contents";
 import { Items, nothingKept, Shelf, shelfLength } from "../items/items";
@@ -27,7 +28,7 @@ import { useList, useRemembered, type PagedList } from "../library/paged_list";
 import { playAll, playMix, shuffleAll } from "../player/commands";
 import * as player from "../player/output";
 import { HomeAlerts } from "./alerts";
-import { Continue } from "./continue";
+import { Continue, RecentMusic } from "./continue";
 import { chosenHome } from "../state/preferences";
 import { replace, route, useKeptScroll } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
@@ -241,7 +242,7 @@ function Shortcut({ name }: { name: string }) {
 }
 
 function ViewShelf({ view, title, more = view }: { view: string; title: string; more?: string }) {
-  const list = useList({ home: homeId.value, view });
+  const list = useList({ home: homeId.value, view }, shelfLength);
   return <Shelf title={title} list={list} more={`#/${more}`} />;
 }
 
@@ -297,7 +298,7 @@ function useShelves() {
   const lists = shelves.map(([view, title, sort]) => ({
     view,
     title,
-    list: useList({ home: homeId.value, view, sort }),
+    list: useList({ home: homeId.value, view, sort }, shelfLength),
   }));
   lists.forEach(({ list }) => useRemembered(list, shelfLength));
   return lists;
@@ -323,12 +324,20 @@ function StartButtons() {
 
 export function StartScreen() {
   const lists = useShelves();
+  const music = useList(
+    { home: homeId.value, view: "continue", filter: { music: 1 } },
+    shelfLength,
+  );
+  useRemembered(music, shelfLength);
   // A home without series is not so old that it needs a warning.
   const known = lists.filter(
     ({ view, list }) => !(["next-up", "series"].includes(view) && lacksView(list.error)),
   );
   const error = known.find(({ list }) => list.error)?.list.error;
-  const isLoading = !error && known.some(({ list }) => list.total === undefined);
+  const isLoading =
+    !error &&
+    (known.some(({ list }) => list.total === undefined) ||
+      (music.total === undefined && !music.error && isConfirmed.value));
   const isOutdated = lacksView(error);
   const owner = home.value?.owner;
   const person = signedIn()?.login?.person;
@@ -367,6 +376,7 @@ export function StartScreen() {
       ) : (
         <>
           <Continue lists={lists.filter(({ title }) => !title).map(({ list }) => list)} />
+          <RecentMusic list={music} />
           {has(...shelves.map(([view]) => view)) && <Shortcuts />}
           {lists.map(
             ({ view, title, list }) =>
@@ -405,7 +415,7 @@ export function MenuLink({
 }
 
 export function MusicScreen() {
-  const list = useList({ home: homeId.value, view: "recent-albums" });
+  const list = useList({ home: homeId.value, view: "recent-albums" }, shelfLength);
   return (
     <>
       <Heading title={t("Music")} isTop>

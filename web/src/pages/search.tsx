@@ -1,11 +1,11 @@
 import { mdiMagnify } from "@mdi/js";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { isOffline, lacksView, withQuery } from "../requests/client";
-import { childrenOf, fetchAll } from "../requests/library";
+import { childrenOf, fetchAll, type Listing } from "../requests/library";
 import type { Item } from "../api/types";
 import { namesMonth } from "../text/format";
 import { useLoad } from "../ui/use_load";
-import { FirstRows, Items, Shelf, type Layout } from "../items/items";
+import { FirstRows, firstRowsMax, Items, Shelf, shelfLength, type Layout } from "../items/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { replace, route } from "../state/router";
 import { homeId, hrefOf } from "../state/session";
@@ -51,8 +51,15 @@ const groups: Group[] = [
   files,
 ];
 
-function useFound(group: Group, words: string): PagedList {
-  return useList({ home: homeId.value, words, view: group === files ? undefined : group.name });
+function searchIn(group: Group, words: string): Listing {
+  return { home: homeId.value, words, view: group === files ? undefined : group.name };
+}
+
+/** One row more than is shown tells whether there are more. */
+function useFirstFound(group: Group, words: string): PagedList {
+  const length = group.layout === "rows" ? firstRowsMax + 1 : shelfLength;
+  const filter = group === files ? { foldersAndExtras: "true" } : undefined;
+  return useList({ ...searchIn(group, words), filter }, filter ? undefined : length);
 }
 
 const monthsMax = 12;
@@ -66,7 +73,8 @@ function useMonths(words: string): Item[] | undefined {
 }
 
 function MonthShelf({ month }: { month: Item }) {
-  return <Shelf title={month.title} list={useList(childrenOf(month))} more={hrefOf(month)} />;
+  const list = useList(childrenOf(month), shelfLength);
+  return <Shelf title={month.title} list={list} more={hrefOf(month)} />;
 }
 
 const collator = new Intl.Collator(locale, { sensitivity: "base", ignorePunctuation: true });
@@ -74,7 +82,7 @@ const collator = new Intl.Collator(locale, { sensitivity: "base", ignorePunctuat
 /** The home ranks each group. Groups with an exact title come first. */
 function Results({ words }: { words: string }) {
   const found = groups.map((group) => {
-    const list = useFound(group, words);
+    const list = useFirstFound(group, words);
     const best = list.firstPage().find(group.only ?? (() => true));
     const isExact = group !== files && !!best && collator.compare(best.title, words) === 0;
     return { ...group, list, best, isExact };
@@ -112,7 +120,7 @@ function Results({ words }: { words: string }) {
 export function FoundScreen({ view }: { view: string }) {
   const words = route.value.query.q ?? "";
   const group = groups.find(({ name }) => name === view) ?? files;
-  const list = useFound(group, words);
+  const list = useList(searchIn(group, words));
   const title = group === files ? t("Files and folders") : group.title;
   return (
     <>

@@ -25,6 +25,7 @@ import { useLoad } from "../ui/use_load";
 import { dialogs } from "../items/menu";
 import { disconnect } from "../player/choice";
 import { playRemotely } from "../player/commands";
+import { notice } from "../state/notices";
 import { skipAt, type Skip } from "../play_rules/evening";
 import type { Film } from "../player/film";
 import { useBedtime, type Halt } from "../player/film_bedtime";
@@ -301,9 +302,12 @@ export function WatchScreen(props: { item: Item }) {
   };
   const onDblClick = (click: MouseEvent) =>
     (isTouch.current && sideOf(click)) || toggleFullscreen();
+  const isAsleep = !isAwake && !video.paused && !isLoading;
+  // The way back leaves with the controls. The history still has it.
+  useEffect(() => void (isAsleep && notice.peek()?.undo && (notice.value = undefined)), [isAsleep]);
   return (
     <div
-      class={isAwake || video.paused || isLoading ? "watch" : "watch asleep"}
+      class={isAsleep ? "watch asleep" : "watch"}
       onPointerDown={({ pointerType }) => (isTouch.current = pointerType === "touch")}
       onPointerMove={({ pointerType, buttons }) => (pointerType !== "touch" || buttons) && wake()}
       // A clicked button must not take the focus, or the space bar would press it again.

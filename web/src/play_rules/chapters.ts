@@ -29,10 +29,13 @@ export function indexAt(starts: { startMs?: number }[], seconds: number): number
 }
 
 /** The length of a book that has these files, and the place in it. */
-export function bookProgress(files: Item[]): { positionMs: number; durationMs: number } {
+export function bookProgress(
+  files: Item[],
+  next?: Item,
+): { positionMs: number; durationMs: number } {
   let [positionMs, durationMs] = [0, 0];
   for (const file of files) {
-    if (file.positionMs) positionMs = durationMs + file.positionMs;
+    if (file.positionMs || file.id === next?.id) positionMs = durationMs + (file.positionMs ?? 0);
     durationMs += file.durationMs ?? 0;
   }
   return { positionMs, durationMs };

@@ -49,6 +49,9 @@ function isFar(from: Place, to: Place): boolean {
   return Math.abs(distance) > farSeconds;
 }
 
+/** Nobody needs help to find the first seconds of a film again. */
+const isAtBeginning = ({ item, seconds }: Place) => item.kind === "video" && seconds < farSeconds;
+
 /** Moves whatever plays that work. Otherwise it would soon overwrite the place again. */
 export async function movePlayerTo({ item, seconds }: Place): Promise<void> {
   tappedAt = 0;
@@ -86,7 +89,7 @@ function check(): void {
   const isSameWork = workOf(before?.item) === workOf(now.item);
   const left = isSameWork ? before : savedPlace(now.item);
   if (left) before = now;
-  if (left && isFar(left, now)) offerWayBack(left, now);
+  if (left && isFar(left, now) && !isAtBeginning(left)) offerWayBack(left, now);
 }
 
 function onTap({ target }: Event): void {

@@ -52,9 +52,9 @@ async function move(entries: Entries, from: number, to: number): Promise<void> {
   if (entry && other) await player.edit((queue) => moveBeside(queue, entry, side, other));
 }
 
-async function addToPlaylist(some: Entries): Promise<void> {
+async function addToPlaylist(some: Entries): Promise<boolean> {
   const [head, ...rest] = some.flatMap(({ item }) => (item.id ? item : []));
-  if (head) (await dialogs()).addToPlaylist(head, rest);
+  return !!head && (await dialogs()).addToPlaylist(head, rest);
 }
 
 function openEntryMenu(entry: Entry<Item>, at: number): void {

@@ -215,7 +215,7 @@ export async function request(path: string, options: Options = {}): Promise<Resp
   };
   const response = await fetchPatiently(`/api/v1${path}`, init, options.patienceMs ?? patienceMs);
   noteContact(response);
-  if (response.ok) return response;
+  if (response.ok || response.status === 304) return response;
   if (response.status === 401 && !path.startsWith("/session")) refusals.value += 1;
   throw await problemOf(response);
 }
@@ -227,6 +227,22 @@ export async function answer<T>(response: Response): Promise<T> {
 
 export async function get<T>(path: string): Promise<T> {
   return answer<T>(await request(path));
+}
+
+const answersKept = 24;
+const lastAnswers = new Map<string, { etag: string; value: unknown }>();
+
+/** As `get`, but the home sends no body if its last answer still holds. Do not change the result. */
+export async function getAgain<T>(path: string): Promise<T> {
+  const last = lastAnswers.get(path);
+  const response = await request(path, { headers: last && { "If-None-Match": last.etag } });
+  const value = last && response.status === 304 ? (last.value as T) : await answer<T>(response);
+  const etag = response.headers.get("ETag");
+  lastAnswers.delete(path);
+  if (etag) lastAnswers.set(path, { etag, value });
+  const [oldest = ""] = lastAnswers.keys();
+  if (lastAnswers.size > answersKept) lastAnswers.delete(oldest);
+  return value;
 }
 
 export async function send<T = unknown>(method: string, path: string, body?: unknown): Promise<T> {

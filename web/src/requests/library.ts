@@ -1,7 +1,7 @@
 // Reads a home's library, or the part of it that a share link opens.
 
 import { listed, madeUp, monthName } from "../text/format";
-import { get, urlOf, withQuery, type Query } from "./client";
+import { get, getAgain, urlOf, withQuery, type Query } from "./client";
 import { offlineUrl, orKept } from "./offline";
 import { pictureKey } from "../store/copies";
 import { isWhole, keptItems } from "../store/keeps";
@@ -72,7 +72,7 @@ async function askPage(listing: Listing, paging: Query): Promise<Page> {
     ...(words && { q: words, view }),
     ...paging,
   };
-  const page = await get<Page>(withQuery(`${homePath(home)}/${route}`, query));
+  const page = await getAgain<Page>(withQuery(`${homePath(home)}/${route}`, query));
   return { ...page, items: page.items.map((item) => itemOf(home, item)) };
 }
 

@@ -25,7 +25,7 @@ const views: Record<string, (item: Item) => unknown> = {
   tracks: isAudio,
   playlists: ({ collection }) => collection?.startsWith("playlist"),
   films: ({ role }) => role === "film",
-  series: ({ collection }) => collection === "series" || collection === "season",
+  series: ({ collection }) => collection === "series",
   episodes: ({ role }) => role === "episode",
   clips: ({ role }) => role === "clip",
   favourites: ({ favouriteAt }) => favouriteAt,
@@ -51,9 +51,9 @@ function progressIn(episodes: Item[]): { last?: Item; next?: Item } {
 
 function shown(item: Item): Item {
   if (!item.episodeCount) return withMarks(item);
-  const unwatched = keptFiles(item).filter((episode) => !withMarks(episode).playCount);
+  const unwatched = filesHere(item).filter((episode) => !withMarks(episode).playCount);
   const first = unwatched.find(({ season }) => season !== 0) ?? unwatched[0];
-  const { next = first } = progressIn(keptFiles(item));
+  const { next = first } = progressIn(filesHere(item));
   return { ...withMarks(item), unwatchedCount: unwatched.length, nextId: next?.id };
 }
 
@@ -89,7 +89,7 @@ void recalled.then(() => (genres.value = (remembered.get("genres") ?? []) as Ite
 
 export const genreNames = ({ genre }: Item): string[] => genre?.toLowerCase().split(", ") ?? [];
 
-/** The albums, artists and genres of the kept songs, each with what is kept of it. */
+/** The albums, artists and genres of the kept songs and the series of the kept seasons. */
 const groups = computed(() => {
   const found = new Map<string, { item: Item; roles: Set<string>; works: Set<Item> }>();
   const add = (item: Item, role: string, work: Item) => {
@@ -118,6 +118,16 @@ const groups = computed(() => {
     for (const genre of genreNames(song).flatMap((name) => genreNamed.get(home + name) ?? []))
       add(genre, "genre", work);
   }
+  for (const season of keptItems.value.values()) {
+    const { home, collection, seriesId: id, series: title = "", episodeCount = 0 } = season;
+    if (collection !== "season" || !id || keptItems.value.has(id)) continue;
+    const series = add(
+      { home, id, title, kind: "container", collection: "series" },
+      "series",
+      season,
+    );
+    series.episodeCount = (series.episodeCount ?? 0) + episodeCount;
+  }
   return found;
 });
 
@@ -144,7 +154,8 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
   const role = groupViews[view ?? ""];
   const isListed = isChosen || !view || role ? () => true : views[view];
   if (!isListed) return [];
-  const grouped = [...groups.peek().values()].filter(({ roles }) => roles.has(role ?? "album"));
+  const groupRole = role ?? (view === "series" ? view : "album");
+  const grouped = [...groups.peek().values()].filter(({ roles }) => roles.has(groupRole));
   const roots = (isChosen ? keeps.peek() : grouped).map(({ item }) => item);
   const all = isChosen || role ? roots : [...keptItems.peek().values(), ...roots];
   const wanted = folded(words ?? "").split(/\s+/);

@@ -108,6 +108,9 @@ export function facts(...parts: (string | number | false | undefined)[]): string
   return parts.filter(Boolean).map(String).map(apart).join(" · ");
 }
 
+/** Of what the view "continue" lists: whether it is no film, episode or book. */
+export const isMusic = ({ kind, audiobook }: Item): boolean => kind !== "video" && !audiobook;
+
 export function homeName(home: Home | undefined): string {
   const name = home?.name || "A home";
   return home?.owner

@@ -1,36 +1,121 @@
-// An entry of the home's history in words, for the app and for the household's TV.
+// The home's history as rows, one for each work and sitting, for the app and the household's TV.
 
 import type { HistoryEntry } from "../api/types";
-import { clock, count, episodeNumber, facts, shownTitle, when } from "./format";
-import { t } from "../words/words";
+import { clock, count, episodeNumber, facts, shownTitle } from "./format";
+import { locale, t } from "../words/words";
 
-export function titleOfEntry({ kind, item, list }: HistoryEntry): string {
-  if (kind === "queue" && list) return shownTitle(list);
-  return item.role === "episode" ? facts(item.series, episodeNumber(item)) : item.title;
+/** A longer rest, or another day, begins a new sitting. It outlasts all but the longest films. */
+const restMs = 4 * 3_600_000;
+
+export interface Sitting {
+  /** The id of the film, series, book, album, playlist or other item that the row plays. */
+  work: string;
+  title: string;
+  day: string;
+  /** The latest first. */
+  entries: [HistoryEntry, ...HistoryEntry[]];
+  /** Whether the work has a later sitting. */
+  isOvertaken: boolean;
 }
 
-function deedOf({ kind, item, isUndo, file }: HistoryEntry): string {
-  const deed = {
-    start: file ? t("Played again") : t("Started"),
-    jump: t("Left a place"),
-    queue: t("New queue"),
-    watched: item.audiobook ? t("Marked as finished") : t("Marked as watched"),
+/** With `undoes`, all that the entry has overwritten is put back. Otherwise only its place is. */
+export interface WayBack {
+  text: string;
+  entry: HistoryEntry;
+  undoes: boolean;
+}
+
+function workOf({ kind, item, list }: HistoryEntry): [id: string, title: string] {
+  if (item.seriesId) return [item.seriesId, item.series ?? item.title];
+  if (item.audiobook && item.albumId) return [item.albumId, item.album ?? item.title];
+  const work = (kind === "queue" && item.kind !== "video" && list) || item;
+  return [work.cardId ?? work.id, shownTitle(work)];
+}
+
+function dayName(time: string): string {
+  const [date, today, yesterday] = [new Date(time), new Date(), new Date()];
+  yesterday.setDate(today.getDate() - 1);
+  if (date.toDateString() === today.toDateString()) return t("Today");
+  if (date.toDateString() === yesterday.toDateString()) return t("Yesterday");
+  const year = date.getFullYear() === today.getFullYear() ? undefined : "numeric";
+  return date.toLocaleDateString(locale, { weekday: "long", day: "numeric", month: "long", year });
+}
+
+export function sittingsOf(entries: HistoryEntry[]): Sitting[] {
+  const sittings: Sitting[] = [];
+  const earliest = new Map<string, [Sitting, number]>();
+  // A change that was made offline arrives late.
+  const order = ({ at }: HistoryEntry) => Date.parse(at);
+  const isLater = (a: HistoryEntry, b: HistoryEntry) =>
+    order(b) - order(a) || entries.indexOf(a) - entries.indexOf(b);
+  for (const entry of entries.slice().sort(isLater)) {
+    const [[work, title], day] = [workOf(entry), dayName(entry.at)];
+    const [later, beganAt = 0] = earliest.get(work) ?? [];
+    const goesOn = later?.day === day && beganAt - order(entry) < restMs;
+    const sitting: Sitting = goesOn
+      ? later
+      : { work, title, day, entries: [entry], isOvertaken: !!later };
+    if (goesOn) sitting.entries.push(entry);
+    else sittings.push(sitting);
+    earliest.set(work, [sitting, order(entry)]);
+  }
+  return sittings;
+}
+
+/** Nothing for an entry that only tells of playing. */
+function markOf({ kind, item, others }: HistoryEntry): string | undefined {
+  const marks: Partial<Record<HistoryEntry["kind"], string>> = {
+    watched: item.audiobook ? t("Finished") : t("Watched"),
     unwatched: item.audiobook ? t("Marked as not begun") : t("Marked as unwatched"),
     favourite: t("Added to favourites"),
-    unfavourite: t("Removed from favourites"),
+    unfavourite: facts(t("Removed from favourites"), others && count(others + 1, "item")),
     rating: t("Rating changed"),
     hide: t("Hidden from “Next up”"),
     unhide: t("Shown in “Next up”"),
-  }[kind];
-  return isUndo ? t("Undone: {change}", { change: deed }) : deed;
+  };
+  return marks[kind];
 }
 
-/** What was done and when, and the place to which an undo leads, if there is one. */
-export function linesOfEntry(entry: HistoryEntry): [deed: string, place: string] {
-  const { at, item, others, file, positionMs = 0 } = entry;
-  const deed = facts(deedOf(entry), others && count(others + 1, "item"), when(at));
+/** When the sitting ended, and what was done last. */
+export function aboutSitting({ entries: [last] }: Sitting): string {
+  const time = new Date(last.at).toLocaleTimeString(locale, { hour: "2-digit", minute: "2-digit" });
+  const change = markOf(last);
+  const deed = change && last.isUndo ? t("Undone: {change}", { change }) : change;
+  return facts(time, episodeNumber(last.item), deed);
+}
+
+/** Such as "Go back to 1:10". It names the file if the work has several, or is another one. */
+function goingBack({ file, positionMs = 0 }: HistoryEntry, { work }: Sitting): string | undefined {
+  if (!file) return undefined;
   const time = clock(positionMs / 1000);
-  if (!file) return [deed, ""];
-  if (file.id === item.id) return [deed, t("You were at {time}.", { time })];
-  return [deed, t("You were in “{title}”, at {time}.", { title: file.title, time })];
+  if ((file.cardId ?? file.id) === work) return t("Go back to {time}", { time });
+  const title = episodeNumber(file) || file.title;
+  return positionMs < 1000
+    ? t("Go back to “{title}”", { title })
+    : t("Go back to {time} in “{title}”", { time, title });
+}
+
+/** A start overwrites nothing, but the first one of an episode moves its series on. */
+function startOf({ kind, item, file }: HistoryEntry, { entries }: Sitting): string | undefined {
+  const end = entries.filter((each) => each.kind === "watched" && each.item.id === item.id)[0];
+  return kind === "start" && item.seriesId && !file && (!end || end.isUndo)
+    ? t("Started")
+    : undefined;
+}
+
+/** An older sitting must not take back the marks of later ones. */
+export function waysBack(sitting: Sitting): WayBack[] {
+  const ways: WayBack[] = [];
+  for (const entry of sitting.entries) {
+    const place = entry.kind === "start" ? undefined : goingBack(entry, sitting);
+    const mark = markOf(entry) ?? startOf(entry, sitting);
+    if (mark && !sitting.isOvertaken && !entry.isUndo) {
+      const change = facts(episodeNumber(entry.item), mark);
+      ways.push({ text: facts(t("Undo “{change}”", { change }), place), entry, undoes: true });
+    } else if (place) {
+      const undoes = entry.kind === "queue" || !(mark || sitting.isOvertaken);
+      ways.push({ text: place, entry, undoes });
+    }
+  }
+  return ways;
 }

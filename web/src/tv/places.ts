@@ -1,7 +1,7 @@
 // The tabs of the household's TV, and the three pages that are made of shelves.
 
 import type { Item } from "../api/types";
-import { episodeNumber, facts } from "../text/format";
+import { episodeNumber, facts, isMusic } from "../text/format";
 import { chooseLanguage, languages } from "../words/languages";
 import { filteredPage } from "./filters";
 import { alphabet, alphabetKey, keys } from "./letters";
@@ -15,6 +15,7 @@ export type Place = [name: string, page: () => Page];
 type View = [view: string, title: string];
 
 const typingMs = 250;
+const viewPath = "items?view=";
 
 const newAlbums: View = ["recent-albums&music=1", t("New albums")];
 const series: View = ["series", t("Series")];
@@ -29,7 +30,6 @@ const sortedMusic: View[] = [
 ];
 const markedMusic: View[] = [
   ["favourites", t("Favourites")],
-  ["history", t("Recently played")],
   ["most-played", t("Most played")],
   ["rated", t("Best rated")],
 ];
@@ -60,27 +60,31 @@ function load(source: string): Promise<unknown> {
 /** The history is fetched when it is first opened, and with it the app's words. */
 function historyPage(actions: Actions): Page {
   return async (rows) => {
-    const words = document.querySelector<HTMLScriptElement>("[data-tag]");
-    if (!window.historyPage && words) await load(words.src.replace("/tv-", "/app-"));
-    if (!window.historyPage) await load("/tv-history.js");
+    if (!window.historyPage) {
+      const words = document.querySelector<HTMLScriptElement>("[data-tag]");
+      if (words) await load(words.src.replace("/tv-", "/app-"));
+      await load("/tv-history.js");
+    }
     await window.historyPage!(actions)(rows);
   };
 }
 
 function startPage(pages: Pages, actions: Actions): Page {
+  const first = (view: string) => pages.first(viewPath + view);
   return async (rows) => {
-    const [due, addShelves] = await Promise.all([
-      pages.first("items?view=continue"),
-      pages.shelves("items?view=", [
+    const [due, music, addShelves] = await Promise.all([
+      first("continue"),
+      first("continue&music=1"),
+      pages.shelves(viewPath, [
         ["films&sort=-added", t("New films")],
         series,
         newAlbums,
         ["months", t("Photos")],
       ]),
     ]);
-    // The saved queue is shown as the song at which it was left, which stands for its album too.
-    const queue = due.filter(({ id }) => id === queueId)[0];
-    const [song] = queue ? await pages.first(`items?view=queue&offset=${queue.index ?? 0}`) : [];
+    // The saved queue is shown as the song at which it was left, which may be a song of a mix.
+    const queue = music.find(({ id }) => id === queueId);
+    const [song] = queue ? await first(`queue&offset=${queue.index ?? 0}`) : [];
     const cellOf = (item: Item) => {
       const { id, series, seriesId } = item;
       const shown = (item === queue && song) || item;
@@ -90,10 +94,12 @@ function startPage(pages: Pages, actions: Actions): Page {
       // The focus stays with a series when its next episode takes the place of the last.
       return Object.assign(pages.cell(named, "wide", resume, shown), { id: seriesId ?? id });
     };
-    const cells = due.filter(({ collection }) => collection !== "album").map(cellOf);
     actions.addViewers(rows);
     const firstShelf = rows.length;
-    rows.add(cells, { title: tAs("playback", "Continue") });
+    rows.add(due.filter((item) => !isMusic(item)).map(cellOf), {
+      title: tAs("playback", "Continue"),
+    });
+    rows.add(music.map(cellOf), { title: t("Recent music") });
     addShelves(rows);
     rows.select(firstShelf, 0);
     if (rows.length === 0) return;
@@ -110,7 +116,7 @@ function startPage(pages: Pages, actions: Actions): Page {
 
 function photosPage(pages: Pages, actions: Actions): Page {
   return async (rows) => {
-    const { items } = await actions.get<{ items: Item[] }>("items?view=playlists&limit=500");
+    const { items } = await actions.get<{ items: Item[] }>(`${viewPath}playlists&limit=500`);
     const albums = items.filter(({ photoAlbum, childCount }) => photoAlbum && childCount);
     rows.add(
       albums.map((item) => pages.cell(item, "wide", () => pages.choose(item, albums))),
@@ -128,7 +134,7 @@ function musicPage(pages: Pages, actions: Actions): Page {
       );
       rows.add(onFocus(cells, () => actions.say([t("Music")])));
     }
-    (await pages.shelves("items?view=", [newAlbums]))(rows);
+    (await pages.shelves(viewPath, [newAlbums]))(rows);
   };
 }
 

@@ -33,6 +33,15 @@ export function openDialog(render: (close: () => void) => ComponentChildren): Pr
   });
 }
 
+/** As `openDialog`, but settles with whether `done` was called, and so the person did not cancel. */
+export async function openTask(
+  render: (done: () => void, close: () => void) => ComponentChildren,
+): Promise<boolean> {
+  let isDone = false;
+  await openDialog((close) => render(() => void (isDone = true), close));
+  return isDone;
+}
+
 export function closeDialogs(): void {
   layers.peek().forEach((layer) => layer.close());
 }
@@ -124,14 +133,13 @@ export function Dialog({ title, onKeyDown, children, ...rest }: DialogProps) {
 }
 
 /** `more` is shown between the text and the buttons. */
-export async function confirm(
+export function confirm(
   title: string,
   text: string,
   yes: string,
   more?: ComponentChildren,
 ): Promise<boolean> {
-  let isConfirmed = false;
-  await openDialog((close) => (
+  return openTask((done, close) => (
     <Dialog title={title}>
       <p>{text}</p>
       {more}
@@ -140,7 +148,7 @@ export async function confirm(
         <Button
           class="primary"
           onClick={() => {
-            isConfirmed = true;
+            done();
             close();
           }}
         >
@@ -149,7 +157,6 @@ export async function confirm(
       </div>
     </Dialog>
   ));
-  return isConfirmed;
 }
 
 export interface Choice {
@@ -167,9 +174,9 @@ export function openMenu(title: string, choices: (Choice | false | undefined | "
     <Dialog title={title}>
       <div class="menu">
         {choices.map(
-          (choice) =>
+          (choice, at) =>
             choice && (
-              <Button key={choice.text} icon={choice.icon} onClick={() => choose(choice, close)}>
+              <Button key={at} icon={choice.icon} onClick={() => choose(choice, close)}>
                 {choice.text}
               </Button>
             ),

@@ -18,7 +18,7 @@ import { plural, t } from "../words/words";
 export interface RowAction<T extends Row = Row> {
   text: string;
   icon: string;
-  /** Gets the selected rows in the list's order. The selection ends when it has succeeded. */
+  /** Gets the selected rows in the list's order. The selection ends unless it fails or gives false. */
   run(items: T[], indices: number[]): unknown;
 }
 
@@ -101,11 +101,11 @@ function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
   const indices = selection.picks.map(({ index }) => index);
   const isAll = indices.length === total;
   const run = (action: RowAction) => async () => {
-    await action.run(
+    const result = await action.run(
       selection.picks.map(({ item }) => item),
       indices,
     );
-    end();
+    if (result !== false) end();
   };
   return (
     <div class="selection-bar" role="group" aria-label={t("Selection")}>

@@ -1,9 +1,7 @@
 #include "nodes/home/api/page/static_files.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/text.hpp"
 #include "nodes/common/http/conditions.hpp"
-#include "nodes/common/http/text.hpp"
 #include "nodes/home/api/page/built_files.hpp"
 
 #include <algorithm>
@@ -43,17 +41,6 @@ http::Response response_with_policy(std::string_view type, const char* caching,
   return response;
 }
 
-/// Whether Accept-Encoding names gzip with a weight above zero. Source: RFC 9110, 12.5.3.
-bool accepts_gzip(const http::Request& request) {
-  const auto accepted = ascii_lower(request.fields.find("accept-encoding").value_or(""));
-  return std::ranges::any_of(http::list_elements(accepted), [](std::string_view element) {
-    const auto weight = element.find(';');
-    return http::trimmed(element.substr(0, weight)) == "gzip" &&
-           (weight == std::string_view::npos ||
-            element.find_first_of("123456789", weight) != std::string_view::npos);
-  });
-}
-
 }  // namespace
 
 const std::vector<std::string>& paths() {
@@ -71,7 +58,7 @@ const std::vector<std::string>& paths() {
 
 http::Response file_response(const http::Request& request, std::string_view path) {
   const auto& file = file_at(path);
-  const bool compresses = !file.gzip.empty() && accepts_gzip(request);
+  const bool compresses = !file.gzip.empty() && http::accepts_gzip(request.fields);
   const bool has_hashed_name = path.starts_with("/assets/");
   auto response = response_with_policy(
       file.type, has_hashed_name ? "public, max-age=31536000, immutable" : "no-cache",

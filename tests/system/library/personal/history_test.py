@@ -190,23 +190,54 @@ class BoundsTest(HistorySite):
         self.assertEqual(self.marks()["Episode 2"], before)
 
 
+class ForgettingTest(HistorySite):
+    def test_a_removed_entry_and_a_cleared_history_leave_all_marks_and_no_trace(self) -> None:
+        self.queue("Daisy", query=f"list={self.ids['Meadow']}")
+        self.queue("Anchor", query=f"list={self.ids['Shore']}")
+        self.place("Salt", 60)
+        self.change("Episode 1", "POST plays")
+        marks = self.marks()
+        self.pc.call("POST", "history/remove", {"changes": [self.history()[-1]["id"]]}, 204)
+        self.assertEqual([title for _, title in self.story()], ["Episode 1", "Salt", "Anchor"])
+        self.assertNotRegex(str(self.pc.call("GET", "personal")), "Daisy|Meadow")
+        self.pc.call("POST", "history/remove", {"changes": ["soon"]}, 400)
+        self.pc.call("DELETE", "history", status=204)
+        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.assertEqual((self.history(), self.marks()), ([], marks))
+        self.assertNotIn("history", self.pc.call("GET", "personal"))
+
+    def test_a_person_removes_only_their_own_entries(self) -> None:
+        ben = self.limit_ben("Films")
+        own = self.change("Salt", "PUT watched")
+        ben("history/remove", {"changes": [own]})
+        self.assertEqual(self.story(), [("watched", "Salt")])
+
+
 class ContinueTest(HistorySite):
-    def test_the_latest_thing_is_first(self) -> None:
-        self.change("Anchor", "POST plays", age_ms=3 * HOUR)
+    def test_the_latest_work_is_first_and_music_follows_all_works(self) -> None:
         self.place("Salt", 60, 2 * HOUR)
         self.change("Episode 1", "POST plays", age_ms=HOUR)
+        self.queue("Anchor", query=f"list={self.ids['Shore']}")
         self.assertEqual(self.titles("continue"), ["Episode 2", "Salt", "Shore"])
         self.place("Salt", 70)
         self.assertEqual(self.titles("continue"), ["Salt", "Episode 2", "Shore"])
 
-    def test_a_playlist_is_offered_in_place_of_the_albums_of_its_songs(self) -> None:
+    def test_an_album_or_a_playlist_is_offered_only_if_it_was_started_as_such(self) -> None:
         morning = self.playlist({"id": self.ids["Daisy"]})
         self.queue("Daisy", query=f"list={morning}&ageMs={HOUR}")
-        self.change("Daisy", "POST plays", age_ms=HOUR - 60_000)
         self.queue("Anchor", query=f"list={self.ids['Shore']}")
-        self.assertEqual(self.titles("continue"), ["Shore", "List"])
         self.change("Daisy", "POST plays")
-        self.assertEqual(self.titles("continue"), ["Meadow", "Shore", "List"])
+        self.assertEqual(self.titles("continue"), ["Shore", "List"])
+
+    def test_a_book_is_offered_at_its_next_file_until_it_is_hidden(self) -> None:
+        self.change("Part 1", "POST plays")
+        self.assertEqual(self.titles("continue"), ["Part 2"])
+        self.change("Saga", "PUT hidden")
+        self.assertEqual(self.titles("continue"), [])
+        self.change("Part 2", "POST plays")
+        self.assertEqual(self.titles("continue"), ["Part 3"])
+        self.change("Part 3", "POST plays")
+        self.assertEqual(self.titles("continue"), [])
 
 
 if __name__ == "__main__":

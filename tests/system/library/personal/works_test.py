@@ -88,7 +88,7 @@ class WorksSite(HomeTest):
         head = self.pc.at_public("/api/v1/session", body={"invitation": name_of(url)})[1]
         cookie = re.search(r"=(\w+);", head["set-cookie"])[1]
         return lambda path, body=None: json.loads(
-            self.pc.at_public(f"/api/v1/{self.pc.base}/{path}", cookie, body)[2]
+            self.pc.at_public(f"/api/v1/{self.pc.base}/{path}", cookie, body)[2] or "null"
         )
 
 
