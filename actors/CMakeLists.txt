@@ -36,7 +36,9 @@ hearth_layer(machines FOLDER actors
     library/catalogue/folder_ids.cpp library/catalogue/library_scan.cpp
     library/catalogue/missing_places.cpp library/catalogue/move_tracker.cpp
     library/catalogue/moved_files.cpp library/catalogue/next_version.cpp
-    library/changes/change_records.cpp library/changes/earlier_relinks.cpp
+    library/catalogue/wanted_proofs.cpp
+    library/changes/change_records.cpp library/changes/earlier_imports.cpp
+    library/changes/earlier_relinks.cpp
     library/changes/import_index.cpp library/changes/inheritance.cpp
     library/changes/history_records.cpp
     library/changes/late_changes.cpp library/changes/personal_import.cpp
@@ -62,7 +64,8 @@ hearth_layer(machines FOLDER actors
     library/lists/film_marks.cpp library/lists/followed_files.cpp library/lists/heirs.cpp
     library/lists/given_files.cpp
     library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
-    library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/linked_item.cpp
+    library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/link_proofs.cpp
+    library/lists/linked_item.cpp
     library/lists/history_lists.cpp
     library/lists/list_search.cpp library/lists/marked_lists.cpp library/lists/music_context.cpp
     library/lists/music_lists.cpp library/lists/playlist_lists.cpp library/lists/playlist_names.cpp
@@ -143,8 +146,9 @@ hearth_layer(machines FOLDER actors
     library/catalogue/folder_copies.hpp library/catalogue/folder_ids.hpp
     library/catalogue/library_scan.hpp library/catalogue/missing_places.hpp
     library/catalogue/move_tracker.hpp library/catalogue/moved_files.hpp
-    library/catalogue/next_version.hpp
-    library/changes/change_records.hpp library/changes/earlier_relinks.hpp
+    library/catalogue/next_version.hpp library/catalogue/wanted_proofs.hpp
+    library/changes/change_records.hpp library/changes/earlier_imports.hpp
+    library/changes/earlier_relinks.hpp
     library/changes/import_index.hpp library/changes/inheritance.hpp
     library/changes/history_records.hpp
     library/changes/late_changes.hpp library/changes/personal_library.hpp
@@ -173,7 +177,8 @@ hearth_layer(machines FOLDER actors
     library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
     library/lists/given_files.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
-    library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/linked_item.hpp
+    library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/link_proofs.hpp
+    library/lists/linked_item.hpp
     library/lists/history_lists.hpp library/lists/index_port.hpp
     library/lists/list_search.hpp library/lists/marked_lists.hpp library/lists/music_context.hpp
     library/lists/music_lists.hpp library/lists/playlist_lists.hpp library/lists/playlist_names.hpp

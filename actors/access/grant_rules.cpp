@@ -117,8 +117,14 @@ Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
 }
 
 bool may_tell_place(const StreamRequest& request, const Item& item) {
-  return request.rendition.format == RenditionFormat::original &&
-         (request.part == StreamPart::art || item.kind != ItemKind::audio);
+  const auto format = request.rendition.format;
+  if (format == RenditionFormat::original) {
+    return request.part == StreamPart::art || item.kind != ItemKind::audio;
+  }
+  // Drones and dashcams write their position into subtitles.
+  return is_own_recording(item) &&
+         (format == RenditionFormat::webvtt || format == RenditionFormat::srt ||
+          request.rendition.burnt_subtitle);
 }
 
 std::vector<GrantId> lineage_of(const Grant& creator) {

@@ -37,4 +37,8 @@ struct Rights {
 /// Returns the rights of whoever holds `grant`, which the caller has verified.
 [[nodiscard]] Rights rights_of(const Grant& grant);
 
+struct Item;
+/// A photo, or a video that belongs to no film or series. Its texts may tell where it was taken.
+[[nodiscard]] bool is_own_recording(const Item& item);
+
 }  // namespace hearth::home

@@ -246,7 +246,8 @@ Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards
     return Error{ErrorCode::item_gone, "what this link was made for is gone"};
   }
   if (!files.withheld.empty()) {
-    const auto known = updated(link, false);
+    const auto known =
+        LinkUpdates{index_.items(view), personal_.known(), link_salt_}.followed(link, nullptr);
     auto narrowed = view.of_account({}, scope_of_given(files, view.store()));
     narrowed.set_knows_cards(knows_cards);
     return LinkedItem(index_, narrowed,
@@ -264,16 +265,19 @@ Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards
   return LinkedItem(index_, view, link.item, link.has_all_parts);
 }
 
-Grant LibraryMachine::updated(const Grant& link, bool is_approved, Arrivals* arrivals) const {
+Grant LibraryMachine::updated(const Grant& link, bool is_approved, Arrivals* arrivals) {
   const auto view = view_for_links();
   const auto items = index_.items(view);
   const LinkUpdates updates{items, personal_.known(), link_salt_};
-  return is_approved ? updates.approved(link) : updates.followed(link, arrivals);
+  return with_due_proofs(is_approved ? updates.approved(link) : updates.followed(link, arrivals),
+                         items);
 }
 
-Grant LibraryMachine::edited(const Grant& link, const std::vector<ItemId>& before) const {
+Grant LibraryMachine::edited(const Grant& link, const std::vector<ItemId>& before) {
   const auto view = view_for_links();
-  return LinkUpdates{index_.items(view), personal_.known(), link_salt_}.edited(link, before);
+  const auto items = index_.items(view);
+  return with_due_proofs(LinkUpdates{items, personal_.known(), link_salt_}.edited(link, before),
+                         items);
 }
 
 bool LibraryMachine::reaches_links(const PersonalChange& change, const std::vector<ItemId>& linked,

@@ -1,5 +1,6 @@
 #include "actors/library/library_machine.hpp"
 
+#include "actors/library/lists/link_proofs.hpp"
 #include "actors/library/names/stable_hash.hpp"
 
 #include <algorithm>
@@ -86,12 +87,17 @@ void LibraryMachine::warm(const LibraryCaller& caller) {
 }
 
 bool LibraryMachine::has_work() const {
-  return is_between_scans_ && !is_disk_full_ && (has_personal_work_ || !cold_.empty());
+  return is_between_scans_ && !is_disk_full_ &&
+         (has_personal_work_ || !cold_.empty() || scan_.proofs().is_due());
 }
 
 void LibraryMachine::work(const LibraryEffects& effects) {
   if (!has_work()) {
     return;
+  }
+  for (const auto& [folder, scope] : scan_.proofs().take_due()) {
+    const FolderChanged changed{scope};
+    step_scan({}, effects, [&](ScanStep& step) { scan_.take(changed, step); });
   }
   const PersonalStep step{catalogue_, index_, effects.appends};
   WorkBudget budget;
@@ -138,6 +144,12 @@ void LibraryMachine::step_scan(WallTime now, const LibraryEffects& effects,
     index_.update(catalogue_.store(), touched);
     personal_.touch(touched);
   }
+}
+
+Grant LibraryMachine::with_due_proofs(Grant link, const LibraryItems& items) {
+  forget_unusable_proofs(link);
+  scan_.proofs().add(files_lacking_proof(link, items), items.store());
+  return link;
 }
 
 LibraryScope LibraryMachine::scope_of(const GivenFolders<FolderId>& given) const {

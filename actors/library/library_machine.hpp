@@ -111,10 +111,9 @@ class LibraryMachine {
   /// Likewise for a stored link. Error: `item_gone` if its id has come to name something else.
   [[nodiscard]] Result<LinkedItem> open_link(const Grant& link, bool knows_cards = true,
                                              const FamilyScopes& family = {}) const;
-  /// See `LinkUpdates`.
-  [[nodiscard]] Grant updated(const Grant& link, bool is_approved,
-                              Arrivals* arrivals = nullptr) const;
-  [[nodiscard]] Grant edited(const Grant& link, const std::vector<ItemId>& before) const;
+  /// See `LinkUpdates`. `work` then has those files read again whose proof the link lacks.
+  [[nodiscard]] Grant updated(const Grant& link, bool is_approved, Arrivals* arrivals = nullptr);
+  [[nodiscard]] Grant edited(const Grant& link, const std::vector<ItemId>& before);
   /// Those since the last call.
   [[nodiscard]] Arrivals take_arrivals() { return std::exchange(arrivals_, {}); }
   /// Empty unless the owner has such a playlist.
@@ -140,6 +139,7 @@ class LibraryMachine {
                                             const StreamRequest& request);
   [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query,
                                                 const LibraryView& view) const;
+  [[nodiscard]] Grant with_due_proofs(Grant link, const LibraryItems& items);
   [[nodiscard]] LibraryView view_for_links(const FamilyScopes& family = {}) const;
   [[nodiscard]] std::optional<Result<ItemId>> folder_on_disk(const std::string& path) const;
   [[nodiscard]] Result<ItemId> walk(std::string_view path) const;

@@ -41,6 +41,7 @@ inline constexpr std::size_t more_withheld_max = 97;
 struct ContentMark {
   std::uint64_t fingerprint = 0;
   std::uint32_t sound = 0;  ///< Retagging keeps it.
+  std::uint32_t proof = 0;  ///< As in `CatalogueEntry`.
   friend auto operator<=>(const ContentMark&, const ContentMark&) = default;
 };
 
@@ -53,6 +54,7 @@ struct GivenFile {
   std::uint64_t successor_key = 0;
   std::uint32_t length_ms = 0;  ///< Of one episode. Zero for a part of a film.
   bool is_spare = false;        ///< It has arrived as a better copy, and the link has not shown it.
+  std::uint32_t proof = 0;      ///< As in `CatalogueEntry`.
   friend auto operator<=>(const GivenFile&, const GivenFile&) = default;
 };
 

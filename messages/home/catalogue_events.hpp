@@ -47,6 +47,9 @@ struct CatalogueEntry {
   std::uint64_t fingerprint = 0;    ///< Of the content, to recognise a moved file.
   DiskState disk = {};
   std::uint32_t sound = 0;  ///< A hash of some of its audio, which retagging keeps. Zero: unknown.
+  /// A hash that new metadata keeps and that other content does not share, by which a link follows
+  /// its file. Zero: unknown. A photo gets it only when a link needs it.
+  std::uint32_t proof = 0;
   SeriesFolder series = {};
   CueSheet cue = {};  ///< Of a disc image.
   CueCut cut = {};    ///< Of a track of a disc image. Such an entry is derived, and never stored.

@@ -88,6 +88,7 @@ void Codec<CatalogueEntry>::write(Wire::Builder to, const CatalogueEntry& from) 
   to.setMountBytes(from.disk.mount_bytes);
   to.setIsLinked(from.disk.is_linked);
   to.setSound(from.sound);
+  to.setProof(from.proof);
   to.setSidecars(from.disk.sidecars);
   if (!from.series.title.empty()) {
     Codec<SeriesFolder>::write(to.initSeries(), from.series);
@@ -113,6 +114,7 @@ CatalogueEntry Codec<CatalogueEntry>::read(Wire::Reader from, FieldReader& in) {
       .disk = {from.getCtimeNs(), from.getDiskKey(), from.getMountBytes(), from.getIsLinked(),
                from.getSidecars()},
       .sound = from.getSound(),
+      .proof = from.getProof(),
       .series = Codec<SeriesFolder>::read(from.getSeries(), in),
       .cue = from.hasCue() ? Codec<CueSheet>::read(from.getCue(), in) : CueSheet{},
   };

@@ -20,6 +20,7 @@ enum GrantKind {
 struct ContentMark {
   fingerprint @0 :UInt64;
   sound @1 :UInt32;
+  proof @2 :UInt32;
 }
 
 struct Work {
@@ -45,6 +46,7 @@ struct GivenFile {
   successorKey @3 :UInt64;
   lengthMs @4 :UInt32;
   isSpare @5 :Bool;
+  proof @6 :UInt32;
 }
 
 struct LinkReach {

@@ -218,6 +218,7 @@ struct CatalogueEntry $Codec.handWritten {
   sidecars @16 :UInt32;
   series @17 :Library.SeriesFolder;
   cue @18 :Library.CueSheet;
+  proof @19 :UInt32;
 }
 
 struct ItemAdded {

@@ -11,6 +11,7 @@
 #include "nodes/home/scan/decode/description_text.hpp"
 #include "nodes/home/scan/decode/motion_photo.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
+#include "nodes/home/scan/decode/picture_hash.hpp"
 #include "nodes/home/scan/decode/subtitle_cues.hpp"
 
 #include <cstddef>
@@ -31,6 +32,10 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   HEARTH_CHECK(orientation >= 1 && orientation <= 8 && hearth::is_utf8(answer.keywords));
   const auto motion = home::find_appended_video(file, text);
   HEARTH_CHECK(text.substr(motion.offset, motion.bytes.size()) == motion.bytes);
+  for (const auto* format : {"jpg", "png", "webp"}) {
+    HEARTH_CHECK((home::picture_hash(file, format, 1) == 0) ==
+                 (home::picture_hash(file, format, 6) == 0));
+  }
 
   for (const auto* extension : {"nfo", "json", "xmp"}) {
     const auto sent = home::encode_probe_answer(home::parse_description(extension, text));

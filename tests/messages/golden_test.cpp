@@ -229,6 +229,11 @@ TEST(Golden, VersionFiveOfGrantsHasTheBytesItAlwaysHad) {
   expect_golden("access_files", home::AccessChanged{{{.reach = reach, .hides_originals = true}}});
 }
 
+TEST(Golden, VersionSixOfGrantsHasTheBytesItAlwaysHad) {
+  const home::LinkReach reach{.has_files = true, .files = {{.fingerprint = 1, .proof = 2}}};
+  expect_golden("access_proofs", home::AccessChanged{{{.contents = {{1, 0, 2}}, .reach = reach}}});
+}
+
 TEST(Golden, AnErasureOfPersonalDataHasTheBytesItAlwaysHad) {
   home::PersonalRecord record{AccountId{{1}}, 2, usual<home::ChangePersonal>()};
   record.erases = true;

@@ -266,7 +266,8 @@ CatalogueEntry CatalogueMachine::entry_of(const FileProbed& probed, const ItemId
                        probed.probe_version,
                        file.fingerprint,
                        file.disk,
-                       probed.sound};
+                       probed.sound,
+                       probed.proof};
   if (probed.moved_from.is_zero()) {
     take_cue_tracks(probed.cue, entry);
   } else {
@@ -446,7 +447,7 @@ std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScop
                   paths_hash({&store_.text(entry.art_path), 1}),
                   entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0, entry.probe_version,
                   entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false,
-                  entry.kind == ItemKind::video, entry.fingerprint});
+                  entry.kind == ItemKind::video, entry.fingerprint, entry.proof != 0});
   }
   for (const auto& [id, file] : store_.rejected()) {
     if (is_rejected_in(scope, file)) {

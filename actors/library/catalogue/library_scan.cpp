@@ -166,6 +166,7 @@ void LibraryScan::begin_run(Folder& folder, ScanStep& step) {
   folder.pending.paths.clear();
   folder.missing.widen(scope);
   auto known = step.catalogue.known(scope);
+  proofs_.flag(known);
   const bool is_requested = std::exchange(folder.is_wanted, false);
   folder.run = Run{++last_run_,
                    scope,

@@ -4,6 +4,7 @@
 #include "actors/library/catalogue/change_tally.hpp"
 #include "actors/library/catalogue/missing_places.hpp"
 #include "actors/library/catalogue/move_tracker.hpp"
+#include "actors/library/catalogue/wanted_proofs.hpp"
 
 #include <cstdint>
 #include <map>
@@ -31,6 +32,8 @@ class LibraryScan {
   void request(ScanStep& step);
   /// Takes what the scanner says, or `SetMediaFolders`.
   void take(const ScanInput& input, ScanStep& step);
+  [[nodiscard]] WantedProofs& proofs() { return proofs_; }
+  [[nodiscard]] const WantedProofs& proofs() const { return proofs_; }
   void set_salt(std::string salt) { moves_.set_salt(std::move(salt)); }
 
   /// Whether a requested scan is under way.
@@ -85,6 +88,7 @@ class LibraryScan {
   ChangeTally in_step_;
   LibraryNotice last_scan_;
   std::vector<ItemId> moved_;
+  WantedProofs proofs_;
   std::uint64_t last_run_ = 0;
   std::uint64_t scans_begun_ = 0;
   std::uint64_t scans_finished_ = 0;

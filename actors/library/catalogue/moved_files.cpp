@@ -66,6 +66,7 @@ bool complete_moved_file(CatalogueEntry before, FileProbed& probed) {
   probed.keywords = std::move(before.keywords);
   probed.playlist = std::move(before.playlist);
   probed.sound = before.sound;
+  probed.proof = before.proof;
   probed.series = std::move(before.series);
   probed.cue = std::move(before.cue);
   probed.probe_version = is_certain ? before.probe_version : 0;

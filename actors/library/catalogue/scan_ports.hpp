@@ -43,6 +43,7 @@ struct FileProbed {
   CueSheet cue = {};
   /// Not zero: it is the unchanged file of this item, and was not read. See moved_files.hpp.
   ItemId moved_from = {};
+  std::uint32_t proof = 0;
 };
 
 /// A file with a media extension that no prober can open.
@@ -141,6 +142,8 @@ struct KnownFile {
   bool rejected = false;      ///< No prober could open it; all else is as for an item.
   bool is_video = false;
   std::uint64_t fingerprint = 0;
+  bool has_proof = false;    ///< See `CatalogueEntry`. If the file changes, it gets a new one.
+  bool wants_proof = false;  ///< A link needs one, so the file is read although it is unchanged.
 };
 
 /// Starts a run in one media folder, and ends the one that is under way there.

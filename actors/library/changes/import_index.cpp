@@ -107,6 +107,7 @@ struct ImportClues {
         track(store.at(slot).track),
         whole(whole_title_of(store.at(slot))),
         part(film_facts(store.at(slot)).part),
+        is_film(film_facts(store.at(slot)).role == VideoRole::film),
         full_title(
             import_letters(with_suffix(store.at(slot).title(), store.tag(slot, "subtitle")))) {}
 
@@ -158,6 +159,7 @@ struct ImportClues {
   std::uint32_t track;
   WholeTitle whole;
   std::uint32_t part = 0;
+  bool is_film = false;
   std::string full_title;  ///< With its subtitle. Empty for a file that has none.
 };
 
@@ -272,6 +274,17 @@ bool path_agrees(const ImportClues& wanted, const ImportClues& file, const Commo
           (tail.parts > 1 || !may_name_another_album(wanted, file)));
 }
 
+/// A server may know a film by its title in another language, and in a container by a path of its
+/// own. A file's name tells the film if it has the title or the year, unlike "movie.mkv".
+bool film_name_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
+  if (!file.is_film || tail.parts == 0 || wanted.duration_ms == 0 || file.whole.letters.empty()) {
+    return false;
+  }
+  const auto name = split_path(file.path).second;
+  return import_letters(name).find(file.whole.letters) != std::string::npos ||
+         (file.whole.year != 0 && name.find(std::to_string(file.whole.year)) != std::string::npos);
+}
+
 struct ImportRank {
   bool is_exact_path = false;
   bool has_kind = false;
@@ -302,7 +315,8 @@ std::optional<ImportRank> import_rank(const ImportClues& wanted, const ImportClu
   const bool has_tags = may_be_film && tags_agree(wanted, file, tail);
   const bool fits_file =
       have_like_durations(wanted, file) &&
-      (has_tags || path_agrees(wanted, file, tail) || size_agrees(wanted, file, tail));
+      (has_tags || path_agrees(wanted, file, tail) || size_agrees(wanted, file, tail) ||
+       (may_be_film && has_kind && film_name_agrees(wanted, file, tail)));
   const bool fits = may_be_kind && !contradict(wanted.recording, file.recording) &&
                     (fits_file || (may_be_film && whole_title_agrees(wanted, file)));
   if (!is_exact && !has_recording && !fits) {

@@ -25,18 +25,17 @@ ChangeOrder::ChangeOrder(const PersonalChange& wanted, PersonalChanged& event,
   }
 }
 
-/// A book has one position, and a film's versions have all their marks in common.
-ItemId ChangeOrder::subject_for(MarkAspect aspect, const ItemId& item) const {
-  if (const auto book = aspect == MarkAspect::position ? book_of(items_, item) : no_slot;
+ItemId stamp_subject(const LibraryItems& items, MarkAspect aspect, const ItemId& item) {
+  if (const auto book = aspect == MarkAspect::position ? book_of(items, item) : no_slot;
       book != no_slot) {
-    return items_.groups().at(book).id;
+    return items.groups().at(book).id;
   }
-  const auto ref = items_.find(item);
-  return ref ? items_.id(listed_for_marks(items_, *ref)) : item;
+  const auto ref = items.find(item);
+  return ref ? items.id(listed_for_marks(items, *ref)) : item;
 }
 
 bool ChangeOrder::claim(MarkAspect aspect, const ItemId& item) {
-  const auto subject = subject_for(aspect, item);
+  const auto subject = stamp_subject(items_, aspect, item);
   const auto* last = items_.view().personal().stamps().find(aspect, subject);
   if (wanted_.made_at_ms > 0 && last != nullptr && last->at_ms > event_.at_ms) {
     if (!is_same_device(last->change, wanted_.id)) {

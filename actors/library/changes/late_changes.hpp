@@ -21,12 +21,16 @@ class ChangeOrder {
   bool claim(MarkAspect aspect, const ItemId& item);
 
  private:
-  [[nodiscard]] ItemId subject_for(MarkAspect aspect, const ItemId& item) const;
   [[nodiscard]] bool admit_play(const ItemId& item);
 
   const PersonalChange& wanted_;
   PersonalChanged& event_;
   const LibraryItems& items_;
 };
+
+/// The id that bears the stamps of that aspect of `item`. A book has one position, and a film's
+/// versions have all their marks in common.
+[[nodiscard]] ItemId stamp_subject(const LibraryItems& items, MarkAspect aspect,
+                                   const ItemId& item);
 
 }  // namespace hearth::home

@@ -1,5 +1,6 @@
 // PersonalLibrary: imports. Each adds only what the account lacks, so it can be repeated.
 
+#include "actors/library/changes/earlier_imports.hpp"
 #include "actors/library/changes/import_index.hpp"
 #include "actors/library/changes/personal_library.hpp"
 #include "actors/library/changes/playlist_copies.hpp"
@@ -20,42 +21,13 @@ namespace hearth::home {
 
 namespace {
 
-/// A playlist is known by its name, and by when it was created and whether it is smart, if the
-/// import says that.
-const Playlist* playlist_like(const std::string& name, std::int64_t created_at_ms,
-                              const PersonalData& data, std::optional<bool> is_smart = {}) {
-  const auto trimmed = trimmed_name(name);
-  for (const auto& [id, playlist] : data.playlists()) {
-    if ((created_at_ms == 0 || playlist.created_at_ms == created_at_ms) &&
-        playlist.name == trimmed && is_smart != playlist.rules.empty()) {
-      return &playlist;
-    }
-  }
-  return nullptr;
-}
-
-/// Adds `marks` to the record unless the account has them already. What has no time is dated when
-/// it first arrives, and leaves alone a position that is there.
-void add_lacking_marks(const ItemId& id, PersonalMarks marks, const PersonalData& data,
-                       PersonalChanged& event) {
-  const auto found = data.marks().find(id);
-  const auto before = found == data.marks().end() ? PersonalMarks{} : found->second;
-  if (marks.position_ms != 0 && marks.played_at_ms == 0 && before.played_at_ms == 0) {
-    marks.played_at_ms = event.at_ms;
-  }
-  auto after = before;
-  merge_marks(after, marks, std::max(before.play_count, marks.play_count));
-  if (after != before) {
-    event.imported.push_back({id, marks});
-  }
-}
-
 /// ImportedPart is one part of an import, whose described items have the `ids` at this home.
 struct ImportedPart {
   const std::vector<ItemId>& ids;
   const LibraryCaller& caller;
-  const LibraryView& view;
+  const LibraryItems& items;
   ChangeId change_id;
+  const LibraryView& view = items.view();
   std::int64_t now_ms = caller.now.time_since_epoch().count();
 
   /// The record of `command`. It has the present time unless `at_ms` states one.
@@ -68,15 +40,14 @@ struct ImportedPart {
 
 std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
                                              const ImportedPart& part) {
-  const auto& data = part.view.personal();
   auto event = part.record_of(RemoveFavourite{}, at_ms);  // See `neutral_change`.
   for (std::size_t i = 0; i < part.ids.size(); ++i) {
     const auto& item = wanted.described[i];
     const auto* playlist = item.collection == Collection::playlist
-                               ? playlist_like(item.title, item.added_at_ms, data)
+                               ? playlist_like(item.title, item.added_at_ms, part.view)
                                : nullptr;
     if (const auto id = playlist != nullptr ? playlist->id : part.ids[i]; !id.is_zero()) {
-      add_lacking_marks(id, item.context.marks, data, event);
+      add_lacking_marks(id, item.context.marks, part.items, event);
     }
   }
   return event.imported.empty() ? std::nullopt : std::optional(std::move(event));
@@ -105,8 +76,8 @@ PersonalChanged new_playlist(const ImportPlaylist& wanted, ImportedPart part) {
 
 std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
                                                const ImportedPart& part) {
-  const auto* playlist = playlist_like(wanted.name, wanted.created_at_ms, part.view.personal(),
-                                       wanted.edit.rules.has_value());
+  const auto* playlist =
+      playlist_like(wanted.name, wanted.created_at_ms, part.view, wanted.edit.rules.has_value());
   if (playlist == nullptr) {
     return new_playlist(wanted, part);
   }
@@ -172,8 +143,7 @@ std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector
   Playlist whole{.name = trimmed_name(wanted.name), .comment = wanted.edit.comment.value_or("")};
   auto file = originals.find(whole, origin);
   const bool is_told = !file || wanted.offset == 0;
-  if (const auto* begun =
-          playlist_like(wanted.name, wanted.created_at_ms, items.view().personal(), false);
+  if (const auto* begun = playlist_like(wanted.name, wanted.created_at_ms, items.view(), false);
       begun != nullptr && begun->items.size() >= wanted.offset) {
     whole.items.assign(begun->items.begin(), begun->items.begin() + wanted.offset);
   }
@@ -206,6 +176,7 @@ CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& accou
   entry.item = is_ambiguous ? Item() : imported;
   entry.item.kind = imported.kind;
   entry.item.details.film = {};
+  entry.item.versions.clear();
   // Servers state whole seconds, which for a short track is further off than a scan forgives.
   constexpr std::uint64_t short_track_ms = 10'000;
   if (imported.duration_ms < short_track_ms && imported.duration_ms % 1000 == 0) {
@@ -235,7 +206,16 @@ struct ImportedItems {
 void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems& items,
                 ImportIndex& index, ImportedItems& imported) {
   const auto& item = wanted.described()[at];
-  const auto match = index.find(item, items);
+  auto match = index.find(item, items);
+  for (auto other = item.versions.begin(); other != item.versions.end() && match.file == no_slot;
+       ++other) {
+    auto version = item;
+    version.context.file_name = other->context.file_name;
+    version.size = other->size;
+    version.duration_ms = other->duration_ms;
+    const auto found = index.find(version, items);
+    match = found.file != no_slot ? found : match;
+  }
   const auto entry = entry_from_elsewhere(item, items.view().account(), match.rivals != 0);
   if (match.file != no_slot) {
     // A title means the film's card. A path, or a later part, means the file.
@@ -250,6 +230,7 @@ void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems
   }
   imported.unmatched.items.push_back(item);
   imported.unmatched.items.back().title = entry.item.title;
+  imported.unmatched.items.back().versions.clear();
   imported.unmatched.items.back().context.child_count = match.rivals;
   // An ambiguous entry keeps its place in a list, where its owner sees it and can replace it.
   if (match.rivals == 0 || !wanted.is<ImportMarks>()) {
@@ -383,8 +364,9 @@ Result<ItemsPage> PersonalLibrary::take_import(const PersonalChange& wanted,
     relinker_.relink(caller.account, {imported.found}, relinking(step));
     write(step);
   }
+  const auto relinked = view_for(caller, step.catalogue);
   const auto event =
-      import_event(wanted, {imported.ids, caller, view_for(caller, step.catalogue), wanted.id});
+      import_event(wanted, {imported.ids, caller, step.index.items(relinked), wanted.id});
   if (const auto recorded = event ? record(*event, items, step, imported.unknown) : Result<void>();
       !recorded) {
     return recorded.error();
@@ -423,7 +405,7 @@ Result<ItemsPage> PersonalLibrary::import_nfo_marks(const ImportNfoMarks& wanted
     add_lacking_marks(store.at(slot).id,
                       {stated.is_favourite ? empty.at_ms : 0, stated.play_count, played_at_ms,
                        stated.position_ms, stated.rating, stated.rating != 0},
-                      view.personal(), events.back());
+                      items, events.back());
   }
   for (const auto& event : events) {
     if (const auto recorded = wanted.is_preview || event.imported.empty()

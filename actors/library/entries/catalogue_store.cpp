@@ -70,6 +70,7 @@ void visit_entry_fields(AnyEntry& entry, const Visit& visit) {
   visit(&StoredEntry::fingerprint, entry.fingerprint);
   visit(&StoredEntry::disk, entry.disk);
   visit(&StoredEntry::sound, entry.sound);
+  visit(&StoredEntry::proof, entry.proof);
 }
 
 struct FieldPacker {

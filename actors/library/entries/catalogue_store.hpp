@@ -85,6 +85,7 @@ struct StoredFields {
   std::uint32_t sample_rate_hz = 0;
   std::uint32_t probe_version = 0;
   std::uint32_t sound = 0;
+  std::uint32_t proof = 0;
   std::uint16_t video_level = 0;
   std::uint16_t channels = 0;
   std::uint16_t bit_depth = 0;

@@ -78,7 +78,10 @@ std::uint32_t item_hash(const ItemId& id) {
 
 GivenFile content_of(const CatalogueStore& store, Slot file) {
   const auto& entry = store.at(image_of(store, file));
-  return {entry.sound, entry.fingerprint, item_hash(entry.id)};
+  return {.sound = entry.sound,
+          .fingerprint = entry.fingerprint,
+          .item = item_hash(entry.id),
+          .proof = entry.proof};
 }
 
 std::vector<GivenFile> rows_of(const CatalogueStore& store, const std::vector<Slot>& files,
@@ -113,12 +116,14 @@ bool holds(const std::vector<GivenFile>& rows, const GivenFile& content) {
   if (content.fingerprint != 0 && (has_bytes(content.sound) || has_bytes(0))) {
     return true;
   }
-  const auto is_same_item = [&content](const GivenFile& each) { return each.item == content.item; };
+  const auto is_same_item = [&content](const GivenFile& each) {
+    return each.item == content.item && have_same_data(each, content);
+  };
   return std::ranges::binary_search(rows, GivenFile{.item = content.item}, {},
                                     [](const GivenFile& each) {
                                       return GivenFile{each.sound, each.fingerprint, each.item};
                                     }) ||
-         (content.sound != 0 &&
+         ((content.sound != 0 || content.proof != 0) &&
           std::any_of(std::ranges::lower_bound(rows, content.sound, {}, &GivenFile::sound),
                       std::ranges::upper_bound(rows, content.sound, {}, &GivenFile::sound),
                       is_same_item));
@@ -233,7 +238,7 @@ LinkApproval approval_of(const Grant& link, const LibraryItems& items) {
       ref && link.reach.has_files && is_closed(*ref, items)) {
     approval.stamp = items.index().revision();
     for (const auto& row : link.reach.files) {
-      approval.stamp += (row.fingerprint | 1U) * (std::uint64_t{row.item} << 1U | 1U);
+      approval.stamp += (row.fingerprint | 1U) * (std::uint64_t{row.item} << 1U | 1U) + row.proof;
     }
     const auto rows = std::make_shared<const std::vector<GivenFile>>(link.reach.files);
     approval.gives = [rows, &store = items.store()](Slot file) {
@@ -251,7 +256,7 @@ void Arrivals::note(const CatalogueEvent& event, const CatalogueStore& store) {
   const auto* added = std::get_if<ItemAdded>(&event);
   const auto* changed = std::get_if<ItemChanged>(&event);
   if (const auto slot = removed != nullptr ? store.find(removed->item) : no_slot; slot != no_slot) {
-    departed_.insert({store.at(slot).fingerprint, store.at(slot).sound});
+    departed_.insert({store.at(slot).fingerprint, store.at(slot).sound, store.at(slot).proof});
   }
   if (added == nullptr && changed == nullptr) {
     return;
@@ -261,10 +266,10 @@ void Arrivals::note(const CatalogueEvent& event, const CatalogueStore& store) {
   if (const auto slot = store.find(arrival.id); slot != no_slot) {
     const auto& before = store.at(slot);
     if (before.fingerprint == 0 || before.fingerprint == entry.fingerprint ||
-        (before.sound != 0 && before.sound == entry.sound)) {
+        (before.sound != 0 && have_same_data(before, entry))) {
       return;
     }
-    departed_.insert({before.fingerprint, before.sound});
+    departed_.insert({before.fingerprint, before.sound, before.proof});
     arrival.replaced = before.fingerprint;
   } else if (const auto gone = store.gone().find(arrival.id); gone != store.gone().end()) {
     const auto& trace = gone->second.trace;
@@ -287,7 +292,8 @@ void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
     }
     for (const auto& row : rows_of(store, {arrival.slot}, salt)) {
       arrival.length_ms = row.length_ms;
-      for (const auto key : {row.fingerprint, std::uint64_t{row.sound}, row.successor_key}) {
+      for (const auto key :
+           std::set<std::uint64_t>{row.fingerprint, row.sound, row.proof, row.successor_key}) {
         by_key_.emplace(key, arrival);
       }
     }
@@ -306,8 +312,10 @@ bool Arrivals::is_first_of(std::uint64_t content, const CatalogueStore& store) {
     };
     for (const auto slot : store.slots()) {
       if (!store.at(slot).is_cue_track()) {
-        count(store.at(slot).fingerprint);
-        count(store.at(slot).sound);
+        const auto& entry = store.at(slot);
+        count(entry.fingerprint);
+        count(entry.sound);
+        count(entry.proof == entry.sound ? 0 : entry.proof);
       }
     }
     for (const auto& [id, gone] : store.gone()) {
@@ -322,13 +330,16 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
   std::vector<Slot> admitted;
   const auto consider = [&](const GivenFile& given, const Arrival& arrival) {
     const auto found = content_of(store, arrival.slot);
+    const bool is_retagged = given.sound != 0 && have_same_data(given, found);
+    // Both may end in silence, and then only the proof tells whether the recording is new.
+    const auto recording =
+        found.sound == given.sound && found.sound != 0 ? found.proof : found.sound;
     // An edit of a file that was not given is still that file.
     if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
         have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
         !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&
-        (found.sound == given.sound || is_first_of(found.sound, store)) &&
-        ((given.sound != 0 && found.sound == given.sound) || given.fingerprint == 0 ||
-         !has_left_its_key(given, store, salt))) {
+        (is_retagged || (is_first_of(recording, store) &&
+                         (given.fingerprint == 0 || !has_left_its_key(given, store, salt))))) {
       admitted.push_back(arrival.slot);
     }
   };
@@ -336,7 +347,10 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
     const std::uint64_t moved_sound = has_departed(given.fingerprint) ? given.sound : 0;
     for (const auto key : {given.successor_key, moved_sound}) {
       for (auto [at, end] = by_key_.equal_range(key); at != end; ++at) {
-        consider(given, at->second);
+        if (key == given.successor_key ||
+            have_same_data(given, content_of(store, at->second.slot))) {
+          consider(given, at->second);
+        }
       }
     }
   }

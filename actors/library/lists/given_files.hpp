@@ -22,7 +22,14 @@ namespace hearth::home {
                                              const std::vector<Slot>& files, std::uint64_t salt);
 [[nodiscard]] std::uint32_t item_hash(const ItemId& id);
 
-/// Whether `rows` have the bytes of `content`, or the sound of a song that has kept its id.
+/// Whether two `GivenFile`s or `ContentMark`s differ at most in their metadata. Without a proof, as
+/// releases before 0.8 stored them, the sound stands in. It equals the proof unless it is silence.
+[[nodiscard]] bool have_same_data(const auto& one, const auto& other) {
+  const auto proof_of = [](const auto& each) { return each.proof != 0 ? each.proof : each.sound; };
+  return one.sound == other.sound && proof_of(one) != 0 && proof_of(one) == proof_of(other);
+}
+
+/// Whether `rows` have the bytes of `content`, or the data of a file that has kept its id.
 [[nodiscard]] bool holds(const std::vector<GivenFile>& rows, const GivenFile& content);
 /// Replaces those with the same content. If there is no room, the older ones give way.
 void add_rows(const std::vector<GivenFile>& rows, LinkReach& reach);

@@ -31,8 +31,7 @@ bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file) {
   const auto own = content_of(store, file);
   return own.fingerprint != 0 &&
          std::ranges::any_of(link.contents, [&own](const ContentMark& each) {
-           return own.fingerprint == each.fingerprint ||
-                  (own.sound != 0 && own.sound == each.sound);
+           return own.fingerprint == each.fingerprint || have_same_data(own, each);
          });
 }
 
@@ -69,7 +68,7 @@ void sample_contents(const std::vector<Slot>& files, const CatalogueStore& store
   std::set<ContentMark> marks;
   for (const auto file : files) {
     if (const auto content = content_of(store, file); content.fingerprint != 0) {
-      marks.insert({content.fingerprint, content.sound});
+      marks.insert({content.fingerprint, content.sound, content.proof});
     }
   }
   link.contents.assign(marks.begin(), marks.end());

@@ -245,13 +245,23 @@ class ServerDatabase {
     text_.resize(text_.size() - std::string_view("]}").size());
   }
 
+  /// The first column of `row` is the item's id.
+  Row item_with_versions(sqlite3_stmt* row) {
+    auto item = members_of(row);
+    if (item.value("kind", "") == "video") {
+      each("SELECT * FROM new_versions WHERE id = ?", sqlite3_column_value(row, 0),
+           [&item](sqlite3_stmt* version) { item["versions"].push_back(members_of(version)); });
+    }
+    return item;
+  }
+
   void write_user(sqlite3_stmt* user) {
     auto* id = sqlite3_column_value(user, 0);
     write_head({{"name", members_of(user).value("name", "")}}, "marks");
-    each("SELECT child, * FROM new_marks WHERE user = ?", id, [this](sqlite3_stmt* row) {
-      auto mark = members_of(row);
+    each("SELECT id, child, * FROM new_marks WHERE user = ?", id, [this](sqlite3_stmt* row) {
+      auto mark = item_with_versions(row);
       // The home finds an album or a series by one of its files, whatever it is called there.
-      if (auto* child = sqlite3_column_value(row, 0); sqlite3_value_type(child) != SQLITE_NULL) {
+      if (auto* child = sqlite3_column_value(row, 1); sqlite3_value_type(child) != SQLITE_NULL) {
         each("SELECT * FROM new_items WHERE id = ? AND path NOT NULL", child, [&](auto* file) {
           mark[mark["collection"] == "album" ? "song" : "episode"] = members_of(file);
         });
@@ -272,6 +282,12 @@ class ServerDatabase {
     for (const auto& name : left_out) {
       write(fmt::format(R"(The playlist "{}" is left out, because it is smart or empty.)", name));
     }
+    each("SELECT count(*) FROM unread_marks WHERE user = ? GROUP BY user", id,
+         [this](sqlite3_stmt* row) {
+           write(fmt::format(
+               "Marks that were not read, because the server lists no file for them: {}.",
+               sqlite3_column_int64(row, 0)));
+         });
     text_ += "]}";
   }
 
@@ -290,7 +306,7 @@ class ServerDatabase {
             write_head({{"name", playlist_name(name, ++written)}, {"comment", comment}}, "items");
           }
           ++count;
-          write(members_of(entry));
+          write(item_with_versions(entry));
         });
     text_ += count == 0 ? "" : "]}";
     return count != 0;

@@ -30,3 +30,16 @@ SELECT * FROM (
 WHERE playCount > 0 OR positionMs > 0 OR rating > 0 OR favourite;
 
 CREATE INDEX temp.marks_by_user ON new_marks (user);
+
+-- Only Plex has several files for one item.
+CREATE TEMP TABLE IF NOT EXISTS old_versions (id, path, size, duration, place);
+
+CREATE TEMP VIEW new_versions AS
+SELECT id, CAST(path AS TEXT) AS path, min(CAST(size AS INTEGER), 1 << 50) AS size,
+  min(CAST(duration AS INTEGER), 1 << 31) AS durationMs
+FROM old_versions WHERE place BETWEEN 2 AND 9;
+
+-- The server has forgotten their file, or they are on something that Hearth has no marks for.
+CREATE TEMP VIEW unread_marks AS
+SELECT user FROM old_marks WHERE (plays > 0 OR position > 0 OR rating > 0 OR favourite > 0)
+  AND NOT EXISTS (SELECT 1 FROM new_items WHERE new_items.id = item);

@@ -1,20 +1,38 @@
 -- Plex's com.plexapp.plugins.library.db, as the views that history.sql reads.
--- metadata_type: 1 film, 2 series, 4 episode, 8 artist, 9 album, 10 song, 13 photo, 15 playlist.
+-- metadata_type: 1 film, 2 series, 4 episode, 8 artist, 9 album, 10 song, 13 photo, 15 playlist,
+-- 3 season, 12 video in a library of photos.
 
 CREATE TEMP VIEW old_users AS
 SELECT id, id AS place, (SELECT name FROM accounts WHERE accounts.id = used.id) AS name
 FROM (SELECT account_id AS id FROM metadata_item_settings
       UNION SELECT account_id FROM metadata_item_accounts) AS used;
 
--- Hearth shares marks among a film's versions and parts, so the first part of one version will do.
--- A proxy is a copy that Plex has converted.
+-- The first part of each version, since Hearth shares marks among a film's versions and parts. Plex
+-- also lists a release's sample as a version, which is far shorter. A proxy is a copy that Plex has
+-- converted.
+CREATE TEMP TABLE old_versions AS
+SELECT id, path, size, duration,
+  row_number() OVER (PARTITION BY id ORDER BY is_deleted, proxy, version) AS place
+FROM (
+  SELECT *, max(length) OVER (PARTITION BY id) AS longest FROM (
+    SELECT metadata_item_id AS id, media_item_id AS version, file AS path, media_parts.size,
+      media_parts.duration, media_parts.deleted_at NOT NULL AS is_deleted,
+      ifnull(proxy_type, 0) AS proxy,
+      sum(media_parts.duration) OVER (PARTITION BY media_item_id) AS length,
+      row_number() OVER (PARTITION BY media_item_id ORDER BY media_parts.deleted_at NOT NULL,
+                         media_parts."index", media_parts.id) AS part
+    FROM media_items JOIN media_parts ON media_item_id = media_items.id WHERE file <> ''))
+WHERE part = 1 AND ifnull(4 * length >= longest, true);
+
+CREATE INDEX temp.versions_by_item ON old_versions (id, place);
+
 CREATE TEMP VIEW old_items AS
 SELECT item.id,
-  CASE WHEN item.metadata_type IN (1, 4) THEN 'video' WHEN item.metadata_type = 10 THEN 'audio'
+  CASE WHEN item.metadata_type IN (1, 4, 12) THEN 'video' WHEN item.metadata_type = 10 THEN 'audio'
        WHEN item.metadata_type = 13 THEN 'image' END AS kind,
   CASE item.metadata_type WHEN 2 THEN 'series' WHEN 8 THEN 'artist' WHEN 9 THEN 'album' END
     AS collection,
-  part.file AS path, part.size, part.duration, item.title, item.year,
+  part.path, part.size, part.duration, item.title, item.year,
   CASE item.metadata_type WHEN 10 THEN coalesce(nullif(item.original_title, ''), top.title)
                           WHEN 9 THEN parent.title END AS artist,
   iif(item.metadata_type = 10, parent.title, NULL) AS album,
@@ -29,17 +47,14 @@ SELECT item.id,
 FROM metadata_items AS item
 LEFT JOIN metadata_items AS parent ON parent.id = item.parent_id
 LEFT JOIN metadata_items AS top ON top.id = parent.parent_id
-LEFT JOIN media_parts AS part ON part.id = (
-  SELECT media_parts.id FROM media_items CROSS JOIN media_parts ON media_item_id = media_items.id
-  WHERE metadata_item_id = item.id AND file <> ''
-  ORDER BY media_parts.deleted_at NOT NULL, ifnull(proxy_type, 0), media_items.id,
-           media_parts."index", media_parts.id);
+LEFT JOIN old_versions AS part ON part.id = item.id AND part.place = 1;
 
--- Plex has no favourites. Older versions wrote times as text.
+-- Plex has no favourites. Older versions wrote times as text. A season's plays are its episodes'.
 CREATE TEMP VIEW old_marks AS
-SELECT account_id AS user, item.id AS item, view_count AS plays, view_offset AS position,
+SELECT account_id AS user, item.id AS item,
+  iif(item.metadata_type IS 3, 0, view_count) AS plays, view_offset AS position,
   datetime(last_viewed_at, 'auto') AS played_at, setting.rating, 0 AS favourite
-FROM metadata_item_settings AS setting JOIN metadata_items AS item USING (guid);
+FROM metadata_item_settings AS setting LEFT JOIN metadata_items AS item USING (guid);
 
 CREATE TEMP VIEW old_playlists AS
 SELECT item.id, account_id AS user, title AS name, summary AS comment

@@ -157,6 +157,16 @@ class MemberReader {
     }
   }
 
+  /// Calls `read` with each of the first `most` objects in the list `name`.
+  template <class Read>
+  void objects(const char* name, std::size_t most, const Read& read) {
+    const auto* given = list(name);
+    for (std::size_t at = 0; given != nullptr && at < std::min(given->size(), most); ++at) {
+      MemberReader inner((*given)[at], place_of(name), findings_);
+      read(inner);
+    }
+  }
+
   void note(std::string sentence) {
     if (findings_.notes.size() < import_notes_max) {
       findings_.notes.insert(std::move(sentence));
@@ -283,6 +293,8 @@ home::Item read_item(MemberReader& in, std::int64_t now_ms) {
 
 home::Item read_listed_item(MemberReader& in, bool has_marks, std::int64_t now_ms) {
   auto item = read_item(in, now_ms);
+  in.objects("versions", item.kind == home::ItemKind::video ? home::film_versions_max : 0,
+             [&](MemberReader& file) { item.versions.push_back(read_item(file, now_ms)); });
   if (!has_marks) {
     if (item.context.marks != home::PersonalMarks{}) {
       in.note(R"(The marks of a list's entries were ignored: give them under "marks".)");

@@ -26,8 +26,31 @@ std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
   return question;
 }
 
+/// Cameras and people write the place into any of these. The name, the date and the camera stay.
+void drop_free_texts(home::Item& item) {
+  auto& details = item.details;
+  const auto& name = item.context.file_name;
+  item.title = name.empty() ? item.title : name.substr(0, name.rfind('.'));
+  for (auto* text : {&item.artist, &item.album, &details.album_artist, &details.genre,
+                     &details.film.plot, &details.film.edition}) {
+    text->clear();
+  }
+  std::erase_if(details.tags,
+                [](auto& tag) { return tag.first != "camera" && tag.first != "date"; });
+  details.film.credits = {};
+  details.subtitles.clear();
+  details.picture_subtitles.clear();
+  details.chapters.clear();
+  for (auto& sound : details.sounds) {
+    sound.title.clear();
+  }
+}
+
 /// Describes an item as a link that hides originals gives it. The home refuses the originals.
 void describe_rendered(home::Item& item) {
+  if (home::is_own_recording(item)) {
+    drop_free_texts(item);
+  }
   item.art_extension.clear();
   if (item.kind == home::ItemKind::image) {
     item.mime = "image/jpeg";

@@ -60,13 +60,21 @@ class ArchiveResponse final : public StreamConsumer,
     const auto self = shared_from_this();
     stream_.reset();
     send(zip_entry_tail(entries_[current_]), false);
-    if (++current_ == files_.size()) {
-      send(zip_directory(entries_), false);
-    }
+    ++current_;
+    go_on();
   }
 
   void on_failed(const Error& error) override {
     const auto self = shared_from_this();
+    // A picture is rendered before its first byte is sent.
+    if (error.code == ErrorCode::not_convertible && stream_ && is_rendered(files_[current_])) {
+      stream_.reset();
+      left_out_ += files_[current_].path + "\r\n";
+      files_.erase(files_.begin() + static_cast<std::ptrdiff_t>(current_));
+      entries_.erase(entries_.begin() + static_cast<std::ptrdiff_t>(current_));
+      go_on();
+      return;
+    }
     has_begun_ ? exchange_->abort() : exchange_->respond(http::problem_of(error));
     finish();
   }
@@ -95,6 +103,28 @@ class ArchiveResponse final : public StreamConsumer,
     } else {
       pump();
     }
+  }
+
+  /// Opens the next file, or ends the archive. Its last entry names what was left out.
+  void go_on() {
+    if (current_ < files_.size()) {
+      pump();
+      return;
+    }
+    begin();
+    Bytes end;
+    if (!left_out_.empty()) {
+      const auto text = "These pictures are damaged, or could not be converted:\r\n" + left_out_;
+      const Bytes note(text.begin(), text.end());
+      const auto crc = static_cast<std::uint32_t>(::crc32_z(0, note.data(), note.size()));
+      const auto& entry = entries_.emplace_back(ZipEntry{"Left out.txt", note.size(), 0, crc});
+      for (const auto& part : {zip_entry_head(entry), note, zip_entry_tail(entry)}) {
+        end.insert(end.end(), part.begin(), part.end());
+      }
+    }
+    const auto directory = zip_directory(entries_);
+    end.insert(end.end(), directory.begin(), directory.end());
+    send(std::move(end), false);
   }
 
   void begin() {
@@ -161,6 +191,7 @@ class ArchiveResponse final : public StreamConsumer,
   bool hides_originals_;
   std::vector<ArchiveFile> files_;
   std::vector<ZipEntry> entries_;  ///< One for each of `files_`.
+  std::string left_out_;           ///< The paths of the pictures that failed, a line each.
   std::size_t current_ = 0;
   std::shared_ptr<MediaStream> stream_;
   std::deque<std::pair<Bytes, bool>> queue_;  ///< True for bytes of the stream.

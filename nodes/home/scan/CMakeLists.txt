@@ -10,7 +10,8 @@ hearth_find_modules(LIBRAW libraw)
 
 hearth_layer(node_scan FOLDER nodes/home/scan
   SOURCES
-    folder_walk.cpp media_file.cpp media_type.cpp probe_answer.cpp probe_lane.cpp probe_worker.cpp
+    disk_status.cpp folder_walk.cpp media_file.cpp media_type.cpp probe_answer.cpp probe_lane.cpp
+    probe_worker.cpp
     disc_playlist.cpp
     scan_report.cpp scan_run.cpp scanner.cpp drive_watcher.cpp folder_scanner.cpp folder_watcher.cpp
     scan_ledger.cpp sidecars.cpp skip_rules.cpp song_files.cpp cue_files.cpp cue_text.cpp
@@ -24,7 +25,8 @@ hearth_layer(node_scan FOLDER nodes/home/scan
     probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp song_files.hpp
   INTERNAL
     move_origins.hpp
-    drive_watcher.hpp folder_scanner.hpp folder_walk.hpp folder_watcher.hpp probe_lane.hpp
+    drive_watcher.hpp folder_scanner.hpp disk_status.hpp folder_walk.hpp folder_watcher.hpp
+    probe_lane.hpp
     scan_ledger.hpp scan_report.hpp scan_run.hpp folder_listing.hpp used_sidecars.hpp
   PUBLIC hearth::machines hearth::node_sandbox hearth::node_support
   PRIVATE fmt::fmt PkgConfig::XXHASH Threads::Threads)
@@ -39,14 +41,14 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     decode/film_tracks.cpp decode/key_frame_index.cpp decode/tone_map.cpp
     decode/film_survey.cpp decode/timestamp_jumps.cpp
     decode/sound_hash.cpp decode/subtitle_converter.cpp decode/embedded_cue.cpp
-    decode/description_text.cpp decode/motion_photo.cpp
+    decode/description_text.cpp decode/motion_photo.cpp decode/picture_hash.cpp
     decode/film_rates.cpp decode/subtitle_layout.cpp
     decode/short_id3.cpp decode/tag_forms.cpp native_tags.cpp
     picture_prober.cpp probe_child.cpp prober.cpp stream_prober.cpp tag_prober.cpp
   HEADERS
     decode/audio_frames.hpp decode/byte_source.hpp decode/capture_time.hpp decode/media_tags.hpp
     decode/photo_metadata.hpp decode/pixels.hpp decode/playlist_text.hpp decode/subtitle_cues.hpp
-    decode/short_id3.hpp decode/tag_forms.hpp decode/motion_photo.hpp
+    decode/short_id3.hpp decode/tag_forms.hpp decode/motion_photo.hpp decode/picture_hash.hpp
     decode/description_text.hpp probe_child.hpp prober.hpp
   INTERNAL
     decode/film_survey.hpp decode/timestamp_jumps.hpp

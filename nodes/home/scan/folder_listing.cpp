@@ -3,8 +3,10 @@
 #include "actors/library/entries/scan_scope.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <dirent.h>
 #include <fcntl.h>
+#include <filesystem>
 #include <sys/stat.h>
 
 namespace hearth::home {
@@ -56,6 +58,31 @@ PassedOver drop_skipped(const std::string& path, FolderListing& listing, const I
     });
   }
   return passed;
+}
+
+bool has_settings_of_user(const FolderListing& listing) {
+  const auto has = [](const std::vector<std::string>& names, std::string_view name) {
+    return std::ranges::binary_search(names, name);
+  };
+  return has(listing.folders, ".local") || has(listing.folders, ".config") ||
+         has(listing.files, ".profile") || has(listing.files, ".bashrc");
+}
+
+bool is_own_home(const std::string& folder) {
+  static const auto home = [] {
+    const char* named = std::getenv("HOME");
+    std::error_code ignored;
+    return std::filesystem::canonical(named != nullptr ? named : "", ignored).string();
+  }();
+  return folder == home;
+}
+
+std::uint32_t drop_hidden(FolderListing& listing) {
+  const auto is_hidden = [](const std::string& name) {
+    return name.starts_with('.') && !is_ignore_file(name);
+  };
+  return static_cast<std::uint32_t>(std::erase_if(listing.folders, is_hidden) +
+                                    std::erase_if(listing.files, is_hidden));
 }
 
 }  // namespace hearth::home

@@ -19,4 +19,13 @@ namespace hearth::home {
 PassedOver drop_skipped(const std::string& path, FolderListing& listing, const IgnoreRules* rules,
                         std::vector<std::string>& ignored_folders);
 
+// Programs keep their caches, mail and wastebasket in the hidden folders of a home folder. Hidden
+// folders elsewhere are the owner's own, and are read.
+
+/// Whether it is a home folder by what it holds, as another user's or a copied one is.
+[[nodiscard]] bool has_settings_of_user(const FolderListing& listing);
+[[nodiscard]] bool is_own_home(const std::string& folder);
+/// Takes out all that is hidden, except for an ignore file, and returns how many names those were.
+std::uint32_t drop_hidden(FolderListing& listing);
+
 }  // namespace hearth::home

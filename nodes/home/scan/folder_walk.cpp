@@ -7,6 +7,7 @@
 #include "messages/base/limits.hpp"
 #include "nodes/home/scan/cue_files.hpp"
 #include "nodes/home/scan/disc_playlist.hpp"
+#include "nodes/home/scan/disk_status.hpp"
 #include "nodes/home/scan/folder_listing.hpp"
 #include "nodes/home/scan/move_origins.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
@@ -35,29 +36,6 @@ constexpr std::size_t ignore_file_bytes_max = std::size_t{64} << 10U;
 constexpr std::size_t walk_depth_max = 256;
 /// A file that was written so recently may be half written, in a folder that had no watch yet.
 constexpr Millis freshly_written{200};
-
-bool read_status(int folder, const char* name, Status& status) {
-  return ::statx(folder, name, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH, STATX_BASIC_STATS | STATX_BTIME,
-                 &status) == 0;
-}
-
-std::int64_t time_ns(const statx_timestamp& time) {
-  return nanoseconds_of({time.tv_sec, time.tv_nsec});
-}
-
-/// `substitute` and the mtime stand in where inode and birth time cannot identify a file.
-std::uint64_t disk_key(const Status& status, const FoundFolder& folder, std::uint64_t substitute) {
-  if (folder.has_stable_inodes && (status.stx_mask & STATX_BTIME) != 0 &&
-      status.stx_btime.tv_sec != 0) {
-    return stable_hash(status.stx_ino, time_ns(status.stx_btime)) | 1U;
-  }
-  return stable_hash(substitute, time_ns(status.stx_mtime)) << 1U;
-}
-
-DiskState file_state(const Status& status, const FoundFolder& folder) {
-  return {time_ns(status.stx_ctime), disk_key(status, folder, status.stx_size),
-          folder.disk.mount_bytes, folder.disk.is_linked};
-}
 
 class Walk {
  public:
@@ -97,6 +75,11 @@ class Walk {
     // A link to an empty folder may lead to the mount point of a missing drive.
     if (!listing || (is_link && listing->files.empty() && listing->folders.empty())) {
       unreadable(path);
+      return;
+    }
+    if (parent != nullptr && is_wastebasket(path, listing->folders)) {
+      context_.ledger.passed_over[path].system = 1;
+      has_content_ = true;
       return;
     }
     auto& folder = add_folder(parent, path, fd.get(), *listing, is_link);
@@ -260,8 +243,12 @@ class Walk {
   }
 
   void take_files(FoundFolder& folder, int fd, FolderListing& listing, const IgnoreRules* rules) {
+    const bool is_home = has_settings_of_user(listing);
+    const auto hidden =
+        is_home || is_own_home(join_path(root_, folder.path)) ? drop_hidden(listing) : 0;
     auto passed = drop_skipped(folder.path, listing, rules, found_.walked.ignored);
-    has_content_ = has_content_ || passed.ignored != 0;
+    passed.system += hidden;
+    has_content_ = has_content_ || passed.ignored != 0 || is_home;
     const SidecarDisk disk{
         [&](const std::string& path) { return list_aside(path, folder.disk.is_linked, rules); },
         [this](const std::string& path) { return sidecar_state(path) != 0; }};
@@ -376,7 +363,7 @@ class Walk {
 
   static bool is_unchanged(const FoundFile& file, const Status& status, const DiskState& disk) {
     const auto* known = file.known;
-    if (known == nullptr || known->size != status.stx_size ||
+    if (known == nullptr || known->wants_proof || known->size != status.stx_size ||
         known->mtime_ns != time_ns(status.stx_mtime) ||
         known->probe_version < probe_version_of(*file.type)) {
       return false;

@@ -51,6 +51,9 @@ struct FoundFile {
   std::unique_ptr<CueSheet> cue = {};
   std::unique_ptr<MovedFile> moved = {};
 
+  [[nodiscard]] bool needs_proof() const {
+    return known != nullptr && (known->has_proof || known->wants_proof);
+  }
   /// For `DiskState::sidecars`.
   [[nodiscard]] std::uint32_t sidecars_stamp() const {
     return descriptions ? descriptions->stamp : cue_stamp;

@@ -3,6 +3,7 @@
 #include "nodes/home/scan/decode/camera_raw.hpp"
 #include "nodes/home/scan/decode/motion_photo.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
+#include "nodes/home/scan/decode/picture_hash.hpp"
 #include "nodes/home/scan/prober.hpp"
 
 namespace hearth::home {
@@ -75,6 +76,13 @@ ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type) {
     answer.true_extension = format;
   }
   return answer;
+}
+
+std::uint32_t picture_proof(const ByteSource& file, const MediaType& type) {
+  const auto format = picture_format(file, type);
+  ProbeAnswer unused;
+  const auto header = read_picture_header(file).value_or(PictureHeader{});
+  return picture_hash(file, format, take_metadata(file, format, header, unused));
 }
 
 Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box) {

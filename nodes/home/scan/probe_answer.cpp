@@ -177,11 +177,11 @@ void swap_fields(ProbeAnswer& answer, CatalogueEntry& entry) {
   auto ours = std::tie(answer.kind, answer.title, answer.artist, answer.album, answer.track,
                        answer.duration_ms, answer.width, answer.height, answer.taken_at_s,
                        answer.art_extension, answer.details, answer.true_extension, answer.keywords,
-                       answer.playlist, answer.sound, answer.cue);
+                       answer.playlist, answer.sound, answer.cue, answer.proof);
   auto theirs =
       std::tie(item.kind, item.title, item.artist, item.album, item.track, item.duration_ms,
                item.width, item.height, item.taken_at_s, item.art_extension, item.details,
-               item.extension, entry.keywords, entry.playlist, entry.sound, entry.cue);
+               item.extension, entry.keywords, entry.playlist, entry.sound, entry.cue, entry.proof);
   ours.swap(theirs);
 }
 

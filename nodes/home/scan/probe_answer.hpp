@@ -51,6 +51,8 @@ struct ProbeAnswer {
   std::string true_extension = {};
   std::uint32_t sound = 0;  ///< As in `CatalogueEntry`.
   CueSheet cue = {};        ///< The one inside the file.
+  std::uint32_t proof =
+      0;  ///< As in `CatalogueEntry`. Zero also if the file has nothing that proves.
 
   friend bool operator==(const ProbeAnswer&, const ProbeAnswer&) = default;
 };

@@ -101,6 +101,11 @@ Bytes carry_out(const Order& order) {
   const auto rate = order.parameters.frame_rate_mhz;
   switch (order.task) {
     case ProbeTask::describe: return encode_probe_answer(probe(file, known));
+    case ProbeTask::prove: {
+      auto answer = probe(file, known);
+      answer.proof = answer.kind == ItemKind::image ? picture_proof(file, known) : answer.proof;
+      return encode_probe_answer(std::move(answer));
+    }
     case ProbeTask::art: return embedded_art(file, known);
     case ProbeTask::lyrics: return read_lyrics(file, type);
     case ProbeTask::jpeg:

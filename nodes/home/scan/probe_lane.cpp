@@ -8,7 +8,8 @@ namespace hearth::home {
 bool ProbeLane::send(Task& task, Instant now) {
   const auto extension =
       task.description_extension.empty() ? task.file.type->extension : task.description_extension;
-  if (!worker_->send(ProbeTask::describe, task.fd.get(), extension)) {
+  const auto wanted = task.file.needs_proof() ? ProbeTask::prove : ProbeTask::describe;
+  if (!worker_->send(wanted, task.fd.get(), extension)) {
     return false;
   }
   if (out_.empty()) {

@@ -9,6 +9,7 @@
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace hearth::home {
@@ -111,7 +112,7 @@ ProbeAnswer probe_playable(const ByteSource& file, const MediaType& type) {
         static_cast<std::uint32_t>((bits + answer.duration_ms / 2) / answer.duration_ms);
   }
   answer.true_extension = true_extension_of(answer, type);
-  answer.sound = sound_hash(file, answer);
+  std::tie(answer.sound, answer.proof) = sound_hashes(file, answer);
   return answer;
 }
 

@@ -45,6 +45,8 @@ enum class ArtNeed : std::uint8_t { type, whole };
 [[nodiscard]] MediaTags probe_header_tags(const ByteSource& file);
 /// libvips, LibRaw or libavcodec.
 [[nodiscard]] ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type);
+/// A hash of the picture data and the orientation. Zero unless it is a JPEG, PNG or WebP file.
+[[nodiscard]] std::uint32_t picture_proof(const ByteSource& file, const MediaType& type);
 [[nodiscard]] Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
 
 }  // namespace hearth::home

@@ -298,6 +298,10 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
   probed.playlist = storable_playlist(std::move(answer.playlist));
   probed.probe_version = probe_version_of(*task.file.type);
   probed.sound = answer.sound;
+  probed.proof = answer.proof;
+  if (answer.proof == 0 && (answer.sound != 0 || task.file.needs_proof())) {
+    probed.proof = static_cast<std::uint32_t>(probed.file.fingerprint) | 1U;  // Only its bytes do.
+  }
   probed.cue = std::move(answer.cue);
   apply_descriptions(task.file.descriptions.get(), answer.title, probed);
   batch_.probed.push_back(std::move(probed));

@@ -82,6 +82,11 @@ bool is_housekeeping(std::string_view name) {
          lower.ends_with(".lrdata") || lower.ends_with(".trickplay");
 }
 
+bool is_wastebasket(std::string_view path, const std::vector<std::string>& subfolders) {
+  return (path == "Trash" || path.ends_with("/Trash")) &&
+         std::ranges::binary_search(subfolders, "files");
+}
+
 IgnoreRules::IgnoreRules(std::string_view content, std::string folder, const IgnoreRules* outer)
     : folder_(std::move(folder)), outer_(outer) {
   for (auto& line : split_at_any(decode_any_text(content), "\r\n")) {

@@ -17,6 +17,11 @@ namespace hearth::home {
 /// operating system, a NAS or a sync tool keeps for itself.
 [[nodiscard]] bool is_housekeeping(std::string_view name);
 
+/// Whether a folder is a desktop's wastebasket. It may lie anywhere, wherever XDG_DATA_HOME points.
+/// Source: the Trash specification of freedesktop.org.
+[[nodiscard]] bool is_wastebasket(std::string_view path,
+                                  const std::vector<std::string>& subfolders);
+
 /// IgnoreRules holds the patterns of one `.hearthignore` file. They are those of gitignore(5),
 /// except that case does not matter and a backslash may separate folders.
 class IgnoreRules {

@@ -71,6 +71,19 @@ class ChosenFilesTest(unittest.TestCase):
             self.confirm()
             self.assert_gives(private)
 
+    def test_silence_proves_nothing_but_a_song_that_ends_in_it_can_be_retagged(self):
+        def save(content, silent, album=b"Shore"):
+            data = wav(content.number, content.title).replace(b"Shore", album)
+            self.disk.by_bytes[data := data[:-silent] + bytes(silent)] = content
+            self.disk.path(content).write_bytes(data)
+            return content
+
+        for silent in (2000, 12000):
+            self.share(save(self.disk.write("Shore", "Memo.wav"), silent))
+            self.assert_gives(withheld=[save(self.disk.write("Shore", "Memo.wav"), silent)])
+        self.share(song := save(self.disk.write("Shore", "1.wav"), 2000))
+        self.assert_gives(save(song, 2000, album=b"Shord"))
+
     def test_a_confirmation_allows_only_what_was_shown(self):
         self.share(self.disk.write("Camera", "Scan.jpg"))
         self.assert_gives(withheld=[self.disk.write("Camera", "Scan.jpg")])

@@ -18,6 +18,8 @@ class Link:
     secret: str
     item: str
     since: int  # The step at which it was made or last confirmed.
+    hides_place: bool
+    looks: set = dataclasses.field(default_factory=set)  # Ids and pictures that it has given.
     allowed: set = dataclasses.field(default_factory=set)
     owed: set = dataclasses.field(default_factory=set)
     passed_over: set = dataclasses.field(default_factory=set)  # They lay beside a chosen copy.
@@ -31,8 +33,8 @@ class Link:
 class Owner:
     """A step returns what it did, or None if it was not possible."""
 
-    def __init__(self, work, seed):
-        self.work, self.chance, self.disk = work, random.Random(seed), Disk(work)
+    def __init__(self, work, seed, disk=None):
+        self.work, self.chance, self.disk = work, random.Random(seed), disk or Disk(work)
         self.pc, self.links, self.clock, self.backup = Home(work / "pc"), [], 0, None
         self.items, self.touched, self.former_places = {}, [], {}
         for folder, families in FAMILIES.items():
@@ -208,14 +210,18 @@ class Owner:
 
     # The owner's choices.
 
-    def share(self, kind, item, contents):
+    def hides_place(self):
+        return False
+
+    def share(self, kind, item, contents, hides_place=False):
+        hides_place = hides_place or self.hides_place()
         if len(self.links) == LINKS_MAX:
             self.pc.call("DELETE", f"links/{self.links.pop(0).id}", status=204)
-        made = self.pc.call("POST", "links", {"item": item}, 201)
-        link = Link(kind, made["id"], made["url"].rsplit("/", 1)[1], item, self.clock)
+        made = self.pc.call("POST", "links", {"item": item, "originals": not hides_place}, 201)
+        link = Link(kind, made["id"], made["url"].rsplit("/", 1)[1], item, self.clock, hides_place)
         self.links.append(link)
         self.choose(link, contents)
-        return f"share the {kind} {contents}"
+        return f"share the {kind} {contents}" + ", hiding the place" * hides_place
 
     def listed(self):
         return [each for each in self.files() if each in self.items]

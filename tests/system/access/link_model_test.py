@@ -7,6 +7,8 @@ import io
 import json
 import os
 import pathlib
+import re
+import struct
 import tempfile
 import unittest
 import urllib.parse
@@ -14,6 +16,8 @@ import zipfile
 
 from access.link_model_disk import family_of
 from access.link_model_owner import Owner
+from access.link_model_privacy import PrivateOwner, size_of
+from access.link_place_test import streamed, tells_place, unzipped, urls_in
 from suite import sweep
 
 STEPS = 30
@@ -25,9 +29,10 @@ class LinkModelTest(unittest.TestCase):
         drawn = range(first, first + int(os.environ.get("HEARTH_ROUNDS", sweep(2, 20))))
         has_found_a_leak = [] if "HEARTH_SEED" in os.environ else [2096]
         for seed in [*drawn, *has_found_a_leak]:
+            model = PrivateOwner if seed in drawn else Owner
             print(f"seed {seed} ... ", flush=True)  # The runner's deadline begins anew.
             with self.subTest(seed=seed), tempfile.TemporaryDirectory(prefix="hearth-") as work:
-                self.owner, story = Owner(pathlib.Path(work), seed), []
+                self.owner, self.played, story = model(pathlib.Path(work), seed), set(), []
                 try:
                     self.owner.start()
                     self.owner.note_scan()
@@ -43,7 +48,10 @@ class LinkModelTest(unittest.TestCase):
     def check(self):
         listed = {each["id"]: each for each in self.owner.pc.call("GET", "links")["links"]}
         for link in self.owner.links:
-            got = {self.owner.disk.by_bytes[each] for each in self.downloads(link)}
+            if link.hides_place:
+                got = set(self.renditions(link))
+            else:
+                got = {self.owner.disk.by_bytes[each] for each in self.downloads(link)}
             self.assertEqual(got - link.allowed, set(), f"{link} gives these, which nobody chose")
             self.assertEqual(link.owed - got, set(), f"{link} has lost these")
             self.check_report(link, listed[link.id], got)
@@ -81,6 +89,31 @@ class LinkModelTest(unittest.TestCase):
                 steps[2] = link.secret
                 files.append(self.fetch("/".join(steps)))
         return filter(None, files)
+
+    def renditions(self, link):
+        """The guest asks for every item, and finds no place in anything that it leads to."""
+        base = f"/api/v1/shared/{link.secret}"
+        top = json.loads(self.fetch(base) or "{}").get("item", {})
+        if archive := "zipUrl" in top and self.fetch(top["zipUrl"]):
+            self.assertFalse(any(map(tells_place, unzipped(archive).values())), link)
+        for content, owned in self.owner.items.items():
+            if not (shown := self.fetch(f"{base}/items/{owned['id']}")):
+                continue
+            yield content
+            self.assertFalse(tells_place(shown), shown)
+            item = json.loads(shown)
+            if item["kind"] == "image":
+                jpeg = self.fetch(item["mediaUrl"])
+                self.assertFalse(tells_place(jpeg), content)
+                frame = re.search(rb"\xff[\xc0\xc2]", jpeg).start()
+                size = struct.unpack_from(">HH", jpeg, frame + 5)[::-1]
+                self.assertEqual(size, size_of(self.owner.disk.look_of(content)[0]), content)
+            elif item["kind"] == "audio":
+                self.assertEqual(self.fetch(item["mediaUrl"]), content.data)
+            elif content.name not in self.played:  # Converting takes long.
+                self.played.add(content.name)
+                for url in urls_in(item):
+                    self.assertFalse(tells_place(streamed(self.fetch, url)), url)
 
 
 if __name__ == "__main__":

@@ -14,6 +14,7 @@ from library.catalogue.prober_test import heic_from, with_app1
 LATITUDE = struct.pack("<6I", 48, 1, 51, 1, 277231, 10000)
 PLACE = b"+48.8577+002.2950/"
 XMP = b"http://ns.adobe.com/xap/1.0/\0"
+SUBTITLES = b"1\n00:00:00,000 --> 00:00:01,000\n[latitude: 48.857700] [longitude: 2.295000]\n"
 PLAYER = {
     "mimes": ["video/mp4", "video/quicktime"],
     "codecs": [{"codec": "h264"}, {"codec": "aac"}],
@@ -66,9 +67,32 @@ def tells_place(data):
     return LATITUDE in data or PLACE[1:8] in data
 
 
+def urls_in(shown):
+    """The URLs at any depth of an answer."""
+    members = shown.items() if isinstance(shown, dict) else (("", each) for each in shown)
+    for name, value in members:
+        if isinstance(value, dict | list):
+            yield from urls_in(value)
+        elif name.lower().endswith("url"):
+            yield value
+
+
+def streamed(fetch, url):
+    """The bytes behind a URL, and behind all that an HLS playlist names."""
+    data = fetch(url) or b""
+    if not data.startswith(b"#EXTM3U"):
+        return data
+    lines = [
+        line.split('URI="')[1].split('"')[0] if 'URI="' in line else line
+        for line in data.decode().splitlines()
+    ]
+    parts = [line for line in lines if line and not line.startswith("#")]
+    return b"".join(streamed(fetch, urllib.parse.urljoin(url, part)) for part in parts)
+
+
 def unzipped(data):
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        return {name.rsplit("/", 1)[1]: archive.read(name) for name in archive.namelist()}
+        return {name.rsplit("/", 1)[-1]: archive.read(name) for name in archive.namelist()}
 
 
 class LinkPlaceTest(HomeTest):
@@ -106,18 +130,6 @@ class LinkPlaceTest(HomeTest):
                 items.append(json.loads(self.fetch(f"{link}/items/{item['motionId']}")))
         return items
 
-    def streamed(self, url):
-        """The bytes behind a URL, and behind all that an HLS playlist names."""
-        data = self.fetch(url)
-        if not data.startswith(b"#EXTM3U"):
-            return data
-        lines = [
-            line.split('URI="')[1].split('"')[0] if 'URI="' in line else line
-            for line in data.decode().splitlines()
-        ]
-        parts = [line for line in lines if line and not line.startswith("#")]
-        return b"".join(self.streamed(urllib.parse.urljoin(url, part)) for part in parts)
-
     def assert_hides_place(self, link, item):
         """Tries the URLs that the guest is given, and those that a link to originals would have."""
         self.assertFalse(tells_place(json.dumps(item).encode()), item)
@@ -138,7 +150,7 @@ class LinkPlaceTest(HomeTest):
             self.assertEqual(self.fetch(item["mediaUrl"])[:2], b"\xff\xd8")
             self.assertRegex(item["fileName"], r"\.jpg$")
         for url in urls:
-            data = self.streamed(url)
+            data = streamed(self.fetch, url)
             self.assertGreater(len(data), 100, url)
             self.assertFalse(tells_place(data), url)
 
@@ -166,6 +178,52 @@ class LinkPlaceTest(HomeTest):
         for name, data in files.items():
             self.assertEqual(data[:2], b"\xff\xd8", name)
             self.assertFalse(tells_place(data), name)
+
+    def test_the_archive_names_a_photo_that_cannot_be_rendered_and_has_the_others(self):
+        whole = (self.trip / "Cliff.heic").read_bytes()
+        head = whole[: whole.index(b"mdat") + 4]
+        for at, name in enumerate(("Awry.heic", "Torn.heic")):  # The first and the last.
+            (self.trip / name).write_bytes(head.ljust(len(whole), bytes([at])))
+        self.pc.rescan()
+        link = self.link(self.folder, originals=False)
+        files = unzipped(self.fetch(self.items_of(link)[0]["zipUrl"]))
+        self.assertRegex(files.pop("Left out.txt").decode(), r"Awry.jpg\s+\S*Torn.jpg")
+        self.assertEqual(sorted(files), [name.replace(".heic", ".jpg") for name in PHOTOS])
+
+    def test_a_clip_has_no_subtitles_and_no_comment_but_a_film_keeps_its_subtitles(self):
+        tags = f"-metadata comment={PLACE.decode()} -metadata title={PLACE.decode()}"
+        for name in ("DJI_0001", "Fox (2015) {tmdb-7}"):
+            make(self.trip / f"{name}.MP4", ["color=s=32x32:r=1:d=8"], tags * name.isupper())
+            (self.trip / f"{name}.SRT").write_bytes(SUBTITLES)
+        self.pc.rescan()
+
+        def shown(name, originals):
+            link = self.link(self.child(f"{name}.MP4", self.folder), originals=originals)
+            (item,) = self.items_of(link)
+            return link.rsplit("/", 1)[1], json.loads(self.fetch(f"{link}/items/{item['id']}"))
+
+        open_token, open_clip = shown("DJI_0001", originals=True)
+        token, clip = shown("DJI_0001", originals=False)
+        (url,) = urls_in(open_clip["subtitles"])
+        self.assertTrue(tells_place(self.fetch(url)))
+        self.assertFalse(tells_place(json.dumps(clip).encode()) or clip.get("subtitles"), clip)
+        self.assertEqual(self.pc.at_public(url.replace(open_token, token))[0], 403)
+        (url,) = urls_in(shown("Fox (2015) {tmdb-7}", originals=False)[1]["subtitles"])
+        self.assertIn(b"latitude", self.fetch(url))
+
+    def test_a_rating_keeps_a_photo_in_a_link_only_if_that_is_rendered(self):
+        bay = self.child("Bay.jpg", self.folder)
+        album = self.pc.call("POST", "playlists", {"name": "Bay", "items": [bay["id"]]}, 201)
+        rendered, original = (self.link(album, originals=each) for each in (False, True))
+        self.pc.rescan()
+        for stars in b"35":
+            rating = XMP + b'<rdf:Description xmp:Rating="%c"/>' % stars
+            (self.trip / "Bay.jpg").write_bytes(
+                with_app1((self.trip / "Bay.jpg").read_bytes(), rating)
+            )
+            self.pc.rescan()
+            self.assertEqual([len(self.items_of(each)) for each in (rendered, original)], [2, 1])
+            self.pc.up().scanned()
 
     def test_a_song_stays_whole_and_its_cover_is_rendered(self):
         song = make(self.trip / "Song.mp3", ["sine=d=1"], "-metadata title=Song")

@@ -3,13 +3,14 @@
 import { mdiDownload, mdiImage, mdiLinkVariant, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
 import { Fragment } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { get, send, urlOf } from "../requests/client";
+import { type ApiError, get, send, urlOf } from "../requests/client";
 import {
   childrenOf,
   fetchAll,
   fetchFiles,
   fetchItem,
   fetchPhotoAlbums,
+  fetchQueue,
   homePath,
 } from "../requests/library";
 import type { Item, Link, PlaylistExport } from "../api/types";
@@ -27,7 +28,7 @@ import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { byTime } from "../library/album_order";
 import { changePlaylist } from "../library/changes";
-import { mayAskHome, searchContents } from "../library/contents";
+import { mayAskHome } from "../library/contents";
 import { fetchLinked } from "../library/links";
 import { ownPlaylist } from "../library/playlist_edits";
 import { addEntries, addPhotos } from "./playlist_actions";
@@ -160,11 +161,23 @@ function growthOf({ kind, collection, rules }: Item): string | undefined {
     : undefined;
 }
 
-/** Whether a link should hide the item's originals at first. Undefined: it will have no photos. */
+/** The home queues covers and posters only where it finds no other picture. */
+const isArtwork = ({ fileName = "", takenAt }: Item) =>
+  !takenAt && /(^|-)(cover|folder|front|albumart|poster|fanart|thumb)/i.test(fileName);
+
+/** Whether a link should hide the item's originals at first. Undefined: it has only music. */
 async function hasPhotos(item: Item): Promise<boolean | undefined> {
   if (isPhoto(item) || item.photoAlbum) return true;
-  const mayHave = item.kind === "container" && /^(playlist.*)?$/.test(item.collection ?? "");
-  return mayHave ? (await searchContents(item)).hasSlides : undefined;
+  if (item.kind === "video" || item.episodeCount) return false;
+  if (item.kind !== "container" || !/^(playlist.*)?$/.test(item.collection ?? "")) return undefined;
+  // The home refuses if there is none. Any other failure is no reason to give the originals.
+  const has = (kind: string, limit: number, fits: (file: Item) => boolean) =>
+    fetchQueue(childrenOf(item), { kind, limit }).then(
+      ({ items }) => items.some(fits),
+      (error: ApiError) => error.isPassing,
+    );
+  const found = [has("image", 20, (file) => !isArtwork(file)), has("video", 200, isPhoto)];
+  return (await Promise.all(found)).includes(true);
 }
 
 const placeNote = (givesOriginals: boolean) =>

@@ -9,12 +9,13 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from access.family_site import FamilySite, titles
+from access.family_site import FamilySite, ffmpeg, titles
 from home.setup_test import LINK, Browser
 from library.personal.server_databases import (
     PLEX,
     expected,
     history,
+    insert,
     write_jellyfin,
     write_media,
     write_plex,
@@ -57,6 +58,51 @@ class DatabasesTest(FamilySite):
             self.assertEqual(history(ben.call("GET", f"{ben.home}/personal")),
                              expected("ben", "Plex"))
         self.assertEqual({file: file.stat().st_mtime_ns for file in self.old.iterdir()}, stamps)
+
+    def import_plex(self) -> Any:
+        return self.ask("personal", "import", self.old / PLEX, "--user", "ann")
+
+    def test_marks_reach_the_film_whichever_of_its_versions_is_here(self) -> None:
+        sample = self.media / "Films/Salt (2010)-sample.mkv"
+        ffmpeg(sample, "-f", "lavfi", "-i", "testsrc=s=16x16:r=1/20:d=60")
+        db = self.running(write_plex(self.old, self.media))
+        db.execute("UPDATE metadata_items SET title = 'Sel' WHERE id = 2")
+        for key, name, size, duration in ((-2, sample.name, sample.stat().st_size, 60_000),
+                                          (-1, "Sel 4K.mkv", 5, 600_000)):
+            insert(db, "media_items", id=key, metadata_item_id=2)
+            insert(db, "media_parts", media_item_id=key, size=size, duration=duration,
+                   file=f"/old/Films/{name}")
+        self.rescan()
+        self.import_plex()
+        self.assertEqual(history(self.exported()), expected("ann", "Plex"))
+        (salt,) = (each for each in self.exported()["marks"] if "positionMs" in each)
+        self.assertTrue(salt["path"].endswith("Salt (2010).mkv"), salt)
+
+    def test_a_film_is_found_by_its_file_name_and_what_is_not_read_is_counted(self) -> None:
+        db = self.running(write_plex(self.old, self.media))
+        db.executescript("""UPDATE metadata_items SET title = 'Sel' WHERE id = 2;
+            UPDATE media_parts SET file = '/movies/Salt (2010).mkv', size = size + 100
+              WHERE media_item_id = 2;
+            UPDATE metadata_items SET metadata_type = 12 WHERE id = 1""")
+        insert(db, "metadata_item_settings", account_id=1, guid="plex://forgotten", view_count=1)
+        self.assertIn("no file for them: 1.", self.import_plex()["notes"][-1])
+        self.assertEqual(history(self.exported()), expected("ann", "Plex"))
+
+    def test_a_second_import_keeps_what_the_owner_has_done_since(self) -> None:
+        db = self.running(write_plex(self.old, self.media))
+        self.import_plex()
+        films = {each["title"]: each["id"] for each in self.at_home("GET", "views/films")["items"]}
+        self.at_home("DELETE", f"items/{films['Fog']}/watched")
+        home = f"homes/{self.page.get('homes')['homes'][0]['id']}"
+        self.page.call("PUT", f"{home}/items/{films['Salt']}/position", {"positionMs": 0})
+        for each in self.at_home("GET", "views/playlists")["items"]:
+            self.page.call("PATCH", f"{home}/playlists/{each['id']}", {"name": each["title"] * 2})
+        changed = history(self.exported())
+        self.import_plex()
+        self.assertEqual(history(self.exported()), changed)
+        db.execute("UPDATE metadata_item_settings SET last_viewed_at = unixepoch() + 2")
+        self.import_plex()
+        self.assertEqual(history(self.exported())["marks"]["Fog"]["playCount"], 2)
 
     def test_every_generation_of_jellyfin_gives_the_same(self) -> None:
         for version in ("10.10", "10.11", "12"):
