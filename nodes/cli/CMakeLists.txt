@@ -20,7 +20,7 @@ hearth_layer(cli FOLDER nodes/cli
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
     start_commands.cpp trust/root_commands.cpp export/exported_lists.cpp cluster_check.cpp
     help_examples.cpp page/cluster_watch.cpp page/demo_routes.cpp page/page_commands.cpp
-    up/sample_library.cpp up/summary.cpp
+    up/sample_library.cpp up/summary.cpp doctor/local_name.cpp
   HEADERS access/commands.hpp access/grant_requests.hpp access/grant_text.hpp account/commands.hpp
     account/joining.hpp account/page_text.hpp account/recovery_key_io.hpp
     account/secret_input.hpp api_command.hpp cluster_text.hpp command.hpp doctor/doctor_command.hpp
@@ -32,7 +32,7 @@ hearth_layer(cli FOLDER nodes/cli
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
     doctor/browser_path.hpp doctor/server_load.hpp outside_commands.hpp trust/root_commands.hpp
     export/exported_lists.hpp cluster_check.hpp embedded_files.hpp page/cluster_watch.hpp
-    page/demo_routes.hpp up/sample_library.hpp up/summary.hpp
+    page/demo_routes.hpp up/sample_library.hpp up/summary.hpp doctor/local_name.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::node_publish hearth::node_query hearth::node_stress fmt::fmt

@@ -20,6 +20,9 @@ const char* autostart_words(setup::Autostart state) {
       return "This machine does not run systemd, so Hearth cannot tell what starts with it.";
     case setup::Autostart::off: return "The home does not start with the computer.";
     case setup::Autostart::at_login:
+      if (setup::is_home_opened_at_login()) {
+        return "The home starts when you log in, because your home folder is closed until then.";
+      }
       return "The home starts when you log in. For it to start with the computer, run `sudo "
              "loginctl enable-linger $USER`.";
     case setup::Autostart::on: break;

@@ -91,14 +91,17 @@ Result<Connection> answering_home(const std::string& named) {
 Result<void> start_by_unit(const std::string& named) {
   bool is_started = false;
   bool is_lost = false;
+  // A slow machine can miss the pause between two attempts, but not their count.
+  auto restarts = setup::unit_restarts();
   comes_true([&] {
     if (answering_home(named)) {
       return true;
     }
-    if (setup::has_unit_ended()) {
+    if (setup::has_unit_ended() || setup::unit_restarts() != restarts) {
       is_lost = std::exchange(is_started, true);
       if (!is_lost) {
         setup::start_unit();
+        restarts = setup::unit_restarts();
       }
     }
     return is_lost;
@@ -127,6 +130,11 @@ Result<void> start_in_background(const std::filesystem::path& data) {
   comes_true([&] { return ::flock(log.get(), LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK; });
   if (is_in_use(data) && answering_home(data)) {
     return {};
+  }
+  // It tells why a home has died. The file itself stays, because it is the lock.
+  if (std::error_code ignored; !std::filesystem::is_empty(path, ignored)) {
+    std::filesystem::copy_file(path, path.parent_path() / "home.previous.log",
+                               std::filesystem::copy_options::overwrite_existing, ignored);
   }
   std::ignore = ::ftruncate(log.get(), 0);
   const auto home = start_detached(command, log ? path.string() : "/dev/null");

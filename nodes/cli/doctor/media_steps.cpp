@@ -2,6 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/cli/doctor/browser_path.hpp"
+#include "nodes/cli/doctor/local_name.hpp"
 #include "nodes/cli/library/path_command.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/common/account/questions.hpp"
@@ -311,6 +312,12 @@ Verdict MediaSteps::reported(std::string_view check) const {
     }
   }
   return verdict;
+}
+
+Verdict MediaSteps::address() const {
+  const auto verdict = reported("address");
+  const bool serves_phones = !text_at(ask_local_home("/lan"), "url").empty();
+  return verdict.detail.empty() && serves_phones ? check_local_name() : verdict;
 }
 
 Verdict MediaSteps::listing() {

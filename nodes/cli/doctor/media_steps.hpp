@@ -26,6 +26,8 @@ class MediaSteps {
   [[nodiscard]] Verdict home(std::string wanted);
   /// What the home of this machine itself reports as `check`. No detail: nothing.
   [[nodiscard]] Verdict reported(std::string_view check) const;
+  /// Whether phones still find that home by its address and its name. No detail: they do.
+  [[nodiscard]] Verdict address() const;
   [[nodiscard]] Verdict listing();
   [[nodiscard]] Verdict first_byte() const;
   /// Has the home of this machine begin to convert a song or film. No detail: nothing is wrong.

@@ -87,18 +87,22 @@ std::vector<DefaultRoute> default_routes() {
   return routes;
 }
 
-std::size_t remoteness_of(const LanInterface& lan) {
+bool is_inner_bridge(const std::string& name) {
   constexpr std::array bridge_prefixes{"docker",  "br-",   "podman", "cni",   "lxcbr",   "lxdbr",
                                        "incusbr", "virbr", "veth",   "vmnet", "vboxnet", "flannel"};
+  return std::ranges::any_of(bridge_prefixes,
+                             [&name](const char* prefix) { return name.starts_with(prefix); }) &&
+         std::ranges::count(default_routes(), name, &DefaultRoute::interface) == 0;
+}
+
+std::size_t remoteness_of(const LanInterface& lan) {
   const auto routes = default_routes();
   const auto route = std::ranges::find(routes, lan.name, &DefaultRoute::interface);
   if (route != routes.end()) {
     return static_cast<std::size_t>(route - routes.begin());
   }
-  const bool is_bridge = std::ranges::any_of(
-      bridge_prefixes, [&lan](const char* prefix) { return lan.name.starts_with(prefix); });
   const bool is_link_local = is_in_subnet(lan.address.c_str(), "169.254.0.0", 16);
-  return routes.size() + (is_bridge ? 2U : is_link_local ? 1U : 0U);
+  return routes.size() + (is_inner_bridge(lan.name) ? 2U : is_link_local ? 1U : 0U);
 }
 
 Result<void> check_interface(std::string_view choice) {

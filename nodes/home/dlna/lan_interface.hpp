@@ -34,6 +34,9 @@ struct DefaultRoute {
 /// By rising metric.
 [[nodiscard]] std::vector<DefaultRoute> default_routes();
 
+/// Whether the interface leads only to this computer's containers or virtual machines.
+[[nodiscard]] bool is_inner_bridge(const std::string& name);
+
 /// Ranks an interface for an address that is shown to a person. The lowest one has the best default
 /// route, and the highest are the bridges of containers and virtual machines.
 [[nodiscard]] std::size_t remoteness_of(const LanInterface& lan);

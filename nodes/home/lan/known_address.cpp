@@ -1,5 +1,6 @@
 #include "nodes/home/lan/known_address.hpp"
 
+#include "messages/base/split.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -7,15 +8,22 @@
 #include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 #include <utility>
 
 namespace hearth::lan {
 
+/// Beyond so many, the earlier networks are forgotten.
+constexpr std::size_t networks_max = 64;
+
 KnownAddress::KnownAddress(std::filesystem::path file) : file_(std::move(file)) {
   const auto json = input::json_or_null<nlohmann::json>(choice_or_fallback(file_));
   known_ = {tolerant::text_in(json, "interfaces"), tolerant::text_in(json, "address"),
             static_cast<std::uint16_t>(tolerant::amount_in(json, "port", UINT16_MAX))};
+  for (auto& network : split_at_any(tolerant::text_in(json, "networks"), " ")) {
+    known_.networks.insert(std::move(network));
+  }
 }
 
 void KnownAddress::compare(const LanAddress& current) {
@@ -24,7 +32,16 @@ void KnownAddress::compare(const LanAddress& current) {
   if (current.port != 0 && (current.interfaces != known_.interfaces ||
                             (known_.address.empty() && !current.address.empty()))) {
     const auto port = known_.port == 0 ? current.port : known_.port;
-    static_cast<void>(save({current.interfaces, current.address, port}));  // The disk may be full.
+    // The disk may be full.
+    static_cast<void>(save({current.interfaces, current.address, port, current.networks}));
+  } else if (known_.networks.empty() && !current.address.empty() &&
+             current.address == known_.address) {  // Release 0.7 recorded no networks.
+    static_cast<void>(save({known_.interfaces, known_.address, known_.port, current.networks}));
+  }
+  if (const auto news = describe_new_network();
+      std::exchange(new_network_, news) != news && !news.empty()) {
+    logs::warning("lan.new_network", news);
+    changed_at_ = steady_now();
   }
   std::string change;
   if (current.port != 0 && current.port != known_.port) {
@@ -47,22 +64,51 @@ void KnownAddress::compare(const LanAddress& current) {
   }
 }
 
+std::string KnownAddress::describe_new_network() const {
+  for (const auto& network : current_.networks) {
+    if (!known_.networks.contains(network)) {
+      return fmt::format(
+          "the home has begun to serve the network {}, where anybody can reach its sign-in page: "
+          "if "
+          "that is not yours, turn off the switch for phones while you are there",
+          network);
+    }
+  }
+  return {};
+}
+
 Result<void> KnownAddress::accept() {
-  return std::exchange(change_, "").empty() ? Result<void>() : save(current_);
+  if (change_.empty() && new_network_.empty()) {
+    return {};
+  }
+  change_.clear();
+  new_network_.clear();
+  return save(current_);
 }
 
 Result<void> KnownAddress::save(LanAddress address) {
+  if (known_.networks.size() < networks_max) {
+    address.networks.merge(known_.networks);
+  }
   known_ = std::move(address);
-  const nlohmann::ordered_json json{{"version", 1},
-                                    {"interfaces", known_.interfaces},
-                                    {"address", known_.address},
-                                    {"port", known_.port}};
+  const nlohmann::ordered_json json{
+      {"version", 1},
+      {"interfaces", known_.interfaces},
+      {"address", known_.address},
+      {"port", known_.port},
+      {"networks", fmt::format("{}", fmt::join(known_.networks, " "))}};
   // The name of an interface need not be UTF-8.
   return save_choice(file_, input::dump_json(json));
 }
 
 HealthChecks KnownAddress::checks() const {
-  return change_.empty() ? HealthChecks() : HealthChecks{{"address", {change_}}};
+  HealthChecks checks;
+  for (const auto& [name, text] : {std::pair("address", change_), {"network", new_network_}}) {
+    if (!text.empty()) {
+      checks.push_back({name, {text}});
+    }
+  }
+  return checks;
 }
 
 }  // namespace hearth::lan

@@ -1,13 +1,17 @@
 #include "nodes/home/lan/lan_choice.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/lan/vpn.hpp"
 
 #include <algorithm>
+#include <array>
+#include <climits>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <sstream>
+#include <unistd.h>
 
 namespace hearth::lan {
 
@@ -56,6 +60,13 @@ Result<std::string> read_interfaces(const std::string& typed) {
     return Error{ErrorCode::value_invalid, known.error().detail};
   }
   return list;
+}
+
+std::string local_name() {
+  std::array<char, HOST_NAME_MAX + 1> host{};
+  ::gethostname(host.data(), host.size() - 1);
+  const auto name = ascii_lower(host.data());
+  return name.substr(0, name.find('.')) + ".local";
 }
 
 }  // namespace hearth::lan

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace hearth::lan {
@@ -32,5 +33,9 @@ struct LanChoice {
 /// interface or an address. One that is missing now is accepted beside one that exists, or if it
 /// has a VPN's name, because a VPN may start after the home. Error: `value_invalid`.
 [[nodiscard]] Result<std::string> read_interfaces(const std::string& typed);
+
+inline constexpr std::string_view avahi_socket = "/run/avahi-daemon/socket";
+/// The name under which Avahi announces this computer, unless that has met a conflict.
+[[nodiscard]] std::string local_name();
 
 }  // namespace hearth::lan

@@ -7,15 +7,13 @@
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/api/api.hpp"
+#include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/lan/app_discovery.hpp"
 
 #include <algorithm>
 #include <array>
-#include <boost/asio/ip/host_name.hpp>
 #include <fmt/format.h>
-#include <fstream>
 #include <nlohmann/json.hpp>
-#include <sstream>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -36,20 +34,6 @@ bool is_local_name(const std::string& host) {
   constexpr std::array suffixes{".local", ".lan", ".internal", ".home.arpa", ".fritz.box"};
   return AddressRange::parse(host).has_value() || host.find('.') == std::string::npos ||
          std::ranges::any_of(suffixes, [&](const char* each) { return host.ends_with(each); });
-}
-
-/// The others are often bridges of containers and virtual machines. Source: proc_net(5).
-std::string interface_of_default_route() {
-  std::ifstream routes("/proc/net/route");
-  for (std::string line; std::getline(routes, line);) {
-    std::string name;
-    std::string destination;
-    std::istringstream(line) >> name >> destination;
-    if (destination == "00000000") {
-      return name;
-    }
-  }
-  return {};
 }
 
 bool is_tailscale_address(const AddressRange& address) {
@@ -185,10 +169,11 @@ void LanFront::follow_interfaces() {
       problem = opened.error().detail + "; stop the program that has the port";
     }
   }
-  if (problem.empty() && choice_.is_on() && listeners_.empty() && !missing_.empty()) {
+  const auto offered = addresses_for_phones();
+  if (problem.empty() && choice_.is_on() && offered.empty() && !missing_.empty()) {
     problem = fmt::format("the interface {} has no address: connect it, or name another with --lan",
                           missing_.front());
-  } else if (problem.empty() && choice_.is_on() && listeners_.empty()) {
+  } else if (problem.empty() && choice_.is_on() && offered.empty()) {
     problem =
         "this machine is in no local network with IPv4: connect it, or name the interface "
         "with --lan";
@@ -196,24 +181,30 @@ void LanFront::follow_interfaces() {
   if (std::exchange(problem_, problem) != problem && !problem.empty()) {
     logs::warning("lan.waiting", problem);
   }
-  if (const auto best = best_origin(); std::exchange(origin_, best) != best) {
+  if (const auto best = offered.empty() ? "" : origin_at(offered.front());
+      std::exchange(origin_, best) != best) {
     ports_.url_changed();
   }
-  follow_address();
+  follow_address(offered);
 }
 
-void LanFront::follow_address() {
+void LanFront::follow_address(const std::vector<ServedAddress>& offered) {
   if (url().empty()) {
     known_->compare({});
     return;
   }
   const auto& known = known_->known().address;
-  const bool is_kept = std::ranges::any_of(
-      listeners_, [&known](const Listener& each) { return each.interface.address == known; });
-  // No router gives out the address of a container or a VPN.
-  const auto& best = best_address();
-  const auto address = choice_.host.empty() && !best.is_vpn ? best.address : "";
-  known_->compare({last_interface_, is_kept ? known : address, port_});
+  LanAddress current{last_interface_, {}, port_};
+  for (const auto& each : offered) {
+    // No router gives out the address of a container or a VPN.
+    if (choice_.host.empty() && !each.is_vpn) {
+      current.networks.insert(each.subnet.address());
+      if (current.address.empty() || each.address == known) {
+        current.address = each.address;
+      }
+    }
+  }
+  known_->compare(current);
 }
 
 std::string LanFront::setup_url() const {
@@ -226,10 +217,9 @@ std::string LanFront::setup_url() const {
 http::Response LanFront::describe_address(const http::Request& request) const {
   nlohmann::ordered_json json{{"id", ports_.server_id}};
   // A VPN may lead a phone to the wifi's address from anywhere, but carries no multicast DNS.
-  if (is_there("/run/avahi-daemon/socket") && choice_.host.empty() && vpn_url().empty() &&
-      missing_.empty() && "http://" + request.host == origin_) {
-    const auto name = ascii_lower(boost::asio::ip::host_name());
-    json["nameUrl"] = fmt::format("http://{}.local:{}", name.substr(0, name.find('.')), port_);
+  if (is_there(avahi_socket) && choice_.host.empty() && vpn_url().empty() && missing_.empty() &&
+      "http://" + request.host == origin_) {
+    json["nameUrl"] = fmt::format("http://{}:{}", local_name(), port_);
   }
   auto response = gateway::ok(json);
   response.fields.set("access-control-allow-origin", origin_);
@@ -270,21 +260,25 @@ Result<void> LanFront::open(const ServedAddress& interface) {
   }
 }
 
-const ServedAddress& LanFront::best_address() const {
-  const auto routed = listeners_.size() > 1 ? interface_of_default_route() : "";
+/// Containers may call the home at their bridge, but its address is of no use to a phone.
+std::vector<ServedAddress> LanFront::addresses_for_phones() const {
+  const auto chosen = interface_names(last_interface_);
+  std::vector<ServedAddress> found;
+  for (const auto& [each, server] : listeners_) {
+    if (!choice_.host.empty() || !dlna::is_inner_bridge(each.name) ||
+        std::ranges::count(chosen, each.name) + std::ranges::count(chosen, each.address) != 0) {
+      found.push_back(each);
+    }
+  }
   // Every phone of the household is on the wifi, but only some are in the VPN.
-  const auto rank = [&routed](const Listener& each) {
-    return std::tuple(each.interface.is_vpn, each.interface.is_ipv6(),
-                      each.interface.name != routed);
-  };
-  return std::ranges::min_element(listeners_, {}, rank)->interface;
+  std::ranges::stable_sort(found, {}, [](const ServedAddress& each) {
+    return std::tuple(each.is_vpn, each.is_ipv6(), dlna::remoteness_of({each.name, each.address}));
+  });
+  return found;
 }
 
-std::string LanFront::best_origin() const {
-  if (listeners_.empty()) {
-    return {};
-  }
-  const auto host = choice_.host.empty() ? url_host_of(best_address()) : choice_.host;
+std::string LanFront::origin_at(const ServedAddress& served) const {
+  const auto host = choice_.host.empty() ? url_host_of(served) : choice_.host;
   const bool has_port = host.find(':') != std::string::npos && !host.ends_with(']');
   return has_port ? "http://" + host : fmt::format("http://{}:{}", host, port_);
 }

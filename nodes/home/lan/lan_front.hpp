@@ -71,10 +71,10 @@ class LanFront final {
   void follow_interfaces();
   [[nodiscard]] std::vector<ServedAddress> look_up_interfaces();
   [[nodiscard]] Result<void> open(const ServedAddress& interface);
-  /// Precondition: there is a listener.
-  [[nodiscard]] const ServedAddress& best_address() const;
-  [[nodiscard]] std::string best_origin() const;
-  void follow_address();
+  /// The best one first.
+  [[nodiscard]] std::vector<ServedAddress> addresses_for_phones() const;
+  [[nodiscard]] std::string origin_at(const ServedAddress& served) const;
+  void follow_address(const std::vector<ServedAddress>& offered);
   [[nodiscard]] http::Response describe_address(const http::Request& request) const;
   [[nodiscard]] std::string origin_for_neighbour(const std::string& peer) const;
   [[nodiscard]] std::optional<http::Refusal> admit(const ServedAddress& at, http::Request& request,

@@ -19,6 +19,7 @@ http::Response status_of(const LanFront& front) {
                                    {"vpnUrl", front.vpn_url()},
                                    {"setupUrl", front.setup_url()},
                                    {"change", front.known_address()->change()},
+                                   {"newNetwork", front.known_address()->new_network()},
                                    {"fixedBy", front.choice().fixed_by},
                                    {"problem", front.choice().is_on() ? front.problem() : ""}}) {
     if (!text.empty()) {

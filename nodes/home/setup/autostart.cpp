@@ -14,12 +14,16 @@
 #include <array>
 #include <charconv>
 #include <cstdlib>
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <fstab.h>
 #include <fstream>
 #include <pwd.h>
 #include <sstream>
 #include <string_view>
+#include <sys/stat.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 namespace hearth::setup {
@@ -47,6 +51,24 @@ std::filesystem::path enabling_link() {
 /// It is apart from the unit, which every user can read, because a proxy's URL may hold a password.
 std::filesystem::path environment_file() {
   return unit_folder() / "hearth-home.env";
+}
+
+/// A user's systemd that lingers has read its units before an encrypted home folder was open. The
+/// desktop runs this entry afterwards. Source: the Autostart specification of freedesktop.org.
+std::filesystem::path login_entry() {
+  return user_folder(UserFolder::config).parent_path() / "autostart/hearth-home.desktop";
+}
+
+Result<void> write_login_entry() {
+  const auto made = make_folder(login_entry().parent_path());
+  return made
+             ? write_file(login_entry(),
+                          fmt::format("[Desktop Entry]\nType=Application\nName=Hearth\n"
+                                      "NoDisplay=true\nExec=sh -c \"systemctl --user daemon-reload "
+                                      "&& systemctl --user start {}\"\n",
+                                      unit_name),
+                          0644)
+             : made;
 }
 
 bool lingers() {
@@ -181,6 +203,24 @@ const char* name_of(Autostart state) {
   return names.at(static_cast<std::size_t>(state));
 }
 
+bool is_home_opened_at_login() {
+  constexpr auto zfs_magic = 0x2FC12FC1;
+  const char* home = std::getenv("HOME");
+  struct statx status {};
+  struct statfs disk {};
+  if (is_system_wide() || home == nullptr || ::statx(AT_FDCWD, home, 0, 0, &status) != 0 ||
+      ::statfs(home, &disk) != 0) {
+    return false;
+  }
+  // eCryptfs, systemd-homed and pam_mount mount the folder. What is mounted at boot is in fstab,
+  // or is a dataset of ZFS. fscrypt encrypts it in place.
+  const bool is_listed = ::getfsfile(home) != nullptr;
+  ::endfsent();
+  return (status.stx_attributes & STATX_ATTR_ENCRYPTED) != 0 ||
+         ((status.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0 && !is_listed &&
+          disk.f_type != zfs_magic);
+}
+
 Autostart autostart_state() {
   if (!is_there("/run/systemd/system")) {  // Source: sd_booted(3).
     return Autostart::unavailable;
@@ -188,7 +228,8 @@ Autostart autostart_state() {
   if (!is_there(enabling_link())) {
     return Autostart::off;
   }
-  return is_system_wide() || lingers() ? Autostart::on : Autostart::at_login;
+  const bool starts_at_boot = is_system_wide() || (lingers() && !is_home_opened_at_login());
+  return starts_at_boot ? Autostart::on : Autostart::at_login;
 }
 
 std::vector<std::string> unit_command() {
@@ -234,6 +275,10 @@ bool has_enabled_unit() {
 bool has_unit_ended() {
   const auto state = unit_property("SubState");
   return state == "dead" || state == "failed" || state.starts_with("auto-restart");
+}
+
+std::string unit_restarts() {
+  return unit_property("NRestarts");
 }
 
 void start_unit() {
@@ -313,7 +358,11 @@ Result<void> enable_autostart(const std::vector<std::string>& arguments) {
     return file_error(failed.value(), link, "cannot create");
   }
   reload_units();
-  if (autostart_state() == Autostart::at_login) {
+  if (is_home_opened_at_login()) {
+    if (auto written = write_login_entry(); !written) {
+      return written;
+    }
+  } else if (autostart_state() == Autostart::at_login) {
     tell_systemd({"loginctl", "--no-ask-password", "enable-linger"});
   }
   if (is_in_use(unit_data())) {
@@ -326,6 +375,7 @@ Result<void> disable_autostart() {
   std::error_code failed;
   std::filesystem::remove(enabling_link(), failed);
   if (const auto file = unit_folder() / unit_name; !failed && !own_unit_text().empty()) {
+    std::filesystem::remove(login_entry(), failed);
     std::filesystem::remove(environment_file(), failed);
     std::filesystem::remove(file, failed);
     reload_units();

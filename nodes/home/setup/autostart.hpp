@@ -13,12 +13,14 @@ namespace hearth::setup {
 enum class Autostart : std::uint8_t {
   unavailable,  ///< The machine does not run systemd.
   off,
-  at_login,  ///< The user's services run only while the user is logged in.
+  at_login,  ///< The user's services run only while the user is logged in, or see below.
   on,
 };
 
 [[nodiscard]] const char* name_of(Autostart state);
 [[nodiscard]] Autostart autostart_state();
+/// Whether the user's home folder, and so the unit, can be read only after they have logged in.
+[[nodiscard]] bool is_home_opened_at_login();
 
 /// What the unit that Hearth has written runs, and its data folder. Empty unless it is enabled.
 [[nodiscard]] std::vector<std::string> unit_command();
@@ -29,6 +31,8 @@ enum class Autostart : std::uint8_t {
 // These ask systemd, and block for moments. They also serve a unit that Hearth has not written.
 [[nodiscard]] bool has_enabled_unit();
 [[nodiscard]] bool has_unit_ended();
+/// How often systemd has started the unit again by itself.
+[[nodiscard]] std::string unit_restarts();
 /// If the unit's program has been moved away, the unit runs this one from now on.
 void start_unit();
 void stop_unit();

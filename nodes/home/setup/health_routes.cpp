@@ -43,6 +43,9 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
      "The home runs from a copy of its data, so phones and links that you have revoked may work "
      "again. Revoke them again."},
     {"address", "The home's address on the wifi has changed, so some phones may not find it."},
+    {"network",
+     "The home has begun to serve a new network. If it is not yours, turn off the switch for "
+     "phones."},
     {"dlna", "TVs and radios cannot find the home. Check its network connection."},
     {"conversion", "The home's computer was too slow to convert a film while it played."},
     {"setup", "The first run is not finished. Finish it on the home's computer."},

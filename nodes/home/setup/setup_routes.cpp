@@ -60,6 +60,9 @@ http::Response status_response(unsigned code, const SetupStatus& status,
             {"canCreateAccount", status.can_create_account},
             {"join", join_json(status)},
             {"autostart", name_of(status.autostart)}};
+  if (status.autostart == Autostart::at_login && is_home_opened_at_login()) {
+    json["homeOpensAtLogin"] = true;
+  }
   if (is_remote) {
     json["remote"] = true;
   }

@@ -309,6 +309,34 @@ class ComputerTest(unittest.TestCase):
         unit.write_text("[Unit]\n")
         self.assertIn("not written by Hearth", self.pc.operate("autostart", "on", code=4))
 
+    def test_an_encrypted_home_folder_starts_the_home_at_the_login(self):
+        """A bind mount stands for the encryption, and the user's systemd lingers."""
+        self.mount("mount", "-t", "tmpfs", "tmpfs", "/run")
+        self.mount("mount", "-t", "tmpfs", "tmpfs", "/var/lib")
+        for folder in ("/run/systemd/system", "/var/lib/systemd/linger/nobody"):
+            pathlib.Path(folder).mkdir(parents=True)
+        self.pc.data = self.pc.data.with_name("home")
+        self.start("--standalone", "--media", self.music)
+        self.pc.stop()
+        self.work.chmod(0o755)
+        subprocess.run(["chown", "-R", "nobody", self.pc.folder], check=True)
+        program = shutil.copy(PROGRAM, self.work)
+
+        def autostart(word):
+            return subprocess.check_output([program, "autostart", word], user="nobody", text=True,
+                                           env=self.pc.environment, stderr=subprocess.STDOUT)
+
+        entry = self.pc.folder / ".config/autostart/hearth-home.desktop"
+        autostart("on")
+        self.assertIn("starts with the computer", autostart("status"))
+        self.assertFalse(entry.exists())
+        self.mount("mount", "--bind", self.pc.folder, self.pc.folder)
+        autostart("on")
+        self.assertIn("because your home folder is closed", autostart("status"))
+        self.assertIn("systemctl --user start hearth-home.service", entry.read_text())
+        autostart("off")
+        self.assertFalse(entry.exists())
+
 
 if __name__ == "__main__":
     if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:

@@ -5,6 +5,7 @@ import json
 import re
 import shutil
 import socket
+import subprocess
 import unittest
 import urllib.parse
 
@@ -299,6 +300,60 @@ class PhonesTest(LanTest):
         wait_for("the address", lambda: page.get("lan").get("url") == ORIGIN)
         self.assertEqual(Phone().send("GET", "/")[0], 200)
         self.assertIn(f"phones reach it at {ORIGIN}", self.pc.run("doctor"))
+
+    def test_a_bridge_of_containers_is_no_network_for_phones(self):
+        ip("link add docker0 type veth peer name inner", "addr add 172.17.0.1/16 dev docker0",
+           "link set docker0 up", "link set inner up")
+        self.addCleanup(ip, "link del docker0")
+        page = Browser(self.start("--lan", "auto", "--media", self.music, until=LINK)[1])
+        self.assertEqual(page.get("lan"), {"enabled": True, "url": ORIGIN})
+        self.addCleanup(ip, "link set wlan0 up", f"route replace {ELSEWHERE} dev wlan0")
+        ip("link set wlan0 down")
+        wait_for("the problem", lambda: "problem" in page.get("lan"))
+        self.assertEqual(sorted(page.get("lan")), ["enabled", "problem"])
+        self.assertIn("in no local network", page.get("lan")["problem"])
+
+    def test_the_owner_is_told_once_of_a_new_network(self):
+        def start():
+            self.pc.stop()
+            return Browser(self.start("--lan", "auto", "--media", self.music, until=LINK)[1])
+
+        page = start()
+        ip("addr add 10.44.0.17/24 dev wlan0")
+        self.addCleanup(ip, "addr del 10.44.0.17/24 dev wlan0")
+        self.assertIn("10.44.0.0", wait_for("the news", lambda: page.get("lan").get("newNetwork")))
+        self.assertIn("10.44.0.0", self.pc.attempt("doctor").stdout)
+        self.assertIn("newNetwork", start().get("lan"))
+        self.assertNotIn("newNetwork", start().call("DELETE", "lan/change"))
+        self.assertNotIn("newNetwork", start().get("lan"))
+
+    def test_doctor_says_where_the_local_name_leads(self):
+        self.start("--lan", "auto", "--media", self.music, until=LINK)
+        (run := self.pc.folder / "system/avahi-daemon").mkdir(parents=True)
+        avahi = self.enterContext(socket.create_server(str(run / "socket"), family=socket.AF_UNIX))
+        avahi.settimeout(PATIENCE)
+        command = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /run && exec "$1" doctor',
+                   run.parent, self.pc.program]
+        for answer, warning in ((f"+ 2 0 pc.local {LAPTOP}", None),
+                                ("+ 2 0 pc.local 10.77.0.99", "10.77.0.99, which is another"),
+                                ("-15 Timeout reached", "leads nowhere")):
+            with subprocess.Popen(command, env=self.pc.environment, text=True,
+                                  stdout=subprocess.PIPE) as doctor, avahi.accept()[0] as asked:
+                self.assertRegex(asked.recv(200), rb"^RESOLVE-HOSTNAME-IPV4 \S+\.local\n$")
+                asked.sendall(f"{answer}\n".encode())
+                said = doctor.stdout.read()
+            self.assertEqual((".local leads" in said, (warning or "") in said),
+                             (bool(warning), True), said)
+
+    def test_a_start_keeps_the_log_of_the_home_that_died(self):
+        self.addCleanup(self.pc.attempt, "stop", "--data", self.pc.data)
+        log = self.pc.data.parent / "home.log"
+        self.pc.operate("start")
+        self.pc.operate("stop")
+        last_words = log.read_text()
+        self.pc.operate("start")
+        self.assertIn("backup.made", last_words)
+        self.assertTrue(log.with_name("home.previous.log").read_text().startswith(last_words))
 
 
 if __name__ == "__main__":

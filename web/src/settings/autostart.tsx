@@ -30,7 +30,12 @@ export function Autostart({ setup, set }: { setup: Setup; set: (setup: Setup) =>
     <>
       <p>{t("Phones can play only while Hearth runs on the home's computer.")}</p>
       <Switch label={t("Start Hearth with the computer")} isOn={autostart !== "off"} turn={turn} />
-      {autostart === "at-login" && (
+      {setup.homeOpensAtLogin && (
+        <p role="status">
+          {t("It starts when you log in, because your home folder is closed until then.")}
+        </p>
+      )}
+      {autostart === "at-login" && !setup.homeOpensAtLogin && (
         <p role="status">
           {rich(
             "For now it starts only when you log in. To start it without a login, run {command} on that computer.",

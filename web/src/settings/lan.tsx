@@ -23,7 +23,11 @@ export function LanSwitch({ lan }: { lan: Load<LanStatus> }) {
             : t("This is off, as set by {setting}. Change it there.", { setting: fixedBy })}
         </p>
       ) : (
-        <Switch label={t("Let phones on this wifi play")} isOn={enabled} turn={turn} />
+        <Switch
+          label={t("Let phones on this wifi play, and on every network that this computer joins")}
+          isOn={enabled}
+          turn={turn}
+        />
       )}
       <p class="about">
         {t(
@@ -41,12 +45,16 @@ export function LanSwitch({ lan }: { lan: Load<LanStatus> }) {
 }
 
 export function AddressChange({ lan }: { lan: Load<LanStatus> }) {
-  if (!lan.value?.change) return null;
+  const { change, newNetwork } = lan.value ?? {};
+  if (!change && !newNetwork) return null;
   const accept = async () => lan.set(await send<LanStatus>("DELETE", "/lan/change"));
   return (
     <>
-      <Failure error={sentence(lan.value.change)} />
-      <Button onClick={accept}>{t("Keep the new address")}</Button>
+      {newNetwork && <Failure error={sentence(newNetwork)} />}
+      {change && <Failure error={sentence(change)} />}
+      <Button onClick={accept}>
+        {change ? t("Keep the new address") : t("This network is mine")}
+      </Button>
     </>
   );
 }
