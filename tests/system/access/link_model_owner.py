@@ -55,7 +55,12 @@ class Owner:
         stem = content.name.rsplit(".", 1)[0]
         return self.disk.at.get((content.folder, f"{stem}.MOV")) if ".jp" in content.name else None
 
+    def covers_of(self, video):
+        """The owner who chooses a video sees the picture of its name as its cover."""
+        return {each for each in self.files() if self.motion_of(each) is video}
+
     def choose(self, link, contents):
+        link.allowed = link.allowed.union(*map(self.covers_of, contents))
         link.allowed |= {*contents, *filter(None, map(self.motion_of, contents))}
         link.owed |= set(contents)
         chosen = {(each.folder, each.identity) for each in contents}
