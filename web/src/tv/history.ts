@@ -51,5 +51,5 @@ window.historyPage =
       rows.add(cellsOf(actions, sitting), { title: sitting.day === lastDay ? "" : sitting.day });
       lastDay = sitting.day;
     }
-    if (!lastDay) actions.say([t("History"), t("What you play on this TV will appear here.")]);
+    if (!lastDay) rows.add([pill(t("What you play on this TV will appear here."), actions.reload)]);
   };
