@@ -65,16 +65,15 @@ void KnownAddress::compare(const LanAddress& current) {
 }
 
 std::string KnownAddress::describe_new_network() const {
-  for (const auto& network : current_.networks) {
-    if (!known_.networks.contains(network)) {
-      return fmt::format(
-          "the home has begun to serve the network {}, where anybody can reach its sign-in page: "
-          "if "
-          "that is not yours, turn off the switch for phones while you are there",
-          network);
-    }
+  auto added = current_.networks;
+  std::erase_if(added, [this](const auto& network) { return known_.networks.contains(network); });
+  if (added.empty()) {
+    return {};
   }
-  return {};
+  return fmt::format(
+      "the home has begun to serve the network {}, where anybody can reach its sign-in page: if "
+      "that is not yours, turn off the switch for phones while you are there",
+      fmt::join(added, ", "));
 }
 
 Result<void> KnownAddress::accept() {

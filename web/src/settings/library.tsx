@@ -28,7 +28,7 @@ const reasons: Record<string, string> = {
   symlink: t(
     "A symbolic link, which the owner can allow under “Linked folders” on the home's computer",
   ),
-  system: t("A bin, snapshot or thumbnail folder"),
+  system: t("A bin, or a folder of snapshots, thumbnails or settings"),
   unmounted: t("The drive is not mounted"),
   no_prober: t("The program hearth-prober is missing, so install Hearth again"),
   unreadable: t("Cannot be opened, so check its permissions"),
