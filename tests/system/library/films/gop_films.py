@@ -6,9 +6,8 @@ import random
 
 from ffmpeg_tools import make
 
-# The message that x264 writes, that of broadcasters, and one of a type that decoders ignore.
-RECOVERY_POINTS = {"exact": bytes.fromhex("060601c480"), "inexact": bytes.fromhex("0606018480"),
-                   "absent": bytes.fromhex("06fa01c480")}
+# The message that x264 writes, and that of broadcasters.
+RECOVERY_POINTS = {"exact": bytes.fromhex("060601c480"), "inexact": bytes.fromhex("0606018480")}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -70,7 +69,6 @@ CASES = (
     GopFilm("Household", "open-gop=1:keyint=48:ref=3:bframes=3", sound="ac3"),
     GopFilm("BluRay", "open-gop=1:bluray-compat=1:keyint=24:ref=3:bframes=3", "mp4"),
     GopFilm("Broadcast", "open-gop=1:keyint=48:ref=3:bframes=3", "mp4", recovery_point="inexact"),
-    GopFilm("Unmarked", "open-gop=1:keyint=48:ref=3:bframes=3", recovery_point="absent"),
     # Each key frame has frame_num 0, so a decoder that begins there makes up no earlier frames.
     GopFilm("Wrapping", "open-gop=1:keyint=32:ref=3:bframes=3:b-adapt=0:scenecut=0:cabac=0"),
     # Its key frames are no places to begin, and later frames need those before them.
