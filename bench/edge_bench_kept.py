@@ -138,7 +138,7 @@ def measure_bytes(work: Path) -> None:
     rounds: list[list[list[float]]] = [[], []]
     for number in range(2 * ROUNDS):
         site = ProxiedHome(work / str(number))
-        site.pc.program = Path(os.environ["HEARTH_OLD_PROGRAM" if number % 2 else "HEARTH_PROGRAM"])
+        site.pc.program = os.environ["HEARTH_OLD_PROGRAM" if number % 2 else "HEARTH_PROGRAM"]
         with (site.running(work / "Media"), site.nginx(),
               chromium(None, site.work / "phone", STEPS, site.certificate, site.url) as browser):
             browser("signIn", site.invitation())

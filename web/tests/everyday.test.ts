@@ -21,6 +21,7 @@ import {
 import { checkLayout, layoutChanges } from "./layout";
 import { isLong, longTest } from "./suite";
 import { Tour } from "./tour";
+import { checkTvLayouts } from "./tv_layouts";
 
 const upright = { width: 412, height: 915 };
 const sideways = { width: 915, height: 412 };
@@ -121,26 +122,7 @@ test("a doubled Pause button is noticed", async () => {
   await page.setViewportSize(upright);
 });
 
-test("the household's TV has its recorded layouts", async () => {
-  const tv = await open(new URL("/tv", site.login).href, { width: 1920, height: 1080 });
-  await tv.locator("#code").waitFor();
-  await ask(page, "screens", "POST", {
-    code: await tv.innerText("#code"),
-    household: true,
-    folders: [],
-  });
-  for (const [tab, awaited] of Object.entries({
-    Home: "Language",
-    Search: "Space",
-    Films: "Unwatched",
-    Music: "Composers",
-  })) {
-    await button(tv.locator(".tabs"), tab).click();
-    await tv.locator(".page", { hasText: awaited }).waitFor();
-    await checkLayout(tv, `tv-${tab.toLowerCase()}`);
-  }
-  await tv.context().close();
-});
+test("the household's TV has its recorded layouts", () => checkTvLayouts(page));
 
 test("a tick on a series or a begun film is undone exactly", async () => {
   const progressOf = ({ playCount, playedAt, positionMs }: Item) => [

@@ -114,7 +114,10 @@ const char* delivered_format(const DeviceProfile& profile) {
   if (profile.takes_subtitles("subrip", "external")) {
     return "subrip";
   }
-  return profile.takes_subtitles("vtt", "external") ? "vtt" : name_of_srt(profile);
+  if (profile.takes_subtitles("vtt", "external")) {
+    return "vtt";
+  }
+  return profile.embeds("subrip") ? name_of_srt(profile) : "srt";
 }
 
 /// `is_original` says whether the app gets the original.

@@ -322,13 +322,15 @@ function StartButtons() {
   );
 }
 
+function useRecentMusic() {
+  const list = useList({ home: homeId.value, view: "continue", filter: { music: 1 } }, shelfLength);
+  useRemembered(list, shelfLength);
+  return list;
+}
+
 export function StartScreen() {
   const lists = useShelves();
-  const music = useList(
-    { home: homeId.value, view: "continue", filter: { music: 1 } },
-    shelfLength,
-  );
-  useRemembered(music, shelfLength);
+  const music = useRecentMusic();
   // A home without series is not so old that it needs a warning.
   const known = lists.filter(
     ({ view, list }) => !(["next-up", "series"].includes(view) && lacksView(list.error)),

@@ -21,8 +21,10 @@ async function goBack(actions: Actions, { entry, undoes }: WayBack): Promise<voi
 function cellsOf(actions: Actions, sitting: Sitting): Cell[] {
   const { work, title } = sitting;
   const about = aboutSitting(sitting);
-  const element = make("button", "song sitting");
-  element.style.cssText = "width: 45vw; margin: 0 0.75vw"; // The first load has no room for it.
+  const element = make("button", "song");
+  element.classList.add("sitting");
+  // The first load has no room for these in its style sheet.
+  Object.assign(element.style, { width: "45vw", marginLeft: "0.75vw", marginRight: "0.75vw" });
   make("span", "name", facts(title, about), element);
   const fail = ({ message }: Error) => actions.say([title, about, message]);
   const ways = waysBack(sitting).map((way) =>
