@@ -328,7 +328,7 @@ bool Arrivals::is_first_of(std::uint64_t content, const CatalogueStore& store) {
 void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach& reach) {
   index(store, salt);
   std::vector<Slot> admitted;
-  const auto consider = [&](const GivenFile& given, const Arrival& arrival) {
+  const auto consider = [&](const GivenFile& given, const Arrival& arrival, bool has_its_key) {
     const auto found = content_of(store, arrival.slot);
     const bool is_retagged = given.sound != 0 && have_same_data(given, found);
     // Both may end in silence, and then only the proof tells whether the recording is new.
@@ -338,7 +338,7 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
     if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
         have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
         !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&
-        (is_retagged || (is_first_of(recording, store) &&
+        (is_retagged || (has_its_key && is_first_of(recording, store) &&
                          (given.fingerprint == 0 || !has_left_its_key(given, store, salt))))) {
       admitted.push_back(arrival.slot);
     }
@@ -347,10 +347,7 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
     const std::uint64_t moved_sound = has_departed(given.fingerprint) ? given.sound : 0;
     for (const auto key : {given.successor_key, moved_sound}) {
       for (auto [at, end] = by_key_.equal_range(key); at != end; ++at) {
-        if (key == given.successor_key ||
-            have_same_data(given, content_of(store, at->second.slot))) {
-          consider(given, at->second);
-        }
+        consider(given, at->second, key == given.successor_key);
       }
     }
   }

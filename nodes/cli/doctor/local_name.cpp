@@ -25,7 +25,8 @@ std::string ask_avahi(const std::string& name) {
   const UniqueFd avahi(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const auto question = "RESOLVE-HOSTNAME-IPV4 " + name + '\n';
   pollfd readable{avahi.get(), POLLIN, 0};
-  if (::connect(avahi.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
+  if (!avahi ||
+      ::connect(avahi.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
       ::send(avahi.get(), question.data(), question.size(), MSG_NOSIGNAL) < 0 ||
       ::poll(&readable, 1, timeout_ms) <= 0) {
     return {};
