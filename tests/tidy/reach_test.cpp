@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "checkout_paths.hpp"
+#include <algorithm>
 #include <fstream>
 #include <map>
 #include <regex>
@@ -85,7 +86,7 @@ class IncludeGraph {
     }
     std::erase_if(reach, [all_lines](const auto& each) { return 3 * each.second <= all_lines; });
     for (auto& [header, lines] : reach) {
-      lines = 100 * lines / all_lines;
+      lines = 100 * lines / std::max<std::size_t>(all_lines, 1);
     }
     return reach;
   }
@@ -104,6 +105,18 @@ class IncludeGraph {
   std::map<std::string, std::size_t> lines_;  ///< Of each source of the product.
 };
 
+Unit read_unit(const std::string& path) {
+  Unit unit;
+  std::ifstream text(path);
+  for (std::string line; std::getline(text, line);) {
+    if (const auto source = quoted_after("#include ", line);
+        source.starts_with(HEARTH_SOURCE_DIR "/")) {
+      unit.push_back(source.substr(sizeof HEARTH_SOURCE_DIR));
+    }
+  }
+  return unit;
+}
+
 /// The units of this very build.
 std::vector<Unit> read_units() {
   std::vector<Unit> units;
@@ -111,14 +124,7 @@ std::vector<Unit> read_units() {
   EXPECT_TRUE(commands.is_open());
   for (std::string entry; std::getline(commands, entry);) {
     if (const auto path = quoted_after("  \"file\": ", entry); path.ends_with(".cxx")) {
-      auto& unit = units.emplace_back();
-      std::ifstream text(path);
-      for (std::string line; std::getline(text, line);) {
-        if (const auto source = quoted_after("#include ", line);
-            source.starts_with(HEARTH_SOURCE_DIR "/")) {
-          unit.push_back(source.substr(sizeof HEARTH_SOURCE_DIR));
-        }
-      }
+      units.push_back(read_unit(path));
     }
   }
   return units;

@@ -2,6 +2,7 @@
 #include "actors/library/lists/linked_item.hpp"
 #include "actors/library/names/video_roles.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/personal_commands.hpp"
 #include "tests/support/stored_library.hpp"
 

@@ -2,6 +2,7 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/linked_item.hpp"
+#include "messages/home/library_question.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>
