@@ -137,7 +137,8 @@ def measure_bytes(work: Path) -> None:
     make_tagged_songs(work / "Media")
     rounds: list[list[list[float]]] = [[], []]
     for number in range(2 * ROUNDS):
-        site = ProxiedHome(work / str(number))
+        (folder := work / str(number)).mkdir()
+        site = ProxiedHome(folder)
         site.pc.program = os.environ["HEARTH_OLD_PROGRAM" if number % 2 else "HEARTH_PROGRAM"]
         with (site.running(work / "Media"), site.nginx(),
               chromium(None, site.work / "phone", STEPS, site.certificate, site.url) as browser):
