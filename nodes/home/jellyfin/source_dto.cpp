@@ -140,7 +140,9 @@ void describe_subtitle(const home::Item& film, std::uint32_t index, const Device
   } else if (is_text) {
     json["DeliveryMethod"] = "External";
     const std::string format = delivered_format(profile);
-    json["Codec"] = format == "vtt" ? "webvtt" : format;  // Some apps choose their parser by it.
+    if (format != "srt") {  // Some apps choose their parser by the codec.
+      json["Codec"] = format == "vtt" ? "webvtt" : format;
+    }
     json["IsExternalUrl"] = false;
   } else {
     json["DeliveryMethod"] = "Encode";
