@@ -2,6 +2,7 @@
 
 #include "actors/raft/quorum.hpp"
 #include "actors/raft/raft_options.hpp"
+#include "actors/replication/founding_members.hpp"
 #include "actors/replication/group_health.hpp"
 
 #include <algorithm>
@@ -149,7 +150,8 @@ ProposeMembers propose(const GroupHealth& group, Configuration members, std::str
   return {{leader.group, leader.members_index, std::move(members)}, std::move(text)};
 }
 
-/// The old one's place among leaders is the new one's; who is merely added comes last.
+/// The old one's place among leaders is the new one's. One that is merely added gets its
+/// place with its vote.
 ProposeMembers add_learner(const ClusterSurvey& survey, const GroupHealth& group,
                            const MemberGoal& goal) {
   const auto* old = group.members.find(goal.leaves);
@@ -160,8 +162,32 @@ ProposeMembers add_learner(const ClusterSurvey& survey, const GroupHealth& group
                      " as a learner, which gets everything and counts for nothing");
 }
 
-ProposeMembers promote(const ClusterSurvey& survey, const GroupHealth& group, const NodeId& node) {
+/// Gives the voters the priorities that they would have as founders, so that each leads its share.
+Configuration with_spread_leaders(Configuration members, const ClusterSurvey& survey,
+                                  GroupId group) {
+  std::vector<NodeId> voters;
+  std::vector<ListedDirectory> listed;
+  for (const auto& member : members.members) {
+    if (const auto* report = report_of(survey, member.node); member.votes && report != nullptr) {
+      voters.push_back(member.node);
+      listed.push_back({member.node, report->region});
+    }
+  }
+  const auto spread = founding_members(static_cast<std::uint32_t>(group), voters, listed);
+  for (auto& member : members.members) {
+    const auto* founder = spread.find(member.node);
+    member.priority = founder == nullptr ? member.priority : founder->priority;
+  }
+  return members;
+}
+
+ProposeMembers promote(const ClusterSurvey& survey, const GroupHealth& group,
+                       const MemberGoal& goal) {
+  const auto& node = goal.joins;
   auto members = with_vote(group.members, node);
+  if (goal.kind == GoalKind::add) {
+    members = with_spread_leaders(std::move(members), survey, group.leader->replica->group);
+  }
   auto text = "let " + label_of(survey, node) + " vote: " + voters_text(members);
   return propose(group, std::move(members), std::move(text));
 }
@@ -191,7 +217,7 @@ MemberStep joining_step(const ClusterSurvey& survey, const GroupHealth& group,
   if (!has_caught_up(group, goal.joins)) {
     return WaitFor{catching_up(survey, goal.joins)};
   }
-  return promote(survey, group, goal.joins);
+  return promote(survey, group, goal);
 }
 
 }  // namespace
@@ -268,7 +294,7 @@ std::vector<std::string> steps_of(const ClusterSurvey& survey, const MemberGoal&
       group.members = std::move(added.change.members);
     }
     steps.push_back("wait for " + catching_up(survey, goal.joins));
-    auto promoted = promote(survey, group, goal.joins);
+    auto promoted = promote(survey, group, goal);
     steps.push_back(std::move(promoted.text));
     group.members = std::move(promoted.change.members);
   }

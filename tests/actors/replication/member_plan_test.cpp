@@ -6,6 +6,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <set>
+
 namespace hearth::replication::testing {
 namespace member_plan_test {
 
@@ -71,6 +74,19 @@ TEST(MemberPlan, WaitsUntilALearnerHasCaughtUpAndLetsItVote) {
   EXPECT_TRUE(step.change.members.is_voter(directory_of(4)));
   EXPECT_EQ(step.text, "let r4 (04040404) vote: 4 voters, of which 3 are needed");
   EXPECT_TRUE(objection_to({members}, step.change.members).empty());
+}
+
+TEST(MemberPlan, GivesAnAddedVoterItsShareOfTheGroups) {
+  auto members = three;
+  members.push_back(learner(4));
+  std::set<NodeId> preferred;
+  for (std::uint32_t group = 0; group < 4; ++group) {
+    SurveySample sample(4, members);
+    sample.replica(1).group = GroupId{group};
+    const auto next = proposal(sample, add(4)).change.members.members;
+    preferred.insert(std::ranges::max_element(next, {}, &Member::priority)->node);
+  }
+  EXPECT_EQ(preferred.size(), 4U);
 }
 
 TEST(MemberPlan, DoesNotLetALearnerVoteThatHasFallenSilent) {
