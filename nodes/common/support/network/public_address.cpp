@@ -6,18 +6,28 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <netdb.h>
 #include <sys/un.h>
 
 namespace hearth {
 namespace {
 
+/// Unlike `look_up`, it also finds addresses of a family that this machine has none of.
 std::vector<std::string> addresses_named(const std::string& host, bool must_be_dialable) {
+  addrinfo hints{};
+  hints.ai_socktype = SOCK_STREAM;
+  addrinfo* all = nullptr;
+  // A root without /etc/hosts knows no localhost.
+  if (::getaddrinfo(host == "localhost" ? "127.0.0.1" : host.c_str(), nullptr, &hints, &all) != 0) {
+    return {};
+  }
+  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owned(all, &::freeaddrinfo);
   std::vector<std::string> found;
-  for (const auto& address : look_up({host, 1})) {
+  for (const auto* each = all; each != nullptr; each = each->ai_next) {
     std::array<char, NI_MAXHOST> text{};
-    ::getnameinfo(reinterpret_cast<const sockaddr*>(&address.bytes), address.size, text.data(),
-                  text.size(), nullptr, 0, NI_NUMERICHOST);
+    ::getnameinfo(each->ai_addr, each->ai_addrlen, text.data(), text.size(), nullptr, 0,
+                  NI_NUMERICHOST);
     const auto parsed = AddressRange::parse(text.data());
     if (parsed && (parsed->is_dialable() || !must_be_dialable)) {
       found.push_back(parsed->address());
