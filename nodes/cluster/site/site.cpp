@@ -5,6 +5,7 @@
 #include "nodes/common/http/public_server.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <condition_variable>
 #include <fmt/format.h>
@@ -111,7 +112,7 @@ class Site::Impl {
   void use(const Certificate& certificate) {
     if (certificate) {
       secure_->replace_certificate(certificate);
-      view_.has_tls = true;
+      tls_ends_ = certificate->not_after();
     }
   }
 
@@ -124,6 +125,8 @@ class Site::Impl {
     options.limits.stall_deadline = Millis{60'000};
     options.handler = [this, is_tls](const http::ExchangePtr& exchange) {
       view_.is_ready = options_.is_ready();
+      view_.has_tls =
+          wall_now() < tls_ends_;  // No browser opens a site whose certificate has expired.
       if (auto name = name_in(exchange->request(), view_.service); name && options_.find_name) {
         visitors_.emplace(++last_visitor_, exchange);
         options_.find_name({last_visitor_, std::move(*name)});
@@ -192,7 +195,8 @@ class Site::Impl {
   PackageMirror mirror_;
   std::string pem_;
   http::EventLoop loop_;
-  SiteView view_;  ///< Belongs to the loop's thread.
+  SiteView view_;        ///< Belongs to the loop's thread.
+  WallTime tls_ends_{};  ///< Likewise.
   std::unique_ptr<http::PublicServer> plain_;
   std::unique_ptr<http::PublicServer> secure_;
   std::map<std::uint64_t, http::ExchangePtr> visitors_;  ///< That wait for a name, on that thread.

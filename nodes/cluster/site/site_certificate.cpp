@@ -96,8 +96,10 @@ void SiteCertificate::look_up_domain() {
 void SiteCertificate::order(const std::vector<SocketAddress>& addresses) {
   is_looking_up_ = false;
   if (addresses.empty()) {
-    problem_ = fmt::format("the site cannot get its certificate yet: create the DNS record of {}",
-                           options_.domain);
+    problem_ = fmt::format(
+        "the site cannot get its certificate yet: create the DNS record of {}. If "
+        "it is new, this machine may take up to an hour to see it",
+        options_.domain);
     return;
   }
   std::set<std::string> found;
