@@ -51,6 +51,7 @@ foreach(kind IN ITEMS modules-load sysusers)
   install(FILES systemd/${kind}.conf DESTINATION lib/${kind}.d RENAME hearth.conf
     COMPONENT hearth-server)
 endforeach()
+install(FILES systemd/hearth-export.timer DESTINATION lib/systemd/system COMPONENT hearth-server)
 install(FILES systemd/hearth.default DESTINATION share/doc/hearth-server/examples
   COMPONENT hearth-server)
 install(FILES monitoring/alerts.yml monitoring/dashboard.json
@@ -67,5 +68,5 @@ endif()
 install(SCRIPT install_generated.cmake ALL_COMPONENTS)
 install(CODE "hearth_install_manual([[${program}]])" COMPONENT hearth)
 install(CODE "hearth_install_units(user home gateway)" COMPONENT hearth)
-install(CODE "hearth_install_units(system server directory super-peer edge)"
+install(CODE "hearth_install_units(system server directory super-peer edge export)"
   COMPONENT hearth-server)

@@ -21,7 +21,7 @@ class PrefixTest(unittest.TestCase):
 
     def test_units_name_the_prefix_without_destdir(self):
         units = list(self.prefix.rglob("*.service"))
-        self.assertEqual(len(units), 6)
+        self.assertEqual(len(units), 7)
         for unit in units:
             self.assertIn(f'\nExecStart="{PREFIX}/bin/hearth" ', unit.read_text())
 
