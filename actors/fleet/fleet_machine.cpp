@@ -47,10 +47,18 @@ FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant 
 void FleetMachine::adopt(Bytes signed_list) {
   auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
   if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
+    if (list.value().serial != list_.serial) {
+      for (const auto& id : members_) {
+        unproven_.try_emplace(id);
+      }
+    }
     list_ = std::move(list.value());
     signed_list_ = std::move(signed_list);
     root_list_ = seal::root_list_of(signed_list_);
     members_ = members_of(list_, root_list_);
+    std::erase_if(unproven_, [this](const auto& each) {
+      return std::ranges::find(members_, each.first) == members_.end();
+    });
   }
 }
 
@@ -121,6 +129,7 @@ Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeI
   if (!amended) {
     return amended.error();
   }
+  unproven_.erase(id);
   return FleetChanged{list_for_member(signed_list_), {}};
 }
 
@@ -149,9 +158,24 @@ bool FleetMachine::hears_majority() const {
   return 2 * (heard + 1) > std::count_if(list_.nodes.begin(), list_.nodes.end(), is_directory);
 }
 
+void FleetMachine::evict_unproven(Instant now, Effects& out) {
+  std::vector<NodeId> late;
+  for (auto& [id, deadline] : unproven_) {
+    deadline = deadline.value_or(now + proof_timeout);
+    if (now >= *deadline) {
+      late.push_back(id);
+    }
+  }
+  if (!late.empty()) {
+    // It fails only where this directory has been removed itself.
+    (void)amend(without_members(list_, root_list_, late), {Outcome::struck, late}, out);
+  }
+}
+
 FleetMachine::Effects FleetMachine::step(const TimerFired& /*fired*/, Instant now) {
   Effects out;
   out.timers.push_back(absence_tick);
+  evict_unproven(now, out);
   const auto before = std::exchange(absent_since_, {});
   if (!hears_majority()) {
     return out;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace hearth::fleet {
@@ -28,6 +29,8 @@ struct FleetNews {
 /// delegated node list for super-peers that join and leave, strikes those that have vanished, and
 /// signs the permits of edges.
 ///
+/// A member that a root's new list has taken over must prove its token to every directory again.
+///
 /// It stores nothing and needs no quorum. Of two concurrent amendments one is lost; the super-peer
 /// that it added finds itself refused and joins again.
 class FleetMachine {
@@ -36,6 +39,9 @@ class FleetMachine {
   using Command = FleetNews;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "fleet";
+
+  /// A member repeats a failed proof after 8 s at most, so this leaves it two attempts.
+  static constexpr Millis proof_timeout{25'000};
 
   struct Config {
     seal::Identity self;
@@ -67,6 +73,7 @@ class FleetMachine {
   };
 
   void adopt(Bytes signed_list);
+  void evict_unproven(Instant now, Effects& out);
   [[nodiscard]] Result<FleetChanged> decide(const ChangeFleet& change, const NodeId& client,
                                             Effects& out);
   [[nodiscard]] bool is_proven(const ChangeFleet& change, const NodeId& client) const;
@@ -81,6 +88,8 @@ class FleetMachine {
   std::vector<NodeId> members_;
   std::map<NodeId, Server> servers_;        ///< Those with a session.
   std::map<NodeId, Instant> absent_since_;  ///< Of members.
+  /// The members that owe a proof, with their deadlines, which the next tick sets.
+  std::map<NodeId, std::optional<Instant>> unproven_;
 };
 
 }  // namespace hearth::fleet

@@ -1,5 +1,8 @@
 #include "actors/fleet/list_changes.hpp"
 
+#include "messages/seal/join_token.hpp"
+#include "messages/seal/root_changes.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -77,6 +80,28 @@ Result<seal::NodeList> without_members(seal::NodeList list, const seal::NodeList
   }
   std::erase_if(list.nodes.edit(), is_named);
   return list;
+}
+
+Bytes keep_members(BytesView signed_before, const seal::NodeList& before, const Bytes& signed_next,
+                   const seal::NodeList& next, const seal::Identity& directory) {
+  if (next.revision > 0 || next.serial <= before.serial ||
+      seal::generation_of(signed_next) != seal::generation_of(signed_before)) {
+    return signed_next;
+  }
+  const auto root_list = seal::root_list_of(signed_before);
+  auto kept = next;
+  for (const auto& node : before.nodes) {
+    const auto is_in_the_way = [&node](const auto& each) { return share_an_address(each, node); };
+    if (!has_key_of(root_list, node) && !has_key_of(next, node) &&
+        std::ranges::none_of(next.nodes.get(), is_in_the_way)) {
+      kept.nodes.push_back(node);
+    }
+  }
+  if (kept == next) {
+    return signed_next;
+  }
+  auto amended = seal::amend_node_list(signed_next, next_revision(kept, directory.id), directory);
+  return amended ? amended.value() : signed_next;
 }
 
 /// `not_after` breaks ties. It moves to the next millisecond whose remainder is the signer's rank.

@@ -25,6 +25,13 @@ namespace hearth::fleet {
                                                      const seal::NodeList& root_list,
                                                      const std::vector<NodeId>& members);
 
+/// Returns the root's new list `next` as `directory` amends it to keep the members of `before`, so
+/// that no node ever sees a list without them. Returns it unchanged if there are none, if it has
+/// other root keys or members of its own, or if `directory` may not amend it. Both are verified.
+[[nodiscard]] Bytes keep_members(BytesView signed_before, const seal::NodeList& before,
+                                 const Bytes& signed_next, const seal::NodeList& next,
+                                 const seal::Identity& directory);
+
 /// Gives `changed` the next revision, as signed by `directory`. Two directories never produce the
 /// same version, so one of two concurrent amendments always wins everywhere.
 [[nodiscard]] seal::NodeList next_revision(seal::NodeList changed, const NodeId& directory);

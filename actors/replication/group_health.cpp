@@ -76,6 +76,17 @@ std::optional<std::string> replace_command(const DirectoryReport& lost, const Gr
          to_text(spare->node).substr(0, label_digits) + "`";
 }
 
+/// No voter can be replaced without a quorum.
+std::string remedy_for_loss(const DirectoryReport& lost, const GroupHealth& group) {
+  if (group.voters_living < group.quorum) {
+    return "a majority is lost for good, see `hearth cluster recover`";
+  }
+  return "its disk is lost, " +
+         replace_command(lost, group)
+             .value_or("admit a new one with `hearth cluster admit NEW --replace " +
+                       to_text(lost.node).substr(0, label_digits) + "`");
+}
+
 void add_findings(const MemberHealth& health, GroupHealth& group) {
   const auto label = label_of(*health.report);
   auto& findings = group.findings;
@@ -89,17 +100,14 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
   if (health.report->region.empty()) {
     findings.push_back("member " + label + " is not in the node list, so nobody connects to it: " +
                        (replace ? "let the directory that waits take its place with " + *replace
-                                : "remove it with `hearth cluster member remove " + label +
-                                      "`, or sign a node list that has it"));
+                                : "remove it with `hearth cluster retire " +
+                                      to_text(health.report->node).substr(0, label_digits) +
+                                      "`, or admit it again"));
     return;
   }
   if (!health.report->replica) {
-    findings.push_back(
-        "directory " + label + " does not answer: start it, or if its disk is lost, " +
-        replace.value_or(
-            "`hearth cluster retire` its server and `hearth cluster admit` a new one (if it "
-            "runs by itself, use `hearth node init directory` and `hearth cluster member "
-            "replace`)"));
+    findings.push_back("directory " + label + " does not answer: start it, or if " +
+                       remedy_for_loss(*health.report, group));
     return;
   }
   if (!health.lives && group.leader != nullptr) {

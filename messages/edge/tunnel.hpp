@@ -17,5 +17,8 @@ inline constexpr char tunnel_opened = '+';
 inline constexpr std::string_view check_label = "check.";
 /// The body of that answer while the edge is ready. Another web server on the port has another.
 inline constexpr std::string_view check_answer = "This Hearth edge is ready.\n";
+inline constexpr std::string_view check_refusal = "This edge is not ready.\n";
+/// At the same label, `GET /cluster` is answered with this and the name of the edge's cluster.
+inline constexpr std::string_view cluster_answer = "This Hearth edge belongs to ";
 
 }  // namespace hearth::edge

@@ -17,6 +17,7 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/data_steps.cpp doctor/browser_path.cpp doctor/server_load.cpp
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
+    trust/sign_review.cpp serve/change_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
     start_commands.cpp trust/root_commands.cpp export/exported_lists.cpp cluster_check.cpp
     help_examples.cpp page/cluster_watch.cpp page/demo_routes.cpp page/page_commands.cpp
@@ -31,6 +32,7 @@ hearth_layer(cli FOLDER nodes/cli
     service/commands.hpp store_lookup.hpp backup/commands.hpp doctor/data_steps.hpp
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
     doctor/browser_path.hpp doctor/server_load.hpp outside_commands.hpp trust/root_commands.hpp
+    trust/sign_review.hpp
     export/exported_lists.hpp cluster_check.hpp embedded_files.hpp page/cluster_watch.hpp
     page/demo_routes.hpp up/sample_library.hpp up/summary.hpp doctor/local_name.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11

@@ -48,8 +48,8 @@ void add_port_problems(ClusterCheck& found) {
   }
 }
 
-void add_path_problem(ClusterCheck& found) {
-  const auto path = doctor::path_to_edges(found.nodes);
+void add_path_problem(ClusterCheck& found, const std::string& cluster) {
+  const auto path = doctor::path_to_edges(found.nodes, cluster);
   if (!path || path->remedy.empty()) {
     return;
   }
@@ -115,13 +115,16 @@ ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
     if (is_content && found.problems.empty()) {
       add_port_problems(found);
     }
-    add_path_problem(found);
+    add_path_problem(found, founding_name(known.value().nodes.bytes, known.value().cluster.roots));
     std::ranges::move(doctor::troubled_servers(found.nodes), std::back_inserter(found.problems));
     for (const auto& text : root_change_findings(known.value().nodes.bytes, folder)) {
       found.problems.push_back({"service", text});
     }
   }
   add_site_warnings(found, folder);
+  if (const auto warning = root_keys_warning(folder)) {
+    found.warnings.push_back(*warning);
+  }
   const auto store = ask_event_store(folder);
   if (const auto full = disk_problem(exports::server_above(folder).value_or(folder),
                                      store ? store.value() : "")) {

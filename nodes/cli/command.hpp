@@ -67,7 +67,7 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation);
 /// serve and invite. In serve/server_commands.cpp.
 void add_serve_commands(CLI::App& app, Invocation& invocation);
 
-/// admit|retire of the group `cluster`. In serve/server_commands.cpp.
+/// admit|retire of the group `cluster`. In serve/change_commands.cpp.
 void add_server_change_commands(CLI::App& cluster, Invocation& invocation);
 
 /// permit-edge|edges of the group `cluster`. In edge_commands.cpp.

@@ -1,6 +1,5 @@
 #include "nodes/launch/serve.hpp"
 
-#include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
@@ -16,6 +15,7 @@
 #include "nodes/common/support/program/stop_signals.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
+#include "nodes/launch/first_start.hpp"
 #include "nodes/launch/server_edge.hpp"
 #include "nodes/launch/server_setup_text.hpp"
 #include "nodes/launch/supervisor.hpp"
@@ -98,9 +98,9 @@ Result<void> update_entry(ServerFolder& folder, const ServerEntry& self) {
         "a current invitation.\n",
         to_text(listed->address)));
   }
-  const auto root = folder.root_file({});
-  return root ? folder.sign(with_server(folder.list(), self), root.value(), SystemClock().now())
-              : Result<void>();
+  const auto roots = folder.root_files();
+  return roots.empty() ? Result<void>()
+                       : folder.sign_own_entry(self, roots.front(), SystemClock().now());
 }
 
 /// Lets the processes on this machine reach the server without its router.
@@ -204,12 +204,12 @@ std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
       "On every other computer:   hearth gateway --join INVITATION\n";
   text +=
       edge.is_on() ? other_domain_text(folder, edge) + edge_text(edge, public_hosts(folder)) : "";
-  // After a change of the root keys, one of these files holds the removed one.
-  if (folder.root_file({}) && folder.list().serial < seal::first_serial_of(1)) {
+  if (const auto roots = folder.root_files(); roots.size() > 1) {
     text += fmt::format(
-        "\nThe root keys are root-1.key and root-2.key in {}.\nTo take them offline, "
-        "move each to a medium of its own, with a copy of cluster.toml.\n"
+        "\nThe root keys are {} and {} in {}.\nWhoever copies both can take the service over, so "
+        "move each to an offline medium, with a copy of cluster.toml.\n"
         "They are needed only to add, move, remove or restore a server.\n",
+        roots.front().filename().string(), roots.back().filename().string(),
         folder.path().string());
   }
   return text;
@@ -278,6 +278,13 @@ Result<int> serve(const ServeFlags& flags) {
   const auto store = entry ? shared_store_location(flags.data, flags.store) : entry.error();
   auto chosen = store ? ServerEdge::choose(flags) : store.error();
   up::Supervisor::block_signals();
+  // A founding that was interrupted has its root keys already.
+  if (chosen && chosen.value().is_on() && !flags.invitation &&
+      !is_there(fs::path(flags.data) / "cluster.toml")) {
+    if (const auto is_first = check_domain_is_free(chosen.value().service); !is_first) {
+      return is_first.error();
+    }
+  }
   draw_on_disk_reserve(flags.data);
   const auto lock = chosen ? DataFolder::open(flags.data, ServerFolder::role) : chosen.error();
   if (const auto free = lock ? chosen.value().check_ports() : lock.error(); !free) {

@@ -1,11 +1,15 @@
 """The operator follows the runbooks while a phone plays. See README.md beside it."""
 
+import concurrent.futures
 import contextlib
 import itertools
+import re
+import secrets
 import shutil
 import subprocess
 import sys
 import threading
+import time
 
 import network
 from edge_site import DOMAIN
@@ -15,6 +19,8 @@ from years_servers import ANY_PORTS, HOSTS, Servers
 
 OWN_FILES = ("--cluster", "cluster.toml", "--node-list", "node_list")
 PAUSE_BETWEEN_SONGS_S = 0.3
+TRY_AGAIN = 75
+PROOF_TIMEOUT_S = 25
 
 
 def assert_plays(phone):
@@ -69,23 +75,28 @@ def join_household(servers, name, host):
 
 class Founded:
     """A cluster that was founded by hand: three directories, two super-peers and an edge, whose
-    permit the first directory has signed. Every node has its own files, and a new one new ports."""
+    permit the first directory has signed. Every node has its own files, and a new one new ports.
+    With a `token`, the super-peers and the edge join by themselves."""
 
     @step("Three directories, two super-peers and an edge start")
-    def __init__(self, servers):
+    def __init__(self, servers, token=None):
+        self.token = token
         self.servers, self.ports = servers, itertools.count(7000)
         self.operator = servers.machine("operator", "server")
         self.root_key = "root-1.key"
         self.ids, self.blocks, self.commands = {}, {}, {}
         self.operator.hearth("cluster", "init", "repairs", "--out", ".", "--groups", 2)
         self.directories = [self.create("directory") for _ in range(3)]
-        self.relays = [self.create("super-peer") for _ in range(2)]
-        self.sign()
+        self.relays = [] if token else [self.create("super-peer") for _ in range(2)]
+        self.sign(flags=["--delegate"] if token else [])
         for node in self.directories + self.relays:
             self.start(node)
         servers.invitation = (self.operator.folder / "invitation").read_text().strip()
-        self.edge = start_edge(servers, self.directories[0], "data", self.operator.folder)
-        self.keep_edge = ("--keep-edge", self.edge)
+        if token:
+            self.join_members()
+        else:
+            self.edge = start_edge(servers, self.directories[0], "data", self.operator.folder)
+        self.keep_edge = () if token else ("--keep-edge", self.edge)
         self.assert_healthy()
 
     def create(self, role):
@@ -100,31 +111,41 @@ class Founded:
                                "127.0.0.1:0", *(("--data-listen", data) if relays else ()))
         return node
 
-    def sign(self, without=()):
+    def join_members(self):
+        host = network.PUBLIC["server"]
+        for number in range(2):
+            control, data = (f"{host}:{next(self.ports)}" for _ in range(2))
+            relay = self.servers.machine(f"member-{number}", "server")
+            self.commands[relay] = ("super-peer", "--data", "data", "--region", "eu", "--admin",
+                                    "127.0.0.1:0", "--listen", control, "--public", control,
+                                    "--data-listen", data, "--public-data", data)
+            self.start(relay)
+        edge = self.servers.machine("edge", "edge")
+        self.commands[edge] = ("edge", "--data", "data", "--listen", "[::]:443", "--admin",
+                               "127.0.0.1:0", "--domain", DOMAIN)
+        self.start(edge)
+        self.edge = edge.json("node", "status", "--data", "data")["id"]
+
+    def sign(self, without=(), flags=()):
         for node in without:
             del self.blocks[node]
             self.directories.remove(node)
         (self.operator.folder / "nodes.toml").write_text("\n".join(self.blocks.values()))
         self.operator.hearth("cluster", "sign", "nodes.toml", "--root", self.root_key,
-                             "--invite-file", "invitation")
+                             "--invite-file", "invitation", *flags)
 
     def publish(self, node):
         for name in ("cluster.toml", "node_list"):
             shutil.copy(self.operator.folder / name, node.folder / "new")
             (node.folder / "new").rename(node.folder / name)
 
-    def start(self, node):
+    def start(self, node, files_of=None):
         self.publish(node)
-        node.start(*self.commands[node], *OWN_FILES)
-
-    def add_directory(self, without=()):
-        """Lists and starts a new one, which is no member yet."""
-        new = self.create("directory")
-        self.directories.append(new)
-        self.sign(without)
-        self.publish(self.relays[0])
-        self.start(new)
-        return new
+        if files_of:
+            shutil.copy(files_of.folder / "data/node_list_newest", node.folder / "node_list")
+        (node.folder / "token").write_text(self.token or "")
+        node.start(*self.commands[node], *OWN_FILES,
+                   *(("--join-token-file", "token") if self.token else ()))
 
     def operate(self, *arguments, code=0):
         """Runs a command of `hearth cluster` at the oldest directory."""
@@ -146,23 +167,37 @@ class Founded:
                 (self.edge, self.ids[self.directories[0]], "valid")], edges
         eventually(check)
 
-    def replace_lost(self, is_stolen=False):
-        """Replaces the oldest directory, which has lost its disk or runs on in a thief's hands."""
+    def replace(self, *flags):
+        """Replaces the oldest directory in the runbook's three steps. The root key stays on the
+        operator's machine, so one file goes there and comes back."""
         old, stays = self.directories[:2]
-        if not is_stolen:
-            old.close()
-        stays.hearth("cluster", "edges", "--data", "data", *self.keep_edge)
-        new = self.add_directory(without=[old])
-        self.change_members("replace", self.ids[old], self.ids[new])
+        new = self.create("directory")
+        (stays.folder / "new.toml").write_text(self.blocks[new])
+        admit = ("cluster", "admit", "new.toml", "--replace", self.ids[old][:8], "--data", "data",
+                 "--offline", "request", *self.keep_edge, *flags)
+        stays.hearth(*admit, code=TRY_AGAIN)
+        shutil.move(stays.folder / "request", self.operator.folder)
+        self.operator.hearth("cluster", "sign", "request", "--root", self.root_key, "--yes")
+        shutil.move(self.operator.folder / "request", stays.folder)
+        listed = stays.json("cluster", "nodes", "data")["serial"]
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            admitted = pool.submit(stays.hearth, *admit)
+
+            def assert_listed():
+                assert stays.json("cluster", "nodes", "data")["serial"] > listed or admitted.done()
+            eventually(assert_listed)
+            self.start(new, files_of=stays)
+            admitted.result()
+        del self.blocks[old]
+        self.directories = [*self.directories[1:], new]
+        return old
+
+    def replace_lost(self):
+        self.directories[0].close()
+        self.replace()
 
     def replace_running(self):
-        """Replaces the oldest directory, which votes until its successor has caught up."""
-        old, stays = self.directories[:2]
-        new = self.add_directory()
-        self.change_members("replace", self.ids[old], self.ids[new], *self.keep_edge, at=stays)
-        self.sign(without=[old])
-        self.publish(stays)
-        old.stop()
+        self.replace().stop()
 
     def replace_root(self):
         self.operator.hearth("cluster", "replace-root", "root-1.key", "--root", "root-2.key",
@@ -220,6 +255,22 @@ def run_root(servers):
     run_directories(servers, with_root=True)
 
 
+def run_token(servers):
+    cluster = Founded(servers, secrets.token_hex(32))
+    _, phone = join_household(servers, "ann", "home")
+    for number in ("first", "second", "third"):
+        with step(f"The {number} directory is replaced while it runs"), playing(phone):
+            cluster.replace_running()
+            cluster.assert_healthy()
+    with step("The list is renewed, and the members outlast their time for a proof"):
+        with playing(phone):
+            cluster.operator.hearth("cluster", "sign", "--root", cluster.root_key)
+            cluster.publish(cluster.directories[0])
+            time.sleep(PROOF_TIMEOUT_S + 3)
+        for node in cluster.directories:
+            assert not re.search("fleet.(added|struck)", node.log.read_text()), node.log
+
+
 def run_disasters(servers):
     cluster = Founded(servers)
     _, phone = join_household(servers, "ann", "home")
@@ -230,7 +281,7 @@ def run_disasters(servers):
         eventually(lambda: assert_plays(phone))
 
     with step("The key of the edge's signer is stolen"), playing(phone):
-        cluster.replace_lost(is_stolen=True)
+        cluster.replace("--stolen")
         assert_recovered()
     with step("Two directories are lost, among them the new signer"):
         cluster.rebuild(cluster.directories[:2], "recover")
@@ -280,8 +331,8 @@ def run_servers(servers):
         eventually(lambda: assert_plays(phone))
 
 
-PARTS = {"directories": run_directories, "root": run_root, "disasters": run_disasters,
-         "servers": run_servers}
+PARTS = {"directories": run_directories, "root": run_root, "token": run_token,
+         "disasters": run_disasters, "servers": run_servers}
 
 
 def main(work):
@@ -291,7 +342,7 @@ def main(work):
 
 if __name__ == "__main__":
     # `root` has all steps of `directories`.
-    chosen = sys.argv[1:] or ["root", "disasters", "servers"]
+    chosen = sys.argv[1:] or ["root", "token", "disasters", "servers"]
     if chosen[0] != "--inside" and not PARTS.keys() >= set(chosen):
         sys.exit(f"choose from: {' '.join(PARTS)}")
     if chosen[0] == "--inside" or len(chosen) == 1:

@@ -82,4 +82,4 @@ def run_phones(work):
 
                 findings = "\n".join(json.loads(eventually(is_reported))["findings"])
                 assert f"at {HOSTS['edge']}:443, so phones may wait" in findings, findings
-                assert "hearth cluster retire" in findings, findings
+                assert "hearth cluster admit NEW --replace" in findings, findings

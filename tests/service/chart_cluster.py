@@ -147,6 +147,18 @@ class Operator:
             "hearth", "cluster", "nodes", DIRECTORY_DATA, "--json")
         return [node for node in json.loads(shown.stdout)["nodes"] if node["role"] == role]
 
+    def admit(self, pod, *flags):
+        """As kubernetes.md says, with the root key outside the cluster."""
+        stays, block = self.directories()[0], block_of(pod).encode()
+        admit = ("hearth", "cluster", "admit", "-", *flags, "--offline", "/tmp/request")
+        asked = stays.exec(*admit, stdin=block, check=False)
+        assert b"now holds the request" in asked.stderr, asked.stderr
+        (self.root / "request").write_bytes(stays.exec("cat", "/tmp/request").stdout)
+        run(PROGRAM, "cluster", "sign", "request", "--root", "root-1.key", "--yes", cwd=self.root)
+        stays.exec("sh", "-c", "cat >/tmp/request", stdin=(self.root / "request").read_bytes())
+        stays.exec(*admit, stdin=block)
+        pod.wait_ready()
+
     def exports(self):
         return self.directories()[0].containers["export"]["args"][0]
 

@@ -42,7 +42,8 @@ class PodsTest(unittest.TestCase):
         self.check_scaling()
         self.check_faults()
         self.check_restore()
-        for pod in reversed(self.region.all_pods()[:2] + self.region.pods["edge"]):
+        self.check_replacement()
+        for pod in reversed(self.region.all_pods()[:3] + self.region.pods["edge"]):
             self.assertEqual(self.region.remove(pod), 0, pod.log())
 
     def check_confinement(self):
@@ -100,6 +101,13 @@ class PodsTest(unittest.TestCase):
                  lambda: "\nhearth_edge_directories 2" in edge.get("/metrics")[1], pause=1)
         self.household.wait_until_it_plays()
         self.assertEqual(len(self.household.devices()), 3)
+
+    def check_replacement(self):
+        """A third directory is added, loses its volume, and is replaced."""
+        self.operator.admit(self.region.add("directory"))
+        lost = self.region.pods["directory"][2].address("control")
+        self.operator.admit(self.region.replace_directory(2, lose_volume=True), "--replace", lost)
+        self.household.wait_until_it_plays()
 
 
 if __name__ == "__main__":

@@ -115,6 +115,17 @@ Probe keeps_up_probe(const seal::Endpoint& name) {
       };
 }
 
+/// An edge of release 0.7 or older names no cluster, and passes.
+Probe cluster_probe(const seal::Endpoint& name, const std::string& cluster) {
+  return [url = "https://" + to_text(name) + "/cluster",
+          own = fmt::format("{}{}\n", edge::cluster_answer, cluster)](const std::string& target,
+                                                                      Millis timeout) {
+    const auto answer = fetch_at(url, target, timeout, true);
+    return !answer || !answer.value().body.starts_with(edge::cluster_answer) ||
+           answer.value().body == own;
+  };
+}
+
 /// The public addresses of the servers on this machine that may be those of its router.
 std::set<std::string> router_addresses(const seal::NodeList& list) {
   std::set<std::string> addresses;
@@ -209,7 +220,7 @@ std::string short_address_remedy(const std::string& domain, const std::set<std::
 
 }  // namespace
 
-std::optional<Verdict> path_to_edges(const seal::NodeList& list) {
+std::optional<Verdict> path_to_edges(const seal::NodeList& list, const std::string& cluster) {
   const auto [domain, port] = find_edges(list);
   if (domain.empty()) {
     return std::nullopt;
@@ -218,6 +229,16 @@ std::optional<Verdict> path_to_edges(const seal::NodeList& list) {
   const seal::Endpoint name{std::string(edge::check_label) + domain, port};
   const auto reach = try_each_address(name, edge_probe(name), routers);
   auto verdict = verdict_on_path(reach, "*." + domain);
+  const auto foreign = verdict.status == Status::ok && !cluster.empty()
+                           ? try_each_address(name, cluster_probe(name, cluster), {})
+                           : Reach{};
+  if (!foreign.dead.empty()) {
+    return Verdict{Status::warning,
+                   fmt::format("the edge at {} belongs to another cluster, so phones fail there",
+                               fmt::join(foreign.dead, ", ")),
+                   "if that server has started on an empty disk, stop it, move its folder aside "
+                   "and let it join; otherwise remove its DNS record"};
+  }
   const auto busy =
       verdict.status == Status::ok ? try_each_address(name, keeps_up_probe(name), {}) : Reach{};
   if (!busy.dead.empty()) {

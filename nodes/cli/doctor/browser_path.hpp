@@ -14,8 +14,10 @@ namespace hearth::cli::doctor {
 // for a few seconds.
 
 /// Whether each address of the homes' names has a ready edge. Nothing if the directories of `list`
-/// know of no edge. A remedy for the short addresses can come with `ok`.
-[[nodiscard]] std::optional<Verdict> path_to_edges(const seal::NodeList& list);
+/// know of no edge. A remedy for the short addresses can come with `ok`. If `cluster` is given, as
+/// `founding_name` has it, an edge that names another one is a `warning`.
+[[nodiscard]] std::optional<Verdict> path_to_edges(const seal::NodeList& list,
+                                                   const std::string& cluster = {});
 
 /// Whether each address leads to the home whose answer to `GET /https` is `status`. Nothing unless
 /// that home is ready for browsers through an edge. `data` is its folder, or empty.

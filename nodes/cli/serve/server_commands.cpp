@@ -1,12 +1,10 @@
-// serve, invite, cluster admit|retire
+// serve, invite
 
 #include "nodes/cli/command.hpp"
-#include "nodes/cluster/admin/server_change.hpp"
+#include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/support/files/files.hpp"
-#include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/role_settings.hpp"
 #include "nodes/launch/serve.hpp"
@@ -21,14 +19,9 @@ namespace {
 
 struct ServerFlags {
   std::string data;
-  std::string server;  ///< An admission request, or an address.
-  std::string root;
-  std::vector<std::string> kept_edges;
   bool replace = false;
   bool json = false;
 };
-
-using ServerTask = Result<void> (*)(ServerFolder&, const ServerFlags&);
 
 /// This user's server, or else that of the systemd unit.
 std::string usual_server_folder() {
@@ -56,52 +49,6 @@ Result<void> invite(ServerFolder& folder, const ServerFlags& flags) {
                     http::PublicUrl{service.domain, service.port}.text(), line));
   }
   return {};
-}
-
-ServerChange server_change(const ServerFlags& flags) {
-  return {flags.root,
-          SystemClock().now(),
-          [](const std::string& step) { write_stderr(step + "\n"); },
-          {flags.kept_edges, !flags.json}};
-}
-
-Result<void> print_servers(const ServerFolder& folder, const ServerFlags& flags) {
-  std::vector<std::string> servers;
-  for (const auto& server : servers_of(folder.list())) {
-    servers.push_back(flags.json ? json_text(to_text(server.address)) : to_text(server.address));
-  }
-  fmt::print("{}\n", flags.json ? json_object({{"servers", json_array(servers)}})
-                                : fmt::format("The servers are now: {}", fmt::join(servers, ", ")));
-  if (servers.size() == 2) {
-    write_stderr("With two servers, account changes need both. Add a third to survive a loss.\n");
-  }
-  return {};
-}
-
-Result<void> admit(ServerFolder& folder, const ServerFlags& flags) {
-  const auto server = parse_admission_request(flags.server);
-  const auto done =
-      server ? admit_server(folder, server.value(), server_change(flags)) : server.error();
-  return done ? print_servers(folder, flags) : done;
-}
-
-Result<void> retire(ServerFolder& folder, const ServerFlags& flags) {
-  const auto address = parse_server_address(flags.server);
-  const auto done =
-      address ? retire_server(folder, address.value(), server_change(flags)) : address.error();
-  return done ? print_servers(folder, flags) : done;
-}
-
-/// Lets `command` run `task` on the server's folder. The flags live as long as the command.
-ServerFlags& bind_task(CLI::App& command, Invocation& invocation, ServerTask task) {
-  const auto flags = std::make_shared<ServerFlags>();
-  command.add_option("--data", flags->data, "Data folder of `hearth serve` on this machine");
-  command.add_flag("--json", flags->json, "Print JSON");
-  command.callback([flags, task, &invocation] {
-    auto folder = ServerFolder::open(flags->data.empty() ? usual_server_folder() : flags->data);
-    report(invocation, folder ? task(folder.value(), *flags) : folder.error());
-  });
-  return *flags;
 }
 
 }  // namespace
@@ -149,24 +96,16 @@ void add_serve_commands(CLI::App& app, Invocation& invocation) {
   });
 
   auto* inviting = app.add_subcommand("invite", "Print the invitation of this server");
+  const auto asked = std::make_shared<ServerFlags>();
+  inviting->add_option("--data", asked->data, "Data folder of `hearth serve` on this machine");
+  inviting->add_flag("--json", asked->json, "Print JSON");
   inviting->add_flag(
-      "--replace", bind_task(*inviting, invocation, invite).replace,
+      "--replace", asked->replace,
       "Make a new one. The old one creates no more accounts; existing accounts stay");
-}
-
-void add_server_change_commands(CLI::App& cluster, Invocation& invocation) {
-  const auto add = [&](const char* name, const char* help, const char* argument, ServerTask task) {
-    auto* command = cluster.add_subcommand(name, help);
-    auto& flags = bind_task(*command, invocation, task);
-    command->add_option("server", flags.server, argument)->required();
-    command->add_option("--root", flags.root, "File of a root key [one in the data folder]");
-    if (task == retire) {
-      add_keep_edge_option(*command, flags.kept_edges);
-    }
-  };
-  add("admit", "Let another `hearth serve` join the cluster",
-      "The request that `hearth serve --join` prints", admit);
-  add("retire", "Take a `hearth serve` out of the cluster", "Its --public address", retire);
+  inviting->callback([asked, &invocation] {
+    auto folder = ServerFolder::open(asked->data.empty() ? usual_server_folder() : asked->data);
+    report(invocation, folder ? invite(folder.value(), *asked) : folder.error());
+  });
 }
 
 }  // namespace hearth::cli

@@ -7,6 +7,7 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/cluster/admin/root_replacement.hpp"
+#include "nodes/cluster/admin/signing_record.hpp"
 #include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/process/root_census_file.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
@@ -112,17 +113,11 @@ fs::path folder_to_sign_in(const std::string& data) {
 }
 
 void print_root_plan(const trust::RootOrder& order, const trust::RootPlan& plan) {
-  if (plan.is_newest_doubted) {
-    fmt::print(
-        "The servers have a list with the serial {}, which is not from this folder and may be the "
-        "thief's. It is ignored.\nIf it is yours, type this command where you signed it.\n\n",
-        plan.newest.list.serial);
-  }
   fmt::print("This list will be signed. If a node is not yours, stop and use --nodes.\n{}",
              trust::node_list_table(plan.cluster.name, plan.next, wall_now()));
   for (const auto& node : plan.newest.list.nodes) {
     if (plan.next.find(node.id()) == nullptr) {
-      fmt::print("It strikes {}, {}.\n", trust::short_text(node),
+      fmt::print("It removes {}, {}.\n", trust::node_text(node),
                  node.role == Role::directory ? "and ends the permits of its edges"
                                               : "which returns only if it has a join token");
     }
@@ -134,11 +129,12 @@ void print_root_plan(const trust::RootOrder& order, const trust::RootPlan& plan)
 
 Result<void> publish_root_change(const trust::RootOrder& order, const SignedList& list) {
   const LocalNode files{{}, {}, order.folder / trust::cluster_file, order.folder / "node_list"};
+  auto done = trust::record_nodes(order.folder, list.list.nodes, list.list.nodes);
   if (!order.kept.empty()) {
-    return write_file(files.node_list, list.bytes, 0644);
+    return done ? write_file(files.node_list, list.bytes, 0644) : done;
   }
   const auto roots = seal::root_history(list.bytes, {}).back();
-  auto done = pin_roots(files, roots, list.bytes);
+  done = done ? pin_roots(files, roots, list.bytes) : done;
   for (const auto& node : nodes_in(order.folder)) {
     done = done ? pin_roots(node, roots, list.bytes) : done;
   }
@@ -156,6 +152,9 @@ Result<void> replace_root(const RootFlags& flags) {
   const auto plan = trust::plan_root_change(order, wall_now());
   if (!plan) {
     return plan.error();
+  }
+  if (!plan.value().undecided.empty()) {
+    return trust::undecided_error(plan.value().undecided);
   }
   print_root_plan(order, plan.value());
   if (!flags.yes && (::isatty(STDIN_FILENO) == 0 || !agrees("Go on? [y/N] "))) {
@@ -291,6 +290,36 @@ std::vector<std::string> root_change_findings(BytesView signed_list, const fs::p
   return findings;
 }
 
+std::optional<std::string> root_keys_warning(const fs::path& directory) {
+  const auto nodes = nodes_in(directory);
+  const auto known =
+      nodes.empty() ? Error{ErrorCode::not_found, {}} : newest_list_of(nodes.front());
+  if (!known) {
+    return std::nullopt;
+  }
+  const auto folder = nodes.front().cluster_file.parent_path();
+  const auto role = role_of_folder(folder);
+  if ((role && role.value() == "up") ||
+      trust::root_keys_in(folder, known.value().cluster, known.value().nodes.bytes).size() < 2) {
+    return std::nullopt;
+  }
+  return fmt::format(
+      "{} holds both root keys, so whoever copies it or its backup can take the service over for "
+      "good: move them to two offline places (docs/operating/servers.md)",
+      folder.string());
+}
+
+void add_decision_options(CLI::App& command, trust::Decisions& decisions) {
+  command
+      .add_option("--keep", decisions.kept,
+                  "Host or id of a node in doubt that is to be listed, or `others`. Repeatable")
+      ->allow_extra_args(false);
+  command
+      .add_option("--remove", decisions.removed,
+                  "Host or id of a node in doubt that is to be left out, or `others`. Repeatable")
+      ->allow_extra_args(false);
+}
+
 void add_root_commands(CLI::App& cluster, Invocation& invocation) {
   const auto flags = std::make_shared<RootFlags>();
   auto* replace = cluster.add_subcommand(
@@ -306,6 +335,7 @@ void add_root_commands(CLI::App& cluster, Invocation& invocation) {
   replace->add_option("--nodes", flags->order.nodes, "nodes.toml to sign [the present nodes]");
   replace->add_option("--data", flags->data,
                       "Folder with cluster.toml and node_list [this one, or this server's]");
+  add_decision_options(*replace, flags->order.decisions);
   replace->add_flag("--yes", flags->yes, "Do not ask");
   replace->callback([flags, &invocation] { report(invocation, replace_root(*flags)); });
 

@@ -4,6 +4,8 @@
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/trust/root_commands.hpp"
+#include "nodes/cli/trust/sign_review.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/cluster/admin/nodes_file.hpp"
@@ -32,7 +34,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using Nodes = std::vector<seal::ListedNode>;
+using trust::Nodes;
+using trust::without;
 
 struct TrustFlags {
   std::string name;
@@ -44,6 +47,8 @@ struct TrustFlags {
   std::int64_t days = trust::node_list_life.count();
   std::optional<bool> delegates;
   std::string invite_file;
+  trust::Decisions decisions;
+  bool yes = false;
   bool json = false;
 };
 
@@ -103,17 +108,6 @@ Result<ExitCode> init(const TrustFlags& flags) {
 
 // ---- sign ----
 
-/// Nodes of `those` that `others` lack, whatever else is said of them.
-Nodes without(const Nodes& those, const Nodes& others) {
-  Nodes left;
-  std::copy_if(those.begin(), those.end(), std::back_inserter(left), [&](const auto& node) {
-    return std::none_of(others.begin(), others.end(), [&node](const auto& other) {
-      return other.keys.signing == node.keys.signing;
-    });
-  });
-  return left;
-}
-
 std::string ids_json(const Nodes& nodes) {
   std::vector<std::string> ids;
   for (const auto& node : nodes) {
@@ -133,7 +127,7 @@ std::string lines(std::string_view word, const Nodes& nodes) {
 /// Signing changes nothing until the list is published, so the operator can still prevent both.
 void warn_of_losses(const trust::ListSigned& done) {
   const auto gone = without(done.before, done.list.nodes);
-  // Every signing strikes the super-peers that have joined with a token.
+  // The list before may have members, which no root key signs.
   if (std::ranges::any_of(gone, [&done](const auto& node) {
         return node.role == Role::directory || !done.list.is_delegated();
       })) {
@@ -222,9 +216,8 @@ Result<std::optional<SigningKey>> write_invite_file(const TrustFlags& flags, con
   return written ? Result(std::optional(seal::sign_up_key_of(secret))) : written.error();
 }
 
-Result<ExitCode> sign(const TrustFlags& given) {
-  const auto flags = with_default_files(given);
-  auto file = trust::read_nodes_file(flags.nodes);
+Result<Nodes> nodes_in_file(const std::string& path) {
+  auto file = trust::read_nodes_file(path);
   if (!file) {
     return file.error();
   }
@@ -234,22 +227,67 @@ Result<ExitCode> sign(const TrustFlags& given) {
       write_stderr(printable(problem) + "\n");
     }
     return Error{ErrorCode::value_invalid,
-                 fmt::format("{} has {} {}: nothing was signed", flags.nodes, problems.size(),
+                 fmt::format("{} has {} {}: nothing was signed", path, problems.size(),
                              problems.size() == 1 ? "problem" : "problems")};
   }
   for (const auto& doubt : trust::doubts_about(file.value().nodes)) {
     write_stderr("warning: " + doubt + "\n");
   }
-  const auto sign_up_key = write_invite_file(flags, file.value().nodes);
-  if (!sign_up_key) {
-    return sign_up_key.error();
+  return std::move(file.value().nodes);
+}
+
+/// The nodes of nodes.toml or, without one, the present ones. `review` is empty at the founding.
+Result<Nodes> nodes_to_sign(const TrustFlags& flags,
+                            const std::optional<trust::SignReview>& review) {
+  if (flags.nodes.empty() && !review) {
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format("{} is not there: name a nodes.toml to sign the first list", flags.out)};
   }
+  auto nodes = flags.nodes.empty() ? review->present_nodes() : nodes_in_file(flags.nodes);
+  if (!nodes || !review) {
+    return nodes;
+  }
+  const auto allowed =
+      flags.nodes.empty() ? review->keep_base_of_file() : review->check_file(nodes.value());
+  return allowed ? nodes : allowed.error();
+}
+
+Result<ExitCode> sign(const TrustFlags& given) {
+  const auto flags = with_default_files(given);
+  trust::ListOrder order{flags.cluster, flags.root, flags.out, std::chrono::days(flags.days),
+                         flags.delegates};
+  const auto opened = trust::SignReview::open(order, flags.decisions);
+  if (!opened) {
+    return opened.error();
+  }
+  const auto& review = opened.value();
+  const auto request = review ? review->sign_request(flags.nodes, flags.yes)
+                              : Result(std::optional<trust::ListSigned>());
+  if (!request) {
+    return request.error();
+  }
+  if (request.value()) {
+    print_signed(flags, *request.value());
+    write_stderr(fmt::format("Take {} back, and repeat the command that wrote it.\n", flags.nodes));
+    return ExitCode::ok;
+  }
+  auto nodes = nodes_to_sign(flags, review);
+  const auto key = nodes ? write_invite_file(flags, nodes.value()) : nodes.error();
+  if (!key) {
+    return key.error();
+  }
+  order.sign_up_key = key.value();
+  order.newest = review ? std::optional(review->newest()) : std::nullopt;
+  const auto allowed =
+      review && key.value() ? review->check_invitation(*key.value()) : Result<void>();
   const auto done =
-      trust::sign_nodes({flags.cluster, flags.root, flags.out, std::chrono::days(flags.days),
-                         flags.delegates, sign_up_key.value()},
-                        std::move(file.value().nodes), wall_now());
+      allowed ? trust::sign_nodes(order, std::move(nodes.value()), wall_now()) : allowed.error();
   if (!done) {
     return done.error();
+  }
+  if (review && !flags.nodes.empty()) {
+    review->forget_base_of_file();
   }
   warn_of_losses(done.value());
   print_signed(flags, done.value());
@@ -294,8 +332,11 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
       ->check(CLI::Range(1, 1024));
 
   const auto [sign_command, order] =
-      add("sign", "Check nodes.toml and sign it as the newest node list", sign);
-  sign_command->add_option("nodes", order->nodes, "nodes.toml: a [[node]] for each")->required();
+      add("sign", "Sign the first node list or a request of --offline, or renew the list", sign);
+  sign_command->add_option("nodes", order->nodes,
+                           "A request, or a nodes.toml with all nodes [the present nodes]");
+  add_decision_options(*sign_command, order->decisions);
+  sign_command->add_flag("--yes", order->yes, "Sign a request without asking");
   sign_command->add_option("--root", order->root, "File of a root key")->required();
   sign_command->add_option("--cluster", order->cluster,
                            "[cluster.toml here, or else beside nodes.toml]");

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 
 #include "messages/seal/root_changes.hpp"
+#include "nodes/cluster/admin/signing_record.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
@@ -10,6 +11,7 @@
 #include <algorithm>
 #include <cctype>
 #include <fmt/format.h>
+#include <map>
 #include <utility>
 
 namespace hearth::cli::trust {
@@ -55,6 +57,34 @@ Result<SignedList> list_before(const fs::path& path, const Cluster& cluster) {
                              path.string())};
   }
   return SignedList{};
+}
+
+/// Checks `list`, and signs it behind the root changes of `before`.
+Result<SignedList> sign_behind(const SignedList& before, seal::NodeList list,
+                               const seal::Identity& root) {
+  const auto generation = seal::generation_of(before.bytes);
+  if (const auto end = seal::first_serial_of(generation + 1);
+      before.list.serial >= end || list.serial >= end) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("the newest node list has the serial {}, which no operator reaches: "
+                             "if a root key was stolen, type `hearth cluster replace-root`",
+                             before.list.serial)};
+  }
+  if (auto checked = seal::check_node_list(list); !checked) {
+    return checked.error();
+  }
+  if (directories_of(list.nodes).empty()) {
+    return Error{ErrorCode::value_invalid,
+                 "no directory is listed: nobody would know accounts and homes"};
+  }
+  if (const auto first = seal::root_history(before.bytes, {root.keys.signing}).front();
+      std::ranges::find(first, root.keys.signing) == first.end()) {
+    write_stderr(
+        "warning: machines of release 0.6.0 or older do not know this key, and keep their present "
+        "list until they are upgraded: `hearth cluster roots` counts them\n");
+  }
+  auto bytes = seal::with_root_changes(seal::sign_node_list(list, root.signing_seed), before.bytes);
+  return SignedList{std::move(bytes), std::move(list)};
 }
 
 }  // namespace
@@ -106,20 +136,18 @@ Result<Cluster> make_trust_root(const fs::path& folder, const std::string& name,
 Result<ListSigned> sign_nodes(const ListOrder& order, std::vector<seal::ListedNode> nodes,
                               WallTime now) {
   auto cluster = load_cluster(order.cluster);
-  const auto signed_before = cluster ? list_before(order.list, cluster.value()) : cluster.error();
+  if (!cluster) {
+    return cluster.error();
+  }
+  const auto signed_before =
+      order.newest ? *order.newest : list_before(order.list, cluster.value());
   const auto chain = signed_before ? signed_before.value().bytes : Bytes();
-  const auto root = cluster ? load_root(order.root, cluster.value(), chain) : cluster.error();
+  const auto root = load_root(order.root, cluster.value(), chain);
   if (!root || !signed_before) {
     return root ? signed_before.error() : root.error();
   }
   const auto& before = signed_before.value().list;
   const auto generation = seal::generation_of(chain);
-  if (before.serial >= seal::first_serial_of(generation + 1) - 1) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("the newest node list has the serial {}, which no operator reaches: "
-                             "if a root key was stolen, type `hearth cluster replace-root`",
-                             before.serial)};
-  }
   const auto serial =
       std::max(before.serial + 1, seal::first_serial_of(generation) + order.serial_least);
   ListSigned done{{serial, now + order.life, std::move(nodes)},
@@ -129,33 +157,58 @@ Result<ListSigned> sign_nodes(const ListOrder& order, std::vector<seal::ListedNo
     done.list.lease = order.life;
   }
   done.list.sign_up_key = order.sign_up_key.value_or(before.sign_up_key);
-  if (auto checked = seal::check_node_list(done.list); !checked) {
-    return checked.error();
-  }
-  const auto directories = directories_of(done.list.nodes);
-  if (directories.empty()) {
-    return Error{ErrorCode::value_invalid,
-                 "no directory is listed: nobody would know accounts and homes"};
-  }
-  if (const auto first = seal::root_history(chain, cluster.value().roots).front();
-      std::ranges::find(first, root.value().keys.signing) == first.end()) {
-    write_stderr(
-        "warning: machines of release 0.6.0 or older do not know this key, and keep their present "
-        "list until they are upgraded: `hearth cluster roots` counts them\n");
-  }
-  const auto bytes =
-      seal::with_root_changes(seal::sign_node_list(done.list, root.value().signing_seed), chain);
-  if (auto written = write_file(order.list, bytes, 0644); !written) {
+  const auto made = sign_behind(signed_before.value(), done.list, root.value());
+  auto written = made ? write_file(order.list, made.value().bytes, 0644) : made.error();
+  written =
+      written ? record_nodes(order.list.parent_path(), done.list.nodes, done.list.nodes) : written;
+  if (!written) {
     return written.error();
   }
   // After the list: what a crash leaves without founders is founded by the next one.
   if (done.founded) {
-    cluster.value().founders = directories;
+    cluster.value().founders = directories_of(done.list.nodes);
     if (auto saved = save_cluster(order.cluster, cluster.value()); !saved) {
       return saved.error();
     }
   }
   return done;
+}
+
+WallTime next_expiry(const seal::NodeList& before, WallTime now) {
+  return before.is_delegated() ? now + before.lease
+                               : std::clamp<WallTime>(before.not_after, now + node_list_life,
+                                                      now + node_list_life_max);
+}
+
+Result<SignedList> sign_change(const SignedList& before, Nodes nodes, const seal::Identity& root,
+                               WallTime now) {
+  auto next = before.list;
+  next.serial += change_serial_step;
+  next.revision = 0;
+  next.not_after = next_expiry(before.list, now);
+  next.nodes = std::move(nodes);
+  return sign_behind(before, std::move(next), root);
+}
+
+std::vector<fs::path> root_keys_in(const fs::path& folder, const Cluster& cluster,
+                                   BytesView signed_list) {
+  std::map<SigningKey, fs::path> files;  // A copy of one key is not the other key.
+  std::error_code error;
+  for (fs::directory_iterator file(folder, error), end; !error && file != end;
+       file.increment(error)) {
+    std::error_code ignored;
+    if (file->path().extension() == ".key" && file->is_regular_file(ignored)) {
+      if (const auto key = load_root(file->path(), cluster, signed_list)) {
+        files.emplace(key.value().keys.signing, file->path());
+      }
+    }
+  }
+  std::vector<fs::path> found;
+  for (const auto& [key, path] : files) {
+    found.push_back(path);
+  }
+  std::ranges::sort(found);
+  return found;
 }
 
 }  // namespace hearth::cli::trust

@@ -5,7 +5,7 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/cluster/admin/node_sets.hpp"
 
 #include <array>
 #include <chrono>
@@ -41,6 +41,7 @@ struct ListOrder {
   std::optional<bool> delegates = {};
   std::optional<SigningKey> sign_up_key = {};  ///< Nothing: as in the list before.
   std::uint64_t serial_least = 0;  ///< Counted from the first serial of the present root keys.
+  std::optional<SignedList> newest = {};  ///< The list to follow, if the caller has fetched it.
 };
 
 struct ListSigned {
@@ -51,10 +52,28 @@ struct ListSigned {
 
 /// Signs `nodes`, good from `now` for the order's life, under the serial above that of the list
 /// that it replaces, whole. The directories of the first list become the founders in cluster.toml.
+/// The list's folder records the nodes as vouched for.
 /// Errors: `identity_unknown` when cluster.toml does not name the root key, or the list there is of
 /// another cluster; `not_found` when lists were signed before, and the last one is not there;
 /// `value_invalid` for nodes out of their bounds; those of reading and writing files.
 [[nodiscard]] Result<ListSigned> sign_nodes(const ListOrder& order,
                                             std::vector<seal::ListedNode> nodes, WallTime now);
+
+/// A named change raises the serial by this much. A list that somebody then signs offline from a
+/// stale copy has a lower serial, so that no server takes it.
+inline constexpr std::uint64_t change_serial_step = 100;
+
+/// Signs `nodes` as the list after `before`, with all its other settings. It writes nothing.
+/// Errors: `value_invalid`.
+[[nodiscard]] Result<SignedList> sign_change(const SignedList& before, Nodes nodes,
+                                             const seal::Identity& root, WallTime now);
+
+/// The end of a list that follows `before` and is signed at `now`.
+[[nodiscard]] WallTime next_expiry(const seal::NodeList& before, WallTime now);
+
+/// The files in `folder` that hold a root key which is in force under the verified `signed_list`.
+[[nodiscard]] std::vector<std::filesystem::path> root_keys_in(const std::filesystem::path& folder,
+                                                              const Cluster& cluster,
+                                                              BytesView signed_list);
 
 }  // namespace hearth::cli::trust

@@ -2,8 +2,11 @@
 
 #include "messages/seal/join_token.hpp"
 #include "messages/seal/root_changes.hpp"
+#include "nodes/cluster/admin/change_plan.hpp"
+#include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/nodes_file.hpp"
+#include "nodes/cluster/admin/signing_record.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -29,26 +32,34 @@ Result<void> load_present_keys(const RootOrder& order, RootPlan& plan) {
   return {};
 }
 
-Result<void> choose_nodes(const RootOrder& order, const SignedList& base, seal::NodeList& next) {
-  // `hearth serve` changes its super-peer by an amendment. Elsewhere, those are members, which
-  // could never leave a list that a root key has signed them into.
-  const auto server = load_identity(order.folder / "directory" / "identity");
-  next.nodes = server ? base.list.nodes : seal::root_list_of(base.bytes).nodes;
-  if (!order.nodes.empty()) {
+Result<void> choose_nodes(const RootOrder& order, const SignedList& own, RootPlan& plan) {
+  const auto newest = signed_nodes(plan.newest, is_server_folder(order.folder));
+  const ListReview review{newest, newest, vouched_nodes(order.folder, own),
+                          running_directories(order.folder)};
+  if (order.nodes.empty()) {
+    auto merged = merge_nodes(review, order.decisions);
+    plan.next.nodes = std::move(merged.nodes);
+    plan.undecided = std::move(merged.undecided);
+  } else {
     auto file = read_nodes_file(order.nodes);
     if (!file || !file.value().problems.empty()) {
       return file ? Error{ErrorCode::value_invalid, file.value().problems.front()} : file.error();
     }
-    next.nodes = std::move(file.value().nodes);
+    // The file is the operator's decision about every node but a running voter.
+    plan.undecided = objections_to(file.value().nodes, review, order.decisions);
+    plan.next.nodes = std::move(file.value().nodes);
   }
-  const auto is_directory = [](const auto& node) { return node.role == Role::directory; };
-  if (server ? next.find(server.value().id) == nullptr
-             : std::ranges::none_of(next.nodes.get(), is_directory)) {
+  if (!plan.undecided.empty()) {
+    return {};
+  }
+  const auto server = load_identity(order.folder / "directory" / "identity");
+  if (server ? plan.next.find(server.value().id) == nullptr
+             : std::ranges::none_of(plan.next.nodes.get(), is_directory)) {
     return Error{
         ErrorCode::value_invalid,
         "the new list would lack this cluster's directory: name your servers with --nodes"};
   }
-  return seal::check_node_list(next);
+  return seal::check_node_list(plan.next);
 }
 
 }  // namespace
@@ -74,24 +85,37 @@ Result<RootPlan> plan_root_change(const RootOrder& order, WallTime now) {
   if (auto loaded = order.kept.empty() ? Result<void>() : load_present_keys(order, plan); !loaded) {
     return loaded.error();
   }
-  // The thief's lists look like the operator's, and signing one anew would make it last.
+  // The delegation and the invitation of a list that the removed key may have signed are not taken.
   const bool is_of_kept_key =
       !plan.present.empty() &&
       seal::verify_node_list(seal::split_root_changes(plan.newest.bytes).list,
                              {plan.present.back().keys.signing}, WallTime{})
           .ok();
-  plan.is_newest_doubted = !is_of_kept_key && seal::root_list_of(plan.newest.bytes) !=
-                                                  seal::root_list_of(own.value().bytes);
-  const auto& base = plan.is_newest_doubted ? own.value() : plan.newest;
-  plan.next = base.list;
+  const bool is_doubted = !is_of_kept_key && seal::root_list_of(plan.newest.bytes) !=
+                                                 seal::root_list_of(own.value().bytes);
+  plan.next = is_doubted ? own.value().list : plan.newest.list;
+  if (is_server_folder(order.folder) && !plan.next.is_delegated()) {
+    plan.next.lease = node_list_life;
+  }
   plan.next.serial = seal::first_serial_of(generation + 1);
   plan.next.revision = 0;
-  plan.next.not_after = base.list.is_delegated()
-                            ? now + base.list.lease
-                            : std::clamp<WallTime>(base.list.not_after, now + node_list_life,
-                                                   now + node_list_life_max);
-  const auto chosen = choose_nodes(order, base, plan.next);
+  plan.next.not_after = next_expiry(plan.next, now);
+  const auto chosen = choose_nodes(order, own.value(), plan);
   return chosen ? Result<RootPlan>(std::move(plan)) : chosen.error();
+}
+
+std::function<bool(const seal::ListedNode&)> running_directories(
+    const std::filesystem::path& folder) {
+  const auto client = ClusterClient::find(folder.empty() ? "." : folder);
+  if (auto surveys = client ? client.value().survey_all() : client.error()) {
+    return [surveys = std::move(surveys.value())](const seal::ListedNode& node) {
+      return is_running_voter(surveys, node.id());
+    };
+  }
+  // Each call may take 2 s, and a thief's list can have thousands of directories.
+  return [calls = std::size_t{0}](const seal::ListedNode& node) mutable {
+    return ++calls <= replication::Configuration::members_max && is_list_served_at(node.control);
+  };
 }
 
 Result<SignedList> sign_root_change(const RootOrder& order, const RootPlan& plan) {

@@ -1,7 +1,7 @@
 #pragma once
 // Replacing root keys: docs/dev/decisions/0046-both-root-keys-sign-a-change.md.
 
-#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/cluster/admin/list_review.hpp"
 
 #include <filesystem>
 #include <vector>
@@ -15,19 +15,25 @@ struct RootOrder {
   std::filesystem::path kept;
   std::filesystem::path out;    ///< The new key's file, or the folder for two new keys.
   std::filesystem::path nodes;  ///< A nodes.toml to sign. Empty: the nodes of the present list.
+  Decisions decisions;
 };
 
 struct RootPlan {
   Cluster cluster;
   SignedList newest;                    ///< The newest list anywhere, which may be a thief's.
-  bool is_newest_doubted = false;       ///< If so, `next` follows the folder's own list.
   std::vector<seal::Identity> present;  ///< The removed key and the kept one, or none.
   seal::NodeList next;
+  std::vector<std::string> undecided;  ///< While there are any, `next` must not be signed.
 };
 
 /// Asks the servers for their lists, and writes nothing.
 /// Errors: `identity_unknown` (a key is not in force), `value_invalid`, those of reading.
 [[nodiscard]] Result<RootPlan> plan_root_change(const RootOrder& order, WallTime now);
+
+/// For `ListReview`. It asks the directory in `folder` if one runs there, and otherwise counts a
+/// directory as running if a server answers at its address.
+[[nodiscard]] std::function<bool(const seal::ListedNode&)> running_directories(
+    const std::filesystem::path& folder);
 
 /// Creates the new keys and returns the signed list. Errors: `already_exists`, those of writing.
 [[nodiscard]] Result<SignedList> sign_root_change(const RootOrder& order, const RootPlan& plan);

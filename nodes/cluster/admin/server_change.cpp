@@ -1,33 +1,30 @@
 #include "nodes/cluster/admin/server_change.hpp"
 
+#include "nodes/cluster/admin/change_signer.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
-#include "nodes/common/support/files/data_folder.hpp"
-#include "nodes/common/support/text/endpoint_text.hpp"
+#include "nodes/cluster/admin/signing_record.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
-#include <chrono>
+#include <algorithm>
 #include <fmt/format.h>
 #include <poll.h>
 
 namespace hearth::cli {
 namespace {
 
-std::optional<ServerEntry> server_at(const ServerFolder& folder, const seal::Endpoint& address) {
-  for (auto& server : servers_of(folder.list())) {
-    if (server.address == address) {
-      return std::move(server);
-    }
-  }
-  return std::nullopt;
-}
+using replication::GoalKind;
+using trust::ChangePlan;
+using trust::ClusterFacts;
+using trust::Step;
 
-/// The super-peers that belong to no server. An operator or a stolen directory may have listed
-/// them.
-std::vector<seal::ListedNode> lone_super_peers(seal::NodeList list) {
-  for (const auto& server : servers_of(list)) {
-    list.nodes = without_server(list, server.id());
-  }
-  return std::move(list.nodes);
-}
+/// An election, or the start of the directory here, ends within this time.
+constexpr Millis election_timeout{10'000};
+/// For a new directory to start and find itself in the list.
+constexpr Millis start_timeout{60'000};
+/// An edge renews its permit within seconds. One that has vanished never does.
+constexpr Millis renewal_timeout{20'000};
+constexpr int change_poll_ms = 500;
 
 /// `not_found`: the new node list has not reached the directory's replicas yet.
 bool is_worth_a_retry(ErrorCode code) {
@@ -35,8 +32,8 @@ bool is_worth_a_retry(ErrorCode code) {
 }
 
 /// A goal that is reached already is a success.
-Result<void> reach_goal(const ServerFolder& folder, const replication::MemberGoal& goal) {
-  const auto client = ClusterClient::find(folder.path() / "directory");
+Result<void> try_goal(const LocalDirectory& directory, const replication::MemberGoal& goal) {
+  const auto client = ClusterClient::find(directory.data);
   const auto surveys = client ? client.value().survey_all() : client.error();
   if (!surveys) {
     return surveys.error();
@@ -45,110 +42,203 @@ Result<void> reach_goal(const ServerFolder& folder, const replication::MemberGoa
   if (groups) {
     return change_members(client.value(), groups.value(), goal, [](const std::string&) {});
   }
-  const bool adds = goal.kind == replication::GoalKind::add;
-  const auto reached = adds ? ErrorCode::already_exists : ErrorCode::not_found;
+  const auto reached =
+      goal.kind == GoalKind::add ? ErrorCode::already_exists : ErrorCode::not_found;
   return groups.error().code == reached ? Result<void>() : groups.error();
 }
 
-/// Call it before `staying` become the whole node list.
-Result<void> keep_edges_under(std::vector<seal::ListedNode> staying, const ServerFolder& folder,
-                              const ServerChange& change) {
-  auto list = folder.list();
-  list.nodes = std::move(staying);
-  const auto directory = folder.path() / "directory";
-  const auto chosen = choose_edges(known_edges(directory), list, change.edges);
-  return chosen ? sign_edges(directory, list, chosen.value()) : chosen.error();
+Result<void> change_voters(const LocalDirectory& directory, const ChangePlan& plan) {
+  if (!plan.joins.is_zero()) {
+    write_stderr("The new directory is listed. Waiting for it to start and copy the accounts.\n");
+  }
+  for (const auto& goal : plan.goals()) {
+    const auto deadline = steady_now() + (plan.joins.is_zero() ? election_timeout : start_timeout);
+    auto reached = try_goal(directory, goal);
+    while (!reached && is_worth_a_retry(reached.error().code) && steady_now() < deadline) {
+      ::poll(nullptr, 0, change_poll_ms);
+      reached = try_goal(directory, goal);
+    }
+    if (!reached) {
+      return Error{reached.error().code,
+                   fmt::format("{}; check that the directories run and reach each other's ports, "
+                               "then repeat this command",
+                               reached.error().detail)};
+    }
+  }
+  return {};
 }
+
+/// Edges with a join token ask another directory for a permit when the interim list reaches them.
+void await_renewed_permits(const LocalDirectory& directory, const NodeId& leaves) {
+  const auto depends = [&leaves](const fleet::KnownEdge& each) {
+    return each.renews_itself && !each.is_forgotten && each.issuer == leaves;
+  };
+  const auto deadline = steady_now() + renewal_timeout;
+  while (directory.can_keep_members() && steady_now() < deadline &&
+         std::ranges::any_of(known_edges(directory.data).edges, depends)) {
+    ::poll(nullptr, 0, change_poll_ms);
+  }
+}
+
+/// Who is cut off, apart from the edges that `choose_edges` names.
+std::string consequences_text(const ChangePlan& plan, const ClusterFacts& facts,
+                              bool keeps_members) {
+  std::string text;
+  if (plan.is_running_voter) {
+    text += "The directory that leaves is a running voter.\n";
+  }
+  if (plan.loses_quorum) {
+    text +=
+        "The other voters are no majority, so accounts cannot change until enough of them run "
+        "again, or you use `hearth cluster recover`.\n";
+  }
+  for (const auto& node : plan.leaving) {
+    const auto succeeds = [&node](const auto& each) { return trust::share_an_address(each, node); };
+    if (trust::is_directory(node) && std::ranges::none_of(plan.after, succeeds)) {
+      text += fmt::format(
+          "{1}A household that knows no other server than {0} must start once with --join and a "
+          "current invitation.\n",
+          node.control.front().host,
+          facts.has_servers ? "Phones can no longer connect through that server, so take it out of "
+                              "the domain's DNS records.\n"
+                            : "");
+    }
+  }
+  for (const auto& node : trust::without(facts.newest.list.nodes, plan.before)) {
+    if (!keeps_members && !trust::has_keys(plan.leaving, node)) {
+      text += fmt::format("No root key has signed {}, so it returns only with a join token.\n",
+                          trust::node_text(node));
+    }
+  }
+  return text;
+}
+
+/// A stolen node leaves whether or not its edges have fetched their new permits.
+Result<void> keep_edges(const LocalDirectory& directory, const ChangePlan& plan,
+                        const std::vector<fleet::KnownEdge>& edges, bool is_stolen) {
+  const auto kept = sign_edges(directory.data, {0, {}, plan.after}, edges);
+  if (!kept && is_stolen) {
+    write_stderr("warning: " + kept.error().detail + "\n");
+    return {};
+  }
+  return kept;
+}
+
+/// Execution takes the steps of a plan that the operator has seen.
+struct Execution {
+  const LocalDirectory& directory;
+  const ServerChange& change;
+  const ClusterFacts& facts;
+  const ChangePlan& plan;
+  const ChangeSigner& signer;
+  trust::Nodes expected = plan.before;  ///< What the newest list must have at the next step.
+
+  /// The key must not sign what somebody else has added since the plan was shown.
+  [[nodiscard]] Result<SignedList> unchanged_list() const {
+    auto newest = directory.newest_list();
+    if (!trust::same_entries(trust::signed_nodes(newest, facts.has_servers), expected)) {
+      return Error{ErrorCode::change_under_way,
+                   "somebody else has changed the node list meanwhile: repeat this command"};
+    }
+    return newest;
+  }
+
+  [[nodiscard]] Result<void> put_in_force(const trust::Nodes& nodes) {
+    auto newest = unchanged_list();
+    auto list = newest ? signer.sign(newest.value(), nodes) : newest.error();
+    if (!list) {
+      // A repeated command has used up the request's interim list.
+      const bool is_in_force = newest && !change.offline.empty() && nodes != plan.after &&
+                               trust::same_entries(nodes, expected);
+      return is_in_force ? Result<void>() : list.error();
+    }
+    newest.value().list.nodes = trust::without(newest.value().list.nodes, plan.leaving);
+    const bool keeps_members = !change.named.is_stolen && directory.can_keep_members();
+    expected = nodes;
+    return directory.publish(std::move(list.value()),
+                             keeps_members ? std::optional(newest.value()) : std::nullopt);
+  }
+
+  [[nodiscard]] Result<void> take(Step step) {
+    if (step == Step::change_voters) {
+      return change_voters(directory, plan);
+    }
+    const bool is_interim = step == Step::sign_interim;
+    auto done =
+        put_in_force(is_interim ? trust::interim_nodes(plan.before, plan.after) : plan.after);
+    if (done && is_interim) {
+      await_renewed_permits(directory, plan.leaves);
+    } else if (done && !plan.leaving.empty()) {
+      write_stderr(fmt::format(
+          "The {} {}. Stop it if it still runs.\n", trust::node_text(plan.leaving.front()),
+          plan.leaves.is_zero() ? "is no longer listed" : "no longer replicates the accounts"));
+    }
+    return done;
+  }
+
+  [[nodiscard]] Result<void> run() {
+    for (const auto step : plan.steps) {
+      auto done = take(step);
+      done = done ? trust::record_nodes(directory.folder, expected, facts.vouched,
+                                        change.named.joining)
+                  : done;
+      if (!done) {
+        return done;
+      }
+    }
+    const auto newest = unchanged_list();
+    return newest ? Result<void>() : newest.error();
+  }
+};
 
 }  // namespace
 
-Result<void> admit_server(ServerFolder& folder, const ServerEntry& server,
-                          const ServerChange& change) {
-  const auto address = to_text(server.address);
-  if (const auto other = server_at(folder, server.address); other && other->id() != server.id()) {
-    return Error{ErrorCode::already_exists,
-                 fmt::format("another server is listed at {0}: if its data is lost, first type "
-                             "`hearth cluster retire {0}`",
-                             address)};
+Result<trust::Nodes> change_servers(const LocalDirectory& directory, const ServerChange& change) {
+  const auto deadline = steady_now() + election_timeout;
+  auto facts = directory.facts();
+  auto planned = facts ? trust::plan_change(change.named, facts.value()) : facts.error();
+  while (!planned && kind_of(planned.error().code) == ErrorKind::transient &&
+         steady_now() < deadline) {
+    ::poll(nullptr, 0, change_poll_ms);
+    facts = directory.facts();
+    planned = facts ? trust::plan_change(change.named, facts.value()) : facts.error();
   }
-  if (folder.find(server.id()) != server) {
-    const auto root = folder.root_file(change.root);
-    auto listed = root ? folder.sign(with_server(folder.list(), server), root.value(), change.now)
-                       : root.error();
-    if (!listed) {
-      return listed;
-    }
+  if (!planned) {
+    return planned.error();
   }
-  change.progress(address + " is in the node list. Waiting for it to start and copy the accounts.");
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
-  const replication::MemberGoal goal{replication::GoalKind::add, server.id(), {}};
-  auto reached = reach_goal(folder, goal);
-  while (!reached && is_worth_a_retry(reached.error().code) &&
-         std::chrono::steady_clock::now() < deadline) {
-    ::poll(nullptr, 0, 500);
-    reached = reach_goal(folder, goal);
+  const auto& plan = planned.value();
+  const auto& newest = facts.value().newest;
+  const bool signs = plan.has(Step::sign_final);
+  if (signs) {
+    write_stderr(
+        fmt::format("The node list of {} changes:\n{}{}", directory.cluster.name,
+                    trust::change_text(plan.before, plan.after, facts.value().vouched),
+                    consequences_text(plan, facts.value(),
+                                      !change.named.is_stolen && directory.can_keep_members())));
   }
-  return reached
-             ? reached
-             : Error{reached.error().code,
-                     fmt::format("{}; check that both servers run and reach each other's ports, "
-                                 "then repeat this command",
-                                 reached.error().detail)};
-}
-
-Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
-                           const ServerChange& change) {
-  const auto server = server_at(folder, address);
-  for (const auto& lone : lone_super_peers(folder.list())) {
-    if (lone.control.front() == address) {
-      auto nodes = folder.list().nodes.get();
-      std::erase(nodes, lone);
-      const auto root = folder.root_file(change.root);
-      const auto kept = root ? keep_edges_under(nodes, folder, change) : root.error();
-      return kept ? folder.sign(std::move(nodes), root.value(), change.now) : kept;
-    }
+  Result<ChangeSigner> signer = ChangeSigner();
+  if (signs && !change.is_dry_run) {
+    signer = change.offline.empty()
+                 ? ChangeSigner::with_key(directory, change.root, newest)
+                 : ChangeSigner::with_request(directory, change.offline, newest, plan);
   }
-  if (!server) {
-    std::string listed;
-    for (const auto& each : servers_of(folder.list())) {
-      listed += " " + to_text(each.address);
-    }
-    return Error{ErrorCode::not_found,
-                 fmt::format("no server is listed at {}; there are:{}", to_text(address), listed)};
+  if (!signer) {
+    return signer.error();
   }
-  const auto own = load_identity(folder.path() / "directory" / "identity");
-  if (own && own.value().id == server->id()) {
-    return Error{ErrorCode::value_invalid,
-                 "a server cannot retire itself: type this on a server that stays, with --root"};
+  const auto edges = change.named.leaving.empty() ? std::vector<fleet::KnownEdge>()
+                                                  : choose_edges(known_edges(directory.data),
+                                                                 {0, {}, plan.after}, change.edges);
+  if (!edges || change.is_dry_run) {
+    return edges ? Result(plan.after) : edges.error();
   }
-  const auto root = folder.root_file(change.root);
-  if (!root) {
-    return root.error();
+  const bool is_plain =
+      plan.leaving.empty() && trust::without(plan.before, facts.value().vouched).empty();
+  if (signs && !is_plain && !change.confirm()) {
+    return Error{ErrorCode::value_invalid, "nothing was changed"};
   }
-  change.progress(fmt::format(
-      "Phones can no longer connect through {0}, so take it out of the domain's DNS records. A "
-      "household that knows no other server than {0} must start once with --join and a current "
-      "invitation.",
-      address.host));
-  auto left = keep_edges_under(without_server(folder.list(), server->id()), folder, change);
-  left = left ? reach_goal(folder, {replication::GoalKind::remove, {}, server->id()}) : left;
-  if (!left) {
-    return left;
-  }
-  change.progress(to_text(address) +
-                  " no longer replicates the accounts. Stop it if it still runs.");
-  auto current = ServerFolder::open(folder.path());  // A server may have been admitted meanwhile.
-  if (!current) {
-    return current.error();
-  }
-  folder = std::move(current.value());
-  for (const auto& lone : lone_super_peers(folder.list())) {
-    change.progress(
-        fmt::format("The super-peer at {0} belongs to no server. If it is not yours, "
-                    "type `hearth cluster retire {0}`.",
-                    to_text(lone.control.front())));
-  }
-  return folder.sign(without_server(folder.list(), server->id()), root.value(), change.now);
+  auto done = keep_edges(directory, plan, edges.value(), change.named.is_stolen);
+  done = done ? Execution{directory, change, facts.value(), plan, signer.value()}.run() : done;
+  return done ? Result(plan.after) : done.error();
 }
 
 }  // namespace hearth::cli

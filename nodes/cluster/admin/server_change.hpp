@@ -1,9 +1,9 @@
 #pragma once
-// Adding and removing a `hearth serve`: the node list and the Raft membership in one step. Both
-// operations can be repeated after an interruption.
+// Carries out the change that an operator has named: it signs, publishes, changes the voters and
+// keeps the edges. After an interruption, the same command does what is left.
 
 #include "nodes/cluster/admin/known_edges.hpp"
-#include "nodes/cluster/admin/server_folder.hpp"
+#include "nodes/cluster/admin/local_directory.hpp"
 
 #include <functional>
 #include <string>
@@ -11,22 +11,19 @@
 namespace hearth::cli {
 
 struct ServerChange {
-  std::string root;  ///< File of a root key. Empty: one in the server's folder.
-  WallTime now;
-  std::function<void(const std::string&)> progress;
-  EdgeChoice edges = {};  ///< Of those that a retired server has permitted.
+  trust::NamedChange named;
+  std::string root = {};     ///< File of a root key. Empty: one in the folder.
+  std::string offline = {};  ///< File of a signing request, which stands in for the key.
+  EdgeChoice edges = {};     ///< Of those that a leaving node has permitted.
+  bool is_dry_run = false;
+  /// Called once the plan is shown, if it removes a node or keeps one that was signed elsewhere.
+  std::function<bool()> confirm = [] { return true; };
 };
 
-/// Lists `server`, waits up to a minute for it to start, and makes it a voter.
-/// Errors: `already_exists` (another server has its address), those of `change_members`.
-[[nodiscard]] Result<void> admit_server(ServerFolder& folder, const ServerEntry& server,
-                                        const ServerChange& change);
-
-/// Takes the server at `address` out of the Raft groups, and strikes it from the list. The address
-/// may also be that of a super-peer that belongs to no server.
-/// Errors: `not_found`, `value_invalid` (it is the folder's own), those of `change_members` and
-/// `sign_edges`.
-[[nodiscard]] Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
-                                         const ServerChange& change);
+/// Shows the plan and its progress on stderr. Returns the nodes that are listed in the end.
+/// Errors: those of `plan_change`, `change_members` and `sign_edges`; `change_under_way` when the
+/// request awaits its signature, or somebody else has changed the list meanwhile.
+[[nodiscard]] Result<trust::Nodes> change_servers(const LocalDirectory& directory,
+                                                  const ServerChange& change);
 
 }  // namespace hearth::cli

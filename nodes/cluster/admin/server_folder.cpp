@@ -3,10 +3,12 @@
 #include "messages/seal/random.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
+#include "nodes/cluster/admin/signing_record.hpp"
 #include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <fmt/format.h>
 #include <poll.h>
@@ -34,7 +36,8 @@ Invitation invitation_to(const std::vector<ServerEntry>& servers, const Cluster&
   return invitation;
 }
 
-/// Files that another user wrote, root included, would be unreadable for the server.
+}  // namespace
+
 Result<void> check_owner(const fs::path& path) {
   struct stat status {};
   if (::stat(path.c_str(), &status) != 0 || status.st_uid == ::geteuid()) {
@@ -45,8 +48,6 @@ Result<void> check_owner(const fs::path& path) {
                fmt::format("{} belongs to another user: put `sudo -u {}` before this command",
                            path.string(), owner == nullptr ? "OWNER" : owner->pw_name)};
 }
-
-}  // namespace
 
 ServerFolder::ServerFolder(fs::path path, Cluster cluster, SignedList nodes)
     : path_(std::move(path)), cluster_(std::move(cluster)), nodes_(std::move(nodes)) {}
@@ -148,38 +149,25 @@ std::optional<ServerEntry> ServerFolder::find(const NodeId& directory) const {
   return std::nullopt;
 }
 
-Result<fs::path> ServerFolder::root_file(const std::string& given) const {
-  if (!given.empty()) {
-    // A pipe can be read only once, which is left for the signing.
-    std::error_code ignored;
-    if (fs::is_fifo(given, ignored)) {
-      return fs::path(given);
-    }
-    const auto key = trust::load_root(given, cluster_, nodes_.bytes);
-    return key ? Result(fs::path(given)) : key.error();
-  }
-  for (const auto name : trust::root_files) {
-    const bool may_be_removed = seal::generation_of(nodes_.bytes) > 0;
-    if (is_there(path_ / name) &&
-        (!may_be_removed || trust::load_root(path_ / name, cluster_, nodes_.bytes))) {
-      return path_ / name;
-    }
-  }
-  return Error{ErrorCode::not_found,
-               fmt::format("only a root key can change the servers, and {} has none: give "
-                           "root-1.key or root-2.key with --root",
-                           path_.string())};
+std::vector<fs::path> ServerFolder::root_files() const {
+  return trust::root_keys_in(path_, cluster_, nodes_.bytes);
 }
 
-Result<void> ServerFolder::sign(std::vector<seal::ListedNode> nodes, const fs::path& root,
-                                WallTime now) {
-  const trust::ListOrder order{path_ / trust::cluster_file, root, path_ / server_list_file};
-  const auto done = trust::sign_nodes(order, std::move(nodes), now);
-  auto loaded = done ? load_node_list(order.list, cluster_) : done.error();
-  if (!loaded) {
-    return loaded.error();
+Result<void> ServerFolder::sign_own_entry(const ServerEntry& self, const fs::path& root,
+                                          WallTime now) {
+  auto before = list();
+  before.nodes = trust::signed_nodes(nodes_, true);
+  const auto after = with_server(before, self);
+  const auto vouched = trust::vouched_nodes(path_, nodes_);
+  write_stderr("The node list changes:\n" + trust::change_text(before.nodes, after, vouched));
+  const auto key = trust::load_root(root, cluster_, nodes_.bytes);
+  auto next = key ? trust::sign_change(nodes_, after, key.value(), now) : key.error();
+  if (!next) {
+    return next.error();
   }
-  return wait_until_followed(std::exchange(nodes_, std::move(loaded.value())));
+  nodes_ = std::move(next.value());
+  const auto written = write_file(path_ / server_list_file, nodes_.bytes, 0644);
+  return written ? trust::record_nodes(path_, after, vouched, self.nodes()) : written;
 }
 
 Result<void> ServerFolder::amend(seal::NodeList amended) {

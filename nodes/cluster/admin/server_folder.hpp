@@ -11,6 +11,10 @@
 
 namespace hearth::cli {
 
+/// Files that another user wrote in a data folder, root included, would be unreadable for its
+/// server. Errors: `not_allowed`.
+[[nodiscard]] Result<void> check_owner(const std::filesystem::path& path);
+
 /// ServerFolder is the data folder of `hearth serve`, and the changes to the node list that are
 /// made there. A change is written to the file `node_list`; the server's processes follow that file
 /// and spread it. It takes no lock, so that commands can use it while the server runs.
@@ -35,14 +39,16 @@ class ServerFolder {
 
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
   [[nodiscard]] const seal::NodeList& list() const { return nodes_.list; }
+  [[nodiscard]] const SignedList& signed_list() const { return nodes_; }
+  [[nodiscard]] const Cluster& cluster() const { return cluster_; }
   [[nodiscard]] std::optional<ServerEntry> find(const NodeId& directory) const;
 
-  /// `given`, or else a root key that is still in the folder. Errors: those of `load_root`.
-  [[nodiscard]] Result<std::filesystem::path> root_file(const std::string& given) const;
+  /// The files of the root keys in force that are still in the folder.
+  [[nodiscard]] std::vector<std::filesystem::path> root_files() const;
 
-  /// Signs `nodes` as the next list with the root key in `root`.
-  [[nodiscard]] Result<void> sign(std::vector<seal::ListedNode> nodes,
-                                  const std::filesystem::path& root, WallTime now);
+  /// Shows and signs the list in which this server is `self`, with the root key in `root`.
+  [[nodiscard]] Result<void> sign_own_entry(const ServerEntry& self,
+                                            const std::filesystem::path& root, WallTime now);
 
   /// Lists the super-peer of `server` in place of the one before. Needs no root key.
   [[nodiscard]] Result<void> replace_super_peer(const ServerEntry& server);

@@ -3,7 +3,9 @@
 #include "actors/fleet/fleet_machine.hpp"
 #include "nodes/cluster/fleet/join_tokens.hpp"
 #include "nodes/common/process/actor_input.hpp"
+#include "nodes/common/process/node_list_keeper.hpp"
 #include "nodes/common/support/files/file_watch.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <array>
@@ -23,7 +25,7 @@ struct OutcomeText {
 constexpr std::array<OutcomeText, 5> outcome_texts{{
     {"added", "a super-peer has joined with a token"},
     {"removed", "a super-peer has left"},
-    {"struck", "a super-peer has vanished, and is no longer listed"},
+    {"struck", "a super-peer has vanished or proven no token, and is no longer listed"},
     {"permitted", "an edge has joined with a token"},
     {"refused", ""},
 }};
@@ -85,7 +87,10 @@ void take_news(NodeProcess& process, const fleet::FleetNews& news) {
 
 Result<std::vector<NodeActor>> admission_actors(NodeProcess& process,
                                                 const AdmissionOptions& options) {
+  const auto mark = process.data() / takes_tokens_file;
   if (!options.tokens.is_set()) {
+    std::error_code ignored;
+    std::filesystem::remove(mark, ignored);
     return std::vector<NodeActor>();
   }
   const auto watch = std::make_shared<TokenWatch>(options.tokens);
@@ -93,6 +98,8 @@ Result<std::vector<NodeActor>> admission_actors(NodeProcess& process,
   if (!keys) {
     return keys.error();
   }
+  // Without it, as on a full disk, the next signature only makes the members join again.
+  static_cast<void>(write_file(mark, std::string_view(), 0644));
   process.watch(watch);
   process.metrics().describe(changes_metric, "Requests and absences of token-joined servers.");
   auto machine = std::make_shared<fleet::FleetMachine>(

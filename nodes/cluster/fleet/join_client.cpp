@@ -11,6 +11,7 @@
 
 #include <condition_variable>
 #include <fmt/format.h>
+#include <future>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -83,6 +84,7 @@ Result<JoinClient> JoinClient::open(const NodeOptions& node, MemberOptions optio
   client.role_ = role;
   client.region_ = node.region;
   client.cluster_folder_ = node.cluster.parent_path();
+  client.list_file_ = node.node_list;
   return client;
 }
 
@@ -92,7 +94,17 @@ void JoinClient::learn(const Bytes& signed_list) {
   }
   auto list = seal::verify_node_list(signed_list, cluster_.roots, WallTime{});
   if (list && supersedes({signed_list, list.value()}, known_)) {
+    if (list.value().serial != known_.list.serial) {
+      unproven_ = list.value().nodes.get();
+      std::erase_if(unproven_, [](const auto& node) { return node.role != Role::directory; });
+    }
     known_ = {signed_list, std::move(list.value())};
+  }
+}
+
+void JoinClient::reread_file() {
+  if (const auto filed = load_node_list(list_file_, cluster_)) {
+    learn(filed.value().bytes);
   }
 }
 
@@ -107,7 +119,7 @@ bool JoinClient::has_place() const {
 }
 
 Result<void> JoinClient::join(const std::stop_token& stop) {
-  known_ = refresh_node_list(known_, cluster_, cluster_folder_, Refresh::quick, stop);
+  learn(refresh_node_list(known_, cluster_, cluster_folder_, Refresh::quick, stop).bytes);
   if (has_place()) {
     return {};
   }
@@ -118,30 +130,73 @@ Result<void> JoinClient::join(const std::stop_token& stop) {
   return permitted ? write_file(options_.permit, permit_, 0644) : permitted;
 }
 
+Result<void> JoinClient::prove(const std::stop_token& stop) {
+  // A refusal is final. The member then loses its place when the directories decide so.
+  const auto is_settled = [](const Result<fleet::Joined>& answer) {
+    return answer || answer.error().code != ErrorCode::unreachable;
+  };
+  const auto directories = std::exchange(unproven_, {});
+  std::vector<std::future<Result<fleet::Joined>>> answers;
+  for (const auto& directory : directories) {
+    answers.push_back(
+        std::async(role_ == Role::super_peer ? std::launch::async : std::launch::deferred,
+                   [this, directory, &stop] { return ask_one(directory, stop); }));
+  }
+  for (std::size_t i = 0; i < directories.size(); ++i) {
+    auto answer = answers[i].get();
+    if (!is_settled(answer)) {
+      unproven_.push_back(directories[i]);
+    } else if (answer && role_ != Role::super_peer) {
+      permit_ = std::move(answer.value().permit);
+      // The last directory may be about to leave, so those that did not answer are asked again.
+      if (i + 1 < directories.size()) {
+        unproven_.clear();
+      }
+      return write_file(options_.permit, permit_, 0644);
+    }
+  }
+  return {};
+}
+
+Result<fleet::Joined> JoinClient::ask_one(const seal::ListedNode& directory,
+                                          const std::stop_token& stop) const {
+  // Any amendment of the new list will do, because the directories exchange those only now.
+  const seal::NodeList asked{known_.list.serial, {}, std::vector{directory}};
+  return request(
+      role_ == Role::super_peer ? fleet::Action::add_super_peer : fleet::Action::permit_edge, asked,
+      stop);
+}
+
 Result<void> JoinClient::leave() {
   return ask(fleet::Action::remove_super_peer, {});
 }
 
-Result<void> JoinClient::ask(fleet::Action action, const std::stop_token& stop) {
+Result<fleet::Joined> JoinClient::request(fleet::Action action, const seal::NodeList& asked,
+                                          const std::stop_token& stop) const {
   const auto client = seal::Identity::generate();
-  fleet::ChangeFleet request{.action = action,
-                             .keys = self_.keys,
-                             .key_proof = seal::prove_member(self_, client.id),
-                             .region = region_,
-                             .control = options_.control,
-                             .data = options_.data,
-                             .service = options_.service};
+  fleet::ChangeFleet change{.action = action,
+                            .keys = self_.keys,
+                            .key_proof = seal::prove_member(self_, client.id),
+                            .region = region_,
+                            .control = options_.control,
+                            .data = options_.data,
+                            .service = options_.service};
   if (action != fleet::Action::remove_super_peer) {
     const auto token = first_token(options_.tokens);
     if (!token) {
       return token.error();
     }
-    request.token_proof = seal::prove_token(token.value(), client.id);
+    change.token_proof = seal::prove_token(token.value(), client.id);
   }
   const auto roots = seal::root_history(known_.bytes, cluster_.roots).back();
-  auto joined = run_request(client, {client.id, roots, known_.list, std::move(request)}, stop);
+  auto joined = run_request(client, {client.id, roots, asked, std::move(change)}, stop);
+  return joined ? std::move(joined) : explained(joined.error());
+}
+
+Result<void> JoinClient::ask(fleet::Action action, const std::stop_token& stop) {
+  auto joined = request(action, known_.list, stop);
   if (!joined) {
-    return explained(joined.error());
+    return joined.error();
   }
   known_ = {seal::with_root_changes(joined.value().signed_list, known_.bytes),
             std::move(joined.value().list)};

@@ -26,6 +26,15 @@ class JoinClient {
   /// Takes a super-peer out of the list. Errors: as `join`.
   [[nodiscard]] Result<void> leave();
 
+  /// Whether a root has signed a new list since the token was last proven to every directory.
+  [[nodiscard]] bool owes_proof() const { return !unproven_.empty(); }
+  /// Proves the token again while the member keeps its place. A super-peer asks every directory. An
+  /// edge takes a permit from the first one of the list that answers, because one that is about to
+  /// leave comes last. Errors: those of writing the permit.
+  [[nodiscard]] Result<void> prove(const std::stop_token& stop);
+
+  /// Takes the configured file's list if that is newer, as after a restore at other addresses.
+  void reread_file();
   /// Keeps `signed_list` if it is newer than the known one.
   void learn(const Bytes& signed_list);
   /// Whether the known list has this super-peer as configured, or the signer of this edge's permit.
@@ -38,16 +47,22 @@ class JoinClient {
   JoinClient() = default;
 
   [[nodiscard]] Result<void> ask(fleet::Action action, const std::stop_token& stop);
+  [[nodiscard]] Result<fleet::Joined> request(fleet::Action action, const seal::NodeList& asked,
+                                              const std::stop_token& stop) const;
+  [[nodiscard]] Result<fleet::Joined> ask_one(const seal::ListedNode& directory,
+                                              const std::stop_token& stop) const;
   [[nodiscard]] Error explained(const Error& error) const;
 
   MemberOptions options_;
   Role role_ = Role::none;
   std::string region_;
   std::filesystem::path cluster_folder_;
+  std::filesystem::path list_file_;
   Cluster cluster_;
   seal::Identity self_;
   SignedList known_;
   Bytes permit_;
+  std::vector<seal::ListedNode> unproven_;  ///< Directories, in the order of the list.
 };
 
 }  // namespace hearth::cli

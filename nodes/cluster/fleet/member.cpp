@@ -82,6 +82,7 @@ Result<bool> FleetMember::join() {
 void FleetMember::attach(NodeProcess& process, EdgeHooks edge) {
   if (client_) {
     process_ = &process;
+    permit_ = client_->permit();
     edge_ = std::move(edge);
     readiness_ = std::make_shared<Readiness>();
     process.watch(readiness_);
@@ -174,17 +175,33 @@ void FleetMember::keep_place(Instant now) {
       return;
     }
     process_->offer_list(client_->list().bytes);
-    if (edge_.take_permit) {
+    if (edge_.take_permit && std::exchange(permit_, client_->permit()) != client_->permit()) {
       edge_.take_permit(client_->permit());
     }
   }
   client_->learn(process_->signed_list());
-  if (rejoin_timer_.is_due(client_->has_place() && process_->has_directory(), now)) {
-    std::packaged_task<Result<void>(std::stop_token)> task(
-        [this](const std::stop_token& stop) { return client_->join(stop); });
-    rejoined_ = task.get_future();
-    rejoin_ = std::jthread(std::move(task));
+  const bool is_cut_off = !process_->has_directory();
+  const bool has_place = client_->has_place() && !is_cut_off;
+  const bool rejoins = rejoin_timer_.is_due(has_place, now);
+  const auto serial = client_->list().list.serial;
+  const bool owes_proof = has_place && client_->owes_proof();
+  const bool proves =
+      proof_timer_.is_due(!owes_proof, now) || (owes_proof && serial != proof_serial_);
+  if (!rejoins && !proves) {
+    return;
   }
+  if (proves) {
+    proof_serial_ = serial;
+  } else if (is_cut_off) {
+    // Otherwise the file's list, which has no members, could reach the directories through here.
+    client_->reread_file();
+  }
+  std::packaged_task<Result<void>(std::stop_token)> task(
+      [this, proves](const std::stop_token& stop) {
+        return proves ? client_->prove(stop) : client_->join(stop);
+      });
+  rejoined_ = task.get_future();
+  rejoin_ = std::jthread(std::move(task));
 }
 
 }  // namespace hearth::cli

@@ -13,8 +13,9 @@
 namespace hearth::cli {
 
 /// FleetMember is the life of a super-peer or edge that joins with a token. It stands between the
-/// process and its signals: it joins again when the node has lost its place, and it turns the first
-/// request to stop into a drain. A second one ends the drain. Without a token it changes nothing.
+/// process and its signals: it joins again when the node has lost its place, proves its token after
+/// each signature of a root key, and turns the first request to stop into a drain. A second one
+/// ends the drain. Without a token it changes nothing.
 ///
 /// On one thread: `join`; open the process with `node()` and this as its `StopSource`; `attach`;
 /// start and serve; `detach`; stop the process; `leave`.
@@ -60,10 +61,13 @@ class FleetMember final : public StopSource {
   std::optional<JoinClient> client_;  ///< Empty without a token. `rejoin_` borrows it.
   NodeProcess* process_ = nullptr;
   EdgeHooks edge_;
+  Bytes permit_;  ///< The one that the edge shows.
   std::shared_ptr<Readiness> readiness_;
   bool has_undrained_ = false;
   std::optional<fleet::Departure> departure_;
   fleet::RejoinTimer rejoin_timer_;
+  fleet::RejoinTimer proof_timer_;
+  std::uint64_t proof_serial_ = 0;      ///< Of the list for which a proof was last begun.
   std::future<Result<void>> rejoined_;  ///< Valid from the start of `rejoin_` until it is read.
   std::jthread rejoin_;
 };

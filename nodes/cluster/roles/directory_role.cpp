@@ -41,13 +41,17 @@ Error with_way_back(const Error& error, const DirectoryOptions& options) {
   }
   // The storage layer goes on to advise a backup, with which a directory would vote twice.
   const auto cause = error.detail.substr(0, error.detail.rfind(". Keep a copy"));
+  const auto* remedy = exports::server_above(data)
+                           ? "move the folder of `hearth serve` aside. If it was the only server, "
+                             "restore it from an "
+                             "export. Otherwise start it with --join"
+                           : "make a new one with `hearth node init directory --data FOLDER`";
   return {is_gone ? ErrorCode::log_lost : error.code,
           data.string() +
               " has lost what this directory promised, so it must not "
               "vote under its old id (" +
-              (is_gone ? "its keys are there, and its log is not" : cause) +
-              "): make a new one with `hearth node init directory --data FOLDER`, sign it into the "
-              "node list, and let it take this one's place with `hearth cluster member replace`"};
+              (is_gone ? "its keys are there, and its log is not" : cause) + "): " + remedy +
+              ", and let it take this one's place with `hearth cluster admit NEW --replace OLD`"};
 }
 
 /// The service's findings name hosts, so only the operator's socket has them, and /readyz does not.

@@ -9,6 +9,7 @@
 #include "nodes/cluster/roles/edge_health.hpp"
 #include "nodes/cluster/roles/edge_site.hpp"
 #include "nodes/cluster/roles/roster.hpp"
+#include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tunnel_server.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
@@ -64,8 +65,10 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   const auto health = std::make_shared<EdgeHealth>(
       browsers, [&input](edge::EdgeCrowded load) { input.post(load); });
   const auto is_overloaded = [health] { return health->is_overloaded(); };
-  const auto tunnels = listeners ? TunnelServer::start(is_listed_server, is_ready, is_overloaded)
-                                 : listeners.error();
+  const auto tunnels =
+      listeners ? TunnelServer::start(is_listed_server, is_ready, is_overloaded,
+                                      founding_name(process.signed_list(), process.roots()))
+                : listeners.error();
   const auto find = [&input](edge::NameWanted wanted) { input.post(std::move(wanted)); };
   const auto site = tunnels ? start_edge_site(process, options, service, find) : tunnels.error();
   const auto dump = site ? EventDump::open(process, options.node, "edge") : site.error();

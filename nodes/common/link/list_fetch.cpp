@@ -141,10 +141,24 @@ std::optional<FetchedCluster> invited_cluster(const link::ListDownload& answer,
                         {answer.signed_list, std::move(list.value())}};
 }
 
+/// Returns whether `answer` has a valid list of `cluster`.
+bool take_if_newer(const link::ListDownload& answer, const Cluster& cluster, SignedList& known) {
+  auto bytes = seal::with_root_changes(answer.signed_list, known.bytes);
+  const auto list = seal::verify_node_list(bytes, cluster.roots, WallTime{});
+  if (list && supersedes({bytes, list.value()}, known)) {
+    known = {std::move(bytes), list.value()};
+  }
+  return list.ok();
+}
+
 }  // namespace
 
 std::string cluster_name_of(const RootFingerprint& roots) {
   return "hearth-" + to_text(roots).substr(0, 8);
+}
+
+std::string founding_name(BytesView signed_list, const seal::RootKeys& roots) {
+  return cluster_name_of(fingerprint_of(seal::root_history(signed_list, roots).front()));
 }
 
 bool is_pinned_in(const Invitation& invitation, const std::vector<seal::RootKeys>& history) {
@@ -178,16 +192,32 @@ SignedList refresh_node_list(SignedList known, const Cluster& cluster,
   auto deadline = std::chrono::steady_clock::now() + refresh_patience;
   Downloads downloads(addresses_to_ask(known.list, folder));
   while (auto answer = downloads.next(deadline, stop)) {
-    auto bytes = seal::with_root_changes(answer->signed_list, known.bytes);
-    auto list = seal::verify_node_list(bytes, cluster.roots, WallTime{});
-    if (list && supersedes({bytes, list.value()}, known)) {
-      known = {std::move(bytes), list.value()};
-    }
-    if (list && mode == Refresh::quick) {
+    if (take_if_newer(*answer, cluster, known) && mode == Refresh::quick) {
       deadline = std::min(deadline, std::chrono::steady_clock::now() + second_opinion);
     }
   }
   return known;
+}
+
+SignedList ask_one_invited_server(SignedList known, const Cluster& cluster,
+                                  const std::filesystem::path& folder,
+                                  const std::stop_token& stop) {
+  auto addresses = addresses_to_ask({}, folder);
+  for (; !addresses.empty(); addresses.pop_back()) {
+    std::swap(addresses[seal::random_u64() % addresses.size()], addresses.back());
+    const auto answer = Downloads({addresses.back()})
+                            .next(std::chrono::steady_clock::now() + refresh_patience, stop);
+    if (answer && take_if_newer(*answer, cluster, known)) {
+      break;
+    }
+  }
+  return known;
+}
+
+bool is_list_served_at(const std::vector<seal::Endpoint>& addresses) {
+  return Downloads(addresses)
+      .next(std::chrono::steady_clock::now() + refresh_patience, {})
+      .has_value();
 }
 
 bool are_other_roots_offered(const SignedList& known, const std::filesystem::path& folder) {

@@ -21,6 +21,10 @@ struct FetchedCluster {
 /// The name of a cluster that is known by an invitation. Every machine derives the same one.
 [[nodiscard]] std::string cluster_name_of(const RootFingerprint& roots);
 
+/// Likewise from the founding root keys, so that it is the same wherever `signed_list` is known.
+[[nodiscard]] std::string founding_name(BytesView signed_list,
+                                        const std::vector<SigningKey>& roots);
+
 /// Whether `invitation` has the fingerprint of one of the generations in `history`.
 [[nodiscard]] bool is_pinned_in(const Invitation& invitation,
                                 const std::vector<std::vector<SigningKey>>& history);
@@ -42,6 +46,15 @@ enum class Refresh : std::uint8_t {
                                            const std::filesystem::path& folder,
                                            Refresh mode = Refresh::quick,
                                            const std::stop_token& stop = {});
+
+/// Asks the addresses of the invitation in `folder` one at a time, in random order, until one has a
+/// valid list, so that a routine check costs one download. Returns the newer of that and `known`.
+[[nodiscard]] SignedList ask_one_invited_server(SignedList known, const Cluster& cluster,
+                                                const std::filesystem::path& folder,
+                                                const std::stop_token& stop);
+
+/// Whether any server answers at one of `addresses`. Blocks for at most 2 s.
+[[nodiscard]] bool is_list_served_at(const std::vector<seal::Endpoint>& addresses);
 
 /// Whether the first server to answer claims root changes that `known`, which was just refreshed,
 /// lacks. Nothing proves the claim. Blocks for at most 2 s.

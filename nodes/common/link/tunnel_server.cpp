@@ -37,10 +37,11 @@ bool use_throwaway_certificate(SSL_CTX* context) {
 
 class TunnelServer::Impl {
  public:
-  Impl(Permit permit, Check is_ready, Check is_overloaded)
+  Impl(Permit permit, Check is_ready, Check is_overloaded, std::string cluster)
       : permit_(std::move(permit)),
         is_ready_(std::move(is_ready)),
-        is_overloaded_(std::move(is_overloaded)) {}
+        is_overloaded_(std::move(is_overloaded)),
+        cluster_(std::move(cluster)) {}
   Impl(const Impl&) = delete;
   Impl& operator=(const Impl&) = delete;
   ~Impl() {
@@ -91,7 +92,10 @@ class TunnelServer::Impl {
     const auto take = [this, tunnel, line](std::size_t size) {
       const auto server = parse_endpoint(line->substr(0, size - 1));
       if (line->starts_with("GET /healthz ")) {
-        answer_check(tunnel);
+        const bool is_ready = is_ready_();
+        respond(tunnel, is_ready, std::string(is_ready ? edge::check_answer : edge::check_refusal));
+      } else if (line->starts_with("GET /cluster ")) {
+        respond(tunnel, true, std::string(edge::cluster_answer) + cluster_ + "\n");
       } else if (server && size == line->size() && permit_(server.value())) {
         dial(tunnel, server.value());
       }
@@ -101,9 +105,7 @@ class TunnelServer::Impl {
                                   '\n', tunnel->then(take));
   }
 
-  void answer_check(const Tunnel& tunnel) const {
-    const bool is_ready = is_ready_();
-    const std::string body(is_ready ? edge::check_answer : "This edge is not ready.\n");
+  void respond(const Tunnel& tunnel, bool is_ready, const std::string& body) const {
     const auto answer = std::make_shared<const std::string>(
         std::string("HTTP/1.1 ") + (is_ready ? "200 OK" : "503 Service Unavailable") +
         (is_overloaded_ && is_overloaded_() ? "\r\nRetry-After: 1" : "") +
@@ -137,6 +139,7 @@ class TunnelServer::Impl {
   Permit permit_;
   Check is_ready_;
   Check is_overloaded_;
+  std::string cluster_;
   boost::asio::ssl::context context_{boost::asio::ssl::context::tls_server};
   http::EventLoop loop_;
   boost::asio::ip::tcp::acceptor acceptor_{loop_.context()};
@@ -149,9 +152,10 @@ TunnelServer::TunnelServer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) 
 TunnelServer::~TunnelServer() = default;
 
 Result<std::unique_ptr<TunnelServer>> TunnelServer::start(Permit permit, Check is_ready,
-                                                          Check is_overloaded) {
-  auto impl =
-      std::make_unique<Impl>(std::move(permit), std::move(is_ready), std::move(is_overloaded));
+                                                          Check is_overloaded,
+                                                          std::string cluster) {
+  auto impl = std::make_unique<Impl>(std::move(permit), std::move(is_ready),
+                                     std::move(is_overloaded), std::move(cluster));
   if (auto started = impl->start(); !started) {
     return started.error();
   }

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string>
 
 namespace hearth {
 
@@ -19,9 +20,10 @@ class TunnelServer final {
   /// They are called on the same thread.
   using Check = std::function<bool()>;
 
-  /// Errors: those of `listen_on`.
+  /// `cluster` is the name that it tells whoever asks. Errors: those of `listen_on`.
   [[nodiscard]] static Result<std::unique_ptr<TunnelServer>> start(Permit permit, Check is_ready,
-                                                                   Check is_overloaded = {});
+                                                                   Check is_overloaded = {},
+                                                                   std::string cluster = {});
   TunnelServer(const TunnelServer&) = delete;
   TunnelServer& operator=(const TunnelServer&) = delete;
   ~TunnelServer();

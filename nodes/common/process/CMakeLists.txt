@@ -15,4 +15,4 @@ hearth_layer(node_process FOLDER nodes/common/process
   PUBLIC hearth::actors hearth::health hearth::node_link hearth::node_support hearth::node_store
   PRIVATE
     hearth::edge_machines hearth::node_admin hearth::node_storage hearth::storage_rocks fmt::fmt
-    hearth::input_bounds nlohmann_json::nlohmann_json)
+    hearth::fleet_machines hearth::input_bounds nlohmann_json::nlohmann_json)

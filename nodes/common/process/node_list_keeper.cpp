@@ -1,9 +1,12 @@
 #include "nodes/common/process/node_list_keeper.hpp"
 
+#include "actors/fleet/list_changes.hpp"
 #include "actors/link/link_self.hpp"
+#include "messages/seal/random.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/process/root_census_file.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -41,7 +44,9 @@ Result<void> NodeListKeeper::load() {
 }
 
 Result<void> NodeListKeeper::check_server() {
-  if (!check_current(options_.node_list, current_.list, clock_.now())) {
+  // A new node may have been admitted since its file was copied.
+  if (!check_current(options_.node_list, current_.list, clock_.now()) ||
+      current_.list.find(self_.id) == nullptr) {
     current_ =
         refresh_node_list(current_, cluster_, options_.cluster.parent_path(), Refresh::thorough);
   }
@@ -87,6 +92,7 @@ Result<bool> NodeListKeeper::poll(const link::LinkCounters& link, Instant now) {
   }
   download_if_cut_off(link, now);
   download_if_estranged(now);
+  check_roots_if_due(now);
   renew_if_due();
   record_census(*link.root_census.load());
   if (rank() == before) {
@@ -127,8 +133,21 @@ Result<void> NodeListKeeper::read_changed_file() {
   if (!followed || !supersedes(loaded.value(), current_)) {
     return followed;
   }
-  current_ = loaded.value();
+  current_ = with_members(loaded.value());
   return check_listed(list);
+}
+
+/// A file does not say why a directory has left it. That one may be stolen, so nobody is kept then.
+SignedList NodeListKeeper::with_members(SignedList next) const {
+  const bool removes_a_directory = std::ranges::any_of(current_.list.nodes, [&](const auto& node) {
+    return node.role == Role::directory && next.list.find(node.id()) == nullptr;
+  });
+  if (removes_a_directory || !is_there(options_.data / takes_tokens_file)) {
+    return next;
+  }
+  auto bytes = fleet::keep_members(current_.bytes, current_.list, next.bytes, next.list, self_);
+  auto list = seal::verify_node_list(bytes, cluster_.roots, WallTime{});
+  return list ? SignedList{std::move(bytes), std::move(list.value())} : next;
 }
 
 void NodeListKeeper::offer(const Bytes& signed_list) {
@@ -192,6 +211,25 @@ void NodeListKeeper::download_if_estranged(Instant now) {
     without_addresses.list.nodes = {};
     download(std::move(without_addresses));
   }
+}
+
+/// A thief can list the invitation's addresses, so a home asks them whatever its list says. Each
+/// has a random time of its own, which no new list resets, so that they never all ask at once.
+void NodeListKeeper::check_roots_if_due(Instant now) {
+  constexpr Millis period = std::chrono::hours(6);
+  if (!root_check_due_) {
+    root_check_due_ = now + Millis(seal::random_u64() % static_cast<std::uint64_t>(period.count()));
+  }
+  if (role_ != Role::home || downloaded_.valid() || now < *root_check_due_) {
+    return;
+  }
+  *root_check_due_ += period * ((now - *root_check_due_) / period + 1);
+  std::packaged_task<SignedList(std::stop_token)> task(
+      [this, known = current_](const std::stop_token& stop) {
+        return ask_one_invited_server(known, cluster_, options_.cluster.parent_path(), stop);
+      });
+  downloaded_ = task.get_future();
+  download_ = std::jthread(std::move(task));
 }
 
 void NodeListKeeper::download(SignedList known) {

@@ -13,6 +13,10 @@
 
 namespace hearth::cli {
 
+/// This file is in the data folder of a directory that accepts join tokens. Only such a directory
+/// may keep members in a root's new list, because it evicts those that then prove no token.
+inline constexpr const char* takes_tokens_file = "takes_join_tokens";
+
 /// NodeListKeeper keeps a process on the newest node list, and stores that list in its data folder.
 /// Lists come from the configured file, from peers over the link, by download while no directory is
 /// connected, and in a directory from its own renewals.
@@ -40,9 +44,11 @@ class NodeListKeeper {
   [[nodiscard]] Result<void> check_server();
   [[nodiscard]] Result<void> check_listed(const seal::NodeList& list) const;
   [[nodiscard]] Result<void> read_changed_file();
+  [[nodiscard]] SignedList with_members(SignedList next) const;
   void offer(const Bytes& signed_list);
   void download_if_cut_off(const link::LinkCounters& link, Instant now);
   void download_if_estranged(Instant now);
+  void check_roots_if_due(Instant now);
   void download(SignedList known);
   void renew_if_due();
   void record_census(const link::RootCensus& census);
@@ -60,6 +66,7 @@ class NodeListKeeper {
   Millis download_pause_{0};
   Instant invitation_due_{};  ///< See `download_if_estranged`.
   Millis invitation_pause_{0};
+  std::optional<Instant> root_check_due_;
   std::optional<link::RootCensus> census_;  ///< As a directory has last recorded it.
   std::future<SignedList> downloaded_;
   std::jthread download_;

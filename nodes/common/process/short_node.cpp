@@ -26,12 +26,14 @@ struct ShortNode::State {
 };
 
 ShortNode::ShortNode(const seal::Identity& self, Role role, const seal::NodeList& nodes,
-                     std::vector<NodeActor> actors)
+                     std::vector<NodeActor> actors, Signed offered)
     : state_(std::make_unique<State>()) {
   know_servers(nodes);
   TcpLinkOptions tcp;
   tcp.link.self = {self, role, {}};
   tcp.link.nodes = nodes;
+  tcp.link.signed_list = std::move(offered.list);
+  tcp.link.roots = std::move(offered.roots);
   tcp.link.seed = seal::random_u64();
   tcp.wall = &state_->clock;
   state_->counters = tcp.counters;

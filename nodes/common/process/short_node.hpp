@@ -14,8 +14,14 @@ namespace hearth::cli {
 /// What `actors` borrow must outlive it.
 class ShortNode final {
  public:
+  /// With this, the node hands its list to every server that has an older one.
+  struct Signed {
+    Bytes list;
+    std::vector<SigningKey> roots;
+  };
+
   ShortNode(const seal::Identity& self, Role role, const seal::NodeList& nodes,
-            std::vector<NodeActor> actors);
+            std::vector<NodeActor> actors, Signed offered = {});
   ShortNode(const ShortNode&) = delete;
   ShortNode& operator=(const ShortNode&) = delete;
   ~ShortNode();  ///< Waits until the actors have ended.

@@ -119,6 +119,27 @@ class Directory {
   }
 };
 
+TEST(FleetMachine, KeepsAMemberInANewListOnlyUntilItsProofIsDue) {
+  for (const bool proves : {true, false}) {
+    Directory directory(directories[0]);
+    directory.meet(member, Role::super_peer);
+    ASSERT_EQ(directory.ask(request_of(member)), ErrorCode::none);
+    const auto next = root_signed(2);
+    directory.hear(
+        keep_members(directory.signed_list, directory.list(), next, list_in(next), directories[1]));
+    EXPECT_EQ(seal::root_list_of(directory.signed_list).find(member.id), nullptr);
+    directory.tick(1s);
+    directory.tick(FleetMachine::proof_timeout);
+    EXPECT_TRUE(directory.lists(member));
+    if (proves) {
+      EXPECT_EQ(directory.ask(request_of(member)), ErrorCode::none);
+    }
+    directory.tick(FleetMachine::proof_timeout + 1s);
+    EXPECT_EQ(directory.list().serial, 2U);
+    EXPECT_EQ(directory.lists(member), proves);
+  }
+}
+
 TEST(JoinToken, ProofHasTheBytesItAlwaysHad) {
   EXPECT_EQ(to_text(seal::prove_token(token, NodeId{})),
             "3661c09968ba53594cd1f3c22903d57bc891b60be628e8386691c9ebde777ff2");

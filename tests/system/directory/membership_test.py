@@ -64,7 +64,7 @@ class MembershipTest(CommandsCase):
         self.order({"order": "wipe", "process": "directory-ap", "for_ms": 500})
         wait_for("the loss to be told",
                  lambda: "must not vote under its old id" in self.cluster.log())
-        self.assertIn("hearth cluster member replace", self.cluster.log())
+        self.assertIn("hearth cluster admit NEW --replace OLD", self.cluster.log())
         self.assertIn("does not answer", self.expect(7, "check"))
         self.assertIn("needed", self.expect(75, "member", "remove", "us"))
         self.assertIn("would remove ap", self.expect(0, "member", "replace", "ap", "sa",

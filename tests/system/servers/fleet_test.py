@@ -257,12 +257,12 @@ class StreamTest(FleetCase):
         self.wait_listed([new])
         self.assertEqual(watched(), hashlib.sha256(film.read_bytes()).hexdigest())
 
-        # A root's new list strikes the only super-peer under a running stream.
+        # A root signs a new list under a running stream.
         with household.open(item) as answer:
             first = answer.read(1 << 20)
             self.sign()
             self.directories[0].take_files()
-            wait_for("the strike",
+            wait_for("the new list",
                      lambda: self.directories[0].metric("hearth_node_list_serial") == 2)
             self.assertTrue(first + answer.read() == film.read_bytes())
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The init container of a directory. It makes the keys, prints the pod's block for nodes.toml, and
+# The init container of a directory. It makes the keys, prints the pod's block to be signed, and
 # waits until a root key has signed it into the node list. All other output is a TOML comment.
 #
 #   enrol.sh HOST:PORT

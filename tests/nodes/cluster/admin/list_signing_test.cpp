@@ -1,8 +1,13 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 
+#include "messages/seal/random.hpp"
 #include "nodes/cli/trust/node_entry.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/cluster/roles/roles.hpp"
+#include "nodes/common/link/socket.hpp"
+#include "nodes/common/process/node_list_keeper.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/support/config/invitation.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -11,7 +16,9 @@
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
+#include <poll.h>
 #include <string>
+#include <sys/socket.h>
 #include <sys/stat.h>
 
 namespace hearth::cli::trust {
@@ -68,6 +75,41 @@ TEST_F(ListSigningTest, AClusterHasAPlainName) {
     EXPECT_EQ(make_trust_root(folder_.path() / "other", name, 16).error().code,
               ErrorCode::value_invalid)
         << name;
+  }
+}
+
+TEST_F(ListSigningTest, AHomeAsksForTheNextRootEverySixHoursWhateverIsSigned) {
+  const auto listener = std::move(listen_on("127.0.0.1", 0).value());
+  auto invited = directory_;
+  invited.control = {local_endpoint(listener.get()).value()};
+  ASSERT_TRUE(sign_nodes(order_, {invited}, today));
+  ASSERT_TRUE(save_invitation(folder_.path(), {invited.control, fingerprint_of(cluster().roots),
+                                               seal::random_id<seal::SignUpSecret>()}));
+  const SystemClock clock;
+  NodeOptions options;
+  options.data = folder_.path();
+  options.cluster = order_.cluster;
+  options.node_list = order_.list;
+  link::LinkCounters link;
+  link.needs_no_directory = true;
+  NodeListKeeper keeper(options, seal::Identity::generate(), Role::home, clock);
+  ASSERT_TRUE(keeper.load());
+  const auto is_asked = [&listener](int timeout_ms) {
+    pollfd waiting{listener.get(), POLLIN, 0};
+    return ::poll(&waiting, 1, timeout_ms) == 1 &&
+           UniqueFd(::accept(listener.get(), nullptr, nullptr));
+  };
+  auto now = Instant{};
+  ASSERT_TRUE(keeper.poll(link, now));
+  for (int round = 0; round < 3; ++round) {
+    ASSERT_TRUE(sign_nodes(order_, {invited}, today));
+    ASSERT_TRUE(keeper.poll(link, now));
+    EXPECT_FALSE(is_asked(20)) << "a new list starts no request";
+    now += std::chrono::hours(6);
+    for (int tries = 0; !is_asked(10); ++tries) {
+      ASSERT_LT(tries, 6000);
+      ASSERT_TRUE(keeper.poll(link, now));
+    }
   }
 }
 

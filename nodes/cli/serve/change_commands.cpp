@@ -1,0 +1,164 @@
+// cluster admit|retire
+
+#include "nodes/cli/command.hpp"
+#include "nodes/cli/local_nodes.hpp"
+#include "nodes/cluster/admin/nodes_file.hpp"
+#include "nodes/cluster/admin/server_change.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
+#include "nodes/cluster/admin/server_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+
+#include <CLI/Config.hpp>
+#include <CLI/Formatter.hpp>
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <memory>
+#include <unistd.h>
+
+namespace hearth::cli {
+namespace {
+
+struct ChangeFlags {
+  std::string data;
+  std::string joining;  ///< An admission request, or a file of blocks.
+  ServerChange change;
+  bool yes = false;
+  bool json = false;
+};
+
+Result<LocalDirectory> find_directory(const std::string& data) {
+  auto nodes = find_local_nodes(data);
+  if (!nodes) {
+    return nodes.error();
+  }
+  std::erase_if(nodes.value(), [](const LocalNode& node) { return node.role != "directory"; });
+  if (nodes.value().size() != 1) {
+    return Error{nodes.value().empty() ? ErrorCode::not_found : ErrorCode::value_invalid,
+                 "type this on a server that stays, and name the data folder of its `hearth serve` "
+                 "or its directory with --data"};
+  }
+  const auto& node = nodes.value().front();
+  const auto folder = exports::server_above(node.data).value_or(node.data);
+  const auto owned = check_owner(folder);
+  auto cluster = owned ? load_cluster(node.cluster_file) : owned.error();
+  auto filed = cluster ? load_node_list(node.node_list, cluster.value()) : cluster.error();
+  if (!filed) {
+    return filed.error();
+  }
+  return LocalDirectory{folder, node.data, std::move(cluster.value()), std::move(filed.value())};
+}
+
+Result<trust::Nodes> joining_nodes(const std::string& given) {
+  if (given != "-" && !given.ends_with(".toml") && !is_there(given)) {
+    const auto server = parse_admission_request(given);
+    return server ? Result(server.value().nodes()) : server.error();
+  }
+  auto file = trust::read_nodes_file(given == "-" ? "/dev/stdin" : given);
+  if (!file || !file.value().problems.empty()) {
+    return file ? Error{ErrorCode::value_invalid, file.value().problems.front()} : file.error();
+  }
+  return std::move(file.value().nodes);
+}
+
+void print_servers(const LocalDirectory& directory, const trust::Nodes& nodes, bool json) {
+  std::vector<std::string> servers;
+  for (auto& server : servers_of({0, {}, nodes})) {
+    if (!directory.is_of_server()) {
+      server.address.port = server.port(ServerEntry::Port::directory);
+    }
+    servers.push_back(json ? json_text(to_text(server.address)) : to_text(server.address));
+  }
+  fmt::print("{}\n", json ? json_object({{"servers", json_array(servers)}})
+                          : fmt::format("The servers are now: {}", fmt::join(servers, ", ")));
+  if (servers.size() == 2) {
+    write_stderr("With two servers, account changes need both. Add a third to survive a loss.\n");
+  }
+}
+
+Result<void> run_change(const ChangeFlags& flags) {
+  auto change = flags.change;
+  const auto directory = find_directory(flags.data);
+  if (!directory) {
+    return directory.error();
+  }
+  if (!flags.joining.empty()) {
+    auto joining = joining_nodes(flags.joining);
+    if (!joining) {
+      return joining.error();
+    }
+    change.named.joining = std::move(joining.value());
+  } else if (change.named.leaving.empty()) {
+    return Error{ErrorCode::value_invalid, "the name of the server is empty"};
+  }
+  const bool may_ask = !flags.json && !flags.yes && !change.is_dry_run;
+  change.edges.may_ask = may_ask;
+  if (may_ask && ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0) {
+    change.confirm = [] { return agrees("Go on? [y/N] "); };
+  }
+  const auto nodes = change_servers(directory.value(), change);
+  if (!nodes || (change.is_dry_run && !flags.json)) {
+    return nodes ? Result<void>() : nodes.error();
+  }
+  print_servers(directory.value(), nodes.value(), flags.json);
+  if (!change.named.joining.empty() && is_there(directory.value().folder / exports::saved_edge)) {
+    write_stderr(
+        "With several servers, the site can neither get nor renew its certificate by itself. Give "
+        "each server one of yours, or the link of `hearth invite` stops opening "
+        "(docs/operating/edge.md#https-for-the-site).\n");
+  }
+  return {};
+}
+
+CLI::App* add_change_command(CLI::App& cluster, const char* name, const char* help,
+                             Invocation& invocation, const std::shared_ptr<ChangeFlags>& flags) {
+  auto* command = cluster.add_subcommand(name, help);
+  auto& change = flags->change;
+  command->add_option("--data", flags->data,
+                      "Data folder of a server or directory that stays [the one on this machine]");
+  auto* root =
+      command->add_option("--root", change.root, "File of a root key [one in the data folder]");
+  command
+      ->add_option("--offline", change.offline,
+                   "File that carries the change to an offline root key, and its signature back")
+      ->excludes(root);
+  add_keep_edge_option(*command, change.edges.kept);
+  command->add_flag("--dry-run", change.is_dry_run, "Only show what would change");
+  command->add_flag("--yes", flags->yes, "Do not ask");
+  command->add_flag("--json", flags->json, "Print JSON");
+  command->callback([flags, &invocation] { report(invocation, run_change(*flags)); });
+  return command;
+}
+
+}  // namespace
+
+void add_server_change_commands(CLI::App& cluster, Invocation& invocation) {
+  const auto flags = std::make_shared<ChangeFlags>();
+  auto& named = flags->change.named;
+  const auto* names = "Its HOST, its HOST:PORT, or the first digits of its id";
+  const auto* stolen =
+      "Remove the old one from the list at once, even without a quorum, and evict "
+      "all that joined with a token";
+
+  auto* admit = add_change_command(
+      cluster, "admit", "Add a server, directory or super-peer, or replace one", invocation, flags);
+  admit
+      ->add_option("server", flags->joining,
+                   "The request that `hearth serve --join` prints, or a file with the output of "
+                   "`hearth node show` (- for standard input)")
+      ->required();
+  auto* replaced =
+      admit->add_option("--replace", named.leaving, fmt::format("The one that leaves. {}", names));
+  admit->add_flag("--stolen", named.is_stolen, stolen)->needs(replaced);
+  admit->add_flag("--again", named.admits_again, "Also if it has been removed elsewhere since");
+
+  auto* retire = add_change_command(cluster, "retire", "Remove a server, directory or super-peer",
+                                    invocation, flags);
+  retire->add_option("server", named.leaving, names)->required();
+  retire->add_flag("--stolen", named.is_stolen, stolen);
+}
+
+}  // namespace hearth::cli
