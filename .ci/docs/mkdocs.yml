@@ -58,6 +58,7 @@ nav:
       - docs/operating/certificates.md
       - docs/operating/quorum_loss.md
       - docs/operating/root_keys.md
+      - docs/operating/node_lists.md
       - docs/operating/events.md
       - docs/operating/capacity.md
       - docs/operating/alerts.md
