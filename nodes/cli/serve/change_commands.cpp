@@ -104,6 +104,11 @@ Result<void> run_change(const ChangeFlags& flags) {
     return nodes ? Result<void>() : nodes.error();
   }
   print_servers(directory.value(), nodes.value(), flags.json);
+  if (change.named.is_stolen) {
+    write_stderr(
+        "If that node had the invitation or a join token, replace those too "
+        "(docs/operating/founding.md#a-nodes-key-was-stolen).\n");
+  }
   if (!change.named.joining.empty() && is_there(directory.value().folder / exports::saved_edge)) {
     write_stderr(
         "With several servers, the site can neither get nor renew its certificate by itself. Give "

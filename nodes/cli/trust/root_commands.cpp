@@ -113,6 +113,10 @@ fs::path folder_to_sign_in(const std::string& data) {
 }
 
 void print_root_plan(const trust::RootOrder& order, const trust::RootPlan& plan) {
+  if (!plan.present.empty()) {
+    fmt::print("The key in {} is removed, and the one in {} stays.\n", order.removed.string(),
+               order.kept.string());
+  }
   fmt::print("This list will be signed. If a node is not yours, stop and use --nodes.\n{}",
              trust::node_list_table(plan.cluster.name, plan.next, wall_now()));
   for (const auto& node : plan.newest.list.nodes) {
@@ -312,11 +316,13 @@ std::optional<std::string> root_keys_warning(const fs::path& directory) {
 void add_decision_options(CLI::App& command, trust::Decisions& decisions) {
   command
       .add_option("--keep", decisions.kept,
-                  "Host or id of a node in doubt that is to be listed, or `others`. Repeatable")
+                  "Host or id of a node in doubt that is to be listed. `others` accepts the rest "
+                  "of the cluster's list")
       ->allow_extra_args(false);
   command
-      .add_option("--remove", decisions.removed,
-                  "Host or id of a node in doubt that is to be left out, or `others`. Repeatable")
+      .add_option(
+          "--remove", decisions.removed,
+          "Host or id of a node in doubt that is to be left out, or `others` for all the rest")
       ->allow_extra_args(false);
 }
 

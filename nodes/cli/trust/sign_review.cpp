@@ -18,6 +18,11 @@ namespace {
 
 constexpr const char* base_of_file = "node_list_of_nodes_toml";
 
+Result<Nodes> decided(MergedNodes merged) {
+  return merged.undecided.empty() ? Result(std::move(merged.nodes))
+                                  : undecided_error(merged.undecided);
+}
+
 /// The lists that the command which wrote the request may need, in order.
 std::vector<Nodes> stages_of(Nodes before, const Nodes& wanted) {
   for (auto& node : before) {
@@ -61,7 +66,7 @@ ListReview SignReview::since(const SignedList& seen) const {
           vouched_nodes(folder(), filed_), running_directories(folder())};
 }
 
-Result<void> SignReview::check_file(const Nodes& wanted) const {
+Result<Nodes> SignReview::nodes_for_file(const Nodes& wanted) const {
   const auto base = load_node_list(folder() / base_of_file, cluster_);
   auto review = since(base ? base.value() : filed_);
   // The servers of `hearth serve` are admitted without a nodes.toml, so one that lacks a server
@@ -69,8 +74,7 @@ Result<void> SignReview::check_file(const Nodes& wanted) const {
   if (is_server_folder(folder())) {
     review.vouched.clear();
   }
-  const auto lines = objections_to(wanted, review, decisions_);
-  return lines.empty() ? Result<void>() : undecided_error(lines);
+  return decided(reconcile_nodes(wanted, review, decisions_));
 }
 
 Result<void> SignReview::check_invitation(const SigningKey& key) const {
@@ -83,9 +87,7 @@ Result<void> SignReview::check_invitation(const SigningKey& key) const {
 }
 
 Result<Nodes> SignReview::present_nodes() const {
-  auto merged = merge_nodes(since(filed_), decisions_);
-  return merged.undecided.empty() ? Result(std::move(merged.nodes))
-                                  : undecided_error(merged.undecided);
+  return decided(merge_nodes(since(filed_), decisions_));
 }
 
 Result<void> SignReview::keep_base_of_file() const {
@@ -109,12 +111,15 @@ Result<std::optional<ListSigned>> SignReview::sign_request(const std::filesystem
   const auto before = signed_nodes(request.base, false);
   const auto vouched = vouched_nodes(folder(), filed_);
   // The request names its own change. Only a later list of this folder can be undone by it.
-  const auto lines = objections_to(request.wanted,
-                                   {before, signed_nodes(list, false), before,
-                                    [](const seal::ListedNode& /*node*/) { return false; }},
-                                   decisions_);
-  const auto root = lines.empty() ? load_root(order_.root, cluster_, list.bytes)
-                                  : Result<seal::Identity>(undecided_error(lines));
+  const auto none_runs = [](const seal::ListedNode& /*node*/) { return false; };
+  const auto wanted = decided(reconcile_nodes(
+      request.wanted, {before, signed_nodes(list, false), before, none_runs}, decisions_));
+  if (wanted && wanted.value() != request.wanted) {
+    return Error{ErrorCode::already_exists,
+                 "this folder has signed a later change than the request knows: finish that one "
+                 "first, and then write a new request"};
+  }
+  const auto root = wanted ? load_root(order_.root, cluster_, list.bytes) : wanted.error();
   if (!root) {
     return root.error();
   }

@@ -18,17 +18,17 @@ class SignReview {
 
   [[nodiscard]] const SignedList& newest() const { return newest_; }
 
-  /// Whether the nodes of a nodes.toml may be signed. Errors: `already_exists`.
-  [[nodiscard]] Result<void> check_file(const Nodes& wanted) const;
+  /// The nodes to sign for a nodes.toml that has `wanted`. Errors: `already_exists`.
+  [[nodiscard]] Result<Nodes> nodes_for_file(const Nodes& wanted) const;
   /// Whether the invitation with `key` may be signed. Errors: `already_exists`.
   [[nodiscard]] Result<void> check_invitation(const SigningKey& key) const;
   /// The nodes for a list that is only renewed. Errors: `already_exists`.
   [[nodiscard]] Result<Nodes> present_nodes() const;
 
-  /// Call it before the folder gets a list that came from no nodes.toml. That file is then compared
+  /// Call it before the folder gets a list that no nodes.toml matches. That file is then compared
   /// with the list that it last matched, and not with one that has changes which it lacks.
   [[nodiscard]] Result<void> keep_base_of_file() const;
-  /// Call it once a nodes.toml is signed.
+  /// Call it once a nodes.toml is signed as it stands.
   void forget_base_of_file() const;
 
   /// Shows and signs the request in `file`, and adds the signatures to it. Nothing if it is no

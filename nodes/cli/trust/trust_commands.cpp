@@ -60,8 +60,8 @@ next:
    signs for the whole cluster: whoever has one decides who is a directory. No node needs them.
 2. On each machine: `hearth node init ROLE --data DIR`, then `hearth node show --data DIR`; gather
    the blocks that it prints in one file, nodes.toml.
-3. `hearth cluster sign nodes.toml --root root-1.key` makes node_list, good for 30 days, and writes
-   the founders into cluster.toml.
+3. `hearth cluster sign nodes.toml --root root-1.key --delegate --invite-file invitation` makes
+   node_list and the households' invitation, and writes the founders into cluster.toml.
 4. Give both, cluster.toml and node_list, to every machine, in /etc/hearth.
 docs/operating/founding.md tells more.
 )";
@@ -236,21 +236,31 @@ Result<Nodes> nodes_in_file(const std::string& path) {
   return std::move(file.value().nodes);
 }
 
+struct ChosenNodes {
+  Nodes nodes;
+  bool match_the_file = true;
+};
+
 /// The nodes of nodes.toml or, without one, the present ones. `review` is empty at the founding.
-Result<Nodes> nodes_to_sign(const TrustFlags& flags,
-                            const std::optional<trust::SignReview>& review) {
+Result<ChosenNodes> nodes_to_sign(const TrustFlags& flags,
+                                  const std::optional<trust::SignReview>& review) {
   if (flags.nodes.empty() && !review) {
     return Error{
         ErrorCode::value_invalid,
         fmt::format("{} is not there: name a nodes.toml to sign the first list", flags.out)};
   }
-  auto nodes = flags.nodes.empty() ? review->present_nodes() : nodes_in_file(flags.nodes);
-  if (!nodes || !review) {
-    return nodes;
+  const auto filed = flags.nodes.empty() ? Nodes() : nodes_in_file(flags.nodes);
+  if (!filed || !review) {
+    return filed ? Result(ChosenNodes{filed.value()}) : filed.error();
   }
-  const auto allowed =
-      flags.nodes.empty() ? review->keep_base_of_file() : review->check_file(nodes.value());
-  return allowed ? nodes : allowed.error();
+  const auto nodes =
+      flags.nodes.empty() ? review->present_nodes() : review->nodes_for_file(filed.value());
+  if (!nodes) {
+    return nodes.error();
+  }
+  const ChosenNodes chosen{nodes.value(), nodes.value() == filed.value()};
+  const auto kept = chosen.match_the_file ? Result<void>() : review->keep_base_of_file();
+  return kept ? Result(chosen) : kept.error();
 }
 
 Result<ExitCode> sign(const TrustFlags& given) {
@@ -272,8 +282,8 @@ Result<ExitCode> sign(const TrustFlags& given) {
     write_stderr(fmt::format("Take {} back, and repeat the command that wrote it.\n", flags.nodes));
     return ExitCode::ok;
   }
-  auto nodes = nodes_to_sign(flags, review);
-  const auto key = nodes ? write_invite_file(flags, nodes.value()) : nodes.error();
+  const auto chosen = nodes_to_sign(flags, review);
+  const auto key = chosen ? write_invite_file(flags, chosen.value().nodes) : chosen.error();
   if (!key) {
     return key.error();
   }
@@ -282,11 +292,11 @@ Result<ExitCode> sign(const TrustFlags& given) {
   const auto allowed =
       review && key.value() ? review->check_invitation(*key.value()) : Result<void>();
   const auto done =
-      allowed ? trust::sign_nodes(order, std::move(nodes.value()), wall_now()) : allowed.error();
+      allowed ? trust::sign_nodes(order, chosen.value().nodes, wall_now()) : allowed.error();
   if (!done) {
     return done.error();
   }
-  if (review && !flags.nodes.empty()) {
+  if (review && chosen.value().match_the_file) {
     review->forget_base_of_file();
   }
   warn_of_losses(done.value());

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <iterator>
 #include <set>
 
 namespace hearth::cli::trust {
@@ -98,8 +99,8 @@ Result<void> find_leaving(const NamedChange& change, const ClusterFacts& facts, 
   for (const auto& node : plan.before) {
     listed += "\n  " + node_text(node);
   }
-  return Error{ErrorCode::not_found,
-               fmt::format("no server is listed at {}; there are:{}", change.leaving, listed)};
+  return Error{ErrorCode::not_found, fmt::format("no server has the host or id {}; there are:{}",
+                                                 change.leaving, listed)};
 }
 
 Result<void> add_joining(const NamedChange& change, const ClusterFacts& facts, ChangePlan& plan) {
@@ -240,6 +241,11 @@ Result<ChangePlan> plan_change(const NamedChange& change, const ClusterFacts& fa
   plan.loses_quorum = leaves_first && std::ranges::any_of(facts.surveys, [&](const auto& survey) {
                         return !keeps_quorum(survey, plan.leaves);
                       });
+  const auto members = raft_members(facts.surveys);
+  std::ranges::copy_if(plan.after, std::back_inserter(plan.without_vote), [&](const auto& node) {
+    return is_directory(node) && node.id() != plan.joins && !members.empty() &&
+           !members.contains(node.id());
+  });
   choose_steps(facts, change.is_stolen, leaves_first, plan);
   return plan;
 }

@@ -37,6 +37,7 @@ struct ChangePlan {
   Nodes before;
   Nodes after;
   Nodes leaving;                  ///< They may be members, which neither `before` nor `after` has.
+  Nodes without_vote;             ///< Other directories of `after` that are members of no group.
   NodeId joins;                   ///< The directory that gains a vote, or zero.
   NodeId leaves;                  ///< The directory that loses its vote, or zero.
   bool is_running_voter = false;  ///< Of `leaves`.

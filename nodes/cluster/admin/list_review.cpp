@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <iterator>
 
 namespace hearth::cli::trust {
 namespace {
@@ -40,32 +41,45 @@ bool Decisions::removes(const seal::ListedNode& node) const {
   return rank_in(removed, node) > rank_in(kept, node);
 }
 
-std::vector<std::string> objections_to(const Nodes& wanted, const ListReview& review,
-                                       const Decisions& decisions) {
-  std::vector<std::string> lines;
+bool Decisions::brings_back(const seal::ListedNode& node) const {
+  return keeps(node) && rank_in(kept, node) > 1;
+}
+
+MergedNodes reconcile_nodes(const Nodes& wanted, const ListReview& review,
+                            const Decisions& decisions) {
+  MergedNodes merged;
+  for (const auto& node : wanted) {
+    if (!has_entry(review.seen, node) || has_entry(review.newest, node) ||
+        decisions.brings_back(node)) {
+      merged.nodes.push_back(node);
+    } else if (!decisions.decides(node)) {
+      merged.undecided.push_back(
+          line_about(node, fmt::format("{}, and would return", removed_elsewhere)));
+    } else if (decisions.keeps(node)) {  // It may only have moved.
+      std::ranges::copy(without(review.newest, without(review.newest, {node})),
+                        std::back_inserter(merged.nodes));
+    }
+  }
   for (const auto& node : without(review.newest, wanted)) {
     const bool is_seen = has_keys(review.seen, node);
     if (decisions.removes(node) || (is_seen && has_keys(review.vouched, node))) {
       continue;
     }
-    if (is_running_directory(node, review)) {
-      lines.push_back(line_about(node, "is a running voter, and would be removed"));
-    } else if (!is_seen) {
-      lines.push_back(line_about(node, "was added since, and would be removed"));
+    const bool runs = is_running_directory(node, review);
+    if ((runs || !is_seen) && decisions.keeps(node)) {
+      merged.nodes.push_back(node);
+    } else if (runs || !is_seen) {
+      merged.undecided.push_back(line_about(node, runs ? "is a running voter, and would be removed"
+                                                       : "was added since, and would be removed"));
     }
   }
-  for (const auto& node : wanted) {
-    if (has_entry(review.seen, node) && !has_entry(review.newest, node) && !decisions.keeps(node)) {
-      lines.push_back(line_about(node, fmt::format("{}, and would return", removed_elsewhere)));
-    }
-  }
-  return lines;
+  return merged;
 }
 
 MergedNodes merge_nodes(const ListReview& review, const Decisions& decisions) {
   MergedNodes merged;
   for (const auto& node : review.newest) {
-    if (!decisions.removes(node) && !decisions.keeps(node) && !has_entry(review.vouched, node)) {
+    if (!decisions.decides(node) && !has_entry(review.vouched, node)) {
       merged.undecided.push_back(
           line_about(node, is_running_directory(node, review)
                                ? "is a running voter, and was never signed from this folder"
@@ -75,9 +89,9 @@ MergedNodes merge_nodes(const ListReview& review, const Decisions& decisions) {
     }
   }
   for (const auto& node : without(review.vouched, review.newest)) {
-    if (decisions.keeps(node)) {
+    if (decisions.brings_back(node)) {
       merged.nodes.push_back(node);
-    } else if (!decisions.removes(node)) {
+    } else if (!decisions.decides(node)) {
       merged.undecided.push_back(line_about(node, removed_elsewhere));
     }
   }
@@ -87,9 +101,9 @@ MergedNodes merge_nodes(const ListReview& review, const Decisions& decisions) {
 Error undecided_error(const std::vector<std::string>& lines) {
   return {ErrorCode::already_exists,
           fmt::format("nothing was signed, because the cluster's list differs from what this "
-                      "folder knows:\n  {}\nAsk the other operator. Then decide each with --keep "
-                      "or --remove and its host or id. To add or remove one server, use `hearth "
-                      "cluster admit` or `hearth cluster retire`",
+                      "folder knows:\n  {}\nAsk the other operator. If all of this is their "
+                      "work, `--keep others` accepts it. Otherwise decide each with --keep or "
+                      "--remove and its host or id",
                       fmt::join(lines, "\n  "))};
 }
 

@@ -10,12 +10,17 @@
 
 namespace hearth::cli::trust {
 
-/// The values of --keep and --remove: names as for `is_called`, or "others" for all not named.
+/// The values of --keep and --remove: names as for `is_called`, or "others" for all not named. A
+/// node that was removed may be a stolen one, so "others" never brings it back.
 struct Decisions {
   std::vector<std::string> kept = {};
   std::vector<std::string> removed = {};
 
   [[nodiscard]] bool keeps(const seal::ListedNode& node) const;
+  [[nodiscard]] bool brings_back(const seal::ListedNode& node) const;
+  [[nodiscard]] bool decides(const seal::ListedNode& node) const {
+    return keeps(node) || removes(node);
+  }
   [[nodiscard]] bool removes(const seal::ListedNode& node) const;
 };
 
@@ -27,15 +32,15 @@ struct ListReview {
   std::function<bool(const seal::ListedNode&)> is_running;
 };
 
-/// A line for each node for which `wanted` would undo a change since `seen`, and for each running
-/// directory that it removes although it is not vouched for, unless the operator has decided that.
-[[nodiscard]] std::vector<std::string> objections_to(const Nodes& wanted, const ListReview& review,
-                                                     const Decisions& decisions);
-
 struct MergedNodes {
   Nodes nodes;
   std::vector<std::string> undecided;  ///< A line for each node that needs a decision.
 };
+
+/// Returns `wanted` as the operator has decided wherever it would undo a change since `seen`, or
+/// remove a running directory that is not vouched for.
+[[nodiscard]] MergedNodes reconcile_nodes(const Nodes& wanted, const ListReview& review,
+                                          const Decisions& decisions);
 
 /// Keeps the nodes on which `vouched` and `newest` agree, and of the others those that the operator
 /// keeps. The newest list may be a thief's or the other operator's, and nothing tells which.

@@ -36,19 +36,15 @@ Result<void> choose_nodes(const RootOrder& order, const SignedList& own, RootPla
   const auto newest = signed_nodes(plan.newest, is_server_folder(order.folder));
   const ListReview review{newest, newest, vouched_nodes(order.folder, own),
                           running_directories(order.folder)};
-  if (order.nodes.empty()) {
-    auto merged = merge_nodes(review, order.decisions);
-    plan.next.nodes = std::move(merged.nodes);
-    plan.undecided = std::move(merged.undecided);
-  } else {
-    auto file = read_nodes_file(order.nodes);
-    if (!file || !file.value().problems.empty()) {
-      return file ? Error{ErrorCode::value_invalid, file.value().problems.front()} : file.error();
-    }
-    // The file is the operator's decision about every node but a running voter.
-    plan.undecided = objections_to(file.value().nodes, review, order.decisions);
-    plan.next.nodes = std::move(file.value().nodes);
+  const auto file = order.nodes.empty() ? NodesFile{} : read_nodes_file(order.nodes);
+  if (!file || !file.value().problems.empty()) {
+    return file ? Error{ErrorCode::value_invalid, file.value().problems.front()} : file.error();
   }
+  // A file is the operator's decision about every node but a running voter.
+  auto merged = order.nodes.empty() ? merge_nodes(review, order.decisions)
+                                    : reconcile_nodes(file.value().nodes, review, order.decisions);
+  plan.next.nodes = std::move(merged.nodes);
+  plan.undecided = std::move(merged.undecided);
   if (!plan.undecided.empty()) {
     return {};
   }

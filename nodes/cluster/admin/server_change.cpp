@@ -48,8 +48,12 @@ Result<void> try_goal(const LocalDirectory& directory, const replication::Member
 }
 
 Result<void> change_voters(const LocalDirectory& directory, const ChangePlan& plan) {
-  if (!plan.joins.is_zero()) {
-    write_stderr("The new directory is listed. Waiting for it to start and copy the accounts.\n");
+  const auto joins = std::ranges::find(plan.after, plan.joins, &seal::ListedNode::id);
+  if (joins != plan.after.end()) {
+    write_stderr(fmt::format(
+        "Waiting until the {} runs with these keys and has copied the accounts. You can interrupt "
+        "this, and repeat the command later.\n",
+        trust::node_text(*joins)));
   }
   for (const auto& goal : plan.goals()) {
     const auto deadline = steady_now() + (plan.joins.is_zero() ? election_timeout : start_timeout);
@@ -86,6 +90,10 @@ std::string consequences_text(const ChangePlan& plan, const ClusterFacts& facts,
   std::string text;
   if (plan.is_running_voter) {
     text += "The directory that leaves is a running voter.\n";
+  }
+  for (const auto& node : plan.without_vote) {
+    text += fmt::format("The {} has no vote: repeat its `admit`, or retire it.\n",
+                        trust::node_text(node));
   }
   if (plan.loses_quorum) {
     text +=
@@ -215,6 +223,9 @@ Result<trust::Nodes> change_servers(const LocalDirectory& directory, const Serve
                     trust::change_text(plan.before, plan.after, facts.value().vouched),
                     consequences_text(plan, facts.value(),
                                       !change.named.is_stolen && directory.can_keep_members())));
+  }
+  if (!signs) {
+    write_stderr("The node list needs no change.\n");
   }
   Result<ChangeSigner> signer = ChangeSigner();
   if (signs && !change.is_dry_run) {

@@ -196,7 +196,11 @@ class OperatorsTest(unittest.TestCase):
         renew = ["cluster", "sign", "--root", ben.key, "--cluster", ben.folder / "cluster.toml",
                  "--out", ben.folder / "node_list"]
         site.run(*renew, "--keep", new.id()[:8], code=CONFLICT)
-        site.run(*renew, "--keep", new.id()[:8], "--remove", "others")
+        for file in ([ben.folder / "nodes.toml"], []):
+            site.run(*renew, *file, "--keep", "others")
+            listed = service.json("nodes", ben.folder / "node_list")["nodes"]
+            self.assertEqual({each["id"] for each in listed}, {node.id() for node in service.voters})
+            site.run(*renew, ben.folder / "nodes.toml", code=CONFLICT)
         site.run(*replace_root)
         listed = service.json("nodes", ben.folder / "node_list")["nodes"]
         self.assertEqual({each["id"] for each in listed}, {node.id() for node in service.voters})
