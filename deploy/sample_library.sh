@@ -7,6 +7,18 @@ set -euo pipefail
 
 ff() { "${FFMPEG:-ffmpeg}" -nostdin -loglevel error -filter_complex_threads 1 -y "$@"; }
 
+# How often each part calls `made`.
+declare -rA steps=([music]=8 [book]=1 [film]=5 [series]=2 [photos]=1 [history]=0)
+
+# made WHAT: reports progress. The parts run side by side, so they count their steps as files.
+made() {
+  : >"$work/$1.made"
+  local finished=("$work"/*.made) format='  %2d of %d: %s\n'
+  [[ ! -t 2 ]] || format='\r\033[K  %2d of %d: %s'
+  # shellcheck disable=SC2059
+  printf "$format" "${#finished[@]}" "$all_steps" "$1" >&2
+}
+
 # shape COLOUR SIZE FORMULA: prints a filter graph of one colour, whose opacity is the formula.
 shape() {
   echo "color=0x$1:$2,trim=end_frame=1,format=rgba[paint];
@@ -20,30 +32,41 @@ cover() {
     [back][front]overlay=format=rgb,gblur=0.6" -frames:v 1 -q:v 2 "$1"
 }
 
-# melody FILE SEED: 32 plucked notes of a pentatonic scale over a bass, which can be repeated.
-melody() {
-  local beat="0.$((28 + $2 * 7 % 17))" key=$((196 + $2 * 37 % 98))
-  local step="floor(4.5+2.6*sin(ld(0)*0.$((50 + $2 * 13 % 49)))+1.9*sin(ld(0)*2.1+$2))"
-  ff -f lavfi -i "aevalsrc=s=16000:exprs='st(0,floor(t/$beat));st(1,t-ld(0)*$beat);
+# tune SEED: prints a filter graph of 16 plucked notes of a pentatonic scale over a bass, which can
+# be repeated.
+tune() {
+  local beat="0.$((28 + $1 * 7 % 17))" key=$((196 + $1 * 37 % 98))
+  local step="floor(4.5+2.6*sin(ld(0)*0.$((50 + $1 * 13 % 49)))+1.9*sin(ld(0)*2.1+$1))"
+  echo "aevalsrc=s=16000:exprs='st(0,floor(t/$beat));st(1,t-ld(0)*$beat);
     if(lt(ld(1),0.0001),st(2,2*PI*$key*pow(2,floor(2.4*$step)/12)));
     st(3,mod(t,4*$beat));
     0.3*sin(ld(2)*ld(1)+exp(-9*ld(1))*sin(2*ld(2)*ld(1)))*exp(-4*ld(1))*(1-ld(1)/$beat)+
     0.2*sin(PI*$key*ld(3)*(1-mod(floor(ld(0)/8),2)/4))*(1-ld(3)/4/$beat)',atrim=end=$((
-    ${beat#0.} * 320))ms,aecho=1:0.9:210:0.25" "$1"
+    ${beat#0.} * 160))ms,aecho=1:0.9:210:0.25"
 }
 
+# melody FILE SEED
+melody() { ff -f lavfi -i "$(tune "$2")" "$1"; }
+
 # album TITLE ARTIST GENRE YEAR BACK FRONT FORMULA TRACK...
+# Starting FFmpeg takes as long as making a track, so each call handles all the tracks.
 album() {
   local title="$1" artist="$2" genre="$3" year="$4" folder="Music/$2/$1" number=0 track
+  local tunes=() melodies=() loops=() tracks=()
   cover "$folder/cover.jpg" "$5" "$6" "$7"
   for track in "${@:8}"; do
-    number=$((number + 1)) seed=$((seed + 1))
-    melody "$work/song.mp3" "$seed"
-    ff -stream_loop -1 -i "$work/song.mp3" -t $((130 + seed * 41 % 110)) -c copy \
-      -metadata "title=$track" -metadata "artist=$artist" -metadata "album=$title" \
-      -metadata "genre=$genre" -metadata "date=$year" -metadata "track=$number" \
-      "$folder/0$number $track.mp3"
+    seed=$((seed + 1))
+    tunes+=(-f lavfi -i "$(tune "$seed")")
+    melodies+=(-map "$number" "$work/song$number.mp3")
+    loops+=(-stream_loop -1 -t $((130 + seed * 41 % 110)) -i "$work/song$number.mp3")
+    tracks+=(-map "$number" -c copy -metadata "title=$track" -metadata "artist=$artist"
+      -metadata "album=$title" -metadata "genre=$genre" -metadata "date=$year"
+      -metadata "track=$((number + 1))" "$folder/0$((number + 1)) $track.mp3")
+    number=$((number + 1))
   done
+  ff "${tunes[@]}" "${melodies[@]}"
+  ff "${loops[@]}" "${tracks[@]}"
+  made "the album $title"
 }
 
 music() {
@@ -91,6 +114,7 @@ book() {
     -metadata "title=The Lighthouse Keeper" -metadata "album=The Lighthouse Keeper" \
     -metadata "artist=Hearth Stories" -metadata date=2020 -movflags +faststart \
     "$folder/The Lighthouse Keeper.m4b"
+  made "the audiobook"
 }
 
 # The colours of a landscape: the sky's top, its horizon, the sun and the nearest hills. The last
@@ -99,8 +123,9 @@ declare -rA palettes=(
   [dawn]="4a3f78 f6b48c fff1c9 2b2140 205" [noon]="3f8fd2 d6ecf5 fffbe6 1f4d3a 70"
   [dusk]="2b1b4d f0703c ffd27a 1d0f24 215" [night]="070d26 2c4a7c e6efdf 050914 100")
 
-# landscape TIME SEED: prints a filter graph of a sky and three ranges of hills. They pass at three
-# speeds, and are where they began after 10 s. A formula is slow, so each covers few points.
+# landscape TIME SEED [STRIDE]: prints a filter graph of a sky and three ranges of hills. They pass
+# at three speeds, and are where they began after 120 frames, of which it gives every STRIDE-th.
+# A formula is slow, so each covers few points.
 landscape() {
   local top horizon sun hills height range
   read -r top horizon sun hills height <<<"${palettes[$1]}"
@@ -110,11 +135,12 @@ landscape() {
     [sky][haze]overlay[lit];
     [lit][sun]overlay=$((260 + $2 * 97 % 360)):$height,loop=-1:1,settb=1/24,setpts=N[scene0];"
   for range in 1 2 3; do
-    local angle="X*PI/$((range * 240))"
+    local speed=$((range * 2 + 2))  # In pixels a frame.
+    local angle="X*PI/$((speed * 60))"
     local ridge="46+26*sin($angle+$2*$range)+14*sin(3*$angle+$2)+4*sin(7*$angle)"
-    echo "$(shape "$hills" $((range * 480))x92 "Y-($ridge)"),pad=iw:240:color=0x$hills,
+    echo "$(shape "$hills" $((speed * 120))x92 "Y-($ridge)"),pad=iw:240:color=0x$hills,
       colorchannelmixer=aa=$range/4+0.25,loop=2:1,tile=3x1,format=yuva420p,loop=-1:1,
-      settb=1/24,setpts=N,crop=960:240:mod(n\,240)*$((range * 2)):0[hills$range];
+      settb=1/24,setpts=N,crop=960:240:mod(n*${3:-1}\,120)*$speed:0[hills$range];
       [scene$((range - 1))][hills$range]overlay=0:$((246 + range * 56))[scene$range];"
   done
   echo "[scene3]null"
@@ -126,10 +152,10 @@ still() {
   ff -filter_complex "$(landscape "$2" "$3"),${4:-null}" -frames:v 1 -q:v 2 "$1"
 }
 
-# scene FILE TIME SEED [OPTION...]: 10 s that can be repeated.
+# scene FILE TIME SEED [OPTION...]: 5 s that can be repeated.
 scene() {
-  ff -filter_complex "$(landscape "$2" "$3")" -r 24 -frames:v 240 -c:v libx264 -preset superfast \
-    -g 48 -bf 0 "${@:4}" "$1"
+  ff -filter_complex "$(landscape "$2" "$3")" -r 24 -frames:v 120 -c:v libx264 -preset superfast \
+    -g 40 -bf 0 "${@:4}" "$1"
 }
 
 # video FILE SECONDS SEED OPTION...: adds a melody to the picture that the options name.
@@ -146,7 +172,8 @@ film() {
   local name="Films/A Day in the Hills (2024)/A Day in the Hills (2024)" time repeat second
   for time in dawn noon dusk night; do
     scene "$work/$time.mp4" "$time" 1 -b:v 4M -maxrate 4M -bufsize 1M -x264-params filler=1
-    for ((repeat = 0; repeat < 9; repeat++)); do echo "file $time.mp4"; done
+    for ((repeat = 0; repeat < 18; repeat++)); do echo "file $time.mp4"; done
+    made "the film's $time"
   done >"$work/film.list"
   chapters 90 Dawn Noon Dusk Night >"$work/film.txt"
   video "$name.mp4" 360 31 -f concat -i "$work/film.list" -i "$work/film.txt" -map_chapters 2
@@ -160,11 +187,13 @@ film() {
   done >"$name.en.srt"
   echo "<movie><title>A Day in the Hills</title><year>2024</year><genre>Documentary</genre>
     <plot>One journey through the hills, from dawn until night.</plot></movie>" >"$name.nfo"
+  made "the film"
 }
 
 series() {
   local folder="Series/Night Train (2023)" number=0 title
   scene "$work/train.mp4" night 5
+  made "the series' landscape"
   for title in Departure "The Pass" Arrival; do
     number=$((number + 1))
     video "$folder/Season 01/Night Train - S01E0$number - $title.mp4" 300 $((32 + number)) \
@@ -173,29 +202,37 @@ series() {
   still "$folder/poster.jpg" night 5 crop=360:540:240:0
   echo "<tvshow><title>Night Train</title><year>2023</year><genre>Travel</genre>
     <plot>Three nights at the window of a sleeper.</plot></tvshow>" >"$folder/tvshow.nfo"
-  video "Photos/2024 Highlands/VID_20240518_213000.mp4" 10 36 -i "$work/train.mp4"
+  video "Photos/2024 Highlands/VID_20240518_213000.mp4" 10 36 -stream_loop -1 -i "$work/train.mp4"
+  made "the series"
 }
 
 # A photo gets its date from an EXIF segment behind the first marker. That is a little-endian TIFF
 # whose only directory points to the EXIF directory, which holds DateTimeOriginal.
 photos() {
-  local seed=0 day time hour
+  local seed=0 number=0 day time hour
+  # Each time of day is drawn once, and seen from three places.
+  for time in dawn noon dusk night; do
+    seed=$((seed + 1))
+    ff -filter_complex "$(landscape "$time" $((seed + 7)) 37),hue=h=n*4-6,crop=720:540:n*120:0" \
+      -r 24 -frames:v 3 -q:v 2 "$work/$time%d.jpg"
+  done
+  seed=0
   for day in "2023:08:12 Lakes" "2024:05:18 Highlands" "2024:10:05 Autumn walk"; do
-    hour=6
+    hour=6 number=$((number + 1))
     for time in dawn noon dusk night; do
       seed=$((seed + 1))
-      still "$work/photo.jpg" "$time" $((seed + 7)) "hue=h=$((seed - 8)),crop=720:540"
       mkdir -p "Photos/${day:0:4} ${day#* }"
       {
         printf '\xff\xd8\xff\xe1\0\x48Exif\0\0II\x2a\0\x08\0\0\0'
         printf '\x01\0\x69\x87\x04\0\x01\0\0\0\x1a\0\0\0\0\0\0\0'
         printf '\x01\0\x03\x90\x02\0\x14\0\0\0\x2c\0\0\0\0\0\0\0'
         printf '%s %02d:20:00\0' "${day%% *}" "$hour"
-        tail -c +3 "$work/photo.jpg"
+        tail -c +3 "$work/$time$number.jpg"
       } >"Photos/${day:0:4} ${day#* }/IMG_$((1000 + seed)).jpg"
       hour=$((hour + 5))
     done
   done
+  made "the photos"
 }
 
 # `hearth up` imports this file once the home has scanned the library.
@@ -223,11 +260,14 @@ readonly work=.work
 parts=("${@:2}") jobs=()
 trap 'kill "${jobs[@]}" 2>/dev/null' INT TERM  # Background jobs ignore Ctrl-C.
 [[ $# -gt 1 ]] || parts=(music book film series photos history)
+all_steps=0
+for part in "${parts[@]}"; do all_steps=$((all_steps + steps[$part])); done
 for part in "${parts[@]}"; do
   "$part" &
   jobs+=($!)
 done
 failed=0
 for job in "${jobs[@]}"; do wait "$job" || failed=1; done
+[[ ! -t 2 ]] || echo >&2
 rm -r "$work"
 [[ $failed -eq 0 ]]
