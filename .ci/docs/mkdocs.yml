@@ -48,6 +48,7 @@ nav:
       - docs/operating/servers.md
       - docs/operating/edge.md
       - docs/operating/networks.md
+      - docs/operating/packages.md
       - docs/operating/backup.md
       - docs/operating/monitoring.md
       - docs/operating/upgrading.md
@@ -55,6 +56,7 @@ nav:
       - docs/operating/store.md
       - docs/operating/founding.md
       - docs/operating/kubernetes.md
+      - docs/operating/dns.md
       - docs/operating/certificates.md
       - docs/operating/quorum_loss.md
       - docs/operating/root_keys.md
@@ -87,6 +89,9 @@ nav:
       - docs/dev/load_generator.md
       - docs/dev/playback.md
       - docs/dev/bounds.md
+      - docs/dev/defences.md
+      - docs/dev/data_folders.md
+      - docs/dev/edge_health.md
       - docs/dev/formats/README.md
       - docs/dev/glossary.md
       - docs/dev/dependencies.md
