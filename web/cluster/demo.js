@@ -108,7 +108,9 @@ function measure(lost, before, stalledMs) {
   let moved = "";
   let elected = "";
   return (servers, isOver) => {
-    const paused = `The film has paused for ${seconds(stalledMs() - stalledBefore)}.`;
+    const pause = seconds(stalledMs() - stalledBefore);
+    const paused =
+      pause === seconds(0) ? "The film did not pause." : `The film paused for ${pause}.`;
     if (isOver) return [led > 0 ? elected : "", carriers.length > 0 ? moved : "", paused];
     const after = seconds(performance.now() - began);
     const others = servers.filter(({ id }) => !ids.has(id));
@@ -117,10 +119,10 @@ function measure(lost, before, stalledMs) {
     );
     if (heir) moved ||= `The stream moved to the region ${heir.region} within ${after}.`;
     if (total(others, "leads") >= total(before, "leads")) {
-      elected ||= `${led} groups had new leaders within ${after}.`;
+      elected ||= `Other directories took over the accounts within ${after}.`;
     }
     return [
-      led > 0 ? elected || `${led} groups have lost their leader …` : "",
+      led > 0 ? elected || "Some accounts wait for another directory …" : "",
       carriers.length > 0 ? moved || "The film has lost its stream …" : "",
       paused,
     ];
@@ -185,9 +187,10 @@ export function startDemo(tools, hasSampleHome) {
     },
     async follow(servers) {
       [all, processes] = [servers, await ask("demo/servers")];
+      part("edges-about").hidden = !all.some(({ role }) => role === "edge");
       const carrier = all.find(({ role, streams }) => role === "super-peer" && streams > 0)?.region;
       const where = carrier && `The film streams through the region ${carrier}.`;
-      write(part("film-about"), where ?? "The picture shows no stream now.");
+      write(part("film-about"), where ?? "No stream passes the servers now.");
       const killed = processes.filter(isKilled);
       const carrying = all.filter(({ region }) => region === carrier);
       const lose = carrier ? `Lose the region ${carrier}` : "";

@@ -92,7 +92,8 @@ test("the film plays on when its region is lost, and the findings clear afterwar
   await lose.click();
   await region(lost).getByText(`${lost} is down`).waitFor();
   t.diagnostic(`the picture followed after ${Date.now() - began} ms`);
-  await says(page, /\d+ groups had new leaders within/);
+  await says(page, "Other directories took over the accounts within");
+  await says(page, /The film (did not pause|paused for (?!0\.0))/);
   await says(page, new RegExp(`The stream moved to the region (?!${lost})`));
   await says(page, new RegExp(`directory ${lost} .* does not answer`));
   await page.getByText("Runbook").first().click();
@@ -125,6 +126,18 @@ test("one server is killed and started", async () => {
   await says(page, "hearth drill run superpeer-crash-midstream");
   await button(page, "Start ap/super-peer/1").click();
   await region("ap").getByText("down", { exact: true }).waitFor({ state: "hidden" });
+});
+
+test("a visitor learns what Hearth is, and a phone keeps the film in view", async () => {
+  const narrow = await open(site.login, phone);
+  await says(narrow, "Hearth plays the music, films and photos");
+  await narrow.locator("#edges-about").waitFor({ state: "hidden" });
+  await narrow.locator(".hcp-tile").first().waitFor();
+  await narrow.locator("#picture").evaluate((all) => all.scrollIntoView({ block: "end" }));
+  await screenshot(narrow, "demo scrolled");
+  const film = await narrow.locator("#film").boundingBox();
+  assert.ok(film && film.y >= 0 && film.y + film.height < phone.height / 2, JSON.stringify(film));
+  await narrow.close();
 });
 
 test("without its token, the page says what to open", async () => {
