@@ -132,7 +132,7 @@ void warn_of_losses(const trust::ListSigned& done) {
         return node.role == Role::directory || !done.list.is_delegated();
       })) {
     write_stderr(
-        "warning: phones cannot connect through an edge whose permit a struck node has signed. "
+        "warning: phones cannot connect through an edge whose permit a removed node has signed. "
         "Before you publish this list, see `hearth cluster edges` at a directory that stays\n");
   }
   const auto is_still_reached = [&done](const seal::ListedNode& known) {

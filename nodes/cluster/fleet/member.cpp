@@ -107,7 +107,7 @@ void FleetMember::leave() {
   if (left) {
     logs::info("fleet.left", "this super-peer is no longer listed");
   } else {
-    logs::warning("fleet.not_left", "this super-peer may stay listed until a directory strikes it",
+    logs::warning("fleet.not_left", "this super-peer may stay listed until a directory removes it",
                   {{"why", left.error().detail}});
   }
 }

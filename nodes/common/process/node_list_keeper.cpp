@@ -69,13 +69,13 @@ Result<void> NodeListKeeper::check_listed(const seal::NodeList& list) const {
   }
   const auto* entry = list.find(self_.id);
   const auto file = options_.node_list.string();
-  return Error{
-      ErrorCode::identity_unknown,
-      entry == nullptr
-          ? fmt::format("{} does not list this node, {}: it was struck, or never signed in", file,
-                        to_text(self_.id))
-          : fmt::format("{} lists this node, {}, as a {}, not as a {}", file, to_text(self_.id),
-                        name_of(entry->role), name_of(role_))};
+  return Error{ErrorCode::identity_unknown,
+               entry == nullptr
+                   ? fmt::format("{} does not list this node, {}: it was struck from the list, or "
+                                 "is not admitted yet",
+                                 file, to_text(self_.id))
+                   : fmt::format("{} lists this node, {}, as a {}, not as a {}", file,
+                                 to_text(self_.id), name_of(entry->role), name_of(role_))};
 }
 
 Result<bool> NodeListKeeper::poll(const link::LinkCounters& link, Instant now) {
