@@ -148,7 +148,7 @@ class AccountGroup {
   // ---- usage ----
 
   Result<std::optional<AccountUsage>> usage_of(const Request& request, const AccountId& account);
-  Result<Accepted> take_bill(const Request& request, const UsageBill& bill, Appends& appends);
+  Result<Accepted> take_bill(const Request& request, const ReportUsage& report, Appends& appends);
   Result<UsageShown> change_quota(const Request& request, const AccountQuota& wanted,
                                   Appends& appends);
   Result<UsageShown> show_usage(const Request& request, const AccountQuota& question);

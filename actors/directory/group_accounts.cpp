@@ -89,7 +89,7 @@ Result<Envelope> AccountGroup::decide(const Request& request, Instant now, Appen
     case RegisterHome::kind: return answer_envelope(request.header, register_home(request));
     case ReportUsage::kind:
       return with(std::type_identity<ReportUsage>{},
-                  [&](const auto& m) { return take_bill(request, m.bill, appends); });
+                  [&](const auto& m) { return take_bill(request, m, appends); });
     case AccountQuota::kind:
       return with(std::type_identity<AccountQuota>{},
                   [&](const auto& m) { return show_usage(request, m); });

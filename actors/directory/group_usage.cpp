@@ -7,6 +7,17 @@
 
 namespace hearth::directory {
 
+namespace {
+
+/// Other super-peers may hold small bills of the account too. The margin has room for 256 of them,
+/// so a quota is not used up by bytes that wait.
+bool is_near_quota(UsageShown standing) {
+  standing.used += {256 * limits::small_bill_bytes, 0};
+  return standing.is_used_up();
+}
+
+}  // namespace
+
 /// Nothing: the account is gone. It owes nothing and may use nothing, whoever asks.
 Result<std::optional<AccountUsage>> AccountGroup::usage_of(const Request& request,
                                                            const AccountId& account) {
@@ -21,8 +32,9 @@ Result<std::optional<AccountUsage>> AccountGroup::usage_of(const Request& reques
   return usage ? Result<std::optional<AccountUsage>>(std::move(usage.value())) : usage.error();
 }
 
-Result<Accepted> AccountGroup::take_bill(const Request& request, const UsageBill& bill,
+Result<Accepted> AccountGroup::take_bill(const Request& request, const ReportUsage& report,
                                          Appends& appends) {
+  const auto& bill = report.bill;
   if (request.asker.role != Role::super_peer) {
     return Error{ErrorCode::not_allowed, "only super-peers tell what was used"};
   }
@@ -45,12 +57,15 @@ Result<Accepted> AccountGroup::take_bill(const Request& request, const UsageBill
     return Accepted{};  // so that its super-peer forgets it
   }
   auto& usage = *found.value();
-  if (count_bill(request.asker.node, bill, usage)) {
-    usage_.write(usage, appends);
-  }
+  const bool has_news = count_bill(request.asker.node, bill, usage);
   const auto standing = standing_of(usage);
   if (!standing) {
     return standing.error();
+  }
+  const bool waits =
+      report.may_wait && !is_near_quota(standing.value()) && !standing.value().is_suspended;
+  if (has_news && !waits) {
+    usage_.write(usage, appends);
   }
   // Older super-peers know no suspension. On this answer they at least refuse new streams.
   if (standing.value().is_used_up() || standing.value().is_suspended) {

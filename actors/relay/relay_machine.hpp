@@ -104,7 +104,7 @@ class RelayMachine {
     Instant since;
   };
   struct BillTold {
-    directory::UsageBill bill;
+    directory::ReportUsage report;
     NodeId to;
   };
   struct SuspensionsAsked {};
@@ -195,6 +195,10 @@ class RelayMachine {
   [[nodiscard]] bool is_suspended(const ClientAndHome& parties) const;
   void cut_suspended(Effects& out);
 
+  /// Super-peers take turns by their place in the node list, and each failure moves one on to the
+  /// next of `directories`, which must not be empty.
+  [[nodiscard]] NodeId choose_directory(const std::vector<NodeId>& directories,
+                                        std::size_t failures) const;
   [[nodiscard]] Header header_to(const NodeId& node, const char* actor) const;
   void ask(Pending pending, Ask request, Effects& out);
 

@@ -24,7 +24,7 @@ std::vector<NodeId> RelayMachine::directories_with_suspensions() const {
 void RelayMachine::ask_for_suspensions(Instant now, Effects& out) {
   const auto directories = directories_with_suspensions();
   if (const auto request = directories.empty() ? std::nullopt : suspended_.due(now)) {
-    const auto& to = directories[suspended_.failures() % directories.size()];
+    const auto to = choose_directory(directories, suspended_.failures());
     ask(SuspensionsAsked{},
         {.to = to, .budget = Millis{4000}, .envelope = pack(header_to(to, "accounts"), *request)},
         out);

@@ -5,6 +5,7 @@
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::relay {
@@ -53,6 +54,14 @@ void RelayMachine::write_bills(Effects& out) {
   out.appends.push_back(std::move(append));
 }
 
+NodeId RelayMachine::choose_directory(const std::vector<NodeId>& directories,
+                                      std::size_t failures) const {
+  const auto place = std::ranges::count_if(admission_.nodes().nodes, [this](const auto& node) {
+    return node.role == Role::super_peer && node.id() < self_;
+  });
+  return directories[(static_cast<std::size_t>(place) + failures) % directories.size()];
+}
+
 /// Any directory will do; one that does not take a bill is left for the next.
 void RelayMachine::tell_bills(Instant now, Effects& out) {
   if (usage_.empty()) {
@@ -67,19 +76,19 @@ void RelayMachine::tell_bills(Instant now, Effects& out) {
   if (directories.empty()) {
     return;
   }
-  const auto& to = directories[bills_refused_ % directories.size()];
-  for (const auto& bill : usage_.due(now, draining_)) {
-    ask(BillTold{bill, to},
+  const auto to = choose_directory(directories, bills_refused_);
+  for (const auto& report : usage_.due(now, draining_)) {
+    ask(BillTold{report, to},
         {.to = to,
          .traffic = link::TrafficClass::bulk,
-         .envelope = pack(header_to(to, "accounts"), directory::ReportUsage{bill})},
+         .envelope = pack(header_to(to, "accounts"), report)},
         out);
   }
 }
 
 /// Its homes have certificates for up to a month more, and nobody pays for them.
 void RelayMachine::end_account(const BillTold& told, Effects& out) {
-  const auto& account = told.bill.account;
+  const auto& account = told.report.bill.account;
   HEARTH_PROBE(true, "relay: a home outlives its account");
   closed_[account] = {clock_.now() + limits::certificate_life, told.to};
   CutPairs cut;
@@ -99,12 +108,11 @@ void RelayMachine::end_account(const BillTold& told, Effects& out) {
 }
 
 void RelayMachine::on(const BillTold& told, const Answered& answer, Instant now, Effects& out) {
-  auto code = answer.answer ? ErrorCode::none : answer.answer.error().code;
+  const auto code = answer.answer ? ErrorCode::none : answer.answer.error().code;
   if (code == ErrorCode::account_closed) {
     end_account(told, out);
-    code = ErrorCode::none;  // there is nobody to count it for
   }
-  bills_refused_ += usage_.answered(told.bill, code) ? 0 : 1;
+  bills_refused_ += usage_.answered(told.report, code) ? 0 : 1;
   tell_bills(now, out);
 }
 

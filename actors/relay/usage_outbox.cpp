@@ -7,9 +7,11 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 namespace hearth::relay {
 
+using directory::ReportUsage;
 using directory::UsageBill;
 using directory::UsageBytes;
 using directory::UsageMonth;
@@ -40,7 +42,26 @@ Result<void> UsageOutbox::recover(const storage::LogReader& log, storage::Stream
     bills_[{bill->account, bill->month}].bill = *bill;
     return {};
   };
-  return log.rows(stream, bills_prefix, take);
+  auto read = log.rows(stream, bills_prefix, take);
+  for (auto& [key, open] : bills_) {
+    open.wait_ends = Instant::min();  // Nobody knows how long it has waited.
+  }
+  return read;
+}
+
+void UsageOutbox::Open::note_growth(Instant now) {
+  if (std::exchange(seen, bill.bytes) != bill.bytes) {
+    grew_at = now;
+    wait_ends = wait_ends.value_or(now + wait_max);
+  }
+}
+
+/// Waiting saves nothing once a bill has stopped growing: it costs one write either way.
+bool UsageOutbox::Open::may_wait(Instant now) const {
+  const auto uncounted =
+      (bill.bytes.to_clients - counted.to_clients) + (bill.bytes.to_homes - counted.to_homes);
+  return !is_used_up && uncounted < limits::small_bill_bytes && now < grew_at + told_every &&
+         wait_ends && now < *wait_ends;
 }
 
 void UsageOutbox::meter(const AccountId& account, const UsageBytes& bytes) {
@@ -61,8 +82,9 @@ void UsageOutbox::write(UsageMonth month, storage::Sequence next, storage::Appen
     append.rows.push_back({key_of(bill), append.records.back()});
   }
   std::erase_if(bills_, [&](const auto& each) {
-    const auto& [bill, counted, is_used_up] = each.second;
-    const bool is_over = counted == bill.bytes && (!is_used_up || bill.month != month);
+    const auto& open = each.second;
+    const auto& bill = open.bill;
+    const bool is_over = open.counted == bill.bytes && (!open.is_used_up || bill.month != month);
     if (is_over) {
       append.rows.push_back({key_of(bill), std::nullopt});
     }
@@ -72,11 +94,18 @@ void UsageOutbox::write(UsageMonth month, storage::Sequence next, storage::Appen
 
 /// A round begins when the one before it is over, so that nothing is under way twice. Whether an
 /// account that has used up its quota may use more is asked in each.
-std::vector<UsageBill> UsageOutbox::due(Instant now, bool in_haste) {
+std::vector<ReportUsage> UsageOutbox::due(Instant now, bool in_haste) {
+  // Bills that wait must not take the room that an outage of the directories needs.
+  const bool has_room_to_wait = !in_haste && 2 * bills_.size() <= bills_max_;
+  const auto waits = [&](Open& open) {
+    open.note_growth(now);
+    return has_room_to_wait && open.may_wait(now);
+  };
   const auto pause = in_haste || was_refused_ ? told_every_in_haste : told_every;
   if (waiting_.empty() && under_way_ == 0 && now >= round_began_ + pause) {
-    for (const auto& [key, open] : bills_) {
-      if (open.counted != open.bill.bytes || open.is_used_up) {
+    for (auto& [key, open] : bills_) {
+      const auto& known = waits(open) ? open.accepted : open.counted;
+      if (known != open.bill.bytes || open.is_used_up) {
         waiting_.push_back(key);
       }
     }
@@ -85,28 +114,35 @@ std::vector<UsageBill> UsageOutbox::due(Instant now, bool in_haste) {
       was_refused_ = false;
     }
   }
-  std::vector<UsageBill> bills;
+  std::vector<ReportUsage> bills;
   for (; !waiting_.empty() && under_way_ < under_way_max; waiting_.pop_back()) {
     if (const auto found = bills_.find(waiting_.back()); found != bills_.end()) {
       ++under_way_;
-      bills.push_back(found->second.bill);
+      bills.push_back({found->second.bill, waits(found->second)});
     }
   }
   return bills;
 }
 
-bool UsageOutbox::answered(const UsageBill& told, ErrorCode answer) {
-  const bool is_taken = answer == ErrorCode::none || answer == ErrorCode::quota_exceeded;
+bool UsageOutbox::answered(const ReportUsage& told, ErrorCode answer) {
+  const bool is_taken = answer == ErrorCode::none || answer == ErrorCode::quota_exceeded ||
+                        answer == ErrorCode::account_closed;  // Nobody is left to count it for.
   --under_way_;
   if (!is_taken) {
     HEARTH_PROBE(true, "relay: a bill is not taken");
     was_refused_ = true;
     return false;
   }
-  const auto found = bills_.find({told.account, told.month});
-  if (found != bills_.end() && found->second.bill.number == told.number) {
-    found->second.counted = told.bytes;
-    found->second.is_used_up = answer == ErrorCode::quota_exceeded;
+  const auto found = bills_.find({told.bill.account, told.bill.month});
+  if (found == bills_.end() || found->second.bill.number != told.bill.number) {
+    return true;
+  }
+  auto& open = found->second;
+  open.accepted = told.bill.bytes;
+  open.is_used_up = answer == ErrorCode::quota_exceeded;
+  if (!told.may_wait || answer != ErrorCode::none) {
+    open.counted = told.bill.bytes;
+    open.wait_ends.reset();
   }
   return true;
 }

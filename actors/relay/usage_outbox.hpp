@@ -4,6 +4,9 @@
 // minute while there is something new in it, and forgotten when all of it is counted: whatever is
 // lost on the way or told again, each byte counts once.
 //
+// Counting costs the group a replicated write. A small bill that still grows is therefore told only
+// to hear of a used-up quota or a closed account, and is counted when it has waited for `wait_max`.
+//
 // Decides what to write and what to tell; its machine does both.
 
 #include "messages/base/error.hpp"
@@ -14,6 +17,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -24,6 +28,8 @@ class UsageOutbox {
  public:
   static constexpr Millis told_every{30'000};
   static constexpr Millis told_every_in_haste{5'000};  ///< Also where one was not taken.
+  /// From the first report that lets a bill wait. With a round before and one after: 15 minutes.
+  static constexpr Millis wait_max{840'000};
   static constexpr std::size_t under_way_max = 64;
 
   /// Full with so many bills; those of streams that run already come on top.
@@ -37,10 +43,11 @@ class UsageOutbox {
   /// out what is counted. Nothing to do: `append` stays without rows.
   void write(directory::UsageMonth month, storage::Sequence next, storage::Append& append);
 
-  /// Bills that are due, as they are written. Each is to be answered, once.
-  [[nodiscard]] std::vector<directory::UsageBill> due(Instant now, bool in_haste);
+  /// Bills that are due, as they are written. Each is to be answered, once. None may wait
+  /// `in_haste`.
+  [[nodiscard]] std::vector<directory::ReportUsage> due(Instant now, bool in_haste);
   /// `answer` is that to `ReportUsage`: `none` where it was accepted. False: the bill is not taken.
-  bool answered(const directory::UsageBill& told, ErrorCode answer);
+  bool answered(const directory::ReportUsage& told, ErrorCode answer);
 
   /// For one more bill, or one of `account` that is there.
   [[nodiscard]] bool has_room_for(const AccountId& account, directory::UsageMonth month) const;
@@ -55,9 +62,16 @@ class UsageOutbox {
 
  private:
   struct Open {
-    directory::UsageBill bill;      ///< As it is written.
-    directory::UsageBytes counted;  ///< Of it.
-    bool is_used_up = false;        ///< What the account may use.
+    directory::UsageBill bill;       ///< As it is written.
+    directory::UsageBytes counted;   ///< Of it.
+    bool is_used_up = false;         ///< What the account may use.
+    directory::UsageBytes accepted;  ///< By the last answer, whether counted or not.
+    directory::UsageBytes seen;      ///< At `grew_at`.
+    Instant grew_at;
+    std::optional<Instant> wait_ends;  ///< Absent until uncounted bytes are first due.
+
+    void note_growth(Instant now);
+    [[nodiscard]] bool may_wait(Instant now) const;
   };
   using Key = std::pair<AccountId, directory::UsageMonth>;
 

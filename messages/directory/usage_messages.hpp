@@ -20,6 +20,8 @@ namespace hearth::limits {
 
 /// That an account's usage is kept of: the newest two that something was used in.
 inline constexpr std::size_t usage_months_max = 2;
+/// A bill with fewer uncounted bytes is small, and may wait at its super-peer.
+inline constexpr std::uint64_t small_bill_bytes = std::uint64_t{4} << 20U;
 
 }  // namespace hearth::limits
 
@@ -62,11 +64,13 @@ struct UsageBill {
 // ---- sent to the actor "accounts" of a directory ----
 
 /// By a super-peer, about the account that the certificate of a home names. Answer: `Accepted`,
-/// when all of the bill is counted. Refused: `quota_exceeded`: it is counted as well, and the
+/// when all of the bill is counted or may wait. Refused: `quota_exceeded`: it is counted, and the
 /// account has used up what it may; `account_closed`: nobody pays for its homes any more.
 struct ReportUsage {
   static constexpr MessageKind kind{136};
   UsageBill bill;
+  /// The super-peer keeps the bill and reports it again, so the group counts it only near a quota.
+  bool may_wait = false;
   friend bool operator==(const ReportUsage&, const ReportUsage&) = default;
 };
 

@@ -22,6 +22,8 @@ namespace {
 constexpr std::size_t interval_s = 7;
 /// Bills are told every half minute, and soon again where one was not taken.
 constexpr std::size_t counted_within_s = 60;
+/// A small bill waits for 15 minutes.
+constexpr std::size_t small_counted_within_s = 16 * counted_within_s;
 
 /// By the home's machine.
 using MovedByHome = std::map<HostId, Moved>;
@@ -46,7 +48,7 @@ class Metering final : public Checker {
  public:
   explicit Metering(Scene& scene) : Checker(scene) {
     for (auto* node : scene.world().nodes(drill::Role::super_peer)) {
-      books_.push_back({node, node->id(), 0, {MovedByHome{}}, {}, {}});
+      books_.push_back({node, node->id(), 0, {MovedByHome{}}, {}, {}, {}});
     }
   }
   [[nodiscard]] std::string_view promise() const override { return "P9"; }
@@ -67,6 +69,7 @@ class Metering final : public Checker {
       }
       if (is_another || has_crashed || is_struck(book)) {
         book.due.clear();
+        book.small_due.clear();
       }
       book.had_told_all = has_told_all(book);
       book.samples.push_back(moved);
@@ -76,8 +79,11 @@ class Metering final : public Checker {
     }
     if (!scene_.healed_at) {
       healed_for_s_ = 0;
-    } else if (healed_for_s_++ % counted_within_s == 0) {
-      look_for_late_bills();
+    } else if (const auto healed_for_s = healed_for_s_++; healed_for_s % counted_within_s == 0) {
+      look_for_late_bills(&Book::due, limits::small_bill_bytes, "a minute");
+      if (healed_for_s % small_counted_within_s == 0) {
+        look_for_late_bills(&Book::small_due, 0, "16 minutes");
+      }
     }
   }
 
@@ -103,6 +109,7 @@ class Metering final : public Checker {
     std::deque<MovedByHome> samples;  ///< One a second, the oldest first; at least one.
     MovedByHome lost;                 ///< At most, for good.
     MovedByHome due;                  ///< Of this life: told by the next look for late bills.
+    MovedByHome small_due;            ///< Likewise, for the look that lets no byte wait.
     MovedByHome for_clients = {};     ///< At the end of the run, and so is the next.
     MovedByHome for_browsers = {};
     bool had_told_all = false;  ///< At the last sample.
@@ -125,27 +132,27 @@ class Metering final : public Checker {
   }
 
   /// A super-peer that starts again tells all its bills, so that who waits for an answer for ever
-  /// is only seen while it runs on.
-  void look_for_late_bills() {
+  /// is only seen while it runs on. Each super-peer may hold back `may_wait` bytes.
+  void look_for_late_bills(MovedByHome Book::*owed, std::uint64_t may_wait, std::string_view age) {
     if (healed_for_s_ > 1) {
-      for_all_charged([this](const Household& household, const Moved& charged) {
+      for_all_charged([&](const Household& household, const Moved& charged) {
         Moved due;
         for (const auto* home : household.homes) {
           for (const auto& book : books_) {
-            add_moved(moved_at(book.due, home->host()), due);
+            add_moved(without({may_wait, may_wait}, moved_at(book.*owed, home->host())), due);
           }
         }
         if (charged.to_client < due.to_client || charged.to_home < due.to_home) {
-          violate("accounts", fmt::format("{} is charged {} and {} bytes, and owed {} and {} a "
-                                          "minute ago",
+          violate("accounts", fmt::format("{} is charged {} and {} bytes, and owed {} and {} "
+                                          "{} ago",
                                           household.account, charged.to_client, charged.to_home,
-                                          due.to_client, due.to_home));
+                                          due.to_client, due.to_home, age));
         }
       });
     }
     for (auto& book : books_) {
-      book.due = moved_by(book);
-      for (auto& [home, bytes] : book.due) {
+      book.*owed = moved_by(book);
+      for (auto& [home, bytes] : book.*owed) {
         bytes = without(moved_at(book.lost, home), bytes);
       }
     }

@@ -103,7 +103,9 @@ void expect_bills_to_be_counted(Town& town) {
       return relay != nullptr && !world.struck().contains(node) && relay->counts().bills > 0;
     });
   };
-  for (const auto end = world.engine().now() + patience; owes() && world.engine().now() < end;) {
+  // A small bill is counted in the round after its last growth.
+  const auto end = world.engine().now() + patience + relay::UsageOutbox::told_every;
+  while (owes() && world.engine().now() < end) {
     world.run_for(1s);
   }
   if (owes()) {

@@ -22,6 +22,7 @@ inline void fill(Filler& f, directory::UsageBill& to) {
 
 inline void fill(Filler& f, directory::ReportUsage& to) {
   fill(f, to.bill);
+  to.may_wait = f.largest();
 }
 
 inline void fill(Filler& f, directory::AccountQuota& to) {

@@ -35,6 +35,11 @@ class DirectoryUsage : public DirectoryFixture {
     return tell(bill(number, to_clients));
   }
 
+  ErrorCode tell_may_wait(std::uint64_t to_clients) {
+    return code_of(
+        ask<Accepted>(super_peer, ReportUsage{bill(1, to_clients), true}, Role::super_peer));
+  }
+
   Result<UsageShown> quota(const seal::Identity& who, Role role, const AccountQuota& change) {
     return ask<UsageShown>(who, change, role);
   }
@@ -59,6 +64,31 @@ TEST_F(DirectoryUsage, ABillThatIsToldAgainCountsOnce) {
   restart();
   EXPECT_EQ(tell(1, 150), ErrorCode::none);
   EXPECT_EQ(used(), 150U) << "whoever leads";
+}
+
+TEST_F(DirectoryUsage, WritesNothingForABillThatMayWait) {
+  change(QuotaOrder::set, 500'000'000'000);
+  const auto written = [&] { return bench->disk_of(demo.view()).log.last_batch(); };
+  const auto before = written();
+  EXPECT_EQ(tell_may_wait(100), ErrorCode::none);
+  EXPECT_EQ(written(), before);
+  tell(1, 150);
+  EXPECT_EQ(used(), 150U);
+}
+
+TEST_F(DirectoryUsage, CountsABillThatMayWaitAtOnceNearTheQuota) {
+  change(QuotaOrder::set, 1'000'000'000);
+  EXPECT_EQ(tell_may_wait(100), ErrorCode::none);
+  EXPECT_EQ(used(), 100U);
+  change(QuotaOrder::set, 200);
+  EXPECT_EQ(tell_may_wait(200), ErrorCode::quota_exceeded);
+  EXPECT_EQ(used(), 200U);
+}
+
+TEST_F(DirectoryUsage, CountsTheBillOfASuspendedAccountThatItRefuses) {
+  change(QuotaOrder::suspend);
+  EXPECT_EQ(tell_may_wait(100), ErrorCode::quota_exceeded);
+  EXPECT_EQ(used(), 100U) << "its super-peer forgets it on this answer";
 }
 
 TEST_F(DirectoryUsage, AddsUpTheBillsOfAllSuperPeers) {

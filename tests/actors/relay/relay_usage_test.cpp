@@ -14,6 +14,7 @@ using directory::UsageBill;
 using directory::UsageBytes;
 
 constexpr auto next_round = UsageOutbox::told_every;
+constexpr auto large = limits::small_bill_bytes;
 
 class RelayUsage : public test::RelayTest {
  protected:
@@ -53,6 +54,7 @@ class RelayUsage : public test::RelayTest {
     for (const auto& ask : last.asks) {
       if (const auto report = unpack<ReportUsage>(ask.envelope)) {
         bills.push_back(report.value().bill);
+        may_wait = report.value().may_wait;
         to = ask.to;
         token = ask.token;
       }
@@ -75,6 +77,7 @@ class RelayUsage : public test::RelayTest {
   ErrorCode denied = ErrorCode::none;
   ConnectionId connections = 0;
   NodeId to;
+  bool may_wait = false;  ///< The bill that was told last.
   std::uint64_t token = 0;
 };
 
@@ -110,7 +113,7 @@ TEST_F(RelayUsage, WritesAtOnceWhenTheEngineStops) {
 TEST_F(RelayUsage, TellsABillUntilAllOfItIsCounted) {
   gather_all();
   const auto pair = play();
-  meter(pair, 100);
+  meter(pair, large);
   const auto first = told();
   EXPECT_EQ(first, written());
   EXPECT_EQ(bench->machine().counts().bills, 1U);
@@ -121,14 +124,16 @@ TEST_F(RelayUsage, TellsABillUntilAllOfItIsCounted) {
   const auto again = told(UsageOutbox::told_every_in_haste);
   ASSERT_EQ(again.size(), 1U);
   EXPECT_EQ(again[0].number, first.at(0).number) << "or it would count twice";
-  EXPECT_EQ(again[0].bytes.to_clients, 110U);
+  EXPECT_EQ(again[0].bytes.to_clients, large + 10);
   meter(pair, 1);  // while it is under way
   take();
   EXPECT_EQ(bench->machine().counts().bills, 1U);
 
   const auto last = told(next_round);
   ASSERT_EQ(last.size(), 1U);
-  EXPECT_EQ(last[0].bytes.to_clients, 111U);
+  EXPECT_EQ(last[0].bytes.to_clients, large + 11);
+  take();
+  EXPECT_EQ(told(next_round), last) << "the rest was small, and has stopped growing";
   take();
   EXPECT_TRUE(told(next_round).empty());
   EXPECT_TRUE(written().empty()) << "nothing is kept of what is counted";
@@ -137,6 +142,59 @@ TEST_F(RelayUsage, TellsABillUntilAllOfItIsCounted) {
   meter(pair, 5);
   EXPECT_GT(written().at(0).number, first.at(0).number);
   EXPECT_EQ(written()[0].bytes.to_clients, 5U);
+}
+
+TEST_F(RelayUsage, ReportsASmallBillInEveryRoundAndLetsItWaitForAQuarterOfAnHour) {
+  gather_all();
+  const auto pair = play();
+  Millis waited{0};
+  do {
+    ASSERT_LT(waited, 15min);
+    meter(pair, 100);
+    ASSERT_EQ(told(next_round), written());
+    EXPECT_EQ(bench->machine().counts().bills, 1U);
+    take();
+    waited += next_round;
+  } while (may_wait);
+  EXPECT_GT(waited, 20 * next_round);
+  EXPECT_EQ(bench->machine().counts().bills, 0U);
+}
+
+TEST_F(RelayUsage, HasASmallBillCountedOnceItStopsGrowing) {
+  gather_all();
+  meter(play(), 100);
+  const auto bill = told();
+  EXPECT_TRUE(may_wait);
+  take();
+  EXPECT_EQ(told(next_round), bill);
+  EXPECT_FALSE(may_wait);
+}
+
+TEST_F(RelayUsage, LetsNoLargeBillWait) {
+  gather_all();
+  meter(play(), large - 1, 1);
+  EXPECT_EQ(told().size(), 1U);
+  EXPECT_FALSE(may_wait);
+}
+
+TEST_F(RelayUsage, LetsNoBillWaitInADrain) {
+  gather_all();
+  meter(play(), 100);
+  const auto bill = told();
+  take();
+  bench->step(RelayExternal(DrainAsked{1, true}));
+  EXPECT_EQ(told(UsageOutbox::told_every_in_haste), bill);
+  EXPECT_FALSE(may_wait);
+}
+
+TEST_F(RelayUsage, HasABillThatWaitedCountedAfterARestart) {
+  gather_all();
+  meter(play(), 100);
+  const auto bill = told();
+  take();
+  gather_all();
+  EXPECT_EQ(told(), bill);
+  EXPECT_FALSE(may_wait);
 }
 
 TEST_F(RelayUsage, TellsTheNextDirectoryWhenOneTakesNothing) {
