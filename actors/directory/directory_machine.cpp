@@ -96,7 +96,7 @@ Effects<ToGroup> DirectoryMachine::step(const TimerFired& input, Instant now) {
   refresh_map();
   Effects<Command> effects;
   review_service(now, effects);
-  wakes_.tick(presence_, effects.link);
+  wakes_.tick(presence_, agreement_.place(), effects.link);
   for (const auto& [account, is_due] : std::exchange(woken_, {})) {
     if (is_due) {
       wake_homes(account, effects);

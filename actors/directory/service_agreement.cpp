@@ -107,6 +107,17 @@ std::size_t ServiceAgreement::linked() const {
   return 1 + static_cast<std::size_t>(std::ranges::count_if(peers_, answers));
 }
 
+ServiceAgreement::Place ServiceAgreement::place() const {
+  Place place;
+  for (const auto& [id, peer] : peers_) {
+    if (peer.said && !peer.is_silent) {
+      ++place.of;
+      place.number += id < self_ ? 1 : 0;
+    }
+  }
+  return place;
+}
+
 std::map<NodeId, CompareService> ServiceAgreement::voices() const {
   std::map<NodeId, CompareService> all{{self_, own_}};
   for (const auto& [id, peer] : peers_) {

@@ -33,6 +33,12 @@ class ServiceAgreement {
   /// A tell can get lost.
   static constexpr Millis repeat_period{10'000};
 
+  /// A directory's place among those that take part in the agreement and answer.
+  struct Place {
+    std::size_t number = 0;  ///< From 0, in the order of their ids.
+    std::size_t of = 1;
+  };
+
   /// Without a view it has no settings of its own, and starts without a record.
   ServiceAgreement(const NodeId& self, std::shared_ptr<ServiceView> view);
 
@@ -49,6 +55,7 @@ class ServiceAgreement {
 
   [[nodiscard]] const edge::EdgeService& edges() const { return record_.edges; }
   [[nodiscard]] const ServiceView& view() const { return *view_; }
+  [[nodiscard]] Place place() const;
   /// If not, the others may have a newer record.
   [[nodiscard]] bool hears_majority() const { return 2 * linked() > listed_; }
 

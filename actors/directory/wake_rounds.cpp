@@ -1,7 +1,5 @@
 #include "actors/directory/wake_rounds.hpp"
 
-#include <algorithm>
-
 namespace hearth::directory {
 
 /// The edges get a moment to learn a new domain before a CA calls them by it.
@@ -11,7 +9,8 @@ void WakeRounds::begin() {
   last_woken_ = {};
 }
 
-void WakeRounds::tick(const PresenceTable& presence, std::vector<LinkOrder>& orders) {
+void WakeRounds::tick(const PresenceTable& presence, ServiceAgreement::Place place,
+                      std::vector<LinkOrder>& orders) {
   if (rounds_left_ == 0) {
     return;
   }
@@ -19,10 +18,15 @@ void WakeRounds::tick(const PresenceTable& presence, std::vector<LinkOrder>& ord
     --ticks_to_wait_;
     return;
   }
-  const auto count = std::max(homes_per_tick_min, presence.home_count() / round_ticks + 1);
+  // So few homes need no dividing, and then none of them depends on a single directory.
+  const auto directories = presence.home_count() <= homes_per_tick ? 1 : place.of;
+  const auto count = homes_per_tick * directories;
   const auto homes = presence.homes_after(last_woken_, count);
   for (const auto& home : homes) {
-    if (const auto via = presence.super_peers_of(home); !via.empty()) {
+    // The order of the ids goes by their first bytes, so the last ones are as good as random.
+    const auto lot = std::size_t{home.bytes.rbegin()[1]} * 256 + home.bytes.back();
+    const bool is_ours = (lot + place.number + rounds_left_) % directories == 0;
+    if (const auto via = presence.super_peers_of(home); is_ours && !via.empty()) {
       orders.emplace_back(WakeHome{rounds_left_ > 1 ? via.front() : via.back(), home});
     }
     last_woken_ = home;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/directory/presence_table.hpp"
+#include "actors/directory/service_agreement.hpp"
 #include "actors/runtime/step.hpp"
 
 #include <cstddef>
@@ -8,18 +9,20 @@
 
 namespace hearth::directory {
 
-/// WakeRounds wakes every attached home, so that each asks a directory again. A round takes at
-/// most `round_ticks` seconds. A second one follows, through the home's other super-peer, because
-/// a wake can get lost and a home may have been between super-peers. It is pure.
+/// WakeRounds wakes every attached home, so that each asks a directory again. The directories
+/// divide the homes among them, and each wakes about `homes_per_tick` a second. A second round
+/// follows, from the next directory and through the home's other super-peer, because a wake can get
+/// lost and a home may have been between super-peers. It is pure.
 class WakeRounds {
  public:
-  static constexpr std::size_t round_ticks = 35;
   static constexpr std::size_t pause_ticks = 15;
-  static constexpr std::size_t homes_per_tick_min = 500;
+  /// A woken home calls two directories, so this costs each of them about a quarter of a core.
+  static constexpr std::size_t homes_per_tick = 100;
 
   void begin();
   /// Call it every second.
-  void tick(const PresenceTable& presence, std::vector<LinkOrder>& orders);
+  void tick(const PresenceTable& presence, ServiceAgreement::Place place,
+            std::vector<LinkOrder>& orders);
 
  private:
   std::size_t rounds_left_ = 0;

@@ -25,3 +25,8 @@ hearth_test(sick_servers IN sim_run
 # The sweep looks behind the layer's border, for the table of faults.
 target_include_directories(sim_run_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/drill_internal")
+
+hearth_test(scale IN sim_run
+  SOURCES sim/run/scale_test.cpp
+  LINKS hearth::sim_run fmt::fmt
+  COST 30)
