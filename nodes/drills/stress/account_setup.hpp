@@ -9,7 +9,8 @@
 namespace hearth::stress {
 
 /// AccountSetup creates or finds one account, and enrols its devices. When the directories limit
-/// sign-ups from this address, it waits for their next window.
+/// sign-ups from this address, it waits for their next window. It repeats a request after a
+/// transient error, because one late answer among thousands must not end a run.
 class AccountSetup {
  public:
   /// Called once, and may destroy the setup.
@@ -29,6 +30,7 @@ class AccountSetup {
   Done done_;
   std::size_t granted_ = 0;
   unsigned refusals_ = 0;
+  unsigned failures_ = 0;  ///< Transient errors.
   Instant began_;
   std::shared_ptr<void> retry_;
   std::unique_ptr<HostedNode<client::AccountCommand>> node_;

@@ -27,7 +27,11 @@ bool Load::is_throttled() const {
 }
 
 void Load::tick() {
-  timer_ = context_.loop.after(load_tick, [this] { tick(); });
+  timer_ = context_.loop.after(load_tick, [this, due = http::EventLoop::now() + load_tick] {
+    auto& lag_max = context_.tally.lag_max;
+    lag_max = std::max(lag_max, std::chrono::duration_cast<Millis>(http::EventLoop::now() - due));
+    tick();
+  });
   for (unsigned i = 0; i < homes_per_tick && starting_ < starting_max && !failure_ &&
                        homes_.size() < context_.plan.homes;
        ++i) {

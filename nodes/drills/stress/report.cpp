@@ -13,6 +13,8 @@ using Fields = std::vector<std::pair<std::string_view, std::string>>;
 
 /// Over a shorter time, a trend says more about warm-up than about leaks.
 constexpr double trend_seconds_min = 600;
+/// From here on, the generator's own delays show in the latencies, and its calls begin to time out.
+constexpr Millis lag_noticed{1000};
 
 constexpr std::array<std::pair<std::string_view, Operation Tally::*>, 6> operations{
     {{"enrol", &Tally::enrol},
@@ -148,6 +150,17 @@ std::uint64_t Tally::error_count() const {
   return sum;
 }
 
+std::string shortage_text(const Tally& tally) {
+  if (tally.lag_max < lag_noticed) {
+    return {};
+  }
+  return fmt::format(
+      "The generator was short of processor time, and ran up to {:.1f} s late. Errors and "
+      "latencies "
+      "may be its own: give it a free core, or lower the load.",
+      static_cast<double>(tally.lag_max.count()) / 1000);
+}
+
 std::string to_json(const Report& report) {
   const auto& tally = report.tally;
   Fields by_operation;
@@ -169,6 +182,8 @@ std::string to_json(const Report& report) {
                       {"errors", std::to_string(tally.error_count())},
                       {"streams", streams_json(tally.streams)},
                       {"detachments", std::to_string(tally.detachments)},
+                      {"enrolRetries", std::to_string(tally.enrol_retries)},
+                      {"generatorLagMs", std::to_string(tally.lag_max.count())},
                       {"operations", json_object(by_operation)},
                       {"servers", json_array(servers)},
                       {"generator", process_json(report.generator)}}) +
@@ -196,6 +211,9 @@ std::string to_table(const Report& report) {
     text += "\nNo server was watched. Name each one with --metrics to see its trends.\n";
   } else if (report.seconds < trend_seconds_min) {
     text += "\nThe trends of a run of less than ten minutes mostly show warm-up.\n";
+  }
+  if (const auto shortage = shortage_text(tally); !shortage.empty()) {
+    text += '\n' + shortage + '\n';
   }
   return text;
 }

@@ -2,6 +2,7 @@
 // What a run has measured. docs/dev/formats/command_output.md describes every field.
 
 #include "messages/base/error.hpp"
+#include "messages/base/types.hpp"
 #include "nodes/drills/stress/latency.hpp"
 #include "nodes/drills/stress/resource_series.hpp"
 
@@ -40,7 +41,9 @@ struct Tally {
   Operation stream;
   StreamCounts streams;
   std::uint64_t homes_attached = 0;
-  std::uint64_t detachments = 0;  ///< Times that a running home lost its last super-peer.
+  std::uint64_t detachments = 0;    ///< Times that a running home lost its last super-peer.
+  std::uint64_t enrol_retries = 0;  ///< Requests that were repeated after a transient error.
+  Millis lag_max{0};  ///< The longest that a timer of the generator's thread was late.
 
   [[nodiscard]] std::uint64_t error_count() const;
 };
@@ -62,6 +65,8 @@ struct Report {
   WatchedProcess generator;
 };
 
+/// A sentence that says so if the generator was short of processor time, and otherwise empty.
+[[nodiscard]] std::string shortage_text(const Tally& tally);
 [[nodiscard]] std::string to_json(const Report& report);
 [[nodiscard]] std::string to_table(const Report& report);
 

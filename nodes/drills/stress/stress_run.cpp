@@ -56,11 +56,13 @@ class Run {
         return false;
       }
       if (const auto failure = on_loop([this] { return load_->failure(); })) {
+        tell_shortage(progress);
         return *failure;
       }
       if (http::EventLoop::now() >= next_progress) {
         next_progress += setup_progress_period;
         progress(on_loop([this] { return setup_text(); }));
+        tell_shortage(progress);
       }
     }
     return true;
@@ -87,6 +89,7 @@ class Run {
                            seconds_since(began) / 60, tally_.homes_attached, tally_.streams.played,
                            tally_.error_count());
       }));
+      tell_shortage(progress);
     }
   }
 
@@ -115,6 +118,14 @@ class Run {
     return result.get();
   }
 
+  /// Tells it again only when the lag has grown.
+  void tell_shortage(const Progress& progress) {
+    const auto text = on_loop([this] { return shortage_text(tally_); });
+    if (std::exchange(shortage_told_, text) != text) {
+      progress(text);
+    }
+  }
+
   [[nodiscard]] std::string setup_text() const {
     return fmt::format("{} of {} homes attached{}", tally_.homes_attached, context_.plan.homes,
                        load_->is_throttled() ? "; waiting, because a directory creates only 100 "
@@ -129,6 +140,7 @@ class Run {
   Tally tally_;
   LoadContext context_;
   std::optional<Load> load_;
+  std::string shortage_told_;
 };
 
 Result<std::unique_ptr<DataFolder>> open_state(const std::filesystem::path& path) {

@@ -15,10 +15,13 @@ import time
 import unittest
 import urllib.request
 
+from clocks import Clocks
 from cluster import PROGRAM, Cluster, free_port, measured, wait_for
 from suite import PATIENCE
 
 USAGE, CONFLICT, UNREACHABLE, DEGRADED, INTERRUPTED = 2, 4, 6, 7, 130
+ENROLMENT_BUDGET_S = 20
+STARVED_S = 2  # A generator tells of a lag from 1 s on.
 QUICK = ("--stream-size", "100kB", "--stream-rate", "1MB", "--pause", "0")
 
 
@@ -170,6 +173,33 @@ class LoadTest(StressCase):
         streams = report["streams"]
         self.assertEqual((streams["played"], streams["broken"] + streams["unfinished"]), (0, 1))
         self.assertEqual((report["ok"], report["detachments"]), (False, 1))
+
+    def test_an_enrolment_that_is_late_is_repeated(self):
+        control = free_port()
+        proxy = DelayProxy(control, 0)
+        self.up(ports_file=f"[directory-eu]\ncontrol = {control}\n"
+                           f"advertised_control = {proxy.port}\n")
+        proxy.target = free_port()  # New calls reach no directory.
+        clocks = Clocks(self.work)
+        self.environment = {**self.environment, **clocks.environment}
+        process = self.spawn("stress", "--json", "--homes", "1", "--clients", "0", "--for", "1s")
+        clocks.hurry_through(lambda: self.assertIn("hearth stress: 0 of 1 homes attached\n",
+                                                   process.stderr))
+        clocks.hurry(ENROLMENT_BUDGET_S)
+        proxy.target = control
+        report = json.loads(self.output(process))
+        self.assertEqual((report["homesAttached"], report["errors"]), (1, 0))
+        self.assertGreaterEqual(report["enrolRetries"], 1)
+
+    def test_a_generator_without_processor_time_says_so(self):
+        self.up()
+        process = self.running("--homes", "1", "--clients", "0", "--for", "24h")
+        process.send_signal(signal.SIGSTOP)
+        time.sleep(STARVED_S)
+        process.send_signal(signal.SIGCONT)
+        time.sleep(STARVED_S)
+        process.send_signal(signal.SIGINT)
+        self.assertIn("short of processor time", self.output(process, INTERRUPTED))
 
     def test_another_server_is_loaded_only_by_invitation_and_accounts_are_reused(self):
         invitation = self.work / "invitation"
