@@ -203,7 +203,7 @@ ServiceWork count_open_pages(std::uint32_t pages, std::chrono::seconds time) {
 }
 
 TEST(Scale, AnOpenPageIsReportedEveryHalfMinuteAndSeldomWritten) {
-  // Long enough for the checker of P9 to see that the bills which waited were counted.
+  // Long enough for each bill to be counted once.
   constexpr auto time = 1000s;
   for (const auto pages : scale_sizes(2, 15)) {
     const auto work = count_open_pages(pages, time);
