@@ -28,8 +28,10 @@ bool Load::is_throttled() const {
 
 void Load::tick() {
   timer_ = context_.loop.after(load_tick, [this, due = http::EventLoop::now() + load_tick] {
-    auto& lag_max = context_.tally.lag_max;
-    lag_max = std::max(lag_max, std::chrono::duration_cast<Millis>(http::EventLoop::now() - due));
+    // The homes run on the actors' thread, which can be far behind while this one is on time.
+    context_.host.await_actors([&lag_max = context_.tally.lag_max, due] {
+      lag_max = std::max(lag_max, std::chrono::duration_cast<Millis>(http::EventLoop::now() - due));
+    });
     tick();
   });
   for (unsigned i = 0; i < homes_per_tick && starting_ < starting_max && !failure_ &&

@@ -149,6 +149,11 @@ NodeHost::~NodeHost() {
   state_->system.await_all_actors_done();
 }
 
+void NodeHost::await_actors(std::function<void()> done) {
+  state_->system.middleman().backend().post(
+      [&loop = state_->loop, done = std::move(done)] { loop.post(done); });
+}
+
 std::unique_ptr<HostedNode<client::AccountCommand>> NodeHost::start_manager(
     const Device& device, Callback<client::AccountAnswer> on_answer) {
   using client::ManagerMachine;

@@ -59,6 +59,9 @@ class NodeHost {
       const Device& device, const std::string& media_folder, Callback<home::HomeCommand> on_command,
       Callback<Attachment> on_attachment);
 
+  /// Calls `done` once the actors' thread has got to a job that is queued now.
+  void await_actors(std::function<void()> done);
+
  private:
   struct State;
   template <class External>

@@ -43,7 +43,7 @@ struct Tally {
   std::uint64_t homes_attached = 0;
   std::uint64_t detachments = 0;    ///< Times that a running home lost its last super-peer.
   std::uint64_t enrol_retries = 0;  ///< Requests that were repeated after a transient error.
-  Millis lag_max{0};  ///< The longest that a timer of the generator's thread was late.
+  Millis lag_max{0};                ///< The longest that the generator's own work was late.
 
   [[nodiscard]] std::uint64_t error_count() const;
 };
