@@ -68,6 +68,15 @@ void RosterMachine::note_edges() {
     }
     known.renews_itself = known.renews_itself || facts_.of_servers.contains(id);
   }
+  // An edge that has left on purpose is not missed. If it returns, its token admits it again.
+  for (auto& [id, known] : edges) {
+    const auto load = state_.loads.find(id);
+    if (load != state_.loads.end() && load->second.is_leaving && !connected.contains(id)) {
+      known.is_forgotten = true;
+      known.noted_at = std::max(now, known.noted_at + 1);
+      state_.loads.erase(load);
+    }
+  }
   std::erase_if(edges, [oldest = seconds_since_1970(facts_.now - memory)](const auto& each) {
     return each.second.noted_at < oldest;
   });
@@ -115,6 +124,12 @@ RosterMachine::Effects RosterMachine::step(const Delivered& request, Instant /*n
   if (request.role == Role::directory) {
     answer.known = edges_of(state_);
   }
+  for (const auto& node : nodes_.nodes) {
+    const auto load = state_.loads.find(node.id());
+    if (node.role == Role::super_peer && load != state_.loads.end() && !load->second.is_draining) {
+      ++answer.open_super_peers;
+    }
+  }
   out.replies.push_back({*request.reply_to, told ? pack(answer_header(header.value()), answer)
                                                  : Result<Envelope>(told.error())});
   if (!told || (!is_known_edge && request.role == Role::client)) {
@@ -137,6 +152,7 @@ RosterMachine::Effects RosterMachine::step(const Answered& answer, Instant /*now
   if (!told) {
     return {};
   }
+  state_.open_super_peers = told.value().open_super_peers;
   if (const auto permit = seal::verify_edge_permit(told.value().permit, self_, nodes_)) {
     state_.permit = told.value().permit;
     state_.service = permit.value().service;

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <variant>
@@ -29,6 +30,8 @@ struct RosterState {
   std::map<NodeId, ServerLoad> loads = {};
   Bytes permit = {};               ///< The last valid one that a directory has handed to this edge.
   edge::EdgeService service = {};  ///< Of that permit.
+  /// What a directory last told of the super-peers that take homes. An older one says 0.
+  std::optional<std::uint32_t> open_super_peers = {};
   friend bool operator==(const RosterState&, const RosterState&) = default;
 };
 

@@ -4,49 +4,54 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <fmt/format.h>
 
 namespace hearth::health {
 namespace {
 
-using namespace std::chrono_literals;
-
 constexpr std::string_view any_check = "HearthCheckFailing";
-constexpr std::array alert_table{
-    Alert{"region", "HearthRegionDown", 30s, "hearth_build_info"},
-    Alert{"node_list", "HearthNodeListExpiring", 10min},
-    Alert{"disk", any_check, 5min},
-    Alert{"syncs", any_check, 5min},
-    Alert{"clock", "HearthClockOff", 5min, "hearth_clock_ahead_seconds"},
-    Alert{"service", ""},
-    Alert{"up", "HearthServerDown", 2min, "up"},
-    Alert{"overload", "HearthOverloaded", 2min},
-    Alert{"capacity", any_check, 5min},
-    Alert{"sessions", any_check, 5min},
-    Alert{"late", "HearthServerLate", 5min, "hearth_edge_servers_late"},
-    Alert{"line", any_check, 5min},
-    Alert{"withdrawn", "HearthEdgeWithdrawn", 0s, "hearth_edge_withdrawn"},
-    Alert{"quorum", "HearthQuorumLost", 30s, "hearth_raft_groups_with_quorum"},
-    Alert{"super_peers", any_check, 5min},
-    Alert{"serving", any_check, 5min},
-    Alert{"homes", any_check, 5min},
-    Alert{"replicas", any_check, 5min},
-    Alert{"directory", any_check, 5min},
-    Alert{"events", "HearthStoreFailing", 1min, "hearth_events_store_up"},
-    Alert{"export", "HearthExportFailing", 20min, "hearth_export_failed"},
-    Alert{"requests", "HearthPeopleNotServed", 2min, "hearth_requests_in_time"},
-    Alert{"", any_check, 5min}};
+constexpr std::array check_table{
+    CheckInfo{Check::region, "region", "HearthRegionDown", "hearth_build_info"},
+    CheckInfo{Check::node_list, "node_list", "HearthNodeListExpiring"},
+    CheckInfo{Check::disk, "disk", any_check},
+    CheckInfo{Check::syncs, "syncs", any_check},
+    CheckInfo{Check::clock, "clock", "HearthClockOff", "hearth_clock_ahead_seconds"},
+    CheckInfo{Check::service, "service", ""},
+    CheckInfo{Check::drained, "drained", "HearthNoSuperPeer", "hearth_relay_draining"},
+    CheckInfo{Check::up, "up", "HearthServerDown", "up"},
+    CheckInfo{Check::overload, "overload", "HearthOverloaded"},
+    CheckInfo{Check::capacity, "capacity", any_check},
+    CheckInfo{Check::sessions, "sessions", any_check},
+    CheckInfo{Check::late, "late", "HearthServerLate", "hearth_edge_servers_late"},
+    CheckInfo{Check::line, "line", any_check},
+    CheckInfo{Check::withdrawn, "withdrawn", "HearthEdgeWithdrawn", "hearth_edge_withdrawn"},
+    CheckInfo{Check::quorum, "quorum", "HearthQuorumLost", "hearth_raft_groups_with_quorum"},
+    CheckInfo{Check::super_peers, "super_peers", any_check},
+    CheckInfo{Check::serving, "serving", any_check},
+    CheckInfo{Check::homes, "homes", any_check},
+    CheckInfo{Check::replicas, "replicas", any_check},
+    CheckInfo{Check::directory, "directory", any_check},
+    CheckInfo{Check::events, "events", "HearthStoreFailing", "hearth_events_store_up"},
+    CheckInfo{Check::export_failed, "export", "HearthExportFailing", "hearth_export_failed"},
+    CheckInfo{Check::export_old, "export", "HearthExportOld", "hearth_export_success"},
+    CheckInfo{Check::requests, "requests", "HearthPeopleNotServed", "hearth_requests_in_time"},
+    CheckInfo{Check::other, "other", any_check}};
+static_assert(check_table.size() == static_cast<std::size_t>(Check::other) + 1 &&
+              std::ranges::is_sorted(check_table, {}, &CheckInfo::check));
 
 }  // namespace
 
-std::span<const Alert> alerts() {
-  return alert_table;
+std::span<const CheckInfo> known_checks() {
+  return check_table;
 }
 
-const Alert& alert_of(std::string_view check) {
-  return *std::find_if(alert_table.begin(), alert_table.end() - 1,
-                       [check](const Alert& each) { return each.check == check; });
+const CheckInfo& info_of(Check check) {
+  return check_table.at(static_cast<std::size_t>(check));
+}
+
+Check check_named(std::string_view name) {
+  const auto* found = std::ranges::find(check_table, name, &CheckInfo::name);
+  return found == check_table.end() ? Check::other : found->check;
 }
 
 std::string runbook_of(std::string_view alert) {

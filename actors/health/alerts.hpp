@@ -1,27 +1,57 @@
 #pragma once
-// Which Prometheus alert follows a failing check, and what its runbook says. A test holds the table
-// to deploy/monitoring/alerts.yml.
+// The kinds of findings, which Prometheus alert covers each, and what its runbook says. A test
+// holds the table to deploy/monitoring/alerts.yml. Whether an alert fires, only Prometheus can say.
 
-#include "messages/base/types.hpp"
-
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
 
 namespace hearth::health {
 
-struct Alert {
-  std::string_view check;
-  std::string_view name;  ///< Empty if only `hearth cluster check` has the finding.
-  Millis after{0};        ///< How long the finding must last.
+/// Check is the kind of a finding. Those that name a cause stand before those that show its
+/// effects.
+enum class Check : std::uint8_t {
+  region,
+  node_list,
+  disk,
+  syncs,
+  clock,
+  service,
+  drained,
+  up,
+  overload,
+  capacity,
+  sessions,
+  late,
+  line,
+  withdrawn,
+  quorum,
+  super_peers,
+  serving,
+  homes,
+  replicas,
+  directory,
+  events,
+  export_failed,
+  export_old,
+  requests,
+  other,  ///< A check that has no alert of its own and that no drill models, such as `conntrack`.
+};
+
+struct CheckInfo {
+  Check check = Check::other;
+  std::string_view name;   ///< In JSON and metrics. Both checks of exports are "export".
+  std::string_view alert;  ///< Empty if only `hearth cluster check` has the finding.
   /// What the alert's rule reads, if that is not the check's own gauge.
   std::string_view metric = {};
 };
 
-/// Checks that name a cause stand before those that show its effects.
-[[nodiscard]] std::span<const Alert> alerts();
-/// A check that the table lacks gets its last row.
-[[nodiscard]] const Alert& alert_of(std::string_view check);
+/// In the order of `Check`.
+[[nodiscard]] std::span<const CheckInfo> known_checks();
+[[nodiscard]] const CheckInfo& info_of(Check check);
+/// Returns the first check of that name, or `other`.
+[[nodiscard]] Check check_named(std::string_view name);
 
 /// The alert's section of docs/operating/alerts.md, without markup. Empty if there is none.
 [[nodiscard]] std::string runbook_of(std::string_view alert);

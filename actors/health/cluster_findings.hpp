@@ -1,6 +1,7 @@
 #pragma once
 // What `hearth cluster check` makes of the servers' answers. Pure.
 
+#include "actors/health/alerts.hpp"
 #include "actors/replication/group_health.hpp"
 #include "messages/base/health_check.hpp"
 #include "messages/edge/edge_messages.hpp"
@@ -14,9 +15,12 @@
 namespace hearth::health {
 
 struct Finding {
-  std::string check;  ///< For `alert_of`.
-  std::string text;   ///< A cause and a remedy.
+  Check check = Check::other;
+  std::string text;  ///< A cause and a remedy.
 };
+
+/// One finding for each problem of `checks`.
+[[nodiscard]] std::vector<Finding> findings_in(const HealthChecks& checks);
 
 /// All groups, from the first on; at least one, and every one of the same directories.
 using ClusterHealth = std::vector<replication::GroupHealth>;
@@ -34,5 +38,15 @@ struct ServerTroubles {
 
 [[nodiscard]] std::vector<Finding> trouble_findings(const std::map<NodeId, ServerTroubles>& servers,
                                                     const seal::NodeList& list);
+
+/// What the operator should know of drained super-peers.
+struct DrainFindings {
+  std::vector<std::string> problems;  ///< No super-peer takes homes.
+  std::vector<std::string> warnings;  ///< Some are drained, and others take their homes.
+};
+
+/// `is_drained` has the super-peers that run.
+[[nodiscard]] DrainFindings drain_findings(const std::map<NodeId, bool>& is_drained,
+                                           const seal::NodeList& list);
 
 }  // namespace hearth::health

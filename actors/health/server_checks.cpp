@@ -51,6 +51,26 @@ std::string_view store_remedy(ErrorCode error) {
   }
 }
 
+HealthCheck overload_check(std::string_view role, bool is_overloaded) {
+  HealthCheck check{"overload"};
+  if (is_overloaded) {
+    check.problems.push_back(fmt::format("this {} is overloaded, and sends callers away: {}", role,
+                                         overload_remedy(role)));
+  }
+  return check;
+}
+
+HealthCheck capacity_check(const char* name, double share, std::string_view limit) {
+  HealthCheck check{name};
+  if (share >= crowded_share) {
+    check.problems.push_back(
+        fmt::format("this server is near its limit on {}, beyond which it turns people away: add "
+                    "another of its role, or give it more memory and descriptors",
+                    limit));
+  }
+  return check;
+}
+
 }  // namespace
 
 HealthChecks link_checks(const LinkFacts& facts) {
@@ -58,7 +78,11 @@ HealthChecks link_checks(const LinkFacts& facts) {
   // Homes and gateways go by the time of the service, whatever their own clock says.
   const auto now = facts.now - (link::is_listed(facts.role) ? Millis{0} : facts.clock_ahead);
   if (auto warning = expiry_warning(facts.list, now)) {
-    expiry.problems.push_back(std::move(*warning));
+    // Clocks that are all wrong in the same way fail no other check.
+    const bool may_be_the_clock = link::is_listed(facts.role) && now > facts.list.not_after;
+    expiry.problems.push_back(
+        *warning +
+        (may_be_the_clock ? ". If that date is still to come, set the clock right" : ""));
   }
   if (facts.is_struck) {
     expiry.problems.emplace_back(
@@ -88,24 +112,21 @@ std::string overload_remedy(std::string_view role) {
       role);
 }
 
-HealthCheck overload_check(std::string_view role, bool is_overloaded) {
-  HealthCheck check{"overload"};
-  if (is_overloaded) {
-    check.problems.push_back(fmt::format("this {} is overloaded, and sends callers away: {}", role,
-                                         overload_remedy(role)));
-  }
-  return check;
+void LoadChecks::look(const Facts& facts, Instant now) {
+  session_load_ = static_cast<double>(facts.sessions) / static_cast<double>(facts.sessions_max);
+  is_overloaded_ = now < facts.overloaded_until;
+  syncs_.look(facts.syncs, 0, now);
+  requests_.look(facts.served, facts.failed, now);
+  homes_.look(facts.homes_online, now);
 }
 
-HealthCheck capacity_check(const char* name, double share, std::string_view limit) {
-  HealthCheck check{name};
-  if (share >= crowded_share) {
-    check.problems.push_back(
-        fmt::format("this server is near its limit on {}, beyond which it turns people away: add "
-                    "another of its role, or give it more memory and descriptors",
-                    limit));
+HealthChecks LoadChecks::checks() const {
+  HealthChecks all{overload_check(name_of(role_), is_overloaded_),
+                   capacity_check("sessions", session_load_, "sessions"), syncs_.check()};
+  if (role_ == Role::directory) {  // A super-peer's answers wait for homes.
+    all.insert(all.end(), {requests_.check(), homes_.check()});
   }
-  return check;
+  return all;
 }
 
 double relay_load(const relay::RelayCounts& counts, const relay::RelayLimits& limits) {
@@ -137,9 +158,12 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
   if (why == edge::Refusal::overloaded) {
     overloaded_until = now + overload_shown_for;
   }
+  // This is also true of an edge that has heard from no server since its start.
+  const bool has_no_way = std::ranges::none_of(
+      status.regions, [](const auto& each) { return each.second.super_peers_open > 0; });
   if (why == edge::Refusal::overloaded ||
       (why == edge::Refusal::too_many && load >= crowded_share) ||
-      (why == edge::Refusal::home_unreachable && is_fault(status.trouble))) {
+      (why == edge::Refusal::home_unreachable && (has_no_way || is_fault(status.trouble)))) {
     ++failed;
   }
 }
@@ -154,14 +178,15 @@ HealthChecks edge_checks(const EdgeFacts& facts, Instant now) {
   } else if (status.super_peers == 0) {
     accepted.problems.emplace_back(
         "no super-peer has accepted this edge, so no browser reaches its home: check that the "
-        "servers run, can be reached and are up to date");
+        "servers run and are up to date, and that their names resolve and their ports can be "
+        "reached from here");
   } else if (is_fault(status.trouble)) {
     serving.problems.push_back(fmt::format("this edge {}", trouble_text(status.trouble)));
   } else if (status.is_withdrawn) {
     serving.problems.emplace_back("this edge has recovered, and takes phones again within 10 s");
   }
   return {accepted, serving, overload_check("edge", now < facts.overloaded_until),
-          capacity_check("capacity", facts.load, "connections")};
+          capacity_check("capacity", facts.load, "connections"), facts.requests.check()};
 }
 
 std::string_view trouble_text(edge::Trouble trouble) {
@@ -170,7 +195,8 @@ std::string_view trouble_text(edge::Trouble trouble) {
       return "is near its limit on connections: add another edge, or give it more memory and "
              "descriptors";
     case edge::Trouble::late:
-      return "hears late from most servers: look at its network and its processor";
+      return "hears late from most servers: look at its network and its processor, or at the lines "
+             "between the regions if other edges say the same";
     case edge::Trouble::no_directory:
       return "gets no answer from any directory: check its way to their ports";
     case edge::Trouble::few_super_peers:

@@ -4,6 +4,7 @@
 #include "actors/edge/edge_engine_machine.hpp"
 #include "actors/edge/edge_machine.hpp"
 #include "actors/events/spool_machine.hpp"
+#include "actors/health/trends.hpp"
 #include "actors/relay/relay_ports.hpp"
 #include "messages/base/health_check.hpp"
 #include "messages/seal/node_list.hpp"
@@ -34,9 +35,37 @@ struct LinkFacts {
 [[nodiscard]] HealthChecks link_checks(const LinkFacts& facts);
 [[nodiscard]] std::string clock_problem(Millis ahead);
 
-/// These never gate readiness, because taking the server away would burden the others.
-[[nodiscard]] HealthCheck overload_check(std::string_view role, bool is_overloaded);
-[[nodiscard]] HealthCheck capacity_check(const char* name, double share, std::string_view limit);
+/// LoadChecks has the checks that say how a directory or super-peer copes with its work, for one
+/// life of its process. They never gate readiness, because taking the server away would burden the
+/// others. Call `look` about once a second.
+class LoadChecks {
+ public:
+  struct Facts {
+    const Durations& served;  ///< The users' requests, apart from those that have `failed`.
+    std::uint64_t failed = 0;
+    const Durations& syncs;
+    Instant overloaded_until;
+    std::size_t sessions = 0;
+    std::size_t sessions_max = 0;
+    std::size_t homes_online = 0;  ///< Of a directory.
+  };
+
+  explicit LoadChecks(Role role) : role_(role) {}
+
+  void look(const Facts& facts, Instant now);
+  [[nodiscard]] HealthChecks checks() const;
+  /// The share in use of the limit on sessions.
+  [[nodiscard]] double session_load() const { return session_load_; }
+
+ private:
+  Role role_;
+  double session_load_ = 0;
+  bool is_overloaded_ = false;
+  DelayTrend syncs_ = DelayTrend::of_syncs();
+  DelayTrend requests_ = DelayTrend::of_requests();
+  HomeTrend homes_;
+};
+
 [[nodiscard]] std::string overload_remedy(std::string_view role);
 
 /// The largest share in use of a super-peer's limits on homes and streams.
@@ -48,8 +77,11 @@ struct EdgeFacts {
   double load = 0;           ///< The share in use of the limit on connections.
   std::uint64_t failed = 0;  ///< Browsers that were refused by the service's fault.
   Instant overloaded_until = Instant::min();
+  DelayTrend requests = DelayTrend::of_requests();
 
   void on_refused(edge::Refusal why, Instant now);
+  /// Call it about once a second.
+  void look(const Durations& routed, Instant now) { requests.look(routed, failed, now); }
 };
 
 [[nodiscard]] HealthChecks edge_checks(const EdgeFacts& facts, Instant now);

@@ -59,6 +59,7 @@ class RelayMachine {
 
   [[nodiscard]] std::uint64_t epoch() const { return epoch_; }
   [[nodiscard]] RelayCounts counts() const;
+  [[nodiscard]] bool is_draining() const { return draining_; }
   /// Those that are attached here.
   [[nodiscard]] const std::set<NodeId>& homes() const { return presence_.homes(); }
   [[nodiscard]] const EdgeSessions& edges() const { return edges_; }

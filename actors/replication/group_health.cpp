@@ -91,7 +91,7 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
   const auto label = label_of(*health.report);
   auto& findings = group.findings;
   if (auto clock = clock_finding(*health.report)) {
-    findings.push_back(std::move(*clock));
+    group.wrong_clocks.push_back(std::move(*clock));
   }
   if (!health.member) {
     return;

@@ -24,9 +24,10 @@ struct GroupHealth {
   std::size_t answered = 0;                 ///< Directories.
   std::size_t voters = 0;
   std::size_t voters_living = 0;
-  std::size_t quorum = 0;             ///< So many of the voters are needed.
-  std::vector<MemberHealth> each;     ///< In the order of the survey.
-  std::vector<std::string> findings;  ///< What an operator should see to, in plain words.
+  std::size_t quorum = 0;                 ///< So many of the voters are needed.
+  std::vector<MemberHealth> each;         ///< In the order of the survey.
+  std::vector<std::string> findings;      ///< What an operator should see to, in plain words.
+  std::vector<std::string> wrong_clocks;  ///< Each `clock_finding`.
 
   /// Changes are committed now.
   [[nodiscard]] bool has_quorum() const { return leader != nullptr && voters_living >= quorum; }

@@ -26,11 +26,53 @@ groups:
         expr: |
           role:hearth_requests_in_time:rate5m < 0.95 * role:hearth_requests:rate5m
           and 300 * (role:hearth_requests:rate5m - role:hearth_requests_in_time:rate5m) > 20
-        for: 2m
+        for: 1m
         labels: {severity: critical}
         annotations:
           summary: "Less than 95 % of the requests at the role {{ $labels.role }} are served in time."
           runbook: docs/operating/alerts.md#hearthpeoplenotserved
+
+      # These three fire when a whole role is gone, so none may rely on that role's own metrics.
+      - alert: HearthNoDirectory
+        expr: |
+          count by (environment) (max_over_time(hearth_build_info{role="directory"}[6h]))
+          unless count by (environment) (hearth_build_info{role="directory"})
+          or max by (environment) (
+            hearth_servers_connected{role="directory"}
+            and on (instance) hearth_build_info{role="super-peer"}) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "No directory answers, or no super-peer reaches one."
+          runbook: docs/operating/alerts.md#hearthnodirectory
+
+      - alert: HearthNoSuperPeer
+        expr: |
+          count by (environment) (max_over_time(hearth_build_info{role="super-peer"}[6h]))
+          unless count by (environment) (
+            hearth_build_info{role="super-peer"}
+            unless on (instance) hearth_relay_draining == 1
+            unless on (instance) hearth_health_check_ok{check="line"} == 0)
+          or max by (environment) (
+            hearth_servers_connected{role="super-peer"}
+            and on (instance) hearth_build_info{role="directory"}) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Every super-peer is down, drained, cut off or slow."
+          runbook: docs/operating/alerts.md#hearthnosuperpeer
+
+      - alert: HearthNoEdge
+        expr: |
+          count by (environment) (max_over_time(hearth_build_info{role="edge"}[6h]))
+          unless count by (environment) (
+            hearth_build_info{role="edge"}
+            unless on (instance) hearth_health_check_ok{check=~"super_peers|serving"} == 0)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Every edge is down, or cannot bring phones to their homes."
+          runbook: docs/operating/alerts.md#hearthnoedge
 
       - alert: HearthEdgeWithdrawn
         expr: hearth_edge_withdrawn == 1
@@ -65,10 +107,12 @@ groups:
           summary: "A home cannot renew its certificate at {{ $labels.authority }}, and it ends soon."
           runbook: docs/operating/alerts.md#hearthcertificatesexpiring
 
+      # The check `member` fails at a server that is leaving on purpose.
       - alert: HearthRegionDown
         expr: |
-          count by (environment, region)
-            (max_over_time(hearth_build_info{role=~"directory|super-peer"}[6h]))
+          count by (environment, region) (
+            max_over_time(hearth_build_info{role=~"directory|super-peer"}[6h])
+            unless on (instance) last_over_time(hearth_health_check_ok{check="member"}[6h]) == 0)
           unless count by (environment, region) (hearth_build_info{role=~"directory|super-peer"})
         for: 30s
         labels: {severity: critical}

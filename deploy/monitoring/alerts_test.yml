@@ -440,3 +440,67 @@ tests:
             exp_annotations:
               summary: "A home cannot renew its certificate at a, and it ends soon."
               runbook: docs/operating/alerts.md#hearthcertificatesexpiring
+
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="directory"}
+        values: "1x7 stale"
+      - series: hearth_build_info{instance="b",role="directory"}
+        values: "1x19 stale"
+    alert_rule_test:
+      - {alertname: HearthNoDirectory, eval_time: 4m30s, exp_alerts: []}
+      - alertname: HearthNoDirectory
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "No directory answers, or no super-peer reaches one."
+              runbook: docs/operating/alerts.md#hearthnodirectory
+
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="super-peer"}
+        values: "1x40"
+      - series: hearth_build_info{instance="b",role="super-peer"}
+        values: "1x40"
+      - series: hearth_relay_draining{instance="a"}
+        values: "1x40"
+      - series: hearth_relay_draining{instance="b"}
+        values: "0x19 1x20"
+    alert_rule_test:
+      - {alertname: HearthNoSuperPeer, eval_time: 4m30s, exp_alerts: []}
+      - alertname: HearthNoSuperPeer
+        eval_time: 6m30s
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Every super-peer is down, drained, cut off or slow."
+              runbook: docs/operating/alerts.md#hearthnosuperpeer
+
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="edge"}
+        values: "1x7 stale"
+      - series: hearth_build_info{instance="b",role="edge"}
+        values: "1x40"
+      - series: hearth_health_check_ok{instance="b",check="super_peers"}
+        values: "1x19 0x20"
+    alert_rule_test:
+      - {alertname: HearthNoEdge, eval_time: 4m30s, exp_alerts: []}
+      - alertname: HearthNoEdge
+        eval_time: 6m30s
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Every edge is down, or cannot bring phones to their homes."
+              runbook: docs/operating/alerts.md#hearthnoedge
+
+  # The only server of a region leaves on purpose.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="super-peer",region="eu"}
+        values: "1x8 stale"
+      - series: hearth_health_check_ok{instance="a",check="member"}
+        values: "1x7 0 stale"
+    alert_rule_test:
+      - {alertname: HearthRegionDown, eval_time: 20m, exp_alerts: []}

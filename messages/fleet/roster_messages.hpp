@@ -15,6 +15,7 @@ namespace hearth::fleet {
 
 inline constexpr std::size_t known_edges_max = 256;
 inline constexpr std::size_t disk_problem_bytes_max = 512;
+inline constexpr std::size_t server_label_bytes_max = 64;
 
 /// An edge whose permit a directory has accepted.
 struct KnownEdge {
@@ -33,11 +34,17 @@ struct KnownEdges {
   friend bool operator==(const KnownEdges&, const KnownEdges&) = default;
 };
 
-/// What a super-peer or edge carries, for the cluster's page.
+/// What a server is and carries, for `hearth cluster check` and the cluster's page. Releases up to
+/// 0.7 send only the first three fields.
 struct ServerLoad {
   std::string region = {};  ///< Of an edge, which no node list has.
   std::uint32_t homes = 0;
   std::uint32_t streams = 0;
+  bool is_draining = false;  ///< Of a super-peer.
+  bool is_leaving = false;   ///< It has a join token, and was asked to stop.
+  bool fails_users = false;  ///< It has served users badly for a minute.
+  std::string release = {};
+  std::string host = {};  ///< The name of an edge's machine.
   friend bool operator==(const ServerLoad&, const ServerLoad&) = default;
 };
 
@@ -54,6 +61,7 @@ struct ServerReported {
   static constexpr MessageKind kind{603};
   Bytes permit = {};      ///< For an edge, if the operator has signed it a new one here.
   KnownEdges known = {};  ///< For a directory.
+  std::uint32_t open_super_peers = 0;  ///< Connected and not drained. Up to release 0.7 it is 0.
   friend bool operator==(const ServerReported&, const ServerReported&) = default;
 };
 

@@ -58,9 +58,15 @@ struct ReportServer $Codec.message {
   region @2 :Text $Codec.max("limits::region_bytes_max") $Codec.member("load.region");
   homes @3 :UInt32 $Codec.member("load.homes");
   streams @4 :UInt32 $Codec.member("load.streams");
+  isDraining @5 :Bool $Codec.member("load.is_draining");
+  isLeaving @6 :Bool $Codec.member("load.is_leaving");
+  failsUsers @7 :Bool $Codec.member("load.fails_users");
+  release @8 :Text $Codec.max("fleet::server_label_bytes_max") $Codec.member("load.release");
+  host @9 :Text $Codec.max("fleet::server_label_bytes_max") $Codec.member("load.host");
 }
 
 struct ServerReported $Codec.message {
   permit @0 :Data $Codec.max("limits::ticket_bytes_max");
   known @1 :KnownEdges;
+  openSuperPeers @2 :UInt32;
 }

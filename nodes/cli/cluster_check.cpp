@@ -38,7 +38,7 @@ void add_port_problems(ClusterCheck& found) {
   doctor::NetworkSteps network;
   for (const auto& port : network.closed_super_peer_ports(found.nodes)) {
     found.problems.push_back(
-        {"service",
+        {health::Check::service,
          fmt::format("the public address {} accepts no connection from this machine: check the "
                      "firewall, the DNS record and the super-peer's --public",
                      port)});
@@ -54,7 +54,7 @@ void add_path_problem(ClusterCheck& found, const std::string& cluster) {
     return;
   }
   if (path->status == doctor::Status::warning) {
-    found.problems.push_back({"service", path->detail + ": " + path->remedy});
+    found.problems.push_back({health::Check::service, path->detail + ": " + path->remedy});
   } else {
     found.warnings.push_back(path->detail + ": " + path->remedy);
   }
@@ -94,7 +94,7 @@ Result<ClusterCheck> ClusterCheck::ask_directory(const ClusterClient& client) {
     const auto server = exports::server_above(folder);
     if (server && is_there(*server / exports::saved_edge) && !is_in_use(*server / "edge")) {
       found.problems.push_back(
-          {"up",
+          {health::Check::up,
            "this server has a domain, but its edge does not run, so phones cannot connect through "
            "it: read the log of `hearth serve`, and restart it"});
     }
@@ -104,11 +104,7 @@ Result<ClusterCheck> ClusterCheck::ask_directory(const ClusterClient& client) {
 
 ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
   ClusterCheck found;
-  for (const auto& tracking : ConnectionTracking(0).checks()) {
-    for (const auto& problem : tracking.problems) {
-      found.problems.push_back({tracking.name, problem});
-    }
-  }
+  found.problems = health::findings_in(ConnectionTracking(0).checks());
   const auto folder = client.folders().front();
   if (const auto known = newest_list_at(folder.string(), "")) {
     found.nodes = known.value().nodes.list;
@@ -118,7 +114,7 @@ ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
     add_path_problem(found, founding_name(known.value().nodes.bytes, known.value().cluster.roots));
     std::ranges::move(doctor::troubled_servers(found.nodes), std::back_inserter(found.problems));
     for (const auto& text : root_change_findings(known.value().nodes.bytes, folder)) {
-      found.problems.push_back({"service", text});
+      found.problems.push_back({health::Check::service, text});
     }
   }
   add_site_warnings(found, folder);
@@ -128,10 +124,10 @@ ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
   const auto store = ask_event_store(folder);
   if (const auto full = disk_problem(exports::server_above(folder).value_or(folder),
                                      store ? store.value() : "")) {
-    found.problems.push_back({"disk", *full});
+    found.problems.push_back({health::Check::disk, *full});
   }
   if (const auto finding = health::export_finding(newest_local_export(client), wall_now())) {
-    found.problems.push_back({"export", *finding});
+    found.problems.push_back({health::Check::export_old, *finding});
   }
   return found;
 }

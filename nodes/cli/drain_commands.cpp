@@ -1,9 +1,12 @@
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
+#include "nodes/cluster/roles/roster.hpp"
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -14,6 +17,7 @@
 #include <memory>
 #include <poll.h>
 #include <string>
+#include <unistd.h>
 
 namespace hearth::cli {
 namespace {
@@ -29,6 +33,7 @@ struct DrainFlags {
   std::uint32_t within_s = within_s_default;
   bool wait = false;
   bool json = false;
+  bool yes = false;
 };
 
 Result<std::filesystem::path> named_folder(const std::string& name) {
@@ -102,8 +107,30 @@ Result<relay::DrainShown> wait_until_empty(const std::filesystem::path& folder,
   return shown;
 }
 
+/// False also if nobody can tell, because a drain must work while the directories are down.
+bool is_last_open(const std::filesystem::path& folder) {
+  const auto shown = ask_super_peer(folder, {});
+  if (!shown || shown.value().draining) {
+    return false;
+  }
+  const auto known = newest_list_at(folder.string(), "");
+  return known && count_open_super_peers(known.value().nodes.list) == 1;
+}
+
+/// A script has no terminal, and goes on.
+bool is_drain_declined(const DrainFlags& flags, const std::filesystem::path& folder) {
+  return !flags.yes && !flags.json && ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0 &&
+         is_last_open(folder) &&
+         !agrees(
+             "No other super-peer takes homes, so nothing will play away from home until you "
+             "undrain one. Drain it? [y/N] ");
+}
+
 void drain(const DrainFlags& flags, bool draining, Invocation& invocation) {
-  const auto folder = folder_of(flags);
+  auto folder = folder_of(flags);
+  if (folder && draining && is_drain_declined(flags, folder.value())) {
+    folder = Error{ErrorCode::not_allowed, "nothing was drained"};
+  }
   auto shown = folder ? ask(folder.value(), {0, draining, std::chrono::seconds(flags.within_s)})
                       : Result<relay::DrainShown>(folder.error());
   if (shown && flags.wait) {
@@ -139,6 +166,7 @@ void add_drain_commands(CLI::App& group, Invocation& invocation) {
                    fmt::format("Seconds until what has not moved is cut [{}]", within_s_default))
       ->check(CLI::Range(0U, within_s_max));
   drain_command->add_flag("--wait", flags->wait, "Come back when it is empty");
+  drain_command->add_flag("--yes", flags->yes, "Do not ask before draining the last super-peer");
   add("undrain", "Let a super-peer take homes again", false);
 }
 

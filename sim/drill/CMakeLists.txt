@@ -25,6 +25,6 @@ hearth_layer(drill FOLDER sim
     drill/fault_rules.hpp drill/fault_words.hpp drill/html/html_charts.hpp drill/html/html_text.hpp
     drill/json/findings_json.hpp drill/json/json_reader.hpp drill/json/outcome_json.hpp
     drill/measures.hpp drill/table_reader.hpp drill/toml_value.hpp drill/topology_reader.hpp
-  PUBLIC hearth::messages
-  PRIVATE hearth::health hearth::input fmt::fmt nlohmann_json::nlohmann_json)
+  PUBLIC hearth::health hearth::messages
+  PRIVATE hearth::input fmt::fmt nlohmann_json::nlohmann_json)
 hearth_embed(drill drill web/cluster/picture.js web/cluster/slider.js)

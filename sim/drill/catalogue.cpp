@@ -167,6 +167,13 @@ constexpr CatalogueEntry entries[] = {
     {66, "evening-peak",
      "The largest region dies during its evening peak, and the others must carry its phones.",
      within},
+    {67, "edges-without-dns",
+     "The edges restart with a wrong resolver, and no phone plays for three minutes.", beyond},
+    {68, "superpeers-all-drained",
+     "Every super-peer is drained and restarted, and nobody undrains them for three minutes.",
+     beyond},
+    {69, "directories-all-down",
+     "All directories are down for three minutes, while the super-peers run on.", beyond},
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <utility>
 
 namespace hearth::drill {
 namespace {
@@ -15,6 +16,9 @@ constexpr Millis fault_time_max = 24h;
 constexpr double groups_max = 1024;  ///< Of accounts.
 constexpr std::string_view role_words[] = {"directory", "super-peer", "home",
                                            "client",    "gateway",    "edge"};
+/// What the key `role` takes. The last word means the servers of every role.
+constexpr std::string_view choice_words[] = {"directory", "super-peer", "home",  "client",
+                                             "gateway",   "edge",       "server"};
 
 std::vector<std::string> names_of_nodes(const Topology& topology) {
   std::vector<std::string> names;
@@ -135,10 +139,12 @@ class FieldReader final : public FieldVisitor {
   void read_choice(TableReader& reader, NodeChoice& choice, Roles allowed) {
     std::size_t role = 0;
     reader.texts("nodes", choice.names);
-    if (reader.word("role", role, role_words)) {
+    const bool has_role = reader.word("role", role, choice_words);
+    const bool means_servers = has_role && role == std::size(role_words);
+    if (has_role && !means_servers) {
       choice.role = static_cast<Role>(role);
       check_role(reader.find("role")->value.place, *choice.role, allowed);
-    } else {
+    } else if (!has_role) {
       complained_ = complained_ || reader.find("role") != nullptr;
     }
     if (reader.text("region", choice.region)) {
@@ -149,14 +155,29 @@ class FieldReader final : public FieldVisitor {
     if (count && percent) {
       reader.problem(reader.place(), reader.name() + " has both \"count\" and \"percent\"");
     }
-    if (!choice.names.empty() && (choice.role || !choice.region.empty())) {
+    if (!choice.names.empty() && (has_role || !choice.region.empty())) {
       reader.problem(reader.place(),
                      reader.name() + " has \"nodes\", and so no \"role\" or \"region\"");
     }
     for (const auto& name : choice.names) {
       check_node(reader.find("nodes")->value.place, name, allowed);
     }
+    if (means_servers) {
+      name_servers(reader, choice, allowed);
+    }
     read_leader(reader, choice, allowed);
+  }
+
+  /// Replaces the choice's region by the names of its servers that the fault can strike.
+  void name_servers(TableReader& reader, NodeChoice& choice, Roles allowed) {
+    for (const auto& node : candidates({{}, {}, std::exchange(choice.region, {})}, topology_)) {
+      if (is_server(node.role) && (allowed.empty() || std::ranges::count(allowed, node.role) > 0)) {
+        choice.names.push_back(node.name);
+      }
+    }
+    if (choice.names.empty() && !std::exchange(complained_, true)) {
+      reader.problem(reader.place(), reader_.name() + " can strike none of these servers");
+    }
   }
 
   void read_leader(TableReader& reader, NodeChoice& choice, Roles allowed) {

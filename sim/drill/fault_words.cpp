@@ -52,9 +52,9 @@ constexpr std::array<FaultPhrase, std::variant_size_v<FaultAction>> fault_phrase
     {FillDisk::name, "the disks of {0} filled up"},
     {FailDisk::name, "{1} of the operations failed on the disks of {0}"},
     {StallDisk::name, "the disks of {0} stalled"},
-    {OffsetClock::name, "the clocks of {0} were off by {1}"},
+    {OffsetClock::name, "the clocks of {0} were set {1}"},
     {DriftClock::name, "the clocks of {0} drifted"},
-    {StepClock::name, "the clocks of {0} jumped by {1}"},
+    {StepClock::name, "the clocks of {0} jumped {1}"},
     {LeapInTime::name, "time leapt by {1}"},
     {FailStore::name, "the object store failed"},
     {DamageStore::name, "objects in the store were damaged"},
@@ -125,7 +125,8 @@ std::string strength_words(const Action& fault) {
   } else if constexpr (requires { fault.add; }) {
     return spoken(fault.add);
   } else if constexpr (requires { fault.by; }) {
-    return spoken(std::chrono::abs(fault.by));
+    const auto* const direction = fault.by < Millis{0} ? " back" : " ahead";
+    return spoken(std::chrono::abs(fault.by)) + (requires { fault.nodes; } ? direction : "");
   }
   return {};
 }

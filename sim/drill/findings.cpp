@@ -1,6 +1,5 @@
 #include "sim/drill/findings.hpp"
 
-#include "actors/health/alerts.hpp"
 #include "sim/drill/fault_rules.hpp"
 #include "sim/drill/recovery.hpp"
 #include "sim/drill/words.hpp"
@@ -48,12 +47,6 @@ Millis uncovered_part(Period period, const std::vector<Period>& covers) {
 
 }  // namespace
 
-std::optional<Millis> Finding::alert_at() const {
-  const auto& alert = health::alert_of(check);
-  return !alert.name.empty() && begin + alert.after <= end ? std::optional(begin + alert.after)
-                                                           : std::nullopt;
-}
-
 std::string Finding::line() const {
   return fmt::format("{}: {}", servers.empty() ? "cluster check" : some_of(servers), text);
 }
@@ -66,6 +59,16 @@ std::optional<Millis> detection_time(const RunOutcome& run) {
   const auto found = std::ranges::find_if(
       *run.findings, [first](const Finding& finding) { return finding.begin >= first; });
   return found == run.findings->end() ? std::nullopt : std::optional(found->begin - first);
+}
+
+const CriticalAlert* first_alert(const RunOutcome& run) {
+  if (!run.alerts) {
+    return nullptr;
+  }
+  const auto first = run.faults.empty() ? Millis{0} : run.faults.front().begin;
+  const auto found = std::ranges::find_if(
+      *run.alerts, [first](const CriticalAlert& alert) { return alert.at >= first; });
+  return found == run.alerts->end() ? nullptr : &*found;
 }
 
 std::string_view why_unseen(const FaultAction& action, const Topology& topology) {

@@ -1,6 +1,7 @@
 #pragma once
 // What an operator's tools showed during a simulated run, and whether that was enough.
 
+#include "actors/health/alerts.hpp"
 #include "sim/drill/plan.hpp"
 #include "sim/drill/user_waits.hpp"
 
@@ -19,16 +20,21 @@ inline constexpr Millis unnoticed_max{60'000};
 /// Finding is a failing health check, or a line of `hearth cluster check`, for as long as it
 /// lasted.
 struct Finding {
-  std::string check;
+  health::Check check = health::Check::other;
   std::string text;
   std::vector<std::string> servers;  ///< Whose check it is. Empty for `hearth cluster check`.
   Millis begin{0};
   Millis end{0};
+  std::string about = {};  ///< The first server that `text` names, if any.
 
-  /// When its alert would fire. Nothing if it has none, or ends before.
-  [[nodiscard]] std::optional<Millis> alert_at() const;
   /// "eu/edge/1: this edge is overloaded, ..."
   [[nodiscard]] std::string line() const;
+};
+
+/// CriticalAlert is an alert of deploy/monitoring/alerts.yml that promtool has seen in a run.
+struct CriticalAlert {
+  std::string name;
+  std::optional<Millis> at;  ///< When it first fired. Nothing: it was pending when the run ended.
 };
 
 /// ServerSample is what a server is and carries, from `at` until its next sample.
@@ -51,6 +57,9 @@ struct RunOutcome;
 
 /// From the first fault to the first finding after it. Nothing: there was none.
 [[nodiscard]] std::optional<Millis> detection_time(const RunOutcome& run);
+
+/// Of those that fired from the first fault on. Null if none did, or if promtool has not judged.
+[[nodiscard]] const CriticalAlert* first_alert(const RunOutcome& run);
 
 /// Why no check has to show that fault: docs/limits.md. Empty if one has to.
 [[nodiscard]] std::string_view why_unseen(const FaultAction& action, const Topology& topology);

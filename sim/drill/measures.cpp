@@ -12,6 +12,15 @@ std::optional<double> detection_of(const RunOutcome& run) {
   return as_number(detection_time(run)).value_or(Measure::never);
 }
 
+std::optional<double> alert_time_of(const RunOutcome& run) {
+  if (!run.alerts || run.faults.empty()) {
+    return std::nullopt;
+  }
+  const auto* first = first_alert(run);
+  return first == nullptr ? Measure::never
+                          : as_number(first->at.value_or(Millis{0}) - run.faults.front().begin);
+}
+
 constexpr std::array measure_table{
     Measure{.key = "longest_wait",
             .says = "Longest wait of a user",
@@ -79,6 +88,13 @@ constexpr std::array measure_table{
             .of = [](const RunOutcome& run) { return as_number(run.unnoticed); },
             .time = &Objectives::unnoticed,
             .place = 9,
+            .may_be_excused = false},
+    Measure{.key = "alert_within",
+            .says = "Time to a critical alert",
+            .failure = "no critical alert fired in time",
+            .of = alert_time_of,
+            .time = &Objectives::alert_within,
+            .place = 10,
             .may_be_excused = false}};
 
 }  // namespace

@@ -86,6 +86,9 @@ std::vector<Judgement> judgements_of(const Drill& drill, const RunOutcome& run) 
         {"rpo_events", "acknowledged events lost", run.lost_events.size() > *goals.rpo_events});
   }
   all.push_back({"converge_within", "did not converge", !run.waiting_for.empty()});
+  if (goals.no_alert) {
+    all.push_back({"no_alert", "a critical alert was raised", run.alerts && !run.alerts->empty()});
+  }
   for (const auto& measure : measures()) {
     if (measure.goal(goals)) {
       all.push_back({measure.key, measure.failure, measure.is_missed(goals, run)});
@@ -108,6 +111,10 @@ bool misses_objective(const Drill& drill, const RunOutcome& outcome, std::string
   const auto all = judgements_of(drill, outcome);
   return std::any_of(all.begin(), all.end(),
                      [key](const Judgement& one) { return one.key == key && one.missed; });
+}
+
+bool lacks_alerts(const Drill& drill, const RunOutcome& run) {
+  return drill.has_alert_objective() && run.findings && !run.alerts;
 }
 
 bool is_at_worst_slow(const Drill& drill, const RunOutcome& outcome) {
@@ -182,6 +189,9 @@ std::vector<std::string> failures_of(const Drill& drill, const RunOutcome& outco
     failures.push_back(slow_recovery(drill, outcome));
   }
   add_missed(false);
+  if (lacks_alerts(drill, outcome)) {
+    failures.emplace_back("the alerts were not checked, because promtool is missing or has failed");
+  }
   for (const auto& part : outcome.idle_workload) {
     failures.push_back(fmt::format("the workload did not happen: {}", part));
   }

@@ -110,6 +110,8 @@ struct RunOutcome {
   std::optional<std::vector<Finding>> findings;
   std::optional<Millis> unnoticed;           ///< See `unnoticed_time`.
   std::vector<ServerSample> server_samples;  ///< In the order of time.
+  /// In the order of time, with the pending ones last. Nothing: promtool has not judged the run.
+  std::optional<std::vector<CriticalAlert>> alerts;
 
   /// Whether it looked at that objective or probe at all.
   [[nodiscard]] bool measures(std::string_view name) const;
@@ -143,6 +145,10 @@ struct RunOutcome {
 [[nodiscard]] std::vector<std::string> judged_objectives(const Drill& drill);
 [[nodiscard]] bool misses_objective(const Drill& drill, const RunOutcome& outcome,
                                     std::string_view key);
+
+/// Whether the drill has an objective about alerts that promtool has not judged in this simulated
+/// run. That fails the run.
+[[nodiscard]] bool lacks_alerts(const Drill& drill, const RunOutcome& run);
 
 /// Whether the run holds but for objectives of time, which `Objectives::percentile` may excuse.
 [[nodiscard]] bool is_at_worst_slow(const Drill& drill, const RunOutcome& outcome);

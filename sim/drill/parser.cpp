@@ -165,6 +165,10 @@ class Parser final {
         objectives.*measure.ratio = ratio;
       }
     }
+    if (reader.flag("no_alert", objectives.no_alert) && objectives.no_alert &&
+        objectives.alert_within) {
+      reader.problem(reader.place(), R"("no_alert" and "alert_within" exclude each other)");
+    }
     reader.integer("percentile", objectives.percentile, {50, 100});
   }
 
@@ -208,6 +212,7 @@ class Parser final {
     reader.integer("relay_homes", drill_.sim.relay_homes, {0, 1e6});
     reader.integer("log_room", drill_.sim.log_room, {0, 1e9});
     reader.flag("mishap", drill_.sim.mishap);
+    reader.flag("alerts", drill_.sim.alerts);
     reader.duration("offline_grace", drill_.sim.offline_grace, {1ms, 7 * day});
     reader.integer("quota_bytes", drill_.sim.quota_bytes, {0, 4e9});
     reader.integer("folders", drill_.sim.folders, {0, 100});

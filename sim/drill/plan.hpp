@@ -97,6 +97,8 @@ struct Objectives {
   std::optional<double> edge_success_ratio;
   std::optional<Millis> detected_within;  ///< From the first fault to the first finding.
   std::optional<Millis> unnoticed;        ///< As `RunOutcome::unnoticed`.
+  std::optional<Millis> alert_within;     ///< From the first fault to the first critical alert.
+  bool no_alert = false;                  ///< No critical alert may fire, or be pending at the end.
   /// The percentage of the seeds that must meet the objectives of time.
   std::uint32_t percentile = 100;
 
@@ -152,6 +154,7 @@ struct SimSettings {
   std::uint32_t dormant_homes = 0;   ///< The last homes, which nobody uses.
   std::vector<std::string> without;  ///< Of `mechanism`: off once the steady state is reached.
   bool mishap = false;               ///< A drawn story of mistakes or misuse follows the run.
+  bool alerts = false;  ///< promtool judges the alerts, also if no objective asks for that.
 
   friend bool operator==(const SimSettings&, const SimSettings&) = default;
 };
@@ -208,6 +211,9 @@ struct Drill {
   std::optional<Control> control;
 
   [[nodiscard]] bool runnable() const { return waits_for.empty(); }
+  [[nodiscard]] bool has_alert_objective() const {
+    return objectives.alert_within || objectives.no_alert;
+  }
   friend bool operator==(const Drill&, const Drill&) = default;
 };
 

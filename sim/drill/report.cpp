@@ -132,6 +132,21 @@ std::vector<ObjectiveResult> objectives_of(const ReportInput& input) {
          is_time ? Side::at_most : Side::at_least, measure.goal(goals), none, std::nullopt, 0},
         measure.of, false));
   }
+  results.push_back(objective(
+      input,
+      {"no_alert", "Critical alerts", ProbeUnit::count, Side::at_most,
+       goals.no_alert ? std::optional(0.0) : std::nullopt, none, std::nullopt, 0},
+      [](const RunOutcome& run) {
+        return run.alerts ? std::optional(static_cast<double>(run.alerts->size())) : std::nullopt;
+      },
+      false));
+  const auto unchecked = static_cast<std::size_t>(std::ranges::count_if(
+      input.runs, [&input](const RunOutcome& run) { return lacks_alerts(input.drill, run); }));
+  for (auto& result : results) {
+    if (result.objective && (result.name == "alert_within" || result.name == "no_alert")) {
+      result.failed_runs += unchecked;
+    }
+  }
   std::erase_if(results, [](const ObjectiveResult& result) {
     return result.predicted.runs() == 0 && !result.objective;
   });

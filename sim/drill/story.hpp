@@ -13,7 +13,7 @@ namespace hearth::drill {
 /// A finding is a paragraph that begins with this.
 inline constexpr std::string_view story_bullet = "- ";
 
-/// Paragraphs on what struck, who suffered, what the operator saw, and what ended it.
+/// Paragraphs on the verdict, what struck, who suffered, what the operator saw, and what ended it.
 [[nodiscard]] std::vector<std::string> story_of(const Drill& drill, const RunOutcome& run);
 
 /// Reaction is one thing that the cluster did by itself.
@@ -23,6 +23,7 @@ struct Reaction {
   Kind kind = Kind::leader;
   Millis at{0};
   std::string text;
+  std::string server;
 };
 
 /// In the order of time.

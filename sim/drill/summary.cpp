@@ -1,6 +1,5 @@
 #include "sim/drill/summary.hpp"
 
-#include "actors/health/alerts.hpp"
 #include "sim/drill/words.hpp"
 
 #include <algorithm>
@@ -245,8 +244,10 @@ std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {
     events.push_back(
         {finding.begin,
          fmt::format("finding for {}, {}", spoken(finding.end - finding.begin), finding.line())});
-    if (const auto at = finding.alert_at()) {
-      events.push_back({*at, "alert " + runbook_link(health::alert_of(finding.check).name)});
+  }
+  for (const auto& [name, at] : run.alerts.value_or(std::vector<CriticalAlert>{})) {
+    if (at) {
+      events.push_back({*at, "critical alert " + runbook_link(name)});
     }
   }
   if (!run.violations.empty()) {
@@ -263,7 +264,7 @@ std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {
   }
   std::stable_sort(events.begin(), events.end(),
                    [](const auto& a, const auto& b) { return a.at < b.at; });
-  // Several findings can raise one alert.
+  // Several bounds of one probe can be left together.
   const auto is_repeated = [](const auto& a, const auto& b) {
     return a.at == b.at && a.text == b.text;
   };

@@ -25,6 +25,12 @@ std::optional<double> number_in(const TomlValue& value) {
   return real == nullptr ? std::nullopt : std::optional(*real);
 }
 
+/// The nearest word is a guess worth making only if it begins alike. To somebody who has written
+/// "duration" for "for", "region" is no help.
+bool is_misspelt(const std::string& word, const std::vector<std::string>& known) {
+  return word.size() >= 2 && nearest_key(word, known).starts_with(word.substr(0, 2));
+}
+
 }  // namespace
 
 std::string not_one_of(std::string_view word, const std::vector<std::string>& known) {
@@ -180,7 +186,8 @@ bool TableReader::word(std::string_view key, std::size_t& index,
   if (found == words.end()) {
     problem(find(key)->value.place,
             fmt::format("\"{}\" must be one of {}, not {}", key, fmt::join(words, ", "),
-                        not_one_of(said, strings(words))));
+                        is_misspelt(said, strings(words)) ? not_one_of(said, strings(words))
+                                                          : fmt::format("\"{}\"", said)));
     return false;
   }
   index = static_cast<std::size_t>(found - words.begin());
@@ -223,7 +230,10 @@ std::vector<const TomlValue*> TableReader::tables(std::string_view key) {
 void TableReader::finish() {
   for (const auto& entry : table_) {
     if (std::find(known_.begin(), known_.end(), entry.key) == known_.end()) {
-      problem(entry.place, "unknown key " + not_one_of(entry.key, known_));
+      problem(entry.place, is_misspelt(entry.key, known_)
+                               ? "unknown key " + not_one_of(entry.key, known_)
+                               : fmt::format("unknown key \"{}\"; {} takes {}", entry.key, name_,
+                                             fmt::join(known_, ", ")));
     }
   }
 }

@@ -81,6 +81,13 @@ std::vector<std::string> warnings_of(const Drill& drill) {
     warnings.emplace_back(
         "edge_success_ratio has nothing to measure; add browsers_per_s to [workload]");
   }
+  if (const auto& goals = drill.objectives;
+      !drill.method.empty() && !goals.rto && judged_objectives(drill).size() == 1) {
+    // The one that is always judged is `converge_within`.
+    warnings.emplace_back(
+        "without an objective, the drill holds however long users wait; add one such as "
+        "served_badly to [objectives]");
+  }
   if (auto why = why_rto_is_too_long(drill); !why.empty()) {
     warnings.push_back(std::move(why));
   }

@@ -1,5 +1,6 @@
 #include "sim/drill/words.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <fmt/format.h>
@@ -16,16 +17,28 @@ constexpr std::int64_t duration_ms_max = 36'500LL * 86'400'000LL;
 }  // namespace
 
 std::optional<Millis> duration_from(std::string_view text) {
-  std::int64_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto [rest, error] = std::from_chars(text.data(), end, number);
-  const std::string_view wanted(rest, static_cast<std::size_t>(end - rest));
-  for (const auto& [unit, ms] : units) {
-    if (error == std::errc{} && wanted == unit && std::abs(number) <= duration_ms_max / ms) {
-      return Millis(number * ms);
+  const bool is_negative = text.starts_with('-');
+  text.remove_prefix(is_negative ? 1 : 0);
+  double total_ms = 0;
+  const auto* unit = std::begin(units);  // Each unit may come once, and the larger ones first.
+  do {
+    const auto digits = text.substr(0, text.find_first_not_of("0123456789."));
+    text.remove_prefix(digits.size());
+    const auto name = text.substr(0, text.find_first_of("0123456789."));
+    text.remove_prefix(name.size());
+    double number = 0;
+    const auto* end = digits.data() + digits.size();
+    const auto [rest, error] = std::from_chars(digits.data(), end, number);
+    unit = std::find_if(unit, std::end(units), [name](auto each) { return each.first == name; });
+    if (error != std::errc{} || rest != end || unit == std::end(units)) {
+      return std::nullopt;
     }
+    total_ms += number * static_cast<double>((unit++)->second);
+  } while (!text.empty());
+  if (total_ms > duration_ms_max) {
+    return std::nullopt;
   }
-  return std::nullopt;
+  return Millis(std::llround(is_negative ? -total_ms : total_ms));
 }
 
 std::string duration_text(Millis duration) {
@@ -48,6 +61,10 @@ std::string spoken(Millis duration) {
                             : fmt::format("{}.{} s", tenths / 10, tenths % 10);
   }
   const auto s = ms / 1000;
+  if (s >= std::int64_t{2} * 86'400) {
+    const auto hours = s % 86'400 / 3600;
+    return fmt::format("{} days", s / 86'400) + (hours == 0 ? "" : fmt::format(" {} h", hours));
+  }
   if (s >= 3600) {
     return fmt::format("{} h {} min", s / 3600, s % 3600 / 60);
   }

@@ -277,6 +277,9 @@ Pairs objectives_of(const Objectives& objectives) {
     pairs.emplace_back("rpo_events", std::to_string(*objectives.rpo_events));
   }
   std::ranges::for_each(measures().subspan(1), add);
+  if (objectives.no_alert) {
+    pairs.emplace_back("no_alert", "true");
+  }
   if (objectives.percentile != Objectives{}.percentile) {
     pairs.emplace_back("percentile", std::to_string(objectives.percentile));
   }
@@ -308,6 +311,9 @@ Pairs sim_of(const SimSettings& sim) {
   }
   if (sim.export_every != SimSettings{}.export_every) {
     pairs.emplace_back("export_every", quote(sim.export_every));
+  }
+  if (sim.alerts) {
+    pairs.emplace_back("alerts", "true");
   }
   if (sim.mishap) {
     pairs.emplace_back("mishap", "true");

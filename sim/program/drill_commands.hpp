@@ -34,6 +34,7 @@ struct RunSettings {
   std::size_t jobs = 2;  ///< Processes at a time.
   std::string report;    ///< A folder; empty: none is written.
   bool control = false;  ///< Play the negative control instead.
+  bool alerts = false;   ///< As `SimSettings::alerts`.
   bool check_determinism = false;
   bool json = false;
   /// An inventory, or the data folder of a `hearth up --drills`; empty: no live run.

@@ -6,6 +6,7 @@
 #include "sim/program/drill_commands.hpp"
 #include "sim/program/inputs.hpp"
 #include "sim/program/places.hpp"
+#include "sim/program/promtool.hpp"
 #include "sim/program/transcript.hpp"
 #include "sim/run/drill_run.hpp"
 
@@ -71,7 +72,7 @@ DrillExit replay_drill(const ReplaySettings& settings) {
   }
   const auto drill = part_to_play(*file, settings.control);
   if (settings.is_short) {
-    return replay_in_short(drill, run_drill(drill, settings.seed, *profile).outcome);
+    return replay_in_short(drill, with_alerts(run_drill(drill, settings.seed, *profile)).outcome);
   }
   // A run that aborts takes with it what was not written yet.
   std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
@@ -93,7 +94,7 @@ DrillExit replay_drill(const ReplaySettings& settings) {
       ++shown;
     }
   };
-  const auto run = run_drill(drill, settings.seed, *profile, print);
+  const auto run = with_alerts(run_drill(drill, settings.seed, *profile, print));
   if (!node_fits) {
     say(fmt::format("no node is \"{}\": there are {}", settings.node, fmt::join(nodes, ", ")));
     return DrillExit::usage;

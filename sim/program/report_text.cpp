@@ -47,6 +47,8 @@ void tell_objectives(const drill::Report& report) {
       fmt::print("    {:<32} P50 {:<10} P95 {:<10} worst {:<10} goal {}{}\n", result.says,
                  text(result.predicted.percentile(50)), text(result.predicted.percentile(95)),
                  text(result.predicted.worst()), goal, measured_text(result));
+    } else if (!result.held) {
+      fmt::print("    {:<32} {:<46} goal {}\n", result.says, "not checked", goal);
     }
   }
 }

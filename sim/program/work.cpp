@@ -2,6 +2,7 @@
 
 #include "sim/drill/parser.hpp"
 #include "sim/drill/profile.hpp"
+#include "sim/program/promtool.hpp"
 #include "sim/program/transcript.hpp"
 #include "sim/program/worker.hpp"
 #include "sim/run/drill_run.hpp"
@@ -52,7 +53,7 @@ int work(std::uint64_t seed, std::optional<std::uint64_t> lines_from) {
       lines.push_back(transcript_line(line));
     }
   };
-  const auto run = run_drill(parsed.drill, seed, profile.value(), keep, from);
+  const auto run = with_alerts(run_drill(parsed.drill, seed, profile.value(), keep, from));
   fmt::print("{}\n{:x}\n", drill::to_json(run.outcome), fmt::join(run.trace_marks, " "));
   for (const auto& probe : run.outcome.covered) {
     fmt::print("{}\t", probe);

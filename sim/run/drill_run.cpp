@@ -127,7 +127,7 @@ class Run final {
     outcome_.simulated = since_zero();
     outcome_.trace_hash = trace.hash();
     outcome_.covered = met_since(probes_before);
-    return {std::move(outcome_), trace.marks()};
+    return {std::move(outcome_), trace.marks(), watch_.scrapes()};
   }
 
  private:
@@ -362,7 +362,7 @@ class Run final {
   const drill::Drill& drill_;
   Town town_;
   SimDriver driver_;
-  OperatorWatch watch_{town_.record().scene()};
+  OperatorWatch watch_{town_.record().scene(), drill_.sim.alerts || drill_.has_alert_objective()};
   std::vector<std::vector<std::string>> victims_;  ///< Of each fault that has begun.
   drill::Sampled sampled_;
   drill::RunOutcome outcome_;

@@ -3,6 +3,7 @@
 #include "sim/drill/outcome.hpp"
 #include "sim/drill/plan.hpp"
 #include "sim/drill/profile.hpp"
+#include "sim/run/scrapes.hpp"
 #include "sim/world/trace.hpp"
 
 #include <cstdint>
@@ -17,6 +18,7 @@ namespace hearth::sim {
 struct DrillRun {
   drill::RunOutcome outcome;
   std::vector<std::uint64_t> trace_marks;  ///< `Trace::marks`.
+  Scrapes scrapes;                         ///< Empty unless the drill asks about alerts.
 };
 
 /// Plays `drill` once. A pure function of the drill, the seed, the profile and this build.

@@ -1,6 +1,7 @@
 #include "sim/run/operator_tools.hpp"
 
 #include "actors/directory/directory_machine.hpp"
+#include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
 #include "actors/health/service_findings.hpp"
 #include "actors/relay/relay_machine.hpp"
@@ -26,11 +27,26 @@ Role role_on_links(const SimNode& server) {
   }
 }
 
-void add_texts(std::vector<health::Finding>& found, const std::string& check,
+void add_texts(std::vector<health::Finding>& found, health::Check check,
                const std::vector<std::string>& texts) {
   for (const auto& text : texts) {
     found.push_back({check, text});
   }
+}
+
+void scrape_requests(const std::string& server, const Durations& served, std::uint64_t failed,
+                     Scrapes& scrapes) {
+  const std::string histogram = health::metric::request_durations;
+  double count = 0;
+  for (std::size_t i = 0; i < served.buckets.size(); ++i) {
+    count += static_cast<double>(served.buckets.at(i));
+    if (i < Durations::bounds.size()) {
+      scrapes.add(server, histogram + "_bucket", count,
+                  fmt::format(R"(,le="{}")", Durations::bounds.at(i)));
+    }
+  }
+  scrapes.add(server, histogram + "_count", count);
+  scrapes.add(server, health::metric::request_failures, static_cast<double>(failed));
 }
 
 }  // namespace
@@ -57,32 +73,30 @@ std::string OperatorTools::why_silent(const SimNode& server) const {
 }
 
 HealthChecks OperatorTools::role_checks(SimNode& server) {
-  auto& trends = trends_[&server];
-  trends = trends.life == server.lives() ? trends : Trends{server.lives()};
   const auto now = scene_.now();
   if (auto* edge = server.edge()) {
-    trends.requests.look(edge->routed(), edge->facts.failed, now);
-    auto checks = health::edge_checks(edge->facts, now);
-    checks.push_back(trends.requests.check());
-    return checks;
+    edge->facts.look(edge->routed(), now);
+    return health::edge_checks(edge->facts, now);
   }
+  auto life = lives_.find(&server);
+  if (life == lives_.end() || life->second.number != server.lives()) {
+    const health::LoadChecks fresh(role_on_links(server));
+    life = lives_.insert_or_assign(&server, Life{server.lives(), fresh}).first;
+  }
+  const auto* relay = server.machine<relay::RelayMachine>();
+  const auto* service = relay == nullptr ? server.service() : nullptr;
+  auto& load = life->second.checks;
   const auto& link = server.link_counters();
-  HealthChecks checks;
-  if (const auto* relay = server.machine<relay::RelayMachine>()) {
+  load.look({link.served, link.failed, *server.commits(), link.overloaded_until, link.peers,
+             world_.limits().link.sessions, service == nullptr ? 0 : service->homes_online()},
+            now);
+  auto checks = load.checks();
+  if (relay != nullptr) {
     const auto counts = relay->counts();
-    checks = health::relay_checks(counts, health::relay_load(counts, world_.limits().relay));
-  } else if (const auto* service = server.service()) {
-    trends.requests.look(link.served, link.failed, now);
-    trends.homes.look(service->homes_online(), now);
-    checks = {trends.requests.check(), trends.homes.check()};
+    std::ranges::move(
+        health::relay_checks(counts, health::relay_load(counts, world_.limits().relay)),
+        std::back_inserter(checks));
   }
-  trends.syncs.look(*server.commits(), 0, now);
-  checks.push_back(trends.syncs.check());
-  const auto sessions = static_cast<double>(world_.limits().link.sessions);
-  checks.push_back(
-      health::capacity_check("sessions", static_cast<double>(link.peers) / sessions, "sessions"));
-  checks.push_back(
-      health::overload_check(name_of(server.spec().role), now < link.overloaded_until.load()));
   return checks;
 }
 
@@ -104,24 +118,55 @@ HealthChecks OperatorTools::storage_checks(SimNode& server) const {
   return checks;
 }
 
-std::vector<health::Finding> OperatorTools::check_server(SimNode& server) {
-  if (!answers(server)) {
-    return {{"up", why_silent(server)}};
-  }
+HealthChecks OperatorTools::check_server(SimNode& server) {
   const auto role = role_on_links(server);
   const auto& list = server.member().nodes;
   const auto& clock = server.compared_clock();
   const auto connected = server.link_counters().servers.load();
   const bool is_struck = role != Role::client && list.find(server.id()) == nullptr;
-  std::vector<health::Finding> found;
-  for (const auto& checks :
-       {health::link_checks({role, list, *connected, clock.now(), clock.ahead(), is_struck}),
-        role_checks(server), storage_checks(server)}) {
-    for (const auto& check : checks) {
-      add_texts(found, check.name, check.problems);
+  auto checks =
+      health::link_checks({role, list, *connected, clock.now(), clock.ahead(), is_struck});
+  std::ranges::move(role_checks(server), std::back_inserter(checks));
+  std::ranges::move(storage_checks(server), std::back_inserter(checks));
+  return checks;
+}
+
+void OperatorTools::scrape(SimNode& server, const HealthChecks& checks, Scrapes& scrapes) const {
+  namespace metric = health::metric;
+  const auto add = [&](const char* name, auto value, const std::string& labels = {}) {
+    scrapes.add(server.name(), name, static_cast<double>(value), labels);
+  };
+  add(metric::build_info, 1,
+      fmt::format(R"(,role="{}",region="{}")", name_of(server.spec().role), server.spec().region));
+  for (const auto& check : checks) {
+    add(metric::check_ok, check.problems.empty(), fmt::format(R"(,check="{}")", check.name));
+  }
+  const auto& link = server.link_counters();
+  const auto connected = link.servers.load();
+  for (const auto role : {Role::directory, Role::super_peer}) {
+    add(metric::servers_connected,
+        std::ranges::count(*connected, role, [](const auto& each) { return each.second; }),
+        fmt::format(R"(,role="{}")", name_of(role)));
+  }
+  if (auto* edge = server.edge()) {
+    scrape_requests(server.name(), edge->routed(), edge->facts.failed, scrapes);
+  } else if (const auto* relay = server.machine<relay::RelayMachine>()) {
+    add(metric::draining, relay->is_draining());
+  } else if (server.spec().role == drill::Role::directory) {
+    scrape_requests(server.name(), link.served, link.failed, scrapes);
+    add(metric::groups, world_.groups());
+    add(metric::groups_with_quorum,
+        std::ranges::count_if(survey_from(server), [](const auto& each) {
+          return replication::health_of(each).has_quorum();
+        }));
+  }
+  if (const auto& store = world_.store()) {
+    for (const auto& spool : store->spools()) {
+      if (spool.is_running && spool.name == server.name()) {
+        add(metric::events_refused, spool.status.refused);
+      }
     }
   }
-  return found;
 }
 
 std::vector<replication::ClusterSurvey> OperatorTools::survey_from(const SimNode& viewer) const {
@@ -174,9 +219,20 @@ std::vector<health::Finding> OperatorTools::check_cluster() const {
   std::ranges::move(health::trouble_findings(roll_call(), viewer.member().nodes),
                     std::back_inserter(found));
   const auto name = [this](const NodeId& id) { return scene_.name_of(id); };
-  add_texts(found, "service", health::service_findings(viewer.service()->state(), name).problems);
+  add_texts(found, health::Check::service,
+            health::service_findings(viewer.service()->state(), name).problems);
+  std::map<NodeId, bool> is_drained;
+  for (const auto* server : world_.nodes(drill::Role::super_peer)) {
+    if (const auto* relay = server->machine<relay::RelayMachine>();
+        relay != nullptr && answers(*server)) {
+      is_drained[server->id()] = relay->is_draining();
+    }
+  }
+  add_texts(found, health::Check::drained,
+            health::drain_findings(is_drained, viewer.member().nodes).problems);
   if (const auto& last = scene_.last_export; last && !last->failure.empty()) {
-    add_texts(found, "export", health::export_warnings(last, viewer.compared_clock().now()));
+    add_texts(found, health::Check::export_failed,
+              health::export_warnings(last, viewer.compared_clock().now()));
   }
   return found;
 }

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "actors/health/cluster_findings.hpp"
-#include "actors/health/trends.hpp"
+#include "actors/health/server_checks.hpp"
 #include "sim/promises/scene.hpp"
+#include "sim/run/scrapes.hpp"
 
 #include <cstdint>
 #include <map>
@@ -19,20 +20,21 @@ class OperatorTools final {
 
   /// False for a server that is down, or that no other machine reaches, as when it is paused.
   [[nodiscard]] bool answers(const SimNode& server) const;
-  /// The failing checks of `server`. Call it about once a second.
-  [[nodiscard]] std::vector<health::Finding> check_server(SimNode& server);
+  /// What the operator finds at a server that does not answer.
+  [[nodiscard]] std::string why_silent(const SimNode& server) const;
+  /// All checks of a server that answers. Call it about once a second.
+  [[nodiscard]] HealthChecks check_server(SimNode& server);
+  /// Adds those metrics of a server that the critical alerts read.
+  void scrape(SimNode& server, const HealthChecks& checks, Scrapes& scrapes) const;
   /// As run at the first directory that answers.
   [[nodiscard]] std::vector<health::Finding> check_cluster() const;
 
  private:
-  struct Trends {
-    std::uint64_t life = 0;
-    health::DelayTrend requests = health::DelayTrend::of_requests();
-    health::DelayTrend syncs = health::DelayTrend::of_syncs();
-    health::HomeTrend homes = {};
+  struct Life {
+    std::uint64_t number = 0;
+    health::LoadChecks checks;
   };
 
-  [[nodiscard]] std::string why_silent(const SimNode& server) const;
   [[nodiscard]] HealthChecks role_checks(SimNode& server);
   [[nodiscard]] HealthChecks storage_checks(SimNode& server) const;
   [[nodiscard]] std::vector<replication::ClusterSurvey> survey_from(const SimNode& viewer) const;
@@ -40,7 +42,7 @@ class OperatorTools final {
 
   Scene& scene_;
   World& world_;
-  std::map<const SimNode*, Trends> trends_;
+  std::map<const SimNode*, Life> lives_;
 };
 
 }  // namespace hearth::sim

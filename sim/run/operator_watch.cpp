@@ -22,13 +22,13 @@ constexpr Millis finding_gap_max{3000};
 constexpr Millis finding_least{3000};
 
 /// A finding stays the same while only its counts change.
-std::string gist_of(const std::string& check, const std::string& text) {
-  auto gist = check;
+std::string deduplication_key(health::Check check, const std::string& text) {
+  std::string key(health::info_of(check).name);
   std::istringstream words(text);
   for (std::string word; words >> word;) {
-    gist += word.find_first_not_of("0123456789.,") == std::string::npos ? "" : word;
+    key += word.find_first_not_of("0123456789.,") == std::string::npos ? "" : word;
   }
-  return gist;
+  return key;
 }
 
 std::string without_groups(const std::string& text) {
@@ -57,13 +57,25 @@ std::string OperatorWatch::with_names(std::string text) const {
   return text;
 }
 
+std::string OperatorWatch::first_named_in(const std::string& text) const {
+  auto first = std::string::npos;
+  std::string name;
+  for (const auto& [label, server] : servers_by_label_) {
+    if (const auto at = text.find(label); at < first) {
+      first = at;
+      name = server->name();
+    }
+  }
+  return name;
+}
+
 void OperatorWatch::note(const health::Finding& finding, const std::string& server, Millis now) {
   const auto text = without_groups(finding.text);
-  const auto [newest, is_new] =
-      newest_by_gist_.try_emplace({server, gist_of(finding.check, text)}, findings_.size());
+  const auto [newest, is_new] = newest_by_key_.try_emplace(
+      {server, deduplication_key(finding.check, text)}, findings_.size());
   if (is_new || now - findings_[newest->second].end > finding_gap_max) {
     newest->second = findings_.size();
-    findings_.push_back({finding.check, with_names(text), {}, now});
+    findings_.push_back({finding.check, with_names(text), {}, now, now, first_named_in(text)});
     findings_.back().servers.resize(server.empty() ? 0 : 1, server);
   }
   findings_[newest->second].end = now + look_period;
@@ -101,12 +113,22 @@ void OperatorWatch::look(Millis now) {
     servers_by_label_.try_emplace(to_text(server->id()).substr(0, 8), server);
   }
   std::map<std::string, bool> answers_by_region;
+  const bool is_scraped = takes_scrapes_ && scrapes_.is_due(now);
+  if (is_scraped) {
+    scrapes_.begin();
+  }
   for (auto* server : servers) {
-    const auto found = tools_.check_server(*server);
+    const bool answers = tools_.answers(*server);
+    const auto checks = answers ? tools_.check_server(*server) : HealthChecks();
+    const auto found = health::findings_in(checks);
     for (const auto& finding : found) {
       note(finding, server->name(), now);
     }
-    const bool answers = found.empty() || found.front().check != "up";
+    if (!answers) {
+      note({health::Check::up, tools_.why_silent(*server)}, server->name(), now);
+    } else if (is_scraped) {
+      tools_.scrape(*server, checks, scrapes_);
+    }
     if (server->spec().role != drill::Role::edge) {
       answers_by_region[server->spec().region] |= answers;
     }
@@ -115,7 +137,7 @@ void OperatorWatch::look(Millis now) {
   }
   for (const auto& [region, answers] : answers_by_region) {
     if (!answers) {
-      note({"region", "no directory or super-peer answers"}, "region " + region, now);
+      note({health::Check::region, "no directory or super-peer answers"}, "region " + region, now);
     }
   }
   for (const auto& finding : tools_.check_cluster()) {
@@ -125,13 +147,13 @@ void OperatorWatch::look(Millis now) {
 
 std::vector<drill::Finding> OperatorWatch::findings() const {
   std::vector<drill::Finding> joined;
-  std::map<std::string, std::size_t> newest_by_gist;
+  std::map<std::string, std::size_t> newest_by_key;
   for (const auto& finding : findings_) {
     if (finding.end - finding.begin < finding_least) {
       continue;
     }
     const auto [newest, is_new] =
-        newest_by_gist.try_emplace(gist_of(finding.check, finding.text), joined.size());
+        newest_by_key.try_emplace(deduplication_key(finding.check, finding.text), joined.size());
     if (is_new || finding.servers.empty() ||
         finding.begin - joined[newest->second].begin > finding_gap_max) {
       newest->second = joined.size();

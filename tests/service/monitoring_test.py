@@ -7,10 +7,12 @@ import subprocess
 import tempfile
 import unittest
 
-from cluster import MEDIA, EdgeCluster, free_port, wait_for
+from cluster import MEDIA, Cluster, EdgeCluster, free_port, wait_for
 from prometheus import MONITORING, Prometheus
+from suite import PATIENCE
 
 RULES = (MONITORING / "alerts.yml").read_text()
+REGIONS = ("eu", "us", "ap")
 
 
 class MonitoringTest(unittest.TestCase):
@@ -42,6 +44,37 @@ class MonitoringTest(unittest.TestCase):
         for query in queries:
             wait_for(query, lambda query=query: prometheus.query(query), pause=0.5)
         wait_for("all alerts to rest", lambda: not prometheus.alerts("pending|firing"), pause=0.5)
+
+    def watched_cluster(self):
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        cluster = Cluster([MEDIA / "Photos"], options=["--drills"])
+        self.addCleanup(cluster.close)
+        servers = [each for each in cluster.start().ready["processes"]
+                   if each["role"] in ("directory", "super-peer")]
+        prometheus = self.enterContext(Prometheus(work / "prometheus", free_port()))
+        prometheus.scrape(each["admin"] for each in servers)
+        wait_for("every server", lambda: len(prometheus.query("hearth_build_info")) == len(servers),
+                 pause=0.5)
+        return cluster, prometheus
+
+    def assert_fires(self, prometheus, name):
+        (alert,) = wait_for(name, lambda: [each for each in prometheus.alerts()
+                                           if each["alertname"] == name], pause=0.5)
+        self.assertEqual(alert["severity"], "critical")
+
+    def test_draining_every_super_peer_wakes_somebody(self):
+        cluster, prometheus = self.watched_cluster()
+        for region in REGIONS:
+            folder = cluster.one("super-peer", region)["data"]
+            self.assertEqual(cluster.run("node", "drain", "--data", folder).returncode, 0)
+        self.assert_fires(prometheus, "HearthNoSuperPeer")
+
+    def test_stopping_every_directory_wakes_somebody(self):
+        cluster, prometheus = self.watched_cluster()
+        for region in REGIONS:
+            order = {"order": "kill", "process": f"directory-{region}", "for_ms": PATIENCE * 1000}
+            self.assertEqual(cluster.order(order), {"ok": True})
+        self.assert_fires(prometheus, "HearthNoDirectory")
 
 
 if __name__ == "__main__":

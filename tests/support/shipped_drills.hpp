@@ -35,7 +35,8 @@ inline std::vector<std::string> shipped_names() {
 /// What tells faults apart: all of "disk.full", or only "disk".
 enum class FaultGrain : std::uint8_t { kind, family };
 
-/// The long run plays every drill. The quick one plays the smallest drill with each fault.
+/// The long run plays every drill. The quick one plays the smallest drill with each fault, and
+/// leaves those that need promtool to tests/system/drills/drill_alerts_test.py.
 inline std::vector<std::string> played_names(FaultGrain grain) {
   std::vector<drill::Drill> drills;
   for (const auto& name : shipped_names()) {
@@ -43,7 +44,9 @@ inline std::vector<std::string> played_names(FaultGrain grain) {
     if (!loaded || is_long_run()) {
       return shipped_names();
     }
-    drills.push_back(std::move(loaded.value()));
+    if (!loaded.value().has_alert_objective()) {
+      drills.push_back(std::move(loaded.value()));
+    }
   }
   std::ranges::sort(drills, {}, [](const drill::Drill& each) {
     return std::tuple(each.topology.homes + each.topology.clients, each.name);

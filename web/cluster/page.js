@@ -57,10 +57,13 @@ function serversOf({ servers = [], findings = [] }) {
   /** @type {Map<string, number>} */
   const counts = new Map();
   return servers.map((server) => {
-    const kind = `${server.region}/${server.role}`;
+    // An edge that is down has no region if the signer of its permit has left.
+    const region = server.region || "Region unknown";
+    const kind = `${region}/${server.role}`;
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
-    const state = troubled.has(server.id) ? "troubled" : "up";
-    return { ...server, name: `${kind}/${counts.get(kind)}`, state: server.up ? state : "down" };
+    const name = `${kind}/${counts.get(kind)}`;
+    const state = troubled.has(server.id) || server.drained ? "troubled" : "up";
+    return { ...server, region, name, state: server.up ? state : "down" };
   });
 }
 
@@ -69,8 +72,10 @@ let findingsShown = "";
 /** @type {(answer: ClusterAnswer, servers: DrawnServer[]) => void} */
 function showFindings({ findings, warnings = [] }, servers) {
   // The picture is some seconds ahead of the findings, which must not contradict it meanwhile.
-  const down = servers.filter(({ state }) => state === "down").length;
-  const isKnown = findings && (findings.length > 0 || down === 0);
+  // No finding need follow for an edge, because no node list has it.
+  const missing = servers.filter(({ state }) => state === "down");
+  const down = missing.length;
+  const isKnown = findings && (findings.length > 0 || missing.every(({ role }) => role === "edge"));
   const count = findings?.length ?? 0;
   const verdict = count > 0 ? `${count} finding${count === 1 ? "" : "s"}` : "Healthy";
   write(part("verdict"), down > 0 ? `${down} down` : findings ? verdict : "");
@@ -110,6 +115,11 @@ async function look() {
   servers = answer.error ? servers.map((each) => ({ ...each, ...unknown })) : serversOf(answer);
   await demo?.follow(servers);
   part("cluster").hidden = false;
+  if (answer.name && !answer.demo) {
+    const name = answer.domain ? `${answer.domain} (${answer.name})` : answer.name;
+    write(part("name"), name);
+    document.title = `${name} · Hearth cluster`;
+  }
   window.drawCluster(part("picture"), { regions: [], servers }, demo?.buttonFor);
   showFindings(answer, servers);
   return answer.error ?? "";

@@ -44,6 +44,7 @@
   border-left: 4px solid var(--hcp-up); }
 .hcp-label { font-weight: 600; }
 .hcp-facts { color: var(--hcp-muted); }
+.hcp-machine { color: var(--hcp-muted); font-size: .75rem; }
 .hcp:not(.hcp-dense) .hcp-carries { background: var(--hcp-flow-fill); }
 .hcp:not(.hcp-dense) .hcp-carries .hcp-facts { color: var(--hcp-flow); }
 .hcp-troubled { background: var(--hcp-warn-fill); border-color: var(--hcp-warn); }
@@ -82,19 +83,20 @@
     `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
 
   /** @type {(server: DrawnServer) => string[]} */
-  const factsOf = ({ role, state, leads, homes, streams }) => {
+  const factsOf = ({ role, state, leads, homes, streams, drained }) => {
     if (state === "down") return ["down"];
     const facts = {
       directory: [leads > 0 ? `leads ${counted(leads, "group")}` : "follows"],
       "super-peer": [counted(homes, "home"), counted(streams, "stream")],
       edge: [counted(streams, "stream")],
     }[role];
+    if (drained) return ["drained", ...facts];
     return state === "troubled" ? ["troubled", ...facts] : facts;
   };
 
   /** @type {(server: DrawnServer, buttonFor?: ButtonFor) => HTMLElement} */
   const tileOf = (server, buttonFor) => {
-    const { name, role, state, id } = server;
+    const { name, role, state, id, host, release } = server;
     const label = box("label", id ?? `${role} ${name.slice(name.lastIndexOf("/") + 1)}`);
     const facts = factsOf(server).map((fact) =>
       Object.assign(document.createElement("span"), { className: "hcp-fact", textContent: fact }),
@@ -104,6 +106,8 @@
       box("head", label, buttonFor?.([server])),
       box("facts", ...facts),
     );
+    const machine = [host, release].filter(Boolean).join(" · ");
+    if (machine) tile.append(box("machine", machine));
     if (role === "directory") {
       const length = state === "down" ? 0 : server.leads;
       tile.append(box("leads", ...Array.from({ length }, () => box("lead"))));
@@ -121,7 +125,8 @@
     // A stream through an edge passes a super-peer too, so the two counts must not be added.
     const streams = Math.max(total("super-peer", "streams"), total("edge", "streams"));
     const isLost = servers.length > 0 && running.length === 0;
-    const name = box("name", isLost ? `${region} is down` : region);
+    const hasOwnServers = servers.some(({ role }) => role !== "edge");
+    const name = box("name", isLost && hasOwnServers ? `${region} is down` : region);
     const card = box("region", box("head", name, buttonFor?.(servers, region)));
     for (const [role, title] of lanes) {
       const own = servers.filter((server) => server.role === role);

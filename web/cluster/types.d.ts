@@ -16,6 +16,10 @@ interface DrawnServer {
   streams: number;
   /** The first digits of its id, by which findings name it. */
   id?: string;
+  /** The page of a running cluster has these, unless it has hundreds of servers. */
+  host?: string;
+  release?: string;
+  drained?: boolean;
 }
 
 interface ClusterSnapshot {
@@ -40,6 +44,10 @@ interface Window {
 /** The answer to GET /api/cluster. */
 interface ClusterAnswer {
   error?: string;
+  /** As `hearth status` names the cluster. */
+  name?: string;
+  /** Of the service. Empty if it has no edge. */
+  domain?: string;
   servers?: (Omit<DrawnServer, "name" | "state"> & { id: string; up: boolean })[];
   findings?: { text: string; alert: string; runbook: string }[];
   warnings?: string[];

@@ -159,6 +159,7 @@ void add_run(CLI::App& app, Chosen& chosen) {
   run->add_option("--report", settings->report, "Write report.json and report.html to this folder");
   run->add_flag("--check-determinism", settings->check_determinism,
                 "Play every seed twice and tell where the runs part");
+  run->add_flag("--alerts", settings->alerts, "Let promtool say which critical alerts fire");
   run->add_flag("--json", settings->json, "The report as JSON");
   auto* live = run->add_option(
       "--on", settings->on,

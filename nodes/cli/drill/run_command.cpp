@@ -44,6 +44,7 @@ class Rehearsal final {
       : settings_(settings), drill_(std::move(drill)), profile_(std::move(profile)) {
     const auto seeds = last_seed(settings, drill_) - settings.seeds.first + 1;
     results_.resize(seeds * copies());
+    drill_.sim.alerts = drill_.sim.alerts || settings.alerts;
   }
 
   /// Errors: as of `sim::play`; what ended before stays.
@@ -180,12 +181,12 @@ bool write_report(const drill::Report& report, const std::filesystem::path& fold
          write_file(folder / "report.html", drill::to_html(report));
 }
 
-/// `drills` are in the order of the variations. Errors: as of `sim::play`.
-Result<drill::WhatIf> play_variations(RunSettings settings, const std::vector<drill::Drill>& drills,
-                                      const drill::Profile& profile) {
+/// `drills` are in the order of the variations. `what_if` gets each one whose seeds have all been
+/// played. Errors: as of `sim::play`.
+Result<void> play_variations(RunSettings settings, const std::vector<drill::Drill>& drills,
+                             const drill::Profile& profile, drill::WhatIf& what_if) {
   constexpr std::uint64_t usual_seeds = 5;
   settings.seeds.last = settings.seeds.last == 0 ? usual_seeds : settings.seeds.last;
-  drill::WhatIf what_if;
   for (const auto& variation : std::exchange(settings.variations, {})) {
     settings.variations = {variation};
     Rehearsal rehearsal(settings, drills.at(what_if.size()), profile);
@@ -197,7 +198,7 @@ Result<drill::WhatIf> play_variations(RunSettings settings, const std::vector<dr
       what_if.push_back({variation, std::move(*report)});
     }
   }
-  return what_if;
+  return {};
 }
 
 /// It succeeds if the drill holds with any of the values.
@@ -215,12 +216,17 @@ DrillExit run_what_if(const RunSettings& settings) {
   if (!profile || !(folder.empty() || can_write(folder / "what-if.html"))) {
     return DrillExit::usage;
   }
-  const auto played = play_variations(settings, drills, *profile);
+  drill::WhatIf what_if;
+  const auto played = play_variations(settings, drills, *profile, what_if);
+  auto failure = DrillExit::failed;
   if (!played) {
-    say(played.error().detail);
-    return played.error().code == ErrorCode::stopping ? DrillExit::interrupted : DrillExit::failed;
+    say(fmt::format("{} after {} of {} values", played.error().detail, what_if.size(),
+                    drills.size()));
+    failure = played.error().code == ErrorCode::stopping ? DrillExit::interrupted : failure;
   }
-  const auto& what_if = played.value();
+  if (what_if.empty()) {
+    return failure;
+  }
   fmt::print("{}", settings.json ? drill::to_json(what_if) + "\n" : drill::to_text(what_if));
   bool written = folder.empty() || write_file(folder / "what-if.html", drill::to_html(what_if));
   bool holds = false;
@@ -229,7 +235,7 @@ DrillExit run_what_if(const RunSettings& settings) {
     written = written && (folder.empty() || write_report(report, folder / std::to_string(i + 1)));
     holds = holds || report.verdict == drill::Verdict::held;
   }
-  return holds && written ? DrillExit::held : DrillExit::failed;
+  return played && holds && written ? DrillExit::held : failure;
 }
 
 }  // namespace

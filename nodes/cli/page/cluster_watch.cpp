@@ -20,7 +20,7 @@ constexpr Millis cluster_probe_period{30'000};
 constexpr Millis findings_life{30'000};
 
 Json finding_json(const health::Finding& finding, const seal::NodeList& nodes) {
-  const auto alert = health::alert_of(finding.check).name;
+  const auto alert = health::info_of(finding.check).alert;
   return {{"text", with_hosts(finding.text, nodes)},
           {"alert", alert},
           {"runbook", health::runbook_of(alert)}};
@@ -86,6 +86,9 @@ Json ClusterWatch::check() {
     for (const auto& finding : part) {
       findings.push_back(finding_json(finding, probed_.nodes));
     }
+  }
+  for (auto& warning : found.value().warnings) {
+    warning = with_hosts(warning, probed_.nodes);
   }
   return {{"findings", std::move(findings)}, {"warnings", found.value().warnings}};
 }

@@ -91,10 +91,10 @@ Result<std::vector<health::Finding>> ClusterClient::problems() const {
     }
     if (answer.value().starts_with(order)) {
       std::istringstream lines(answer.value().substr(order.size()));
-      for (health::Finding each;
-           (order != OperatorSocket::checks_order || std::getline(lines, each.check, '\t')) &&
-           std::getline(lines, each.text);) {
-        found.push_back(each);
+      for (std::string name, text;
+           (order != OperatorSocket::checks_order || std::getline(lines, name, '\t')) &&
+           std::getline(lines, text);) {
+        found.push_back({health::check_named(name), text});
       }
       break;
     }

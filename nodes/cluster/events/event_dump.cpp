@@ -1,5 +1,6 @@
 #include "nodes/cluster/events/event_dump.hpp"
 
+#include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
@@ -237,7 +238,7 @@ void EventDump::publish(Metrics& metrics) const {
   };
   publish_counter("hearth_events_accepted_total", "Events that were synced to the spool.",
                   status_.accepted);
-  publish_counter("hearth_events_refused_total", "Events that were lost to a full spool.",
+  publish_counter(health::metric::events_refused, "Events that were lost to a full spool.",
                   status_.refused + dropped_);
   publish_counter("hearth_events_shipped_total", "Events that the store has taken.",
                   status_.shipped);

@@ -16,7 +16,6 @@
 #include "nodes/common/process/log_copy.hpp"
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/process/operator_socket.hpp"
-#include "nodes/common/process/outcome_metrics.hpp"
 #include "nodes/common/process/password_workers.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "storage/rocks_event_log.hpp"
@@ -66,11 +65,15 @@ HealthChecks operators_checks(const NodeProcess& process, const CertificateFile&
     found.warnings.clear();
   }
   std::ranges::move(orders.warnings(), std::back_inserter(found.warnings));
+  auto drains = roster.drains();
+  std::ranges::move(drains.warnings, std::back_inserter(found.warnings));
   for (const auto& warning : found.warnings) {
     found.problems.push_back(std::string(OperatorSocket::warning_prefix) + warning);
   }
   all.push_back({"service", std::move(found.problems)});
   all.push_back({"roster", roster.findings()});
+  all.push_back({"drained", std::move(drains.problems)});
+  all.push_back({"requests", roster.failing_servers()});
   return all;
 }
 
@@ -118,9 +121,6 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   const auto replicas = std::make_shared<ReplicaHealth>(process.membership().groups, post, emit);
   process.watch(replicas);
   process.watch(std::make_shared<ExportHealth>(process.data()));
-  process.watch(std::make_shared<TrendHealth<health::HomeTrend>>(
-      health::HomeTrend(),
-      [service](auto& trend, Instant now) { trend.look(service->homes_online(), now); }));
   const auto answer = [&socket, replicas](const replication::OperatorReply& reply) {
     reply.id == ReplicaHealth::request_id ? replicas->take(reply.answer) : socket.answer(reply);
   };
@@ -140,7 +140,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
       {.avatars = options.node.store ? avatars.port() : nullptr, .service = service});
   actors.insert(actors.end(), admission.value().begin(), admission.value().end());
   actors.insert(actors.end(), {dump.value()->actor(), roster.actor()});
-  auto served = process.start(std::move(actors));
+  auto served = process.start(std::move(actors), [service] { return service->homes_online(); });
   if (served) {
     served = process.serve({});
   }

@@ -25,15 +25,13 @@ void EdgeHealth::poll(Instant now) {
   const std::lock_guard lock(mutex_);
   facts_.load = static_cast<double>(engine_->counters().connections.load()) /
                 static_cast<double>(browsers_max_);
-  requests_.look(engine_->routed(), facts_.failed, now);
+  facts_.look(engine_->routed(), now);
   tell_({facts_.load >= health::crowded_share});
 }
 
 HealthChecks EdgeHealth::checks() const {
   const std::lock_guard lock(mutex_);
-  auto all = health::edge_checks(facts_, steady_now());
-  all.push_back(requests_.check());
-  return all;
+  return health::edge_checks(facts_, steady_now());
 }
 
 void EdgeHealth::publish(Metrics& metrics) const {

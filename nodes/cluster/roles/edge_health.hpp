@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/health/server_checks.hpp"
-#include "actors/health/trends.hpp"
 #include "nodes/cluster/edge/edge_engine.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 
@@ -32,7 +31,6 @@ class EdgeHealth final : public HealthSource {
   const edge::EdgeEngine* engine_ = nullptr;
   mutable std::mutex mutex_;  ///< For the members below.
   health::EdgeFacts facts_;
-  health::DelayTrend requests_ = health::DelayTrend::of_requests();
 };
 
 }  // namespace hearth::cli

@@ -1,5 +1,6 @@
 #include "nodes/cluster/roles/relay_gauges.hpp"
 
+#include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
 
 #include <algorithm>
@@ -12,14 +13,15 @@ namespace hearth::cli {
 RelayGauges::RelayGauges(const relay::RelayLimits& limits, std::uint64_t bandwidth, Ports ports)
     : limits_(limits), bandwidth_(bandwidth), ports_(std::move(ports)) {}
 
-void RelayGauges::take(const relay::RelayCounts& counts) {
+void RelayGauges::take(const relay::DrainShown& shown) {
+  is_draining_ = shown.draining;
   const std::lock_guard lock(mutex_);
-  counts_ = counts;
+  counts_ = shown.counts;
   constexpr std::size_t releases_max = 64;  // A home can claim any.
   for (auto& [name, homes] : releases_) {
     homes = 0;
   }
-  for (const auto& [number, homes] : counts.homes_by_release) {
+  for (const auto& [number, homes] : counts_.homes_by_release) {
     const auto name =
         number == 0 ? "0.5 or older"
                     : fmt::format("{}.{}.{}", number >> 16U, number >> 8U & 0xFFU, number & 0xFFU);
@@ -65,6 +67,8 @@ void RelayGauges::publish(Metrics& metrics) const {
   }
   publish_gauge(metrics, "hearth_relay_homes", "Homes that are attached here.", counts_.homes);
   publish_gauge(metrics, "hearth_relay_homes_max", "The limit on homes.", limits_.homes);
+  publish_gauge(metrics, health::metric::draining, "1 while this super-peer is drained.",
+                is_draining_ ? 1 : 0);
   publish_gauge(metrics, "hearth_relay_ejected",
                 "1 while clients have found this super-peer slow, and are sent elsewhere.",
                 counts_.is_ejected ? 1 : 0);

@@ -3,6 +3,7 @@
 #include "actors/relay/relay_ports.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <mutex>
@@ -25,9 +26,10 @@ class RelayGauges final : public HealthSource {
   RelayGauges(const relay::RelayLimits& limits, std::uint64_t bandwidth, Ports ports);
 
   /// Any thread.
-  void take(const relay::RelayCounts& counts);
+  void take(const relay::DrainShown& shown);
   /// As counted about a second ago. Any thread.
   [[nodiscard]] std::size_t homes() const;
+  [[nodiscard]] bool is_draining() const { return is_draining_; }
 
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& metrics) const override;
@@ -41,6 +43,7 @@ class RelayGauges final : public HealthSource {
   Ports ports_;
   Instant polled_at_{};
   std::uint64_t bytes_sent_ = 0;
+  std::atomic<bool> is_draining_ = false;
   mutable std::mutex mutex_;  ///< For the members below.
   relay::RelayCounts counts_;
   std::map<std::string, std::size_t> releases_;  ///< Also those that no home has any more.

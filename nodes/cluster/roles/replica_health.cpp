@@ -1,6 +1,7 @@
 #include "nodes/cluster/roles/replica_health.hpp"
 
 #include "actors/health/cluster_findings.hpp"
+#include "actors/health/metric_names.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
@@ -31,6 +32,7 @@ void ReplicaHealth::add(const replication::ClusterSurvey& survey) {
   }
   if (current_.findings.size() < findings_max) {
     current_.findings.insert(group.findings.begin(), group.findings.end());
+    current_.findings.insert(group.wrong_clocks.begin(), group.wrong_clocks.end());
   }
   if (group.leader != nullptr) {
     const auto& leader = group.leader->node;
@@ -79,8 +81,8 @@ HealthChecks ReplicaHealth::checks() const {
 
 void ReplicaHealth::publish(Metrics& metrics) const {
   const std::lock_guard lock(mutex_);
-  publish_gauge(metrics, "hearth_raft_groups", "Raft groups of the cluster.", groups_);
-  publish_gauge(metrics, "hearth_raft_groups_with_quorum", "Groups with a leader and a majority.",
+  publish_gauge(metrics, health::metric::groups, "Raft groups of the cluster.", groups_);
+  publish_gauge(metrics, health::metric::groups_with_quorum, "Groups with a leader and a majority.",
                 finished_.with_quorum);
   publish_gauge(metrics, "hearth_raft_groups_led", "Groups that this directory leads.",
                 finished_.led_here);

@@ -10,13 +10,56 @@
 #include "nodes/common/process/short_node.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/terminal.hpp"
 
+#include <algorithm>
+#include <array>
 #include <condition_variable>
 #include <fmt/format.h>
+#include <unistd.h>
 #include <utility>
 
 namespace hearth::cli {
+namespace {
+
+/// Longer than a failover or a restart takes, with the 15 s for which the checks remember it.
+constexpr Millis failing_reported_after{60'000};
+
+std::string reported_host() {
+  std::array<char, fleet::server_label_bytes_max + 1> name{};
+  const bool fits = ::gethostname(name.data(), name.size()) == 0 && is_utf8(name.data());
+  return fits ? name.data() : "";
+}
+
+std::string roster_label(const NodeId& id, const seal::NodeList& nodes) {
+  const auto* node = nodes.find(id);
+  return node == nullptr
+             ? fmt::format("the edge ({:.8})", to_text(id))
+             : fmt::format("{} {} ({:.8})", name_of(node->role), node->region, to_text(id));
+}
+
+/// Runs a roster of its own for up to 3 s, until the directories' answers make `is_enough` true.
+fleet::RosterState ask_rosters(const seal::Identity& self, const seal::NodeList& nodes,
+                               bool (*is_enough)(const fleet::RosterState&)) {
+  constexpr Millis timeout{3000};
+  std::mutex mutex;
+  std::condition_variable changed;
+  fleet::RosterState last;
+  const auto take = [&](const fleet::RosterState& state) {
+    const std::lock_guard lock(mutex);
+    last = state;
+    changed.notify_one();
+  };
+  const auto machine = std::make_shared<fleet::RosterMachine>(self.id, nodes, fleet::KnownEdges{});
+  const ShortNode node(self, Role::client, nodes,
+                       {node_actor<fleet::RosterMachine>(machine, take)});
+  std::unique_lock lock(mutex);
+  changed.wait_for(lock, timeout, [&] { return is_enough(last); });
+  return last;
+}
+
+}  // namespace
 
 Roster::Roster(NodeProcess& process, std::shared_ptr<directory::ServiceView> view, Edge edge,
                std::function<fleet::ServerLoad()> load)
@@ -53,12 +96,27 @@ fleet::RosterState Roster::state() const {
   return state_;
 }
 
+fleet::ServerLoad Roster::own_load() {
+  const auto checks = process_.checks();
+  const auto fails = [&checks](std::string_view name) {
+    const auto found = std::ranges::find(checks, name, &HealthCheck::name);
+    return found != checks.end() && !found->problems.empty();
+  };
+  if (!fails("requests") && !fails("line")) {
+    served_well_at_ = steady_now();
+  }
+  fails_users_ = steady_now() - served_well_at_ >= failing_reported_after;
+  auto load = load_ ? load_() : fleet::ServerLoad{};
+  load.is_leaving = fails("member");
+  load.fails_users = fails_users_;
+  load.release = version;
+  load.host = edge_.take_permit ? reported_host() : "";
+  return load;
+}
+
 void Roster::look() {
   const auto shown = state();
-  fleet::RosterFacts facts{process_.clock().now(), {{}, edge_.has_join_token}};
-  if (load_) {
-    facts.own.load = load_();
-  }
+  fleet::RosterFacts facts{process_.clock().now(), {{}, edge_.has_join_token, own_load()}};
   // The processes of a `hearth serve` share a disk, so its directory speaks for all.
   if (const auto problem = disk_problem(process_.data()); problem && (view_ || !is_of_server_)) {
     const bool fits = problem->size() <= fleet::disk_problem_bytes_max && is_utf8(*problem);
@@ -110,32 +168,52 @@ std::vector<std::string> Roster::findings() const {
     }
   }
   for (const auto& [id, problem] : shown.disk_problems) {
-    const auto* node = nodes.find(id);
-    const auto who = node == nullptr ? std::string("the edge")
-                                     : fmt::format("{} {}", name_of(node->role), node->region);
-    found.push_back(fmt::format("{} ({:.8}): {}", who, to_text(id), printable(problem)));
+    found.push_back(fmt::format("{}: {}", roster_label(id, nodes), printable(problem)));
   }
   return found;
 }
 
+std::vector<std::string> Roster::failing_servers() const {
+  auto loads = state().loads;
+  loads[process_.identity().id].fails_users = fails_users_;
+  const auto service = view_->state();
+  std::vector<std::string> found;
+  for (const auto& [id, load] : loads) {
+    // The last load of an edge outlasts its session.
+    const bool runs = service.nodes.find(id) != nullptr ||
+                      std::ranges::count(service.edges, id, &seal::EdgePermit::edge) > 0;
+    if (load.fails_users && runs) {
+      found.push_back(roster_label(id, service.nodes) +
+                      " has served users badly for over a minute: unless another finding names "
+                      "the cause, run `hearth node status` there");
+    }
+  }
+  return found;
+}
+
+health::DrainFindings Roster::drains() const {
+  const auto nodes = view_->state().nodes;
+  std::map<NodeId, bool> is_drained;
+  for (const auto& [id, load] : state().loads) {
+    // A member drains before it leaves, and nobody should undrain it.
+    const auto* node = nodes.find(id);
+    if (node != nullptr && node->role == Role::super_peer && !load.is_leaving) {
+      is_drained[id] = load.is_draining;
+    }
+  }
+  return health::drain_findings(is_drained, nodes);
+}
+
 Bytes fetch_permit(const NodeProcess& process) {
-  constexpr Millis patience{3000};
-  std::mutex mutex;
-  std::condition_variable handed;
-  Bytes permit;
-  const auto take = [&](const fleet::RosterState& state) {
-    const std::lock_guard lock(mutex);
-    permit = state.permit;
-    handed.notify_one();
+  const auto has_permit = [](const fleet::RosterState& state) { return !state.permit.empty(); };
+  return ask_rosters(process.identity(), process.membership().nodes, has_permit).permit;
+}
+
+std::uint32_t count_open_super_peers(const seal::NodeList& nodes) {
+  const auto is_told = [](const fleet::RosterState& state) {
+    return state.open_super_peers.has_value();
   };
-  const auto nodes = process.membership().nodes;
-  const auto machine =
-      std::make_shared<fleet::RosterMachine>(process.identity().id, nodes, fleet::KnownEdges{});
-  const ShortNode node(process.identity(), Role::client, nodes,
-                       {node_actor<fleet::RosterMachine>(machine, take)});
-  std::unique_lock lock(mutex);
-  handed.wait_for(lock, patience, [&permit] { return !permit.empty(); });
-  return permit;
+  return ask_rosters(seal::Identity::generate(), nodes, is_told).open_super_peers.value_or(0);
 }
 
 }  // namespace hearth::cli

@@ -2,9 +2,12 @@
 
 #include "actors/directory/service_view.hpp"
 #include "actors/fleet/roster_machine.hpp"
+#include "actors/health/cluster_findings.hpp"
 #include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/node_process.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
+#include <atomic>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -35,10 +38,14 @@ class Roster {
   [[nodiscard]] NodeActor actor();
   /// Of a directory: a cause and a remedy for each refused edge and each full disk. Any thread.
   [[nodiscard]] std::vector<std::string> findings() const;
+  /// Likewise for each server that has served users badly for a minute.
+  [[nodiscard]] std::vector<std::string> failing_servers() const;
+  [[nodiscard]] health::DrainFindings drains() const;
   [[nodiscard]] fleet::RosterState state() const;  ///< Any thread.
 
  private:
   void look();
+  [[nodiscard]] fleet::ServerLoad own_load();
   void keep_edges(const fleet::RosterState& shown, fleet::RosterFacts& facts);
   void keep_permit(const fleet::RosterState& shown);
 
@@ -49,6 +56,8 @@ class Roster {
   bool is_of_server_;        ///< The process belongs to a `hearth serve`.
   fleet::KnownEdges saved_;  ///< What the file has.
   Bytes last_permit_;
+  Instant served_well_at_ = steady_now();
+  std::atomic<bool> fails_users_ = false;
   ActorInput<fleet::RosterFacts> input_;
   mutable std::mutex mutex_;
   fleet::RosterState state_;
@@ -58,5 +67,8 @@ class Roster {
 /// For an edge whose permit has ended: asks the directories for one that the operator has signed
 /// anew, for up to 3 s. Call it before `process.start`. Returns no bytes if there is none.
 [[nodiscard]] Bytes fetch_permit(const NodeProcess& process);
+
+/// Asks a directory how many super-peers take homes, for up to 3 s. Returns 0 if none tells.
+[[nodiscard]] std::uint32_t count_open_super_peers(const seal::NodeList& nodes);
 
 }  // namespace hearth::cli

@@ -1,9 +1,12 @@
 #include "nodes/cluster/roles/server_overview.hpp"
 
 #include "nodes/cluster/admin/service_findings.hpp"
+#include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <map>
@@ -30,10 +33,16 @@ std::string overview_refusal(const Error& why) {
 
 ServerOverview::ServerOverview(const NodeProcess& process, const directory::ServiceView& view,
                                const Roster& roster)
-    : process_(process), view_(view), roster_(roster) {
+    : process_(process),
+      view_(view),
+      roster_(roster),
+      cluster_name_(founding_name(process.signed_list(), process.roots())) {
   const auto answer = [this](std::uint64_t /*id*/,
                              std::string_view /*order*/) -> Result<std::optional<std::string>> {
-    auto json = servers_json();
+    auto json = servers_json(true);
+    if (json.size() > order_bytes_max) {
+      json = servers_json(false);
+    }
     if (json.size() > order_bytes_max) {
       return Error{ErrorCode::limit_reached, "the page shows about 700 servers: use Grafana"};
     }
@@ -53,8 +62,9 @@ void ServerOverview::watch_leader(std::function<NodeId()> leader) {
   leaders_.push_back(std::move(leader));
 }
 
-std::string ServerOverview::servers_json() const {
+std::string ServerOverview::servers_json(bool with_details) const {
   auto known = roster_.state();
+  known.loads[process_.identity().id].release = version;
   const auto service = view_.state();
   std::map<NodeId, std::size_t> leads;
   const std::lock_guard lock(mutex_);
@@ -65,17 +75,27 @@ std::string ServerOverview::servers_json() const {
   const auto add = [&](const NodeId& id, std::string_view role, const std::string& region,
                        bool is_up) {
     const auto load = is_up ? known.loads[id] : fleet::ServerLoad{};
-    servers.push_back(json_object({{"id", json_text(to_text(id).substr(0, 8))},
-                                   {"role", json_text(role)},
-                                   {"region", json_text(region_shown(region, service.nodes))},
-                                   {"up", json_bool(is_up)},
-                                   {"leads", std::to_string(is_up ? leads[id] : 0)},
-                                   {"homes", std::to_string(load.homes)},
-                                   {"streams", std::to_string(load.streams)}}));
+    auto server = json_object({{"id", json_text(to_text(id).substr(0, 8))},
+                               {"role", json_text(role)},
+                               {"region", json_text(region_shown(region, service.nodes))},
+                               {"up", json_bool(is_up)},
+                               {"leads", std::to_string(is_up ? leads[id] : 0)},
+                               {"homes", std::to_string(load.homes)},
+                               {"streams", std::to_string(load.streams)}});
+    if (with_details) {
+      const auto* node = service.nodes.find(id);
+      const auto host = node == nullptr ? known.loads[id].host : host_of(*node, service.nodes);
+      server.back() = ',';
+      server += json_object({{"host", json_text(printable(host))},
+                             {"release", json_text(printable(load.release))},
+                             {"drained", json_bool(load.is_draining)}})
+                    .substr(1);
+    }
+    servers.push_back(std::move(server));
   };
   for (const auto& node : service.nodes.nodes) {
     add(node.id(), node.role == Role::directory ? "directory" : "super-peer", node.region,
-        node.id() == process_.identity().id || known.loads.contains(node.id()));
+        known.loads.contains(node.id()));
   }
   // The roster remembers an edge for weeks, but an autoscaler's edges come and go all day.
   const auto oldest =
@@ -88,7 +108,9 @@ std::string ServerOverview::servers_json() const {
           std::ranges::count(service.edges, id, &seal::EdgePermit::edge) > 0);
     }
   }
-  return json_object({{"servers", json_array(servers)}});
+  return json_object({{"name", json_text(cluster_name_)},
+                      {"domain", json_text(service.record.edges.domain)},
+                      {"servers", json_array(servers)}});
 }
 
 Result<std::string> ask_server_overview(const std::filesystem::path& data) {

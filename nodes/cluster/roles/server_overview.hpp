@@ -24,11 +24,13 @@ class ServerOverview {
   void watch_leader(std::function<NodeId()> leader);
 
  private:
-  [[nodiscard]] std::string servers_json() const;
+  /// The details are each server's host, release and drain.
+  [[nodiscard]] std::string servers_json(bool with_details) const;
 
   const NodeProcess& process_;
   const directory::ServiceView& view_;
   const Roster& roster_;
+  std::string cluster_name_;
   mutable std::mutex mutex_;
   std::vector<std::function<NodeId()>> leaders_;
   std::unique_ptr<OrderDesk> desk_;  ///< Last, because its thread uses the others.

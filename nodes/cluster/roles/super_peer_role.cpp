@@ -148,7 +148,7 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
                         gauges](relay::RelayCommand order) {
     const auto* shown = std::get_if<relay::DrainShown>(&order);
     if (shown != nullptr && shown->id == RelayGauges::request_id) {
-      gauges->take(shown->counts);
+      gauges->take(*shown);
     } else if (shown != nullptr) {
       if (shown->draining && shown->counts.streams == 0) {
         dump.begin_flush();
@@ -161,7 +161,8 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
   };
   Roster roster(process, {}, {}, [gauges, &pairs = engine.value()->counters().pairs] {
     return fleet::ServerLoad{.homes = static_cast<std::uint32_t>(gauges->homes()),
-                             .streams = static_cast<std::uint32_t>(pairs.load())};
+                             .streams = static_cast<std::uint32_t>(pairs.load()),
+                             .is_draining = gauges->is_draining()};
   });
   auto started =
       process.start({super_peer_actor(process.membership(), process.clock(),

@@ -8,7 +8,7 @@ hearth_layer(node_process FOLDER nodes/common/process
   HEADERS
     actor_input.hpp actor_system.hpp drain_socket.hpp log_copy.hpp node_options.hpp node_process.hpp
     operator_socket.hpp order_desk.hpp password_workers.hpp running_nodes.hpp runtime_door.hpp
-    overload_health.hpp outcome_metrics.hpp short_node.hpp system_clock.hpp
+    outcome_metrics.hpp short_node.hpp system_clock.hpp
     node_list_keeper.hpp disk_health.hpp root_census_file.hpp
     health_monitor.hpp link_health.hpp avatar_workers.hpp server_room.hpp connection_tracking.hpp
   INTERNAL edge_finder_actor.hpp log_options.hpp

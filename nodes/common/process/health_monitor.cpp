@@ -1,5 +1,6 @@
 #include "nodes/common/process/health_monitor.hpp"
 
+#include "actors/health/metric_names.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <utility>
@@ -23,9 +24,9 @@ void HealthMonitor::publish(Metrics& metrics) const {
   for (const auto& source : sources_) {
     source->publish(metrics);
   }
-  metrics.describe("hearth_health_check_ok", "1 if this check of /readyz passes, otherwise 0.");
+  metrics.describe(health::metric::check_ok, "1 if this check of /readyz passes, otherwise 0.");
   for (const auto& check : checks()) {
-    metrics.set_gauge("hearth_health_check_ok", {{"check", check.name}},
+    metrics.set_gauge(health::metric::check_ok, {{"check", check.name}},
                       check.problems.empty() ? 1 : 0);
   }
 }

@@ -1,5 +1,6 @@
 #include "nodes/common/process/link_health.hpp"
 
+#include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
 #include "actors/link/link_self.hpp"
 #include "nodes/common/process/outcome_metrics.hpp"
@@ -47,13 +48,14 @@ void LinkHealth::publish(Metrics& metrics) const {
                 "Of the median of the other nodes' clocks; negative: behind.",
                 Seconds(clock_.ahead()).count());
   metrics.describe("hearth_servers_listed", "Directories and super-peers in the node list.");
-  metrics.describe("hearth_servers_connected", "Those with which this node has a session.");
+  metrics.describe(health::metric::servers_connected, "Those with which this node has a session.");
   for (const auto role : {Role::directory, Role::super_peer}) {
     const Metrics::Labels labels{{"role", std::string(name_of(role))}};
     const auto listed = std::count_if(list->nodes.begin(), list->nodes.end(),
                                       [role](const auto& node) { return node.role == role; });
     metrics.set_gauge("hearth_servers_listed", labels, static_cast<double>(listed));
-    metrics.set_gauge("hearth_servers_connected", labels, static_cast<double>(connected(role)));
+    metrics.set_gauge(health::metric::servers_connected, labels,
+                      static_cast<double>(connected(role)));
   }
   if (role_ != Role::client) {
     publish_requests(metrics, link_.served, link_.failed);

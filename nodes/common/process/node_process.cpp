@@ -15,7 +15,6 @@
 #include "nodes/common/process/log_options.hpp"
 #include "nodes/common/process/node_list_keeper.hpp"
 #include "nodes/common/process/outcome_metrics.hpp"
-#include "nodes/common/process/overload_health.hpp"
 #include "nodes/common/process/runtime_door.hpp"
 #include "nodes/common/process/server_room.hpp"
 #include "nodes/common/process/system_clock.hpp"
@@ -274,10 +273,6 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
     state->link_health = std::make_shared<LinkHealth>(role, *state->counters, state->clock,
                                                       state->lists->current().list);
     state->health.add(state->link_health);
-    if (link::is_listed(role)) {
-      state->health.add(
-          std::make_shared<OverloadHealth>(name_of(role), state->counters->overloaded_until));
-    }
   }
   state->metrics.observe([&health = state->health, &door = state->door](Metrics& metrics) {
     health.publish(metrics);
@@ -364,6 +359,9 @@ void NodeProcess::watch(std::shared_ptr<HealthSource> source) {
 HealthChecks NodeProcess::link_checks() const {
   return state_->link_health ? state_->link_health->checks() : HealthChecks();
 }
+HealthChecks NodeProcess::checks() const {
+  return state_->serving ? state_->health.checks() : HealthChecks();
+}
 const std::filesystem::path& NodeProcess::data() const {
   return state_->options.data;
 }
@@ -374,16 +372,18 @@ const storage::RocksEventLog& NodeProcess::log() const {
   return *state_->log;
 }
 
-Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
+Result<void> NodeProcess::start(std::vector<NodeActor> actors,
+                                std::function<std::size_t()> homes_online) {
   auto& state = *state_;
   if (link::is_listed(state.role)) {
-    watch(std::make_shared<SessionHealth>(state.counters->peers,
-                                          state.room.value_or(room_here()).sessions));
-    watch(delay_health(health::DelayTrend::of_syncs(), state.door.commits, nullptr));
-  }
-  if (state.role == Role::directory) {
-    const auto& link = *state.counters;
-    watch(delay_health(health::DelayTrend::of_requests(), link.served, &link.failed));
+    const auto sessions = state.room.value_or(room_here()).sessions;
+    watch(std::make_shared<LoadHealth>(
+        state.role, [&state, sessions, homes = std::move(homes_online)] {
+          const auto& link = *state.counters;
+          return health::LoadChecks::Facts{link.served,           link.failed, state.door.commits,
+                                           link.overloaded_until, link.peers,  sessions,
+                                           homes ? homes() : 0};
+        }));
   }
   if (state.is_server()) {
     watch(std::make_shared<ConnectionTracking>(state.room ? state.room->sessions : 0));

@@ -80,6 +80,8 @@ class NodeProcess final {
   void set_room(const ServerRoom& room);
   /// See `LinkHealth`. Any thread.
   [[nodiscard]] HealthChecks link_checks() const;
+  /// All checks, or none while it is starting or stopping. Any thread.
+  [[nodiscard]] HealthChecks checks() const;
   [[nodiscard]] const std::filesystem::path& data() const;
   /// After `start`.
   [[nodiscard]] std::uint16_t admin_port() const;
@@ -87,7 +89,9 @@ class NodeProcess final {
   [[nodiscard]] const storage::RocksEventLog& log() const;
 
   /// Spawns the actors and opens the admin port.
-  [[nodiscard]] Result<void> start(std::vector<NodeActor> actors);
+  /// A directory gives `homes_online` for its health checks.
+  [[nodiscard]] Result<void> start(std::vector<NodeActor> actors,
+                                   std::function<std::size_t()> homes_online = {});
 
   /// Announces readiness with the link's addresses and `more`, and waits for the end. Meanwhile a
   /// newer node list takes the place of the one in force.

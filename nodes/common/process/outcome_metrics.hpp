@@ -1,8 +1,8 @@
 #pragma once
-// The metrics and the check that have the same names in every role.
+// The metrics and the checks that have the same names in every role.
 
+#include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
-#include "actors/health/trends.hpp"
 #include "actors/runtime/durations.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 
@@ -21,64 +21,36 @@ inline void publish_durations(Metrics& metrics, const char* name, const char* he
 }
 
 inline void publish_requests(Metrics& metrics, const Durations& served, std::uint64_t failed) {
-  publish_durations(metrics, "hearth_request_duration_seconds", "Users' requests that were served.",
+  publish_durations(metrics, health::metric::request_durations, "Users' requests that were served.",
                     served);
-  metrics.describe("hearth_request_failures_total", "Users' requests that the service failed.");
-  metrics.set_counter("hearth_request_failures_total", {}, static_cast<double>(failed));
+  metrics.describe(health::metric::request_failures, "Users' requests that the service failed.");
+  metrics.set_counter(health::metric::request_failures, {}, static_cast<double>(failed));
 }
 
-/// SessionHealth is the health check `sessions` of a directory or super-peer.
-class SessionHealth final : public HealthSource {
+/// LoadHealth gives `health::LoadChecks` the facts of this process.
+class LoadHealth final : public HealthSource {
  public:
-  /// `open` outlives it.
-  SessionHealth(const std::atomic<std::size_t>& open, std::size_t limit)
-      : open_(open), limit_(static_cast<double>(limit)) {}
+  LoadHealth(Role role, std::function<health::LoadChecks::Facts()> facts)
+      : facts_(std::move(facts)), checks_(role) {}
 
   [[nodiscard]] HealthChecks checks() const override {
-    return {health::capacity_check("sessions", share(), "sessions")};
+    const std::lock_guard lock(mutex_);
+    return checks_.checks();
   }
   void publish(Metrics& metrics) const override {
-    publish_gauge(metrics, "hearth_link_load_ratio", "The share in use of the limit on sessions.",
-                  share());
-  }
-
- private:
-  [[nodiscard]] double share() const { return static_cast<double>(open_.load()) / limit_; }
-
-  const std::atomic<std::size_t>& open_;
-  double limit_;
-};
-
-/// TrendHealth is a health check of trends.hpp. `look` gives the trend its numbers.
-template <class Trend>
-class TrendHealth final : public HealthSource {
- public:
-  TrendHealth(Trend trend, std::function<void(Trend&, Instant)> look)
-      : look_(std::move(look)), trend_(std::move(trend)) {}
-
-  [[nodiscard]] HealthChecks checks() const override {
     const std::lock_guard lock(mutex_);
-    return {trend_.check()};
+    publish_gauge(metrics, "hearth_link_load_ratio", "The share in use of the limit on sessions.",
+                  checks_.session_load());
   }
-  void publish(Metrics& /*metrics*/) const override {}
   void poll(Instant now) override {
     const std::lock_guard lock(mutex_);
-    look_(trend_, now);
+    checks_.look(facts_(), now);
   }
 
  private:
-  std::function<void(Trend&, Instant)> look_;
+  std::function<health::LoadChecks::Facts()> facts_;
   mutable std::mutex mutex_;
-  Trend trend_;
+  health::LoadChecks checks_;
 };
-
-/// `served` and `failed`, which may be null, outlive the result.
-[[nodiscard]] inline std::shared_ptr<HealthSource> delay_health(
-    health::DelayTrend trend, const Durations& served, const std::atomic<std::uint64_t>* failed) {
-  return std::make_shared<TrendHealth<health::DelayTrend>>(
-      std::move(trend), [&served, failed](auto& delays, Instant now) {
-        delays.look(served, failed == nullptr ? 0 : failed->load(), now);
-      });
-}
 
 }  // namespace hearth::cli

@@ -24,7 +24,7 @@ namespace hearth::drill {
 [[nodiscard]] std::string timeline(const RunOutcome& run);
 
 /// A link to the runbook of the check's alert, in `findings_part`.
-[[nodiscard]] std::string alert_anchor(std::string_view check);
+[[nodiscard]] std::string alert_anchor(health::Check check);
 
 /// Every finding of `run` with its alert, and the runbooks of these.
 [[nodiscard]] std::string findings_part(const RunOutcome& run);

@@ -18,9 +18,9 @@ constexpr std::size_t finding_rows_max = 100;
 
 }  // namespace
 
-std::string alert_anchor(std::string_view check) {
-  const auto alert = health::alert_of(check).name;
-  return alert.empty() ? R"(<span class="soft">no alert</span>)"
+std::string alert_anchor(health::Check check) {
+  const auto alert = health::info_of(check).alert;
+  return alert.empty() ? R"(<span class="soft">no runbook</span>)"
                        : fmt::format(R"(<a href="#{0}">{0}</a>)", alert);
 }
 
@@ -29,14 +29,13 @@ std::string findings_part(const RunOutcome& run) {
   std::vector<std::vector<std::string>> rows;
   std::set<std::string_view> alerts;
   for (const auto& finding : findings) {
-    const auto& alert = health::alert_of(finding.check);
-    const auto at = finding.alert_at();
-    const auto when = at ? "fires at " + spoken(*at) : "would fire after " + spoken(alert.after);
-    alerts.insert(alert.name);
+    alerts.insert(health::info_of(finding.check).alert);
     rows.push_back({spoken(finding.begin), spoken(finding.end),
-                    "<span>" + prose(finding.line()) + "</span>",
-                    fmt::format("<span>{}<small>{}</small></span>", alert_anchor(finding.check),
-                                alert.name.empty() ? "" : when)});
+                    "<span>" + prose(finding.line()) + "</span>", alert_anchor(finding.check)});
+  }
+  const auto raised = run.alerts.value_or(std::vector<CriticalAlert>{});
+  for (const auto& alert : raised) {
+    alerts.insert(alert.name);
   }
   if (rows.empty()) {
     return {};
@@ -53,7 +52,7 @@ std::string findings_part(const RunOutcome& run) {
       rows.size() < findings.size() ? "These are the first findings. All are in the JSON." : "",
       fmt::format(
           R"(<div class="stack">{}<section class="card"><h3>Runbooks</h3>{}</section></div>)",
-          table({"from", "until", "finding", "alert"}, rows), runbooks));
+          table({"from", "until", "finding", "runbook"}, rows), runbooks));
 }
 
 std::string cluster_part(const Report& report) {

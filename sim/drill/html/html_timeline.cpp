@@ -101,19 +101,24 @@ std::string users_lane(const RunOutcome& run, const Track& track) {
   return bars.empty() ? bars : lane("<b>users are served badly</b>", bars);
 }
 
-/// A lane for each check that failed. Its alert is a dark mark.
+/// A lane for each check that failed, and one with a dark mark for each critical alert.
 std::string finding_lanes(const RunOutcome& run, const Track& track) {
-  std::map<std::string, std::string> bars_by_check;
+  std::map<health::Check, std::string> bars_by_check;
   for (const auto& finding : run.findings.value_or(std::vector<Finding>{})) {
     auto& bars = bars_by_check[finding.check];
     bars.insert(0, track.bar(finding.begin, finding.end, "reroute", finding.line()));
-    if (const auto at = finding.alert_at()) {
-      bars += track.bar(*at, *at, "rto", "the alert fires at " + spoken(*at));
-    }
   }
   std::string out;
   for (const auto& [check, bars] : bars_by_check) {
-    out += lane(fmt::format("finding <b>{}</b><br>{}", escaped(check), alert_anchor(check)), bars);
+    out += lane(
+        fmt::format("finding <b>{}</b><br>{}", health::info_of(check).name, alert_anchor(check)),
+        bars);
+  }
+  for (const auto& [name, at] : run.alerts.value_or(std::vector<CriticalAlert>{})) {
+    if (at) {
+      out += lane(fmt::format("alert <b>{}</b>", escaped(name)),
+                  track.bar(*at, *at, "rto", "it fires at " + spoken(*at)));
+    }
   }
   return out;
 }

@@ -139,7 +139,8 @@ std::string objective_verdict(const ObjectiveResult& result) {
     return R"(<span class="pill plain">not judged</span>)";
   }
   if (result.predicted.runs() == 0) {
-    return R"(<span class="pill plain">not measured</span>)";
+    return result.held ? R"(<span class="pill plain">not measured</span>)"
+                       : pill(false, "not checked");
   }
   return pill(result.held, result.held ? "held" : "failed");
 }

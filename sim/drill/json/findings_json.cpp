@@ -7,20 +7,35 @@
 
 namespace hearth::drill {
 
-Json findings_json(const std::optional<std::vector<Finding>>& findings) {
-  if (!findings) {
+Json findings_json(const RunOutcome& run) {
+  if (!run.findings) {
     return nullptr;
   }
   auto list = Json::array();
-  for (const auto& finding : *findings) {
-    const auto alert = health::alert_of(finding.check).name;
-    list.push_back({{"check", finding.check},
+  const auto alerts = run.alerts.value_or(std::vector<CriticalAlert>{});
+  for (const auto& finding : *run.findings) {
+    const auto& info = health::info_of(finding.check);
+    const auto fired = std::ranges::find(alerts, info.alert, &CriticalAlert::name);
+    const bool has_fired = fired != alerts.end() && fired->at >= finding.begin;
+    list.push_back({{"check", info.name},
                     {"text", finding.text},
                     {"servers", finding.servers},
+                    {"about", finding.about},
                     {"fromMs", finding.begin.count()},
                     {"toMs", finding.end.count()},
-                    {"alert", alert.empty() ? Json(nullptr) : Json(alert)},
-                    {"alertAtMs", json_of(finding.alert_at())}});
+                    {"alert", info.alert.empty() ? Json(nullptr) : Json(info.alert)},
+                    {"alertAtMs", has_fired ? json_of(fired->at) : Json(nullptr)}});
+  }
+  return list;
+}
+
+Json alerts_json(const RunOutcome& run) {
+  if (!run.alerts) {
+    return nullptr;
+  }
+  auto list = Json::array();
+  for (const auto& alert : *run.alerts) {
+    list.push_back({{"name", alert.name}, {"atMs", json_of(alert.at)}});
   }
   return list;
 }
@@ -46,13 +61,30 @@ std::optional<std::vector<Finding>> read_findings(JsonReader& run) {
   std::vector<Finding> findings;
   run.objects("findings", [&findings](JsonReader entry) {
     auto& finding = findings.emplace_back();
-    entry.read("check", finding.check);
+    std::string check;
+    entry.read("check", check);
+    finding.check = health::check_named(check);
+    if (entry.find("about") != nullptr) {
+      entry.read("about", finding.about);
+    }
     entry.read("text", finding.text);
     entry.read("servers", finding.servers);
     entry.read("fromMs", finding.begin);
     entry.read("toMs", finding.end);
   });
   return findings;
+}
+
+std::optional<std::vector<CriticalAlert>> read_alerts(JsonReader& run) {
+  if (const auto* found = run.find("alerts"); found == nullptr || found->is_null()) {
+    return std::nullopt;
+  }
+  std::vector<CriticalAlert> alerts;
+  run.objects("alerts", [&alerts](JsonReader entry) {
+    entry.read("name", alerts.emplace_back().name);
+    entry.read("atMs", alerts.back().at);
+  });
+  return alerts;
 }
 
 std::vector<ServerSample> read_server_samples(JsonReader& run) {

@@ -6,10 +6,12 @@
 
 namespace hearth::drill {
 
-[[nodiscard]] Json findings_json(const std::optional<std::vector<Finding>>& findings);
+[[nodiscard]] Json findings_json(const RunOutcome& run);
+[[nodiscard]] Json alerts_json(const RunOutcome& run);
 [[nodiscard]] Json samples_json(const std::vector<ServerSample>& samples);
 
 [[nodiscard]] std::optional<std::vector<Finding>> read_findings(JsonReader& run);
+[[nodiscard]] std::optional<std::vector<CriticalAlert>> read_alerts(JsonReader& run);
 [[nodiscard]] std::vector<ServerSample> read_server_samples(JsonReader& run);
 
 }  // namespace hearth::drill

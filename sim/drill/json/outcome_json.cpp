@@ -318,7 +318,8 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["commandsDelayMs"] = json_of(run.commands_delay);
   json["commandsSuccessRatio"] = json_of(run.commands_success_ratio);
   json["edgeSuccessRatio"] = json_of(run.edge_success_ratio);
-  json["findings"] = findings_json(run.findings);
+  json["findings"] = findings_json(run);
+  json["alerts"] = alerts_json(run);
   json["unnoticedMs"] = json_of(run.unnoticed);
   json["crashed"] = run.crashed ? Json(*run.crashed) : Json(nullptr);
   json["diverged"] = run.diverged ? Json(*run.diverged) : Json(nullptr);
@@ -417,6 +418,7 @@ RunOutcome read_outcome(JsonReader& reader) {
   run.probes = read_probes(reader);
   run.work = read_work(reader);
   run.findings = read_findings(reader);
+  run.alerts = read_alerts(reader);
   run.server_samples = read_server_samples(reader);
   read_users(reader, run);
   read_losses(reader, run);

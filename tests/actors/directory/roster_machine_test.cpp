@@ -100,6 +100,35 @@ TEST_F(Roster, RemembersAnEdgeThatIsOffForAMonthAndNotForEver) {
   EXPECT_TRUE(one.state.edges.empty());
 }
 
+TEST_F(Roster, ForgetsAnEdgeThatHasLeftOnPurposeUntilItReturns) {
+  const std::vector<seal::EdgePermit> connected{{second.id, an_edge.id, service}};
+  one.facts.accepted = connected;
+  one.look();
+  edge.facts.own.load.is_leaving = true;
+  edge.report_to(one);
+  one.look();
+  EXPECT_FALSE(one.state.edges.at(an_edge.id).is_forgotten);
+  one.facts.accepted.clear();
+  one.look();
+  EXPECT_TRUE(one.state.edges.at(an_edge.id).is_forgotten);
+  one.facts.accepted = connected;
+  one.look();
+  one.facts.accepted.clear();
+  one.look();
+  EXPECT_FALSE(one.state.edges.at(an_edge.id).is_forgotten) << "this time it has crashed";
+}
+
+TEST_F(Roster, TellsHowManySuperPeersTakeHomes) {
+  Server super_peer{relay, Role::super_peer};
+  super_peer.report_to(one);
+  EXPECT_EQ(edge.report_to(one).open_super_peers, 1U);
+  super_peer.facts.own.load = {
+      .is_draining = true, .fails_users = true, .release = "0.8.0", .host = "a"};
+  super_peer.report_to(one);
+  EXPECT_EQ(one.state.loads.at(relay.id), super_peer.facts.own.load);
+  EXPECT_EQ(edge.report_to(one).open_super_peers, 0U);
+}
+
 TEST_F(Roster, ANewDirectoryLearnsTheEdgesFromTheOthers) {
   other.report_to(one);
   EXPECT_EQ(other.state.edges, one.state.edges);

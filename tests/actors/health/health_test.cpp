@@ -1,4 +1,6 @@
 #include "actors/health/alerts.hpp"
+#include "actors/health/cluster_findings.hpp"
+#include "actors/health/server_checks.hpp"
 #include "actors/health/trends.hpp"
 
 #include <gmock/gmock.h>
@@ -32,14 +34,6 @@ std::string rule_of(std::string_view alert) {
                                     : rules.substr(begin, rules.find("labels:", begin) - begin);
 }
 
-Millis wait_of(const std::string& rule) {
-  std::smatch wait;
-  if (!std::regex_search(rule, wait, std::regex(R"(\n +for: (\d+)([sm])\n)"))) {
-    return {};
-  }
-  return std::stoi(wait.str(1)) * (wait.str(2) == "s" ? Millis(1s) : Millis(1min));
-}
-
 bool is_left_to_another_alert(std::string_view check) {
   const auto rule = rule_of("HearthCheckFailing");
   std::smatch others;
@@ -48,19 +42,18 @@ bool is_left_to_another_alert(std::string_view check) {
 }
 
 TEST(Alerts, AreThoseOfThePrometheusRules) {
-  for (const auto& alert : alerts()) {
-    SCOPED_TRACE(alert.check);
-    if (alert.name.empty()) {
+  for (const auto& info : known_checks()) {
+    SCOPED_TRACE(info.name);
+    if (info.alert.empty()) {
       continue;
     }
-    const auto rule = rule_of(alert.name);
-    EXPECT_EQ(wait_of(rule), alert.after);
-    if (!alert.metric.empty()) {
-      EXPECT_THAT(rule, HasSubstr(alert.metric));
-    } else if (alert.name == "HearthCheckFailing") {
-      EXPECT_FALSE(is_left_to_another_alert(alert.check));
+    const auto rule = rule_of(info.alert);
+    if (!info.metric.empty()) {
+      EXPECT_THAT(rule, HasSubstr(info.metric));
+    } else if (info.alert == "HearthCheckFailing") {
+      EXPECT_FALSE(is_left_to_another_alert(info.name));
     } else {
-      EXPECT_THAT(rule, HasSubstr(fmt::format("check=\"{}\"", alert.check)));
+      EXPECT_THAT(rule, HasSubstr(fmt::format("check=\"{}\"", info.name)));
     }
   }
 }
@@ -71,7 +64,7 @@ TEST(Alerts, FollowEachDocumentedCheckAsTheRulesDo) {
   const std::regex row(R"(\n\| \**`(\w+)`)");
   std::size_t checks = 0;
   for (std::sregex_iterator at(table.begin(), table.end(), row), end; at != end; ++at, ++checks) {
-    EXPECT_EQ(alert_of(at->str(1)).name != "HearthCheckFailing",
+    EXPECT_EQ(info_of(check_named(at->str(1))).alert != "HearthCheckFailing",
               is_left_to_another_alert(at->str(1)))
         << at->str(1);
   }
@@ -79,10 +72,33 @@ TEST(Alerts, FollowEachDocumentedCheckAsTheRulesDo) {
 }
 
 TEST(Alerts, HaveRunbooksWithoutMarkup) {
-  for (const auto& alert : alerts()) {
-    EXPECT_EQ(runbook_of(alert.name).empty(), alert.name.empty()) << alert.name;
-    EXPECT_THAT(runbook_of(alert.name), Not(::testing::ContainsRegex(R"(\[|\]|\*|#|\.md)")));
+  for (const auto& info : known_checks()) {
+    EXPECT_EQ(runbook_of(info.alert).empty(), info.alert.empty()) << info.name;
+    EXPECT_THAT(runbook_of(info.alert), Not(::testing::ContainsRegex(R"(\[|\]|\*|#|\.md)")));
   }
+}
+
+TEST(EdgeFacts, CountARefusalAsAFailureUnlessASuperPeerIsOpen) {
+  EdgeFacts facts;
+  facts.on_refused(edge::Refusal::home_unreachable, {});
+  EXPECT_EQ(facts.failed, 1U) << "it has reached no server since its start";
+  facts.status.regions["eu"].super_peers_draining = 1;
+  facts.on_refused(edge::Refusal::home_unreachable, {});
+  EXPECT_EQ(facts.failed, 2U);
+  facts.status.regions["us"].super_peers_open = 1;
+  facts.on_refused(edge::Refusal::home_unreachable, {});
+  EXPECT_EQ(facts.failed, 2U) << "the home is off, or a stranger has made its name up";
+}
+
+TEST(DrainFindings, AreWarningsUntilEverySuperPeerIsDrained) {
+  NodeId second;
+  second.bytes.front() = 1;
+  const auto some = drain_findings({{NodeId{}, true}, {second, false}}, {});
+  EXPECT_THAT(some.problems, ::testing::IsEmpty());
+  EXPECT_THAT(some.warnings, ::testing::ElementsAre(HasSubstr("(00000000) is drained")));
+  const auto all = drain_findings({{NodeId{}, true}, {second, true}}, {});
+  EXPECT_EQ(all.problems.size(), 2U);
+  EXPECT_THAT(all.warnings, ::testing::IsEmpty());
 }
 
 TEST(DelayTrend, FailsWhileManyRequestsGoBadlyAndNotForAFew) {

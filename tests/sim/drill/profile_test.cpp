@@ -40,7 +40,7 @@ TEST(Profile, NamesLineAndNearestKeyOfWhatIsWrong) {
     return parse_profile(with(from, to), "p.toml").error().detail;
   };
   EXPECT_THAT(told("byte_ns      ", "bite_ns      "),
-              HasSubstr("p.toml:5:1: unknown key \"bite_ns\"; did you mean \"byte_ns\"?"));
+              HasSubstr("p.toml:5:1: unknown key \"bite_ns\"; [network] takes piece_ns, byte_ns"));
   EXPECT_THAT(told("browse_items     =", "browse_itmes     ="),
               HasSubstr("unknown key \"browse_itmes\"; did you mean \"browse_items\"?"));
   EXPECT_THAT(told("accepted         = ", "accepted         = -"),

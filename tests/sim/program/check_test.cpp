@@ -23,7 +23,7 @@ TEST(DrillCheck, AcceptsFilesAndShippedNamesWithoutRunningThem) {
   shell.write("long.toml", text.replace(text.find("for = \"2s\""), 10, "for = \"2m\""));
   const auto ran = shell.run("hearth drill check long.toml region-loss-hard");
   EXPECT_EQ(ran.exit_code, 0) << ran.err;
-  EXPECT_THAT(ran.out, testing::StartsWith("long.toml: valid (1 fault, 7200 h 0 min a run)\n"
+  EXPECT_THAT(ran.out, testing::StartsWith("long.toml: valid (1 fault, 300 days a run)\n"
                                            "region-loss-hard: valid ("));
   EXPECT_EQ(ran.err, "");
 }

@@ -4,12 +4,12 @@ hearth_test(sim_run
     sim/run/swarm_test.cpp sim/run/outage_test.cpp sim/run/calibration_test.cpp
     sim/run/users_test.cpp sim/run/operator_test.cpp
     sim/run/server_load_test.cpp
-  LINKS hearth::sim_run hearth::sim_swarm fmt::fmt
+  LINKS hearth::sim_program hearth::sim_swarm fmt::fmt
   SHARDS 4 COST 40)
 
 hearth_test(controls IN sim_run
   SOURCES sim/run/controls_test.cpp sim/drill/control_test.cpp
-  LINKS hearth::sim_run
+  LINKS hearth::sim_program
   COST 30)
 
 hearth_test(sim_disasters IN sim
@@ -20,7 +20,7 @@ set_property(TEST sim_disasters_tests APPEND PROPERTY LABELS smoke)
 
 hearth_test(sick_servers IN sim_run
   SOURCES sim/run/sick_servers_test.cpp sim/run/unnoticed_test.cpp
-  LINKS hearth::sim_run fmt::fmt
+  LINKS hearth::sim_program fmt::fmt
   SHARDS 2 COST 30)
 # The sweep looks behind the layer's border, for the table of faults.
 target_include_directories(sim_run_tests PRIVATE

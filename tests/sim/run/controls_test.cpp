@@ -2,6 +2,7 @@
 
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/control.hpp"
+#include "sim/program/promtool.hpp"
 #include "sim/run/drill_run.hpp"
 #include "tests/support/shipped_drills.hpp"
 
@@ -23,7 +24,11 @@ TEST_P(ShippedControl, FailsForItsReason) {
   const auto expected = loaded.value().control.value_or(drill::Control{}).fails;
   ASSERT_NE(expected, "") << "the drill has no [control]";
   const auto control = drill::control_of(loaded.value());
-  const auto outcome = run_until_failure(control, 1, expected);
+  const auto outcome = control.has_alert_objective() ? with_alerts(run_drill(control, 1)).outcome
+                                                     : run_until_failure(control, 1, expected);
+  if (drill::lacks_alerts(control, outcome)) {
+    GTEST_SKIP() << "promtool is missing";
+  }
   EXPECT_TRUE(drill::fails_by(control, outcome, expected))
       << "expected " << expected << ", but its failures are "
       << ::testing::PrintToString(drill::failures_of(control, outcome)) << "\n  hearth drill run "

@@ -27,7 +27,7 @@ struct Watched {
   [[nodiscard]] std::vector<std::string> lines_of(std::string_view check) const {
     std::vector<std::string> lines;
     for (const auto& finding : run.findings.value_or(std::vector<drill::Finding>{})) {
-      if (check.empty() || finding.check == check) {
+      if (check.empty() || health::info_of(finding.check).name == check) {
         lines.push_back(finding.line());
       }
     }

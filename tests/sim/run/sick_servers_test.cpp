@@ -11,6 +11,7 @@
 #include <gtest/gtest.h>
 
 #include "checkout_paths.hpp"
+#include <array>
 #include <fmt/format.h>
 #include <fstream>
 #include <set>
@@ -114,44 +115,41 @@ drill::Drill drill_with(const drill::FaultAction& action) {
   return drill;
 }
 
-drill::Users users_with(const drill::FaultAction& action, std::uint64_t seed) {
-  return users_from(drill_with(action), seed, fault_at + allowed_to_react);
-}
+constexpr std::uint64_t seeds_summed = 3;
+using Counts = std::array<drill::UserCount, drill::user_kinds.size()>;
 
-/// Says for whom the cell is clearly worse than its victim's death. One late packet delays one user
-/// of any kind, and each of several hundred phones is a user.
-std::string worse_than_death(const Cell& cell, std::uint64_t seed) {
-  static std::map<std::pair<std::string, std::uint64_t>, drill::Users> deaths;
-  const auto [death, is_new] = deaths.try_emplace({cell.victim.name, seed});
-  if (is_new) {
-    death->second = users_with(drill::KillProcess{cell.victim.choice()}, seed);
-  }
-  const auto sick = users_with(cell.action, seed);
-  std::string worse;
-  for (std::size_t kind = 0; kind < drill::user_kinds.size(); ++kind) {
-    const auto [affected, total] = sick.by_kind.at(kind);
-    const auto if_dead = death->second.by_kind.at(kind).affected;
-    EXPECT_GT(total, 0U) << drill::user_kinds.at(kind);
-    if (affected > if_dead + std::max<std::uint64_t>(1, total / 100)) {
-      worse += fmt::format(" {} of {} {}s wait, against {};", affected, total,
-                           drill::user_kinds.at(kind), if_dead);
+Counts users_with(const drill::FaultAction& action) {
+  Counts sums{};
+  for (std::uint64_t seed = 1; seed <= seeds_summed; ++seed) {
+    const auto users = users_from(drill_with(action), seed, fault_at + allowed_to_react);
+    for (std::size_t kind = 0; kind < sums.size(); ++kind) {
+      sums.at(kind).affected += users.by_kind.at(kind).affected;
+      sums.at(kind).total += users.by_kind.at(kind).total;
     }
   }
-  return worse;
+  return sums;
 }
 
 class SickServer : public ::testing::TestWithParam<Cell> {};
 
 TEST_P(SickServer, IsNoWorseThanADeadOne) {
-  std::string seen;
-  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
-    const auto worse = worse_than_death(GetParam(), seed);
-    if (worse.empty()) {
-      return;
-    }
-    seen += fmt::format("\nseed {}:{}", seed, worse);
+  const auto& cell = GetParam();
+  static std::map<std::string, Counts> deaths;
+  const auto [death, is_new] = deaths.try_emplace(cell.victim.name);
+  if (is_new) {
+    death->second = users_with(drill::KillProcess{cell.victim.choice()});
   }
-  ADD_FAILURE() << drill::one_line(GetParam().action) << seen;
+  const auto sick = users_with(cell.action);
+  for (std::size_t kind = 0; kind < sick.size(); ++kind) {
+    const auto [affected, total] = sick.at(kind);
+    // In each run, one late packet delays one user of any kind, and each of several hundred phones
+    // is a user.
+    const auto by_chance = std::max(seeds_summed, total / 100);
+    EXPECT_GT(total, 0U) << drill::user_kinds.at(kind);
+    EXPECT_LE(affected, death->second.at(kind).affected + by_chance)
+        << "of " << total << " " << drill::user_kinds.at(kind) << "s, under "
+        << drill::one_line(cell.action);
+  }
 }
 
 TEST(SickServers, EveryExceptionIsACellAndStandsInTheLimits) {

@@ -6,6 +6,8 @@
 #include "sim/drill/atlas.hpp"
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/parser.hpp"
+#include "sim/drill/story.hpp"
+#include "sim/drill/words.hpp"
 #include "sim/drill/writer.hpp"
 #include "sim/run/drill_run.hpp"
 #include "tests/support/suite.hpp"
@@ -17,6 +19,7 @@
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
+#include <regex>
 #include <set>
 
 namespace hearth::sim {
@@ -55,6 +58,47 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
 const std::filesystem::path found_folder =
     std::filesystem::path(HEARTH_SOURCE_DIR) / "tests/sim/run/found";
 
+/// Reads what `drill::spoken` writes, such as "1 min 9 s".
+std::optional<Millis> time_told(const std::string& words) {
+  return drill::duration_from(std::regex_replace(words, std::regex("in| "), ""));
+}
+
+/// Whether the label of a fault that had begun can mean the server, or the server did not answer.
+bool is_rightly_named(const drill::RunOutcome& run, const drill::Finding& finding) {
+  const auto& name = finding.about;
+  const auto region = name.substr(0, name.find('/'));
+  const auto role = name.substr(region.size() + 1, name.rfind('/') - region.size() - 1);
+  const std::regex means(fmt::format(R"({}|(=|\{{) ({}|{})($|[, ]))", name, region, role));
+  const std::regex chooses("(nodes|role|region|from|leads) =");
+  const auto struck = [&](const drill::FaultBand& band) {
+    return band.begin <= finding.begin &&
+           (std::ranges::count(band.victims, name) > 0 || std::regex_search(band.label, means) ||
+            !std::regex_search(band.label, chooses));
+  };
+  const auto was_down = [&](const drill::ServerSample& sample) {
+    return sample.server == name && sample.state == drill::ServerSample::State::down &&
+           sample.at <= finding.begin;
+  };
+  return std::ranges::any_of(run.faults, struck) ||
+         std::ranges::any_of(run.server_samples, was_down);
+}
+
+void expect_a_true_story(const drill::Drill& drill, const drill::RunOutcome& run) {
+  const auto story = drill::story_of(drill, run);
+  const std::regex credit(R"( ended at ([^,]+), after .* at ([0-9][^,]*)\.$)");
+  if (std::smatch told; std::regex_search(story.back(), told, credit)) {
+    EXPECT_TRUE(time_told(told.str(2))) << story.back();
+    EXPECT_LE(time_told(told.str(2)), time_told(told.str(1))) << story.back();
+  }
+  for (const auto& finding : run.findings.value_or(std::vector<drill::Finding>{})) {
+    const auto quote = fmt::format("- From {}, {}.", drill::spoken(finding.begin), finding.line());
+    if (std::ranges::count(story, quote) > 0) {
+      EXPECT_GE(finding.begin, run.faults.front().begin) << quote;
+      EXPECT_TRUE(finding.about.empty() || is_rightly_named(run, finding)) << drill.name << quote;
+    }
+  }
+}
+
 /// Returns the rare branches that the run reached.
 std::vector<std::string> expect_held(const drill::Drill& drill, std::uint64_t seed) {
   const auto run = run_drill(drill, seed);
@@ -65,6 +109,7 @@ std::vector<std::string> expect_held(const drill::Drill& drill, std::uint64_t se
     ADD_FAILURE() << one.promise << " at " << one.at.count() << " ms, " << one.node << ": "
                   << one.message;
   }
+  expect_a_true_story(drill, run.outcome);
   return run.outcome.covered;
 }
 

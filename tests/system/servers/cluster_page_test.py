@@ -2,8 +2,11 @@
 
 import http.client
 import json
+import os
 import pathlib
+import pty
 import re
+import socket
 import subprocess
 import tempfile
 import unittest
@@ -77,7 +80,18 @@ class OperatorsPageTest(unittest.TestCase):
     def test_it_shows_only_servers_and_their_counts(self):
         for server in self.page.shown()["servers"]:
             self.assertEqual(sorted(server),
-                             ["homes", "id", "leads", "region", "role", "streams", "up"])
+                             ["drained", "homes", "host", "id", "leads", "region", "release",
+                              "role", "streams", "up"])
+
+    def test_it_names_the_cluster_and_each_servers_host_and_release(self):
+        release = re.search(r"\d+\.\d+\.\d+", self.cluster.run("--version").stdout.decode())[0]
+        wait_for("every release", lambda: {(each["role"], each["release"])
+                                           for each in self.page.shown()["servers"]} == {
+            (role, release) for role in ("directory", "super-peer", "edge")})
+        shown = self.page.shown()
+        self.assertTrue(shown["name"])
+        for server in shown["servers"]:
+            self.assertIn(server["host"].split(":")[0], ("127.0.0.1", socket.gethostname()))
 
     def test_it_needs_its_own_token(self):
         for headers in {}, {"Authorization": f"Bearer {self.cluster.token}"}:
@@ -153,6 +167,35 @@ class ButtonsTest(unittest.TestCase):
 
     def test_a_home_with_the_owners_media_is_not_opened(self):
         self.assertEqual(self.page.request("/api/demo/windows/player", "POST")[0], 404)
+
+    def drain_at_a_terminal(self, region, typed):
+        keyboard, terminal = pty.openpty()
+        self.addCleanup(os.close, keyboard)
+        self.addCleanup(os.close, terminal)
+        os.write(keyboard, typed)
+        folder = self.cluster.one("super-peer", region)["data"]
+        self.addCleanup(self.cluster.run, "node", "undrain", "--data", folder)
+        return subprocess.run([PROGRAM, "node", "drain", "--data", folder], stdin=terminal,
+                              stdout=terminal, stderr=terminal, env=self.cluster.environment,
+                              timeout=PATIENCE, check=False).returncode
+
+    def test_drains_are_warned_of_until_the_last_one_is_confirmed_and_fails_the_check(self):
+        def drains(kind):
+            checked = json.loads(self.cluster.run("cluster", "check", "--json").stdout)
+            return sum("is drained" in each for each in checked[kind])
+
+        wait_for("health", lambda: self.cluster.run("cluster", "check").returncode == 0)
+        for region in "eu", "us":
+            self.assertEqual(self.drain_at_a_terminal(region, b"y\n"), 0)
+        wait_for("two warnings", lambda: drains("warnings") == 2)
+        self.assertEqual(drains("findings"), 0)
+        self.assertNotEqual(self.drain_at_a_terminal("ap", b"n\n"), 0)
+        self.assertEqual(self.drain_at_a_terminal("ap", b"y\n"), 0)
+        wait_for("three findings", lambda: drains("findings") == 3)
+        self.assertEqual(self.cluster.run("cluster", "check").returncode, 7)
+        wait_for("the page", lambda: "HearthNoSuperPeer" in {
+            each["alert"] for each in self.page.shown().get("findings", [])})
+        self.assertEqual(sum(each["drained"] for each in self.page.shown()["servers"]), 3)
 
     def test_a_lost_region_has_the_findings_of_the_command_until_it_is_back(self):
         def press(button):

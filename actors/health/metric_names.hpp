@@ -1,0 +1,16 @@
+#pragma once
+// The metrics that critical alerts read. Servers publish them, and drills write them for promtool.
+
+namespace hearth::health::metric {
+
+inline constexpr const char* build_info = "hearth_build_info";
+inline constexpr const char* check_ok = "hearth_health_check_ok";
+inline constexpr const char* request_durations = "hearth_request_duration_seconds";
+inline constexpr const char* request_failures = "hearth_request_failures_total";
+inline constexpr const char* servers_connected = "hearth_servers_connected";
+inline constexpr const char* groups = "hearth_raft_groups";
+inline constexpr const char* groups_with_quorum = "hearth_raft_groups_with_quorum";
+inline constexpr const char* draining = "hearth_relay_draining";
+inline constexpr const char* events_refused = "hearth_events_refused_total";
+
+}  // namespace hearth::health::metric
