@@ -19,9 +19,9 @@
 #include <fmt/format.h>
 #include <functional>
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace hearth::sim {
 namespace {
@@ -257,23 +257,22 @@ void change_domain(World& world) {
 /// Counts the work after a change, and returns how many dormant homes it woke within a minute.
 std::size_t expect_bounded_work(CountedService& service, const std::string& change) {
   constexpr std::uint64_t handshakes_max = 250;  // A third of what a core can do.
-  const auto& homes = service.town.world().away_households();
-  std::set<const SimNode*> woken;
-  const auto note_woken = [&](std::uint64_t second) {
-    for (const auto& household : homes) {
-      for (const auto* home : household.homes) {
-        if (second <= 60 && !home->machine<home::HomeMachine>()->is_dormant()) {
-          woken.insert(home);
-        }
-      }
-    }
+  std::vector<const SimNode*> dormant;
+  for (const auto& household : service.town.world().away_households()) {
+    dormant.insert(dormant.end(), household.homes.begin(), household.homes.end());
+  }
+  const auto homes = dormant.size();
+  const auto note_woken = [&dormant](std::uint64_t second) {
+    std::erase_if(dormant, [second](const SimNode* home) {
+      return second <= 60 && !home->machine<home::HomeMachine>()->is_dormant();
+    });
   };
   const auto work = service.count(change, 90s, note_woken);
   for (const auto& [name, directory] : work.directories) {
     EXPECT_LE(directory.handshakes.peak, handshakes_max) << name << " after " << change;
     EXPECT_EQ(directory.writes.total, 0U) << name << " after " << change;
   }
-  return woken.size();
+  return homes - dormant.size();
 }
 
 TEST(Scale, AChangedSettingWakesHomesOnlyAsFastAsTheDirectoriesTakeThem) {
