@@ -6,6 +6,7 @@
 #include "actors/runtime/durations.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 
+#include <chrono>
 #include <functional>
 #include <mutex>
 #include <utility>
@@ -27,7 +28,8 @@ inline void publish_requests(Metrics& metrics, const Durations& served, std::uin
   metrics.set_counter(health::metric::request_failures, {}, static_cast<double>(failed));
 }
 
-/// LoadHealth gives `health::LoadChecks` the facts of this process.
+/// LoadHealth gives `health::LoadChecks` the facts of this process. It looks whenever it is asked,
+/// so that /readyz shows an overload at once. `HealthMonitor` asks every second.
 class LoadHealth final : public HealthSource {
  public:
   LoadHealth(Role role, std::function<health::LoadChecks::Facts()> facts)
@@ -35,6 +37,7 @@ class LoadHealth final : public HealthSource {
 
   [[nodiscard]] HealthChecks checks() const override {
     const std::lock_guard lock(mutex_);
+    checks_.look(facts_(), std::chrono::steady_clock::now());
     return checks_.checks();
   }
   void publish(Metrics& metrics) const override {
@@ -42,15 +45,11 @@ class LoadHealth final : public HealthSource {
     publish_gauge(metrics, "hearth_link_load_ratio", "The share in use of the limit on sessions.",
                   checks_.session_load());
   }
-  void poll(Instant now) override {
-    const std::lock_guard lock(mutex_);
-    checks_.look(facts_(), now);
-  }
 
  private:
   std::function<health::LoadChecks::Facts()> facts_;
   mutable std::mutex mutex_;
-  health::LoadChecks checks_;
+  mutable health::LoadChecks checks_;
 };
 
 }  // namespace hearth::cli
