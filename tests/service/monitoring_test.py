@@ -38,8 +38,8 @@ class MonitoringTest(unittest.TestCase):
         queries = [target["expr"].replace("$environment", "test")
                    for panel in panels for target in panel["targets"]]
         queries += set(re.findall(r"(?<![\w:])(?:hearth|process)_\w+(?:\{[^}!]*\})?", RULES))
-        # This series begins only when a home reports an order.
-        queries = [query for query in queries if "home_certificates" not in query]
+        # One series begins only when a home reports an order, and the other needs a join token.
+        queries = [query for query in queries if not re.search('home_certificates|"member"', query)]
         self.assertGreater(len(queries), len(panels))
         for query in queries:
             wait_for(query, lambda query=query: prometheus.query(query), pause=0.5)
