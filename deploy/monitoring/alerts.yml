@@ -22,10 +22,13 @@ groups:
             hearth_home_certificates_total unless hearth_home_certificates_total offset 6h
             or increase(hearth_home_certificates_total[6h]))
 
+      # Directories may fail 15 %, because each restart of one fails requests that clients repeat.
       - alert: HearthPeopleNotServed
         expr: |
           role:hearth_requests_in_time:rate5m < 0.95 * role:hearth_requests:rate5m
           and 300 * (role:hearth_requests:rate5m - role:hearth_requests_in_time:rate5m) > 20
+          unless role:hearth_requests_in_time:rate5m{role="directory"}
+            > 0.85 * role:hearth_requests:rate5m
         for: 1m
         labels: {severity: critical}
         annotations:
