@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The simulator's speed, in CPU time.
 #
-#   sim_bench.sh [drills|loss [HOMES]|stack|small|big [HOMES]]    default: all
+#   sim_bench.sh [drills|loss [HOMES [SCALE [SEED]]]|stack|small|big [HOMES]]    default: all
 #
 # `drills` plays the files of the release in $HEARTH_OLD_SOURCE with its simulator and with this
 # one. `loss` plays sim_large_region_loss.toml. sim_bench.cpp has the other parts.

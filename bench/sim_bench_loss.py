@@ -33,11 +33,16 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", help="hearth-drill")
     parser.add_argument("homes", type=int, nargs="?", default=20_000)
+    parser.add_argument("scale", type=int, nargs="?", default=1,
+                        help="households that each simulated one stands for")
+    parser.add_argument("seed", type=int, nargs="?", default=1)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         drill = Path(folder, DRILL.name)
-        drill.write_text(scaled(DRILL.read_text("utf-8"), options.homes), "utf-8")
-        played = subprocess.run([options.program, "run", drill, "--jobs", "1", "--json"],
+        text = scaled(DRILL.read_text("utf-8"), options.homes // options.scale)
+        drill.write_text(f"{text}scale = {options.scale}\n", "utf-8")  # `[sim]` comes last.
+        played = subprocess.run([options.program, "run", drill, "--jobs", "1", "--json",
+                                 "--seeds", f"{options.seed}..{options.seed}"],
                                 stdout=subprocess.PIPE, check=False)
     if not played.stdout:
         sys.exit("sim_bench: the drill did not run")
@@ -46,7 +51,7 @@ def main() -> None:
         sys.exit(f"sim_bench: {broken}")
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     rows = {"homes": options.homes, "cpu_s": round(usage.ru_utime + usage.ru_stime, 1),
-            "memory_mib": usage.ru_maxrss // 1024}
+            "memory_mib": usage.ru_maxrss // 1024, "rto_ms": run["rtoMs"]}
     for part in ("users", "servers"):
         rows |= {f"{part}.{name}": value for name, value in run[part].items()
                  if name not in ("byKind", "longest")}

@@ -69,6 +69,7 @@ nav:
       - docs/drills/first_drill.md
       - docs/drills/README.md
       - docs/drills/what_if.md
+      - docs/drills/scale.md
       - docs/drills/live.md
       - docs/drills/deployed.md
       - docs/drills/report.md

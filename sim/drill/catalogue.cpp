@@ -174,6 +174,9 @@ constexpr CatalogueEntry entries[] = {
      beyond},
     {69, "directories-all-down",
      "All directories are down for three minutes, while the super-peers run on.", beyond},
+    {70, "region-loss-millions",
+     "A region dies for a minute under the three million subscribers of the capacity plan.",
+     within},
 };
 
 }  // namespace

@@ -218,6 +218,7 @@ class Parser final {
     reader.integer("folders", drill_.sim.folders, {0, 100});
     reader.integer("households", drill_.sim.households, {0, 100'000});
     reader.integer("lans", drill_.sim.lans, {0, 250});
+    reader.integer("scale", drill_.sim.scale, {1, 500});
     const auto in_use = std::max(drill_.workload.feuds + drill_.workload.thefts, 1U);
     const auto unused_max = std::max(drill_.topology.homes, in_use) - in_use;
     reader.integer("dormant_homes", drill_.sim.dormant_homes, {0, static_cast<double>(unused_max)});

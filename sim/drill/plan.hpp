@@ -152,6 +152,7 @@ struct SimSettings {
   std::uint32_t households = 0;      ///< With drawn members. 0: as many as possible, all alike.
   std::uint32_t lans = 0;            ///< That homes and clients are drawn into. 0: no direct paths.
   std::uint32_t dormant_homes = 0;   ///< The last homes, which nobody uses.
+  std::uint32_t scale = 1;           ///< Real households that each simulated one stands for.
   std::vector<std::string> without;  ///< Of `mechanism`: off once the steady state is reached.
   bool mishap = false;               ///< A drawn story of mistakes or misuse follows the run.
   bool alerts = false;  ///< promtool judges the alerts, also if no objective asks for that.

@@ -377,6 +377,13 @@ std::vector<std::string> story_of(const Drill& drill, const RunOutcome& run) {
   if (outage) {
     story.push_back(what_ended_it(drill, run, *outage));
   }
+  if (drill.sim.scale > 1) {
+    story.push_back(fmt::format(
+        "This run is scaled: each simulated household stands for {}, and the counts of users, "
+        "homes, streams and calls are multiplied by that. It hides rare failures, and the servers' "
+        "memory, disks and bandwidth. It overstates refused calls.",
+        drill.sim.scale));
+  }
   return story;
 }
 

@@ -337,6 +337,9 @@ Pairs sim_of(const SimSettings& sim) {
       pairs.emplace_back(key, std::to_string(limit));
     }
   }
+  if (sim.scale > 1) {
+    pairs.emplace_back("scale", std::to_string(sim.scale));
+  }
   return pairs;
 }
 

@@ -12,6 +12,7 @@
 #include "sim/run/mishaps.hpp"
 #include "sim/run/operator_watch.hpp"
 #include "sim/run/recovery_operator.hpp"
+#include "sim/run/scale.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
 #include "sim/run/world_options.hpp"
@@ -109,6 +110,7 @@ class Run final {
       share_stormed_albums();
       const auto before = town_.record().counters();
       switch_off_mechanisms();
+      scale_costs(town_.world(), drill_.sim.scale);
       if (disturb()) {
         judge_workload(before);
         finish();
@@ -127,6 +129,7 @@ class Run final {
     outcome_.simulated = since_zero();
     outcome_.trace_hash = trace.hash();
     outcome_.covered = met_since(probes_before);
+    scale_counts(drill_.sim.scale, outcome_);
     return {std::move(outcome_), trace.marks(), watch_.scrapes()};
   }
 
@@ -317,6 +320,7 @@ class Run final {
   void finish() {
     await_browsers();
     town_.stop();
+    scale_costs(town_.world(), 1);  // The closing checks make all households act at once.
     lift_quotas(town_);
     auto& record = town_.record();
     town_.world().run_for(5s);

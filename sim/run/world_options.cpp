@@ -1,5 +1,7 @@
 #include "sim/run/world_options.hpp"
 
+#include "sim/run/scale.hpp"
+
 #include <algorithm>
 #include <chrono>
 
@@ -91,6 +93,7 @@ WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
   options.dormant_homes = drill.sim.dormant_homes;
   options.lans = drill.sim.lans;
   set_limits(drill.sim, options.limits);
+  scale_limits(drill, options.limits);
   if (!drill.sim.without.empty()) {
     options.real_seal = false;  // The checks of libsodium cannot be switched off.
   }

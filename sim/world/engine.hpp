@@ -81,7 +81,7 @@ class Engine final : public Timers {
   };
   /// Told of every step. `text` is slow: for whoever reads.
   std::function<void(const Step& step, const std::function<StepText()>& text)> watch;
-  using Handles = std::function<void(MessageKind kind)>;
+  using Handles = std::function<void(MessageKind kind, bool is_from_household)>;
   /// `root` and all that it spawns, and so on, are of `node`, as `watch` tells them. `handles` is
   /// told of every message of another node that one of them is about to handle.
   void name_tree(const caf::actor& root, const std::string& node, Handles handles);

@@ -212,7 +212,7 @@ void Network::transmit(SocketId from, SocketEvent event) {
   const auto size = event.bytes.size();
   const auto doubled = way.duplicates > 0 && random_.chance(way.duplicates) ? 2.0 : 1.0;
   const bool is_kernels = event.kind == SocketEvent::Kind::connected;
-  const auto handled = is_kernels ? now : std::max(now, processor_of(end.host).busy_until);
+  const auto handled = is_kernels ? now : now + processor_of(end.host).busy_for(now);
   const auto pause = std::max(end.line_free, handled) - end.line_free;
   const std::chrono::nanoseconds sending(
       static_cast<std::int64_t>(doubled * static_cast<double>(size) / way.bytes_per_ns));

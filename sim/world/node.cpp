@@ -192,9 +192,10 @@ void SimNode::start(storage::EventLog* log) {
   ports.door = &life->door;
   ports.failed = [this, weak = std::weak_ptr(life)](const Error& why) { stop_itself(weak, why); };
   life->root = spawn_node(world_.engine->system(), std::move(ports), std::move(built));
-  world_.engine->name_tree(life->root, name(), [this](MessageKind kind) {
-    world_.network->processor_of(parts_.host)
-        .charge(std::chrono::nanoseconds(world_.profile->cost_ns(kind)), world_.engine->now());
+  world_.engine->name_tree(life->root, name(), [this](MessageKind kind, bool is_from_household) {
+    auto& processor = world_.network->processor_of(parts_.host);
+    const std::chrono::nanoseconds cost(world_.profile->cost_ns(kind));
+    processor.charge(is_from_household ? cost : processor.unscaled(cost), world_.engine->now());
   });
   life_ = std::move(life);
   if (steady_rate_ != 1) {
@@ -357,6 +358,8 @@ std::vector<NodeActor> SimNode::client_actors(const std::shared_ptr<Life>& life)
 NodeActor SimNode::edge_actor(const std::shared_ptr<Life>& life) {
   edge::EdgeLimits limits;
   limits.accept_lag = world_.limits.edge_accept_lag.value_or(limits.accept_lag);
+  limits.browsers /= world_.limits.edge_scale;
+  limits.pending /= world_.limits.edge_scale;
   life->edge = std::make_unique<SimEdge>(*world_.network, *world_.engine, parts_.host,
                                          edge::EdgeEngineMachine(edge_domain_, limits));
   return node_actor<edge::EdgeMachine>(

@@ -51,6 +51,7 @@ struct NodeLimits {
   Millis offline_grace = HomeSettings().offline_grace;
   std::uint64_t quota_bytes = 0;
   std::optional<Millis> edge_accept_lag = {};  ///< In place of that of `edge::EdgeLimits`.
+  std::uint32_t edge_scale = 1;                ///< Divides an edge's limits on all browsers.
 };
 
 /// What a node is part of. Outlives it.

@@ -33,12 +33,21 @@ struct Processor {
   ServiceTimes service;
   Instant busy_until;
   std::chrono::nanoseconds other_work{};  ///< So far, without that of calls.
+  /// All work counts so many times, because it stands for that of so many households.
+  std::uint32_t scale = 1;
+  /// The part of the work in progress that others do not wait for. A scaled handshake stands for
+  /// many short ones, and a real server does its other work between them.
+  std::chrono::nanoseconds overtaken{};
 
   [[nodiscard]] std::chrono::nanoseconds time_for(std::chrono::nanoseconds work) const {
-    return std::chrono::duration_cast<std::chrono::nanoseconds>(service.factor * work);
+    return std::chrono::duration_cast<std::chrono::nanoseconds>(service.factor * scale * work);
+  }
+  /// What to charge for work that does not grow with the number of households.
+  [[nodiscard]] std::chrono::nanoseconds unscaled(std::chrono::nanoseconds work) const {
+    return work / scale;
   }
   [[nodiscard]] std::chrono::nanoseconds busy_for(Instant now) const {
-    return std::max(busy_until, now) - now;
+    return std::max<Instant>(busy_until - overtaken, now) - now;
   }
 
   void charge_call(std::chrono::nanoseconds work, Instant now) {

@@ -49,6 +49,7 @@ class Routes final {
   void set_distances(drill::Topology topology) { topology_ = std::move(topology); }
   void add_host(HostId host, const std::string& region, bool behind_nat);
   [[nodiscard]] const std::string& region_of(HostId host) const;
+  [[nodiscard]] bool is_behind_nat(HostId host) const { return place(host).behind_nat; }
 
   /// Hosts of one LAN reach each other within a millisecond, and those of different LANs not at
   /// all. `lan` is not 0.

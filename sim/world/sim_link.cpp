@@ -79,6 +79,11 @@ class SimWire final : public link::Wire {
     }
   }
 
+  [[nodiscard]] bool is_with_a_server(std::uint64_t connection) const {
+    const auto socket = socket_of(connection);
+    return socket && !network_.routes().is_behind_nat(network_.host_of(Network::peer_of(*socket)));
+  }
+
   void on_event(SocketEvent& event) {
     using Kind = SocketEvent::Kind;
     if (!network_.admit(event)) {
@@ -197,18 +202,27 @@ caf::message_handler sieve(caf::event_based_actor* self, const std::shared_ptr<S
 }
 
 /// A server gets a hello back when its processor has done that work and all before it.
-link::LinkOptions with_hello_thread(const SimLinkParts& parts, const caf::actor_addr& link) {
+link::LinkOptions with_hello_thread(const SimLinkParts& parts, const SimWire& wire,
+                                    const caf::actor_addr& link) {
   auto options = parts.link;
   if (link::is_listed(options.self.role)) {
     options.defer_hello = [&processor = parts.network->processor_of(parts.host),
-                           &timers = *parts.timers, link](std::shared_ptr<link::HelloWork> work) {
-      processor.charge_call(processor.service.connection, timers.now());
-      timers.after(processor.busy_for(timers.now()), [link, work = std::move(work)] {
-        if (const auto alive = caf::actor_cast<caf::actor>(link)) {
-          work->run();
-          caf::anon_send(alive, work);
-        }
-      });
+                           &timers = *parts.timers, &wire,
+                           link](std::shared_ptr<link::HelloWork> work) {
+      const auto one = processor.unscaled(processor.service.connection);
+      const auto cost =
+          wire.is_with_a_server(work->connection) ? one : processor.service.connection;
+      const auto of_others = processor.time_for(cost - one);
+      processor.charge_call(cost, timers.now());
+      processor.overtaken += of_others;
+      timers.after(processor.busy_until - timers.now(),
+                   [&processor, of_others, link, work = std::move(work)] {
+                     processor.overtaken -= of_others;
+                     if (const auto alive = caf::actor_cast<caf::actor>(link)) {
+                       work->run();
+                       caf::anon_send(alive, work);
+                     }
+                   });
     };
   }
   return options;
@@ -222,7 +236,7 @@ caf::behavior sim_link(caf::stateful_actor<SimLinkState>* self,
       std::make_unique<SimWire>(*parts->network, parts->host, parts->link.limits.unsent_max);
   state.shell = std::make_unique<link::LinkShell>(
       link::LinkShell::Parts{self, state.wire.get(), parts->wall, parts->counters.get(), failed},
-      with_hello_thread(*parts, self->address()));
+      with_hello_thread(*parts, *state.wire, self->address()));
   state.wire->start(*state.shell, sink_of(*parts->timers, self), parts->listen);
   // What comes most is first: handlers are tried in their order.
   return caf::message_handler{

@@ -58,7 +58,8 @@ TEST(DrillCatalogue, KeepsRunsShortEnoughForManySeeds) {
     EXPECT_LE(duration_of(drill), Millis(is_small ? 360'000 : 180'000)) << entry.name;
     // No hundred homes can overload a server.
     const bool is_herd = std::ranges::count(drill.control.value().without, mechanism::shedding) > 0;
-    EXPECT_LE(nodes_of(drill.topology).size(), is_herd ? 5'000U : 100U) << entry.name;
+    const bool is_large = is_herd || drill.sim.scale > 1;
+    EXPECT_LE(nodes_of(drill.topology).size(), is_large ? 5'000U : 100U) << entry.name;
   }
 }
 

@@ -3,7 +3,7 @@ hearth_test(sim_run
     sim/run/feud_test.cpp sim/run/fork_test.cpp sim/run/presence_test.cpp
     sim/run/swarm_test.cpp sim/run/outage_test.cpp sim/run/calibration_test.cpp
     sim/run/users_test.cpp sim/run/operator_test.cpp
-    sim/run/server_load_test.cpp
+    sim/run/server_load_test.cpp sim/run/day_test.cpp
   LINKS hearth::sim_program hearth::sim_swarm fmt::fmt
   SHARDS 4 COST 40)
 

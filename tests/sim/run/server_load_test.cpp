@@ -2,9 +2,11 @@
 
 #include "actors/home/home_machine.hpp"
 #include "sim/drill/parser.hpp"
+#include "sim/drill/story.hpp"
 #include "sim/run/dormant_homes.hpp"
 #include "sim/run/drill_run.hpp"
 #include "sim/run/town.hpp"
+#include "sim/run/world_options.hpp"
 
 #include <gtest/gtest.h>
 
@@ -99,6 +101,34 @@ TEST(ServerLoad, WithTwoRegionsHomesLackAStandbyUntilTheLostOneReturns) {
     useful_after_return += second.at > 45s ? second.useful : 0;
   }
   EXPECT_GE(useful_after_return, 16U);
+}
+
+drill::Drill scaled_loss(int homes, int scale) {
+  auto text = loss_with_dormant_homes(R"(["us", "eu", "ap"])", homes - 2);
+  text.replace(text.find("homes = 16"), 10, fmt::format("homes = {}", homes));
+  const auto parsed = drill::parse_drill(text + fmt::format("scale = {}", scale), "loss.toml");
+  EXPECT_TRUE(parsed.ok()) << parsed.problems.front();
+  return parsed.drill;
+}
+
+TEST(ScaledDrill, OverloadsServersThatFewHomesWouldNotAndSaysThatItIsScaled) {
+  const auto plain = run_drill(scaled_loss(60, 1), 1).outcome;
+  EXPECT_EQ(plain.servers.value().refused_handshakes, 0U);
+  EXPECT_EQ(drill::story_of(scaled_loss(60, 1), plain).back().find("scaled"), std::string::npos);
+
+  const auto large = scaled_loss(60, 400);
+  const auto outcome = run_drill(large, 1).outcome;
+  EXPECT_GT(outcome.servers.value().refused_handshakes, 0U);
+  EXPECT_EQ(outcome.servers.value().homes, 24'000U);
+  EXPECT_EQ(outcome.users.value().total, 800U);
+  EXPECT_TRUE(drill::story_of(large, outcome).back().starts_with("This run is scaled"));
+}
+
+TEST(ScaledDrill, DividesTheLimitsOfTheRealServers) {
+  auto large = scaled_loss(60, 400);
+  EXPECT_EQ(options_of(large, 1, {}).limits.relay.homes, 300U);
+  large.sim.relay_homes = 20'000;
+  EXPECT_EQ(options_of(large, 1, {}).limits.relay.homes, 50U);
 }
 
 TEST(ServerLoad, IsReportedAsTheHighestOfAllRunsAndSurvivesJson) {
