@@ -7,9 +7,6 @@ namespace hearth::replication {
 
 namespace {
 
-/// More of them make every commit wait for more, and lose nothing less.
-constexpr std::size_t voters_max = 9;
-
 /// The places of its directories among the members.
 struct FoundingRegion {
   std::string name;
@@ -46,7 +43,7 @@ Configuration founding_members(std::uint32_t group, const std::vector<NodeId>& f
   Configuration first;
   const auto count = std::min(founders.size(), Configuration::members_max);
   for (std::size_t place = 0; place < count; ++place) {
-    first.members.push_back({founders[place], place < voters_max, 0});
+    first.members.push_back({founders[place], place < founding_voters_max, 0});
   }
   const auto regions = regions_of(first, listed);
   auto priority = static_cast<std::uint8_t>(count);

@@ -4,10 +4,14 @@
 #include "actors/replication/operator_desk.hpp"
 #include "messages/replication/configuration.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <vector>
 
 namespace hearth::replication {
+
+/// More of them make every commit wait for more, and lose nothing less.
+inline constexpr std::size_t founding_voters_max = 9;
 
 /// The members that group number `group` has at first: all `founders`, up to `members_max`. Regions
 /// take turns in leading groups, and so do the directories of a region. Where one dies another one

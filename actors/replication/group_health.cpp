@@ -1,6 +1,7 @@
 #include "actors/replication/group_health.hpp"
 
 #include "actors/raft/quorum.hpp"
+#include "actors/replication/founding_members.hpp"
 #include "actors/runtime/peer_clocks.hpp"
 
 #include <algorithm>
@@ -127,7 +128,7 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
     findings.push_back("directory " + label + " is " + std::to_string(*health.lag) +
                        " entries behind the leader: look at its disk and its network");
   }
-  if (!health.member->votes) {
+  if (!health.member->votes && group.voters < founding_voters_max) {
     findings.push_back("directory " + label +
                        " is a learner and counts for nothing: finish with `hearth cluster member "
                        "add`, or remove it");

@@ -109,6 +109,17 @@ TEST(GroupHealth, TellsOfLearnersAndOfMembersThatNobodyLists) {
   EXPECT_TRUE(finds(group, "member 02020202 is not in the node list"));
 }
 
+TEST(GroupHealth, DoesNotMindTheLearnersOfAClusterWithNineVoters) {
+  auto members = three;
+  for (std::uint8_t number = 4; number <= 12; ++number) {
+    members.push_back(voter(number));
+    members.back().votes = number <= 9;
+  }
+  const SurveySample sample(12, members);
+  const auto group = health_of(sample.survey());
+  EXPECT_TRUE(group.findings.empty()) << group.findings.front();
+}
+
 TEST(GroupHealth, KnowsNoMembersWhereNobodyHasAny) {
   SurveySample sample(1, {});
   sample.replica(1).role = RaftRole::follower;
