@@ -45,6 +45,7 @@ struct ServerLoad {
   bool fails_users = false;  ///< It has served users badly for a minute.
   std::string release = {};
   std::string host = {};  ///< The name of an edge's machine.
+  bool exports = false;   ///< Of a directory: its newest export is not overdue.
   friend bool operator==(const ServerLoad&, const ServerLoad&) = default;
 };
 

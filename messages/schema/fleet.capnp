@@ -63,6 +63,7 @@ struct ReportServer $Codec.message {
   failsUsers @7 :Bool $Codec.member("load.fails_users");
   release @8 :Text $Codec.max("fleet::server_label_bytes_max") $Codec.member("load.release");
   host @9 :Text $Codec.max("fleet::server_label_bytes_max") $Codec.member("load.host");
+  exports @10 :Bool $Codec.member("load.exports");
 }
 
 struct ServerReported $Codec.message {

@@ -9,12 +9,14 @@
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
+#include "nodes/cluster/roles/server_overview.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
 #include "nodes/common/process/disk_health.hpp"
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -31,6 +33,12 @@ std::optional<exports::LastExport> newest_local_export(const ClusterClient& clie
     newest = last && (!newest || last->time > newest->time) ? last : newest;
   }
   return newest;
+}
+
+bool does_another_directory_export(const ClusterClient& client) {
+  const auto told = ask_server_overview(client.folders().front());
+  const auto overview = input::json_or_null<nlohmann::json>(told ? told.value() : "");
+  return overview.is_object() && overview.value("exportedElsewhere", false);
 }
 
 /// A super-peer dials the directories, so they do not notice that its own address leads nowhere.
@@ -79,7 +87,10 @@ Result<ClusterCheck> ClusterCheck::ask_directory(const ClusterClient& client) {
     return told.error();
   }
   ClusterCheck found;
-  found.warnings = health::export_warnings(newest_local_export(client), wall_now());
+  if (const auto last = newest_local_export(client);
+      last || !does_another_directory_export(client)) {
+    found.warnings = health::export_warnings(last, wall_now());
+  }
   if (const auto advice = conntrack_advice()) {
     found.warnings.push_back(*advice);
   }

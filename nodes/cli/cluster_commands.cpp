@@ -84,6 +84,21 @@ Result<ClusterCheck> lasting_check(const ClusterClient& client) {
   return found;
 }
 
+/// An `admit` that was interrupted leaves a directory listed that protects nothing.
+void warn_of_non_members(const ClusterHealth& cluster, std::vector<std::string>& warnings) {
+  for (const auto& each : cluster.front().each) {
+    const auto is_member = [&each](const auto& group) {
+      return group.members.members.empty() || group.members.find(each.report->node) != nullptr;
+    };
+    if (std::ranges::none_of(cluster, is_member)) {
+      warnings.push_back(fmt::format(
+          "directory {} is listed, but holds no accounts: repeat its `hearth cluster admit`, or "
+          "retire it",
+          replication::label_of(*each.report)));
+    }
+  }
+}
+
 Result<ExitCode> check(const ClusterFlags& flags) {
   const auto client = ClusterClient::find(flags.data);
   const auto asked = client ? lasting_check(client.value()) : client.error();
@@ -94,6 +109,7 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto cluster = health_of(surveys.value());
   auto found = asked.value();
   found.add(ClusterCheck::probe(client.value(), found.problems.empty()));
+  warn_of_non_members(cluster, found.warnings);
   std::vector<std::string> others;
   for (const auto& problem : found.problems) {
     others.push_back(problem.text);

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/server_change.hpp"
 
 #include "nodes/cluster/admin/change_signer.hpp"
+#include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
 #include "nodes/cluster/admin/signing_record.hpp"
 #include "nodes/common/support/program/exit_code.hpp"
@@ -226,6 +227,8 @@ Result<trust::Nodes> change_servers(const LocalDirectory& directory, const Serve
   }
   if (!signs) {
     write_stderr("The node list needs no change.\n");
+  } else if (!plan.leaves.is_zero() && !exports::read_last_export(directory.data)) {
+    write_stderr("If the directory that leaves exports the accounts, move that timer.\n");
   }
   Result<ChangeSigner> signer = ChangeSigner();
   if (signs && !change.is_dry_run) {

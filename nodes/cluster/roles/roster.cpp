@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "messages/envelope/codec.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
+#include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
 #include "nodes/cluster/roles/repeating.hpp"
@@ -110,6 +111,8 @@ fleet::ServerLoad Roster::own_load() {
   load.is_leaving = fails("member");
   load.fails_users = fails_users_;
   load.release = version;
+  const auto last = view_ ? exports::read_last_export(process_.data()) : std::nullopt;
+  load.exports = last && last->has_succeeded && !health::export_finding(last, wall_now());
   load.host = edge_.take_permit ? reported_host() : "";
   return load;
 }

@@ -108,7 +108,10 @@ std::string ServerOverview::servers_json(bool with_details) const {
           std::ranges::count(service.edges, id, &seal::EdgePermit::edge) > 0);
     }
   }
+  const bool is_exported =
+      std::ranges::any_of(known.loads, [](const auto& each) { return each.second.exports; });
   return json_object({{"name", json_text(cluster_name_)},
+                      {"exportedElsewhere", json_bool(is_exported)},
                       {"domain", json_text(service.record.edges.domain)},
                       {"servers", json_array(servers)}});
 }

@@ -155,6 +155,11 @@ class ExportTest(unittest.TestCase):
         shows('hearth_health_check_ok{check="export"} 1')
         self.assertRegex(admin(eu.data, "/metrics")[1], r"\nhearth_export_success_\w+ [1-9]")
 
+        other = self.directories[1]
+        wait_for("no warning while eu exports", lambda: not self.checked(other)["warnings"])
+        (eu.data / "last_export").unlink()
+        wait_for("a warning once nobody exports", lambda: self.checked(other)["warnings"])
+
     def check_refusals(self, node):
         self.assertIn("make it, or mount it", self.export(node, NOT_FOUND))
         self.store.mkdir()
