@@ -65,10 +65,10 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   const auto health = std::make_shared<EdgeHealth>(
       browsers, [&input](edge::EdgeCrowded load) { input.post(load); });
   const auto is_overloaded = [health] { return health->is_overloaded(); };
-  const auto tunnels =
-      listeners ? TunnelServer::start(is_listed_server, is_ready, is_overloaded,
-                                      founding_name(process.signed_list(), process.roots()))
-                : listeners.error();
+  const auto name = founding_name(process.signed_list(), process.roots());
+  const auto tunnels = listeners
+                           ? TunnelServer::start(is_listed_server, is_ready, is_overloaded, name)
+                           : listeners.error();
   const auto find = [&input](edge::NameWanted wanted) { input.post(std::move(wanted)); };
   const auto site = tunnels ? start_edge_site(process, options, service, find) : tunnels.error();
   const auto dump = site ? EventDump::open(process, options.node, "edge") : site.error();
@@ -108,9 +108,8 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   auto machine = std::make_shared<edge::EdgeMachine>(edge::EdgeMachine::Config{
       process.identity().id, std::move(permit), process.membership().nodes});
   const auto is_idle = [&engine] { return engine.counters().connections == 0; };
-  const auto begin_drain = [&input] { input.post(edge::EdgeLeaving{}); };
   const auto renew = [&input](Bytes renewed) { input.post(edge::NewPermit{std::move(renewed)}); };
-  member.attach(process, {begin_drain, is_idle, renew});
+  member.attach(process, {[&input] { input.post(edge::EdgeLeaving{}); }, is_idle, renew});
   Roster roster(process, {}, {options.permit, service, options.member.tokens.is_set(), renew},
                 load_of_edge(process, engine));
   auto outcome =

@@ -199,7 +199,8 @@ class OperatorsTest(unittest.TestCase):
         for file in ([ben.folder / "nodes.toml"], []):
             site.run(*renew, *file, "--keep", "others")
             listed = service.json("nodes", ben.folder / "node_list")["nodes"]
-            self.assertEqual({each["id"] for each in listed}, {node.id() for node in service.voters})
+            self.assertEqual({each["id"] for each in listed},
+                             {node.id() for node in service.voters})
             site.run(*renew, ben.folder / "nodes.toml", code=CONFLICT)
         site.run(*replace_root)
         listed = service.json("nodes", ben.folder / "node_list")["nodes"]
