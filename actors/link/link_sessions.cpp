@@ -133,6 +133,12 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
   if (session.via && self_.role == Role::directory && proven.role != Role::home) {
     return reject(number, Rejection::role, at);
   }
+  // A new node list may have removed the server while its handshake was under way.
+  if (const auto* listed = nodes_.find(proven.node);
+      is_listed(proven.role) &&
+      (listed == nullptr || listed->keys != proven.keys || listed->role != proven.role)) {
+    return reject(number, Rejection::identity, at);
+  }
   if (nodes_.find(proven.node) == nullptr && sessions_.is_crowded(session, proven.node)) {
     reject(number, Rejection::crowded, at);
     return;

@@ -441,6 +441,20 @@ TEST_F(LinkMachineTest, ReplacesTheNodeListAndDropsWhoIsStruck) {
   EXPECT_FALSE(a.is_up(b));
 }
 
+TEST_F(LinkMachineTest, RefusesAServerThatIsStruckDuringItsHandshake) {
+  auto& a = world.add(directory_a, "directory-a");
+  auto& b = world.add(directory_b, "directory-b");
+  world.order(a, Dial{b.id()});
+
+  auto list = cluster_list();
+  list.serial = 2;
+  std::erase_if(list.nodes.edit(), [&](const auto& node) { return node.id() == b.id(); });
+  ASSERT_TRUE(a.machine.replace_nodes(sign_node_list(list, root_seed), world.at()).ok());
+  world.run();
+  EXPECT_FALSE(a.is_up(b));
+  EXPECT_EQ(a.rejected[Rejection::identity], 1);
+}
+
 TEST_F(LinkMachineTest, WakesForTheDeadlineOfARequest) {
   connect();
   world.ask(*caller, 1, *called, question(), Millis(300));
