@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/catching_up.hpp"
 
 #include "actors/replication/group_health.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -42,13 +43,15 @@ Result<void> catch_up(const ClusterClient& client) {
     return surveys.error();
   }
   auto left = patience;
+  const auto election_over = steady_now() + patience / 2;
   for (std::size_t group = 0; group < surveys.value().size(); ++group) {
     auto& survey = surveys.value()[group];
-    const auto last = last_in(survey, group);
-    if (!last) {
-      return last.error();
-    }
-    for (; applied_in(survey) < last.value(); left -= pause) {
+    // A group is without a leader during an election, and while the lead is handed back.
+    auto last = last_in(survey, group);
+    for (; !last || applied_in(survey) < last.value(); left -= pause) {
+      if (!last && steady_now() >= election_over) {
+        return last.error();
+      }
       if (left <= Millis(0)) {
         return Error{ErrorCode::learner_behind,
                      fmt::format("this directory has not caught up in group {}", group)};
@@ -59,6 +62,9 @@ Result<void> catch_up(const ClusterClient& client) {
         return again.error();
       }
       survey = std::move(again.value());
+      if (!last) {
+        last = last_in(survey, group);
+      }
     }
   }
   return {};
