@@ -125,7 +125,7 @@ std::string consequences_text(const ChangePlan& plan, const ClusterFacts& facts,
 /// A stolen node leaves whether or not its edges have fetched their new permits.
 Result<void> keep_edges(const LocalDirectory& directory, const ChangePlan& plan,
                         const std::vector<fleet::KnownEdge>& edges, bool is_stolen) {
-  const auto kept = sign_edges(directory.data, {0, {}, plan.after}, edges);
+  auto kept = sign_edges(directory.data, {0, {}, plan.after}, edges);
   if (!kept && is_stolen) {
     write_stderr("warning: " + kept.error().detail + "\n");
     return {};

@@ -137,6 +137,7 @@ Result<void> JoinClient::prove(const std::stop_token& stop) {
   };
   const auto directories = std::exchange(unproven_, {});
   std::vector<std::future<Result<fleet::Joined>>> answers;
+  answers.reserve(directories.size());
   for (const auto& directory : directories) {
     answers.push_back(
         std::async(role_ == Role::super_peer ? std::launch::async : std::launch::deferred,
