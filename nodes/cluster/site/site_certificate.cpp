@@ -151,7 +151,7 @@ void SiteCertificate::finish(const https::LegoRun::Outcome& outcome) {
       current_ ? "cannot renew its certificate, which ends at " + time_text(current_->not_after())
                : "has no certificate, so the link of `hearth invite` does not open",
       detail.empty() ? summary.substr(0, summary.find(';')) : detail, options_.domain,
-      time_text(retries_.at(https::next_turn(retries_)).retry_at));
+      time_text(std::max(wall_now(), retries_.at(https::next_turn(retries_)).retry_at)));
   logs::warning("site.certificate_failed", problem_);
 }
 
