@@ -150,7 +150,7 @@ bool began_under_a_fault(const Drill& drill, const RunOutcome& run, const Findin
   return std::ranges::any_of(run.faults, [&](const FaultBand& band) {
     const auto end = end_of(drill, band);
     return fault_of(band) != HealAll::name && band.begin <= finding.begin &&
-           finding.begin <= (end == band.begin ? end + remedy_reach : end);
+           finding.begin < (end == band.begin ? end + remedy_reach : end);
   });
 }
 
