@@ -14,6 +14,7 @@ from releases.compat_family import HOME_PATH, FamilySite
 from releases.compat_heirs import REPLACED, HeirsSite
 from releases.compat_history import HistorySite
 from releases.compat_links import CHOSEN, HEIRS, LinksSite
+from releases.compat_private import PrivateSite
 from releases.compat_served import ServedSite
 from releases.compat_site import DAY, HOUSEHOLDS, SERVERS, Site
 
@@ -84,7 +85,7 @@ def uncompressed(file):
 LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_served),
            "family": (FamilySite, record_family), "collector": (CollectorSite, record_family),
            "heirs": (HeirsSite, record_heirs), "links": (LinksSite, record_links),
-           "history": (HistorySite, record_links)}
+           "history": (HistorySite, record_links), "private": (PrivateSite, record_links)}
 
 
 def write(layout, stem):

@@ -14,7 +14,8 @@ TODAY = json.loads((SOURCE / "nodes/home/api/openapi.json").read_text())
 # Where each release has its document. The last one lacks some promises of the earlier ones.
 FOLDERS = {"87576f2": "nodes/gateway", "9c91c23": "nodes/api", "e1f06621": "nodes/home/api",
            "0d02da35": "nodes/home/api", "221f6e1e": "nodes/home/api",
-           "cb2f41ca": "nodes/home/api", "8bcf09d5": "nodes/home/api"}
+           "cb2f41ca": "nodes/home/api", "8bcf09d5": "nodes/home/api",
+           "bfa0fdaa": "nodes/home/api"}
 
 
 class OpenApiTest(unittest.TestCase):

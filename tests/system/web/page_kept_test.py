@@ -101,6 +101,9 @@ class KeptPageTest(unittest.TestCase):
     def test_the_store_of_8bcf09d5_opens_whole(self):
         self.run_in_browser("kept_golden", release="8bcf09d5")
 
+    def test_the_store_of_bfa0fdaa_opens_whole(self):
+        self.run_in_browser("kept_golden", release="bfa0fdaa")
+
     def test_what_is_kept_stays_and_follows_the_library(self):
         self.run_in_browser("kept")
 
