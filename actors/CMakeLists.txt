@@ -21,6 +21,7 @@ hearth_layer(machines FOLDER actors
     directory/errand.cpp directory/errand_pages.cpp directory/group_accounts.cpp
     directory/group_claims.cpp directory/group_pages.cpp directory/group_pairing.cpp
     directory/group_shares.cpp directory/group_usage.cpp directory/pairing_book.cpp
+    directory/attachment_index.cpp
     directory/presence_table.cpp directory/recent_accounts.cpp directory/recent_view.cpp
     directory/service_agreement.cpp directory/service_view.cpp directory/share_book.cpp
     directory/usage_book.cpp directory/wake_rounds.cpp
@@ -129,6 +130,7 @@ hearth_layer(machines FOLDER actors
     directory/directory_machine.hpp directory/edge_requests.hpp directory/erasure_book.hpp
     directory/errand.hpp directory/group_order.hpp directory/guess_limit.hpp directory/map_view.hpp
     directory/name_claims.hpp directory/pairing_book.hpp directory/password_port.hpp
+    directory/attachment_index.hpp
     directory/presence_table.hpp directory/recent_accounts.hpp directory/recent_view.hpp
     directory/rows_by_account.hpp directory/service_agreement.hpp directory/service_view.hpp
     directory/share_book.hpp directory/suspension_book.hpp directory/usage_book.hpp
@@ -226,7 +228,7 @@ hearth_layer(machines FOLDER actors
     replication/row_hash.hpp replication/snapshot_chunk.hpp replication/snapshot_source.hpp
     replication/staged_rows.hpp replication/group_options.hpp
     runtime/answer_header.hpp runtime/clock.hpp runtime/compared_clock.hpp runtime/edge_sessions.hpp
-    runtime/any_machine.hpp
+    runtime/any_machine.hpp runtime/redial_pace.hpp
     runtime/effect_queue.hpp runtime/log_door.hpp runtime/log_writer_machine.hpp
     runtime/peer_clocks.hpp runtime/placement.hpp runtime/server_time.hpp runtime/source_table.hpp
     runtime/durations.hpp runtime/lateness.hpp runtime/step.hpp runtime/telemetry_event.hpp

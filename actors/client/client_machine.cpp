@@ -138,6 +138,9 @@ ClientEffects ClientMachine::step(const TimerFired& input, Instant now) {
 ClientEffects ClientMachine::step(const PeerUp& input, Instant now) {
   ClientEffects effects;
   const auto& peer = input.peer;
+  if (peer.role != Role::home) {
+    redials_.met(peer);
+  }
   if (peer.role == Role::directory) {
     directories_up_.insert_or_assign(peer.node, peer);
     time_.heard(peer.session, peer.wall, now);
@@ -240,6 +243,8 @@ void ClientMachine::advance(Instant now, ClientEffects& effects) {
   homes_told_ = homes_told_ || (homes_listed_ && granter_by_token_.empty());
   review_directories(now, effects);
   poll_homes(now, effects);
+  const auto asked = directory();
+  redials_.review(Role::directory, lists_come_ && asked && !silent_.contains(*asked), effects.link);
   const bool is_at_rest = lists_come_ && directory() && is_idle(now);
   for (auto& [id, home] : homes_) {
     home.session->advance(directory(), super_peers_up_, is_at_rest, now, effects);

@@ -9,6 +9,7 @@
 #include "actors/client/home_session.hpp"
 #include "actors/client/homes_schedule.hpp"
 #include "actors/client/lan_search.hpp"
+#include "actors/runtime/redial_pace.hpp"
 #include "actors/runtime/server_time.hpp"
 #include "messages/client/client_messages.hpp"
 #include "messages/envelope/header.hpp"
@@ -140,6 +141,7 @@ class ClientMachine {
   std::optional<Instant> directories_lost_at_;  ///< While none of the nearest is up.
   std::map<NodeId, Remembered> homes_;
   std::map<NodeId, PeerInfo> directories_up_;
+  RedialPace redials_;
   std::set<NodeId> silent_;  ///< Servers that are connected, and answer pings late or never.
   HedgedReads reads_;
   LanSearch lan_{stream};

@@ -68,6 +68,7 @@ class DirectoryMachine {
     std::map<GroupId, GroupPort> groups;
     std::uint64_t quota_bytes = 0;  ///< A month, of any account; 0: no limit.
     std::shared_ptr<ServiceView> service = {};
+    std::size_t presence_part = limits::presence_homes_max;  ///< See `PresenceTable`.
   };
 
   /// `clock` and the rows of the groups outlive the machine.
@@ -195,7 +196,7 @@ class DirectoryMachine {
   /// Directories that fell silent so recently that their groups may still be electing.
   unsigned elections_awaited_ = 0;
   std::vector<UnderWay> parked_;  ///< Unsent errands that wait for those elections, oldest first.
-  PresenceTable presence_;
+  PresenceTable presence_{config_.presence_part};
   ServiceAgreement agreement_{config_.self.id, config_.service};
   EdgeRequests edges_{agreement_};
   WakeRounds wakes_;

@@ -31,8 +31,7 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
   }
   known.lease_end = now + lease;
   if (report.complete) {
-    ++known.round;
-    known.telling = true;
+    begin_round(known);
   }
   for (const auto& home : report.departures) {
     depart(entry, home);
@@ -41,7 +40,7 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
   for (std::size_t i = 0; i < report.arrivals.size(); ++i) {
     arrive(entry, report.arrivals[i], i < report.takes_name.size() && report.takes_name[i]);
   }
-  if (known.telling && report.arrivals.size() < limits::presence_homes_max) {
+  if (known.telling && report.arrivals.size() < part_size_) {
     end_round(entry);
   }
   if (report.all && *report.all != known.digest) {
@@ -55,55 +54,51 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
 
 void PresenceTable::arrive(KnownSuperPeer& known, const NodeId& home, bool takes_name) {
   auto& [id, super_peer] = known;
-  const auto [entry, is_new] = super_peer.round_by_home.try_emplace(home);
-  if (is_new) {
-    places_[home].push_back(&id);
-  } else {
-    super_peer.digest.remove(home, entry->second.takes_name);
+  const auto [row, is_new] = attached_.find_or_add(home, &id);
+  if (!is_new) {
+    super_peer.digest.remove(home, row->takes_name);
   }
-  entry->second = {super_peer.round, takes_name};
+  super_peer.in_round += is_new || row->round != super_peer.round ? 1U : 0U;
+  row->round = super_peer.round;
+  row->takes_name = takes_name;
   super_peer.digest.add(home, takes_name);
 }
 
 void PresenceTable::depart(KnownSuperPeer& known, const NodeId& home) {
   auto& [id, super_peer] = known;
-  if (const auto entry = super_peer.round_by_home.extract(home)) {
-    super_peer.digest.remove(home, entry.mapped().takes_name);
-    forget_place(id, home);
+  const auto rows = attached_.of(home);
+  if (const auto row = std::ranges::find(rows, &id, &Attachment::super_peer); row != rows.end()) {
+    super_peer.digest.remove(home, row->takes_name);
+    super_peer.in_round -= row->round == super_peer.round ? 1U : 0U;
+    attached_.erase(*row);
   }
 }
 
 void PresenceTable::depart_all(KnownSuperPeer& known) {
-  auto& [id, super_peer] = known;
-  for (const auto& [home, round] : super_peer.round_by_home) {
-    forget_place(id, home);
-  }
-  super_peer.round_by_home.clear();
-  super_peer.digest = {};
+  begin_round(known.second);
+  end_round(known);
 }
 
-/// Those that no part has named are gone.
+void PresenceTable::begin_round(SuperPeer& super_peer) {
+  ++super_peer.round;
+  super_peer.telling = true;
+  super_peer.in_round = 0;
+}
+
+/// Those that no part has named are gone. Finding them means reading the homes of all super-peers.
 void PresenceTable::end_round(KnownSuperPeer& known) {
-  auto& [id, super_peer] = known;
+  auto& super_peer = known.second;
   super_peer.telling = false;
-  for (auto at = super_peer.round_by_home.begin(); at != super_peer.round_by_home.end();) {
-    const auto& [home, told] = *at;
-    if (told.round == super_peer.round) {
-      ++at;
-      continue;
+  if (super_peer.in_round == super_peer.digest.count) {
+    return;
+  }
+  attached_.erase_if([&](const Attachment& row) {
+    const bool is_gone = row.super_peer == &known.first && row.round != super_peer.round;
+    if (is_gone) {
+      super_peer.digest.remove(row.home, row.takes_name);
     }
-    super_peer.digest.remove(home, told.takes_name);
-    forget_place(id, home);
-    at = super_peer.round_by_home.erase(at);
-  }
-}
-
-void PresenceTable::forget_place(const NodeId& super_peer, const NodeId& home) {
-  const auto found = places_.find(home);
-  std::erase(found->second, &super_peer);
-  if (found->second.empty()) {
-    places_.erase(found);
-  }
+    return is_gone;
+  });
 }
 
 void PresenceTable::keep_listed(const seal::NodeList& nodes) {
@@ -133,40 +128,45 @@ void PresenceTable::expire(Instant now) {
 
 std::vector<NodeId> PresenceTable::super_peers_of(const NodeId& home) const {
   std::vector<NodeId> found;
-  if (const auto known = places_.find(home); known != places_.end()) {
-    const auto& places = known->second;
-    for (auto at = places.rbegin();
-         at != places.rend() && found.size() < limits::super_peers_per_home_max; ++at) {
-      found.push_back(**at);
-    }
+  const auto rows = attached_.of(home);
+  for (auto row = rows.rbegin();
+       row != rows.rend() && found.size() < limits::super_peers_per_home_max; ++row) {
+    found.push_back(*row->super_peer);
   }
   return found;
 }
 
 bool PresenceTable::takes_name(const NodeId& home) const {
-  return std::ranges::any_of(super_peers_of(home), [&](const NodeId& super_peer) {
-    return super_peers_.at(super_peer).round_by_home.at(home).takes_name;
-  });
+  return std::ranges::any_of(attached_.of(home), &Attachment::takes_name);
 }
 
 std::vector<NodeId> PresenceTable::homes_after(const NodeId& after, std::size_t count) const {
   std::vector<NodeId> homes;
-  for (auto at = places_.upper_bound(after); at != places_.end() && homes.size() < count; ++at) {
-    homes.push_back(at->first);
-  }
+  attached_.each_from(after, [&](const Attachment& row) {
+    if (homes.size() < count && row.home != (homes.empty() ? after : homes.back())) {
+      homes.push_back(row.home);
+    }
+    return homes.size() < count;
+  });
   return homes;
 }
 
 std::optional<NodeId> PresenceTable::home_with(const edge::HomeLabel& label) const {
   NodeId lowest;
   std::copy(label.bytes.begin(), label.bytes.end(), lowest.bytes.begin());
-  const auto find_in = [&](const auto& homes) {
-    const auto found = homes.lower_bound(lowest);
-    const bool matches = found != homes.end() && edge::label_of(found->first) == label;
-    return matches ? std::optional(found->first) : std::nullopt;
-  };
-  const auto attached = find_in(places_);
-  return attached ? attached : find_in(departed_);
+  std::optional<NodeId> attached;
+  attached_.each_from(lowest, [&attached](const Attachment& row) {
+    attached = row.home;
+    return false;
+  });
+  if (attached && edge::label_of(*attached) == label) {
+    return attached;
+  }
+  const auto departed = departed_.lower_bound(lowest);
+  if (departed != departed_.end() && edge::label_of(departed->first) == label) {
+    return departed->first;
+  }
+  return std::nullopt;
 }
 
 }  // namespace hearth::directory

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/directory/attachment_index.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
 #include "messages/directory/presence_messages.hpp"
@@ -27,7 +28,9 @@ class PresenceTable {
   /// How long a new table waits for a super-peer's first report. They dial at least every 5 s.
   static constexpr Millis first_report_patience{6000};
 
-  PresenceTable() = default;
+  /// `part_size` must be that of the super-peers. Only a scaled drill has another.
+  explicit PresenceTable(std::size_t part_size = limits::presence_homes_max)
+      : part_size_(part_size) {}
   PresenceTable(const PresenceTable&) = delete;
   PresenceTable& operator=(const PresenceTable&) = delete;
 
@@ -59,45 +62,40 @@ class PresenceTable {
   /// The home whose id begins with `label`, if it is attached or expected back.
   [[nodiscard]] std::optional<NodeId> home_with(const edge::HomeLabel& label) const;
 
-  [[nodiscard]] std::size_t home_count() const { return places_.size(); }
+  [[nodiscard]] std::size_t home_count() const { return attached_.home_count(); }
   /// Up to `count` attached homes whose ids are above `after`, in the order of their ids.
   [[nodiscard]] std::vector<NodeId> homes_after(const NodeId& after, std::size_t count) const;
 
-  /// Calls `visit` with every super-peer and home that is attached there, in this order.
+  /// Calls `visit` with every super-peer and home that is attached there, in the order of the
+  /// homes.
   template <class Visit>
   void each_attached(const Visit& visit) const {
-    for (const auto& [super_peer, known] : super_peers_) {
-      for (const auto& [home, round] : known.round_by_home) {
-        visit(super_peer, home);
-      }
-    }
+    attached_.each_from({}, [&visit](const Attachment& row) {
+      visit(*row.super_peer, row.home);
+      return true;
+    });
   }
 
  private:
-  struct Told {
-    std::uint64_t round = 0;
-    bool takes_name = false;
-  };
   struct SuperPeer {
     std::uint64_t epoch = 0;
     Instant lease_end{};
-    std::uint64_t round = 0;               ///< Counts the reports that began to tell all.
-    bool telling = false;                  ///< The round is not over.
-    std::map<NodeId, Told> round_by_home;  ///< In which each was last told.
-    PresenceDigest digest;                 ///< Of these homes.
+    std::uint32_t round = 0;     ///< Counts the reports that began to tell all.
+    bool telling = false;        ///< The round is not over.
+    std::uint64_t in_round = 0;  ///< Its homes that this round has named.
+    PresenceDigest digest;       ///< Of all its homes.
   };
   using KnownSuperPeer = std::map<NodeId, SuperPeer>::value_type;
 
   void arrive(KnownSuperPeer& known, const NodeId& home, bool takes_name);
   void depart(KnownSuperPeer& known, const NodeId& home);
   void depart_all(KnownSuperPeer& known);
+  static void begin_round(SuperPeer& super_peer);
   void end_round(KnownSuperPeer& known);
-  void forget_place(const NodeId& super_peer, const NodeId& home);
 
+  std::size_t part_size_;
   std::map<NodeId, SuperPeer> super_peers_;
-  /// Where each home is, in order of arrival, by keys of `super_peers_`: there are many to look
-  /// through.
-  std::map<NodeId, std::vector<const NodeId*>> places_;
+  AttachmentIndex attached_;            ///< Its rows point to the keys of `super_peers_`.
   std::map<NodeId, Instant> departed_;  ///< Until when each is expected back.
   std::set<NodeId> awaited_;
   Instant awaited_until_{};

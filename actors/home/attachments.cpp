@@ -70,6 +70,13 @@ bool Attachments::is_wanted_at(const NodeId& super_peer) const {
          (attached == attached_.end() || attached->second != up_.at(super_peer).session);
 }
 
+bool Attachments::has_enough() const {
+  const auto stays = [this](const auto& each) {
+    return choice_.is_chosen(each.first) && !choice_.is_being_left(each.first);
+  };
+  return std::cmp_greater_equal(std::ranges::count_if(up_, stays), SuperPeerChoice::wanted);
+}
+
 bool Attachments::can_wake_home() const {
   return std::ranges::any_of(attached_, [this](const auto& each) {
     const auto peer = up_.find(each.first);

@@ -29,6 +29,7 @@ class Attachments {
   void replace(std::vector<PlacedNode> around) { choice_.replace(std::move(around)); }
   void up(const PeerInfo& peer, Instant now);
   void down(const PeerDown& peer);
+  void busy(const PeerBusy& peer, Instant now) { choice_.expect(peer.node, peer.retry_after, now); }
   /// Returns false if the connection has ended meanwhile.
   [[nodiscard]] bool accepted(const NodeId& super_peer);
   /// Returns true if the home is to look elsewhere, for which the caller calls `close`.
@@ -46,6 +47,8 @@ class Attachments {
   /// The session of each attachment, by super-peer.
   [[nodiscard]] const std::map<NodeId, std::uint64_t>& sessions() const { return attached_; }
   [[nodiscard]] bool empty() const { return attached_.empty(); }
+  /// Whether it is connected to two super-peers that it means to stay at.
+  [[nodiscard]] bool has_enough() const;
   [[nodiscard]] bool is_settled() const {
     return choice_.is_settled() && attached_.size() == up_.size();
   }

@@ -232,6 +232,7 @@ HomeEffects HomeMachine::step(const PeerUp& input, Instant now) {
     return effects;
   }
   time_.heard(peer.session, peer.wall, now);
+  redials_.met(peer);
   wake_within(tick_busy, now, effects);
   if (peer.role == Role::directory) {
     directories_.up(peer);
@@ -262,6 +263,7 @@ HomeEffects HomeMachine::step(const PeerDown& input, Instant now) {
   HomeEffects effects;
   directories_.down(input);
   attachments_.down(input);
+  connect_super_peers(effects);
   time_.lost(input.session);
   if (sessions_.remove(input.session)) {
     dormancy_.use(now);
@@ -298,6 +300,9 @@ void HomeMachine::review_super_peers(Instant now, HomeEffects& effects) {
 
 void HomeMachine::connect_super_peers(HomeEffects& effects) {
   attachments_.connect(trust_.chain().is_closed(), effects.link);
+  redials_.review(Role::super_peer, attachments_.has_enough(), effects.link);
+  redials_.review(Role::directory, directories_.is_connected() && directories_.is_answering(),
+                  effects.link);
 }
 
 void HomeMachine::wish_parking(Instant now, HomeEffects& effects) {

@@ -18,6 +18,7 @@
 #include "actors/home/waiting_questions.hpp"
 #include "actors/library/entries/library_caller.hpp"
 #include "actors/runtime/clock.hpp"
+#include "actors/runtime/redial_pace.hpp"
 #include "actors/runtime/server_time.hpp"
 #include "messages/seal/node_list.hpp"
 
@@ -67,6 +68,10 @@ class HomeMachine {
   [[nodiscard]] HomeEffects step(const PeerDown& input, Instant now);
   [[nodiscard]] HomeEffects step(const TimerFired& input, Instant now);
   [[nodiscard]] HomeEffects step(const PeerTime& input, Instant now);
+  [[nodiscard]] HomeEffects step(const PeerBusy& input, Instant now) {
+    attachments_.busy(input, now);
+    return {};
+  }
   [[nodiscard]] HomeEffects step(const NodesListed& input, Instant now);
   [[nodiscard]] HomeEffects step(const AccountChanging& input, Instant now);
   [[nodiscard]] HomeEffects step(const HomeExternal& input, Instant now);
@@ -222,6 +227,7 @@ class HomeMachine {
   HomeParking parking_;
   DirectorySchedule directories_;
   Attachments attachments_;
+  RedialPace redials_;
   GuestAccounts guests_;
   Dormancy dormancy_;
   WaitingQuestions waiting_;

@@ -109,6 +109,7 @@ void SuperPeerChoice::replace(std::vector<PlacedNode> places) {
 /// A crowded one would soon send it away again.
 void SuperPeerChoice::met(const NodeId& id, Millis round_trip, std::uint16_t load, Instant now) {
   around_.met(id, round_trip, load);
+  refusals_.erase(id);
   looked_since_.erase(id);
   std::erase(looked_at_, id);
   const auto others = candidates_.size() - (contains(candidates_, id) ? 1 : 0);
@@ -124,6 +125,28 @@ void SuperPeerChoice::met(const NodeId& id, Millis round_trip, std::uint16_t loa
   if (since && now - *since >= cut_off_least && load >= load_busy) {
     yield_to_others(id, now);
   }
+}
+
+void SuperPeerChoice::expect(const NodeId& id, Millis wait, Instant now) {
+  if (is_chosen(id)) {
+    refusals_.try_emplace(id, Refusals{now, now}).first->second.answer_due = now + wait + patience;
+  }
+}
+
+bool SuperPeerChoice::expects_one(Instant now) const {
+  return std::ranges::any_of(refusals_, [&](const auto& each) {
+    const auto& [id, refusals] = each;
+    return now < refusals.answer_due && now < refusals.first + expected_for && is_chosen(id) &&
+           !is_being_left(id);
+  });
+}
+
+/// Connected stand-ins stay for `calm`, because clients may be using them.
+void SuperPeerChoice::drop_unconnected(std::size_t enough, const Predicate& is_up) {
+  const auto begin = candidates_.begin();
+  const auto end = std::stable_partition(begin + static_cast<std::ptrdiff_t>(enough),
+                                         begin + static_cast<std::ptrdiff_t>(chosen_), is_up);
+  chosen_ = static_cast<std::size_t>(end - begin);
 }
 
 /// Of the stand-ins, only `met` stays.
@@ -212,6 +235,8 @@ void SuperPeerChoice::review_return(bool is_connected, Instant now) {
 
 void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attached, Instant now) {
   reopen(now);
+  std::erase_if(refusals_,
+                [now](const auto& each) { return now > each.second.answer_due + expected_for; });
   if (!returned_at_) {
     look_around(now);
   }
@@ -227,6 +252,7 @@ void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attache
   if (up < std::min(wanted, candidates_.size()) || (near > 0 && near >= chosen_)) {
     enter(State::too_few, enough, now);
   } else {
+    drop_unconnected(enough, is_up);
     enter(enough < chosen_ ? State::too_many : State::enough, enough, now);
   }
   const auto bearable = up == 0 ? patience_alone : patience;
@@ -234,7 +260,7 @@ void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attache
       !returned_at_) {
     HEARTH_PROBE(true, "home: a further super-peer stands in");
     since_ = now;
-    chosen_ += up < wanted ? 1 : 0;
+    chosen_ += up == 0 || (up < wanted && !expects_one(now)) ? 1 : 0;
     if (near >= chosen_) {
       const auto neighbour = candidates_.begin() + static_cast<std::ptrdiff_t>(near);
       std::rotate(candidates_.begin() + static_cast<std::ptrdiff_t>(chosen_++), neighbour,

@@ -19,6 +19,10 @@ namespace hearth::home {
 /// they may go. Those that might be better are met for a moment, but the home is not attached
 /// there. While the primary is down, one other super-peer of its region is chosen as well.
 ///
+/// A home that has one super-peer waits for an overloaded candidate that has named a time, for at
+/// most `expected_for`. More candidates would all take it in the end, and use the handshakes that
+/// other homes need. Once two are connected, it stops dialling the stand-ins behind them.
+///
 /// One that drains or is full is closed: the next one takes its place at once, and it is left when
 /// the home is attached to others, after 2 s for its clients to move. It is not chosen again for
 /// ten minutes, or for half of one where fewer than two others are left, unless no other answers.
@@ -31,6 +35,7 @@ class SuperPeerChoice {
   static constexpr std::size_t wanted = 2;
   static constexpr Millis patience{3000};
   static constexpr Millis patience_alone{500};
+  static constexpr Millis expected_for{30'000};  ///< Longer than any time that a server may name.
   static constexpr Millis calm{60'000};
   static constexpr Millis closed_for{600'000};
   static constexpr Millis closed_for_want{30'000};
@@ -56,6 +61,8 @@ class SuperPeerChoice {
   void replace(std::vector<PlacedNode> places);
   /// A connection to `id` has come up. `load`: as in `PeerInfo`.
   void met(const NodeId& id, Millis round_trip, std::uint16_t load, Instant now);
+  /// `id` has refused a call, and is called again after `wait`.
+  void expect(const NodeId& id, Millis wait, Instant now);
   /// `id` wants the home elsewhere, or has no room for it.
   void close(const NodeId& id, Instant now);
   /// `id` has taken the home.
@@ -75,13 +82,21 @@ class SuperPeerChoice {
   /// The rank of the next candidate in the primary's region, or 0 if it has none.
   [[nodiscard]] std::size_t neighbour_rank() const;
   void choose_again();
+  [[nodiscard]] bool expects_one(Instant now) const;
+  void drop_unconnected(std::size_t enough, const Predicate& is_up);
   void yield_to_others(const NodeId& met, Instant now);
   void review_return(bool is_connected, Instant now);
   void reopen(Instant now);
   void look_around(Instant now);
   void leave_closed(const Predicate& is_attached);
 
+  struct Refusals {
+    Instant first;
+    Instant answer_due;  ///< Of the call at the time that was named last.
+  };
+
   Neighbourhood around_;
+  std::map<NodeId, Refusals> refusals_;
   std::map<NodeId, Instant> closed_since_;
   std::vector<NodeId> leaving_;     ///< Closed, and still to be connected.
   std::vector<NodeId> candidates_;  ///< Those that are not closed, the best first.

@@ -56,6 +56,24 @@ Millis DialPlan::pause_after(std::uint32_t tries) {
   return Millis(static_cast<std::int64_t>(most / 2 + draw(chance_) % (most / 2 + 1)));
 }
 
+void DialPlan::pace(Role role, Millis spread) {
+  spread_by_role_[role] = spread;
+  find_next();
+}
+
+void DialPlan::draw_pace(Target& target, Instant now) {
+  target.paced_since = now;
+  target.paced_share = static_cast<double>(draw(pace_chance_)) / 0x1p64;
+}
+
+Instant DialPlan::paced_until(const Target& target) const {
+  const auto spread = spread_by_role_.find(target.role);
+  if (spread == spread_by_role_.end() || !target.paced_since) {
+    return Instant::min();
+  }
+  return *target.paced_since + std::chrono::floor<Millis>(spread->second * target.paced_share);
+}
+
 bool DialPlan::must_pay(const Target& target) const {
   return has_budget_ && target.tries > 0 && !target.has_refused;
 }
@@ -81,7 +99,8 @@ Instant DialPlan::due_at(const Target& target) const {
   if (has_budget_ && target.has_refused && std::ranges::any_of(targets_, is_tried_again)) {
     return Instant::max();
   }
-  return must_pay(target) ? std::max(target.next, budget_at_) : target.next;
+  const auto next = std::max(target.next, paced_until(target));
+  return must_pay(target) ? std::max(next, budget_at_) : next;
 }
 
 /// A node that has just been lost gets the budget before those that have long been away.
@@ -102,6 +121,7 @@ std::vector<DialPlan::Try> DialPlan::due(Instant now) {
     target.phase = Phase::trying;
     target.next = now + pause_after(target.tries);
     ++target.tries;
+    draw_pace(target, now);
     find_next();
   }
   return tries;
@@ -131,6 +151,7 @@ void DialPlan::went(const NodeId& node, Instant now, bool has_hung_up) {
     target.tries = 0;
   }
   target.next = now + pause_after(target.tries);
+  draw_pace(target, now);
   find_next();
 }
 

@@ -17,6 +17,8 @@ namespace hearth::link {
 /// that has refused is called at the time that it named. While two of one role have, the others of
 /// that role are left alone, since they are probably as busy. So is a node that has hung up, and
 /// now lets a try wait.
+///
+/// `pace` slows the redials of one role further. It never delays the first try of a node.
 class DialPlan {
  public:
   explicit DialPlan(std::uint64_t seed, bool has_budget = false)
@@ -26,6 +28,9 @@ class DialPlan {
   void forget(const NodeId& node);
   [[nodiscard]] bool wants(const NodeId& node) const { return targets_.count(node) != 0; }
   [[nodiscard]] std::vector<NodeId> wanted() const;
+
+  /// Each redial of a node of `role` waits for a drawn part of `spread`, until that is zero again.
+  void pace(Role role, Millis spread);
 
   /// One try, the `number`-th since the last connection that held.
   struct Try {
@@ -53,13 +58,17 @@ class DialPlan {
     Role role = Role::none;
     Phase phase = Phase::waiting;
     Instant next{};
-    Instant since{};  ///< Connected.
+    Instant since{};                          ///< Connected.
+    std::optional<Instant> paced_since = {};  ///< Its last try, or the loss of its connection.
+    double paced_share = 0;                   ///< Of the spread, drawn at that time.
     std::uint32_t tries = 0;
     bool has_refused = false;  ///< Its last try.
     bool has_hung_up = false;
   };
 
   [[nodiscard]] Millis pause_after(std::uint32_t tries);
+  void draw_pace(Target& target, Instant now);
+  [[nodiscard]] Instant paced_until(const Target& target) const;
   [[nodiscard]] bool must_pay(const Target& target) const;
   [[nodiscard]] Instant due_at(const Target& target) const;
   void find_next();
@@ -67,6 +76,8 @@ class DialPlan {
   std::map<NodeId, Target> targets_;
   std::optional<Instant> next_;  ///< Asked for after every input of a link, and seldom another one.
   std::uint64_t chance_;
+  std::uint64_t pace_chance_ = ~chance_;
+  std::map<Role, Millis> spread_by_role_;
   bool has_budget_;
   Instant budget_at_ = Instant::min();  ///< From then on it pays for a retry.
 };

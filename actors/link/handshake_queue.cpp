@@ -39,7 +39,10 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
       (ahead > per_source &&
        std::cmp_greater(std::ranges::count(line.callers, caller.source, &Caller::source),
                         per_source));
-  if (has_no_room || static_cast<std::int64_t>(ahead) * interval_ > limits_->hello_wait) {
+  // Servers are few, and a directory that sends a super-peer away learns of its homes late.
+  const bool would_wait_long =
+      rank > 0 && static_cast<std::int64_t>(ahead) * interval_ > limits_->hello_wait;
+  if (has_no_room || would_wait_long) {
     return book(line, now);
   }
   line.callers.push_back(std::move(caller));

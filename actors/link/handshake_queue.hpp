@@ -19,7 +19,7 @@ namespace hearth::link {
 ///
 /// Only a few hellos are worked on at a time, so the server begins handshakes as fast as it ends
 /// them, and has time for those who are connected. Servers go first, then clients, then homes. A
-/// caller that would wait too long costs no cryptography. It is told when to return, by the
+/// client or home that would wait too long costs no cryptography. It is told when to return, by the
 /// measured pace and the number of those who were told before it.
 ///
 /// After `add` and `on_answered`, and now and then, call `next` until it returns nothing. Pure.

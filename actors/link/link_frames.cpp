@@ -85,8 +85,9 @@ void LinkMachine::on_sent_away(const LinkSession& session, Millis return_after,
     const bool is_awaited = self_.role == Role::home && !idle_.state().is_unused &&
                             server != nullptr && server->role == Role::super_peer &&
                             has_several_super_peers(nodes_);
-    plan_.refused(*session.expected,
-                  at.now + std::min(return_after, limits_.return_after_max) / (is_awaited ? 2 : 1));
+    const auto wait = std::min(return_after, limits_.return_after_max) / (is_awaited ? 2 : 1);
+    plan_.refused(*session.expected, at.now + wait);
+    outputs_.emplace_back(PeerBusy{*session.expected, wait});
   }
   detours_.remove(session.number);
   drop(session.number, at);

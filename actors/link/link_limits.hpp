@@ -39,6 +39,8 @@ struct LinkLimits {
   std::size_t strangers_per_source = 64;
   std::size_t sessions = 16'384;
   std::size_t sessions_per_source = 1024;
+  /// A server with fewer takes them all back within a second, so its callers need no `RedialPace`.
+  std::size_t sessions_many = 1000;
   Millis accept_deadline = limits::handshake_deadline;
   /// See `HandshakeQueue`. A caller is refused if it can expect to wait for longer than
   /// `hello_wait`, and when it has waited twice as long.

@@ -198,6 +198,9 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
     idle_.keep_directories(kept->are_kept);
     dial_deferred(at);
     sweep_idle(at);
+  } else if (const auto* pace = std::get_if<PaceRedials>(&order)) {
+    plan_.pace(pace->role, pace->spread);
+    dial_due(at);
   } else if (const auto* wake = std::get_if<WakeHome>(&order)) {
     if (self_.role == Role::super_peer) {
       send_wake(wake->home, {});

@@ -85,6 +85,6 @@ struct Rejected {
 using LinkOutput =
     std::variant<OpenConnection, SendBytes, CloseConnection, PauseReading, ResumeReading, DeliverTo,
                  AnswerAsker, PeerUp, PeerDown, PeerTime, PeerHealth, NodesListed, AccountChanging,
-                 IdentityTaken, Counted, Rejected>;
+                 PeerBusy, IdentityTaken, Counted, Rejected>;
 
 }  // namespace hearth::link

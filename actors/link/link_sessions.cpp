@@ -6,6 +6,7 @@
 #include "messages/link/features.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 #include <vector>
 
@@ -166,7 +167,9 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
     return;
   }
   const auto is_overloaded = at.now < overloaded_until() ? sign_of_overload : 0;
-  self_.features = (self_.features & ~sign_of_overload) | is_overloaded;
+  const std::uint64_t size = std::bit_width(sessions_.peers() / limits_.sessions_many);
+  self_.features &= ~(sign_of_overload | size_max << size_shift);
+  self_.features |= is_overloaded | std::min(size, size_max) << size_shift;
   sender_.welcome(session, at);
   sessions_.prove(session, std::move(info));
   session.up_since = at.now;

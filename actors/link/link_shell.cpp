@@ -265,6 +265,12 @@ void LinkShell::announce(const PeerHealth& health) {
   }
 }
 
+void LinkShell::announce(const PeerBusy& busy) {
+  for (const auto& watcher : watchers_) {
+    caf::anon_send(watcher, busy);
+  }
+}
+
 void LinkShell::announce(const AccountChanging& news) {
   for (const auto& watcher : watchers_) {
     caf::anon_send(watcher, news);

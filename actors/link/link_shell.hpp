@@ -65,6 +65,7 @@ class LinkShell final {
   void announce(const PeerTime& time);
   void announce(const PeerHealth& health);
   void announce(const NodesListed& listed);
+  void announce(const PeerBusy& busy);
   void announce(const AccountChanging& news);
   void publish_server(const PeerInfo& peer, bool is_up) const;
 

@@ -3,6 +3,7 @@
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace hearth::relay {
@@ -90,8 +91,26 @@ void PresenceReporter::be(State state, Listener& listener) {
   listener.changes.clear();
 }
 
+/// Whether more is to be told behind the next report.
+bool PresenceReporter::is_next_full(const Listener& listener) const {
+  if (listener.state != State::telling) {
+    return listener.changes.size() >= part_size_;
+  }
+  const auto& until = listener.told_until;
+  auto next = until ? homes_.upper_bound(*until) : homes_.begin();
+  return std::ranges::advance(next, static_cast<std::ptrdiff_t>(part_size_), homes_.end()) == 0;
+}
+
 bool PresenceReporter::is_due(const Listener& listener, std::uint64_t epoch, Instant now) const {
-  if (!listener.is_up || listener.owes_answer || now < listener.not_before) {
+  if (!listener.is_up || listener.in_flight >= in_flight_max || now < listener.not_before) {
+    return false;
+  }
+  if (is_next_full(listener)) {
+    return true;
+  }
+  // The last part makes the directory forget all homes that it was not told, so it waits until the
+  // earlier parts are known to have arrived.
+  if (listener.in_flight > 0) {
     return false;
   }
   const auto silent = now - listener.last_report;
@@ -104,7 +123,7 @@ bool PresenceReporter::is_due(const Listener& listener, std::uint64_t epoch, Ins
 std::vector<PresenceReporter::Report> PresenceReporter::due(std::uint64_t epoch, Instant now) {
   std::vector<Report> reports;
   for (auto& [id, listener] : listeners_) {
-    if (is_due(listener, epoch, now)) {
+    while (is_due(listener, epoch, now)) {
       reports.push_back(
           {id, {.epoch = epoch, .complete = false, .arrivals = {}, .departures = {}}});
       auto& message = reports.back().message;
@@ -114,7 +133,7 @@ std::vector<PresenceReporter::Report> PresenceReporter::due(std::uint64_t epoch,
           message.takes_name.push_back(named_.contains(home));
         }
       }
-      listener.owes_answer = true;
+      ++listener.in_flight;
       listener.last_report = now;
     }
   }
@@ -126,17 +145,17 @@ void PresenceReporter::fill(Listener& listener, directory::ReportPresence& repor
     const auto& until = listener.told_until;
     report.complete = !until;
     for (auto next = until ? homes_.upper_bound(*until) : homes_.begin();
-         next != homes_.end() && report.arrivals.size() < limits::presence_homes_max; ++next) {
+         next != homes_.end() && report.arrivals.size() < part_size_; ++next) {
       report.arrivals.push_back(*next);
     }
-    if (report.arrivals.size() == limits::presence_homes_max) {
+    if (report.arrivals.size() == part_size_) {
       listener.told_until = report.arrivals.back();
       return;  // only such a part may be full
     }
   }
   listener.state = State::told;
   listener.told_until.reset();
-  auto room = limits::presence_homes_max - 1 - report.arrivals.size();
+  auto room = part_size_ - 1 - report.arrivals.size();
   for (; room > 0 && !listener.changes.empty(); --room) {
     const auto change = listener.changes.extract(listener.changes.begin());
     (change.mapped() ? report.arrivals : report.departures).push_back(change.key());
@@ -148,10 +167,11 @@ void PresenceReporter::fill(Listener& listener, directory::ReportPresence& repor
 
 void PresenceReporter::answered(const NodeId& directory, Answer answer, Instant now) {
   const auto found = listeners_.find(directory);
-  if (found == listeners_.end() || !std::exchange(found->second.owes_answer, false)) {
+  if (found == listeners_.end() || found->second.in_flight == 0) {
     return;
   }
   auto& listener = found->second;
+  --listener.in_flight;
   if (answer == Answer::differs) {
     HEARTH_PROBE(!homes_.empty(), "relay: a directory has to be told all homes");
     be(State::telling, listener);

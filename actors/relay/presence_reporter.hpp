@@ -4,7 +4,7 @@
 // directory that has others says so, and is told all of them, in parts. So nothing has to be known
 // about what was lost on the way, or forgotten there. Decides what to say and to whom; its machine
 // sends it. From the super-peer's second start on, arrivals do not wait for that second if the
-// changes amount to an eighth of its homes.
+// changes amount to an eighth of its homes. Full reports never wait, and several may be in flight.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
@@ -24,8 +24,15 @@ class PresenceReporter {
  public:
   static constexpr auto batch_interval = std::chrono::seconds(1);
   static constexpr auto renewal_interval = std::chrono::seconds(5);
+  /// To one directory. At a round trip of 200 ms, 120,000 homes then take about 3 s.
+  static constexpr std::size_t in_flight_max = 8;
 
-  explicit PresenceReporter(const seal::NodeList& nodes) { replace_nodes(nodes); }
+  /// `part_size` must be that of the directories. Only a scaled drill has another.
+  explicit PresenceReporter(const seal::NodeList& nodes,
+                            std::size_t part_size = limits::presence_homes_max)
+      : part_size_(part_size) {
+    replace_nodes(nodes);
+  }
 
   void replace_nodes(const seal::NodeList& nodes);
 
@@ -47,7 +54,7 @@ class PresenceReporter {
     NodeId to;
     directory::ReportPresence message;
   };
-  /// What is due now. A directory gets no other one before `answered` has been called for it.
+  /// What is due now. Send them in this order, and call `answered` for each.
   [[nodiscard]] std::vector<Report> due(std::uint64_t epoch, Instant now);
 
   enum class Answer : std::uint8_t { taken, differs, failed };
@@ -61,7 +68,7 @@ class PresenceReporter {
   };
   struct Listener {
     bool is_up = false;
-    bool owes_answer = false;
+    std::size_t in_flight = 0;
     State state = State::unsure;
     std::optional<NodeId> told_until;  ///< While `telling`: the last that was named.
     std::map<NodeId, bool> changes;    ///< True: arrived.
@@ -72,8 +79,10 @@ class PresenceReporter {
   void changed(const NodeId& home, bool arrived);
   static void be(State state, Listener& listener);
   [[nodiscard]] bool is_due(const Listener& listener, std::uint64_t epoch, Instant now) const;
+  [[nodiscard]] bool is_next_full(const Listener& listener) const;
   void fill(Listener& listener, directory::ReportPresence& report) const;
 
+  std::size_t part_size_;
   std::map<NodeId, Listener> listeners_;
   std::set<NodeId> homes_;
   std::set<NodeId> named_;

@@ -21,7 +21,6 @@ namespace hearth::relay {
 namespace {
 
 /// Those who leave arrive elsewhere: a full super-peer is emptied over half a minute.
-constexpr std::size_t told_at_least = 16;
 constexpr std::size_t ticks_to_tell_all = 64;
 constexpr Millis told_again_after{60'000};
 /// With fewer others, a home that left an ejected super-peer would have no standby.
@@ -109,7 +108,7 @@ void RelayMachine::send_away(Instant now, Effects& out) {
   }
   const bool tells_homes = draining_ || ranges::count(admission_.nodes().nodes, Role::super_peer,
                                                       &seal::ListedNode::role) > others_for_homes;
-  auto room = std::max(told_at_least, peers_.size() / ticks_to_tell_all);
+  auto room = std::max(limits_.told_at_least, peers_.size() / ticks_to_tell_all);
   // Clients come first, so that they move their tunnels while their homes are still here.
   for (const bool tells_clients : {true, false}) {
     for (auto& [id, peer] : peers_) {

@@ -31,7 +31,7 @@ RelayMachine::RelayMachine(NodeId self, seal::NodeList nodes, const WallClock& c
       admission_(self, nodes, clock),
       clock_(clock),
       limits_(limits),
-      presence_(nodes),
+      presence_(nodes, limits.presence_part.value_or(limits::presence_homes_max)),
       browsers_(limits.browsers),
       usage_(limits.bills) {}
 

@@ -45,6 +45,8 @@ struct RelayLimits {
   /// So many records after the last snapshot there is a new one, and the log is trimmed.
   std::uint64_t snapshot_after = 10'000;
   BrowserLimits browsers = {};
+  std::size_t told_at_least = 16;                 ///< In each tick, a drain tells so many to leave.
+  std::optional<std::size_t> presence_part = {};  ///< In place of that of `PresenceReporter`.
 };
 
 // ---- engine to machine (external inputs) ----

@@ -140,10 +140,10 @@ AccountGroup::Config group_config(const Membership& member, const DirectorySetti
 NodeActor accounts_actor(const Membership& member, const WallClock& clock,
                          const DirectorySettings& settings, std::shared_ptr<Shared> shared) {
   return {
-      DirectoryMachine::name,
-      [config = group_config(member, settings), nodes = member.nodes, &clock,
-       shared = std::move(shared)](caf::event_based_actor* root, const NodePorts& ports,
-                                   const caf::actor& /*writer*/, const caf::actor& link) mutable {
+      DirectoryMachine::name, [config = group_config(member, settings), nodes = member.nodes,
+                               &clock, part = settings.presence_part, shared = std::move(shared)](
+                                  caf::event_based_actor* root, const NodePorts& ports,
+                                  const caf::actor& /*writer*/, const caf::actor& link) mutable {
         const auto views = shared->views;
         shared->map = config.map;
         config.leader_of = [views](GroupId group) {
@@ -152,6 +152,7 @@ NodeActor accounts_actor(const Membership& member, const WallClock& clock,
         };
         DirectoryMachine::Config front{
             config.self, nodes, config.map, ports_of(*shared), config.quota_bytes, config.service};
+        front.presence_part = part.value_or(front.presence_part);
         auto groups = spawn_groups(root, ports, link, config, clock, *shared);
         const auto hand_over = [groups = std::move(groups)](directory::ToGroup order) {
           caf::anon_send(groups.at(static_cast<std::uint32_t>(order.group)),

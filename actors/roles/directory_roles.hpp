@@ -16,6 +16,7 @@ namespace hearth {
 
 struct DirectorySettings {
   std::optional<std::size_t> accounts_held = {};  ///< In place of that of `AccountGroup`.
+  std::optional<std::size_t> presence_part = {};  ///< In place of that of `PresenceTable`.
   replication::GroupOptions group = {};
   directory::AvatarPort avatars = {};                    ///< Empty: the directory has no store.
   std::shared_ptr<directory::ServiceView> service = {};  ///< Empty: it stores no record.

@@ -6,8 +6,8 @@
 //   Effects<Command> start(Instant);
 //   Effects<Command> step(const X&, Instant) for Delivered, Answered, PeerUp, PeerDown,
 //                                            TimerFired and External
-// It may also have a `step` for NodesListed, PeerTime, PeerHealth and AccountChanging. One with a
-// `step` for LeadershipChanged decides for a group of replicas.
+// It may also have a `step` for NodesListed, PeerTime, PeerHealth, PeerBusy and AccountChanging.
+// One with a `step` for LeadershipChanged decides for a group of replicas.
 
 #include "actors/runtime/step.hpp"
 
@@ -46,10 +46,11 @@ class AnyMachine {
   virtual AnyEffects step(const PeerUp& input, Instant now) = 0;
   virtual AnyEffects step(const PeerDown& input, Instant now) = 0;
   virtual AnyEffects step(const TimerFired& input, Instant now) = 0;
-  // A machine without a `step` for one of these five does nothing.
+  // A machine without a `step` for one of these six does nothing.
   virtual AnyEffects step(const NodesListed& input, Instant now) = 0;
   virtual AnyEffects step(const PeerTime& input, Instant now) = 0;
   virtual AnyEffects step(const PeerHealth& input, Instant now) = 0;
+  virtual AnyEffects step(const PeerBusy& input, Instant now) = 0;
   virtual AnyEffects step(const AccountChanging& input, Instant now) = 0;
   virtual AnyEffects step(const LeadershipChanged& input, Instant now) = 0;
   /// Precondition: `input` holds the machine's `External`.
@@ -87,6 +88,7 @@ class MachineAdapter final : public AnyMachine {
   AnyEffects step(const NodesListed& input, Instant now) override { return offer(input, now); }
   AnyEffects step(const PeerTime& input, Instant now) override { return offer(input, now); }
   AnyEffects step(const PeerHealth& input, Instant now) override { return offer(input, now); }
+  AnyEffects step(const PeerBusy& input, Instant now) override { return offer(input, now); }
   AnyEffects step(const AccountChanging& input, Instant now) override { return offer(input, now); }
   AnyEffects step(const LeadershipChanged& input, Instant now) override {
     return offer(input, now);

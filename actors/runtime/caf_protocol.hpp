@@ -4,7 +4,7 @@
 //
 //   actor -> link        BindActor, WatchPeers, Ask, Tell, Reply, LinkOrder
 //   link -> actor        Delivered, Answered, PeerUp, PeerDown, PeerTime, PeerHealth, NodesListed,
-//                        AccountChanging
+//                        PeerBusy, AccountChanging
 //   actor -> log-writer  storage::Append
 //   log-writer -> actor  Durable, AppendRefused
 //   actor -> replicas    Decided, Confirm, ReignBegun, in place of the log-writer
@@ -89,6 +89,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::PeerDown)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::NodesListed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::PeerTime)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::PeerHealth)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::PeerBusy)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::AccountChanging)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::TimerFired)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::storage::Append)

@@ -184,6 +184,7 @@ caf::behavior MachineActor::make_behavior() {
       [step](const NodesListed& input) { step(input); },
       [step](const PeerTime& input) { step(input); },
       [step](const PeerHealth& input) { step(input); },
+      [step](const PeerBusy& input) { step(input); },
       [step](const AccountChanging& input) { step(input); },
       [state](const ExternalInput& input) {
         state->run(state->machine->step_external(input.value, state->now()));

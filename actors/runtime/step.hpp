@@ -88,6 +88,12 @@ struct PeerHealth {
   bool is_late = false;        ///< Among the servers of its role: see `Lateness`.
   bool finds_us_late = false;  ///< A directory's verdict on this one.
 };
+/// An overloaded server has refused a call, and the link calls again at the time that it named. For
+/// machines that have a `step` for it.
+struct PeerBusy {
+  NodeId node;
+  Millis retry_after{0};
+};
 /// A super-peer tells a home that its account, or that of a guest, is being changed. Nothing proves
 /// it. For machines that have a `step` for it.
 struct AccountChanging {};
@@ -199,8 +205,14 @@ struct WakeHome {
   NodeId super_peer;
   NodeId home;
 };
-using LinkOrder = std::variant<Dial, LetGo, AttachTunnel, BridgeTunnel, EndBridge, DropPeer,
-                               TellLoad, Rest, DialHome, Idle, KeepDirectories, WakeHome>;
+/// Redial each lost server of `role` at a random time within `spread`. Zero is the usual back-off.
+struct PaceRedials {
+  Role role = Role::none;
+  Millis spread{0};
+};
+using LinkOrder =
+    std::variant<Dial, LetGo, AttachTunnel, BridgeTunnel, EndBridge, DropPeer, TellLoad, Rest,
+                 DialHome, Idle, KeepDirectories, WakeHome, PaceRedials>;
 
 /// What a step wants, in the order in which it is done. All but `timers` wait until the appends
 /// of this step and of all steps before it are durable.

@@ -36,6 +36,10 @@ inline constexpr std::uint64_t feature_troubles = 67'108'864;
 inline constexpr std::uint64_t feature_history = 536'870'912;       ///< `home::UndoChange`.
 inline constexpr std::uint64_t feature_roster = 1'073'741'824;      ///< `fleet::ReportServer`.
 inline constexpr std::uint64_t feature_forgetting = 2'147'483'648;  ///< `home::ForgetHistory`.
+/// In the three bits from here, a server says how large it is. A size of n above 0 stands for at
+/// least `LinkLimits::sessions_many` times 2^(n-1) sessions.
+inline constexpr unsigned size_shift = 32;
+inline constexpr std::uint64_t size_max = 7;
 /// From this bit upward, a home names its release: patch, minor and major, in a byte each.
 inline constexpr unsigned release_shift = 39;
 /// This bit names no frames. The server is sending callers away.

@@ -35,6 +35,7 @@ struct LinkNode {
   link::LinkMachine machine;
   std::map<NodeId, PeerInfo> up;
   std::vector<PeerDown> downs;
+  std::vector<PeerBusy> busy;
   std::map<NodeId, PeerHealth> health;      ///< The last report about each peer.
   std::map<std::uint64_t, WallTime> times;  ///< The last that a server repeated, by session.
   std::uint64_t list_told = 0;  ///< Serial of the newest node list that actors have heard of.
@@ -209,6 +210,8 @@ class LinkWorld {
       node.health.insert_or_assign(health->node, *health);
     } else if (std::holds_alternative<AccountChanging>(output)) {
       ++node.woken;
+    } else if (const auto* busy = std::get_if<PeerBusy>(&output)) {
+      node.busy.push_back(*busy);
     } else if (const auto* counted = std::get_if<link::Counted>(&output)) {
       ++node.counted[counted->what];
     } else if (auto* taken = std::get_if<link::IdentityTaken>(&output)) {

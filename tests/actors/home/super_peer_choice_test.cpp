@@ -76,6 +76,43 @@ TEST_F(SuperPeerChoiceTest, HurriesOnlyWhileItIsCutOff) {
   EXPECT_EQ(stand_ins, (std::vector{node(3), node(4)}));
 }
 
+TEST_F(SuperPeerChoiceTest, WaitsForACandidateThatHasNamedATime) {
+  up = {node(1)};
+  choice.expect(node(2), Millis(20'000), now);
+  pass(Millis(20'000));
+  EXPECT_TRUE(stand_ins.empty());
+  pass(2 * SuperPeerChoice::patience + Millis(500));
+  EXPECT_FALSE(stand_ins.empty()) << "it has not answered at that time";
+}
+
+TEST_F(SuperPeerChoiceTest, DoesNotWaitForEverForOneThatKeepsNamingLaterTimes) {
+  up = {node(1)};
+  const auto end = now + SuperPeerChoice::expected_for + SuperPeerChoice::patience;
+  while (now <= end) {
+    choice.expect(node(2), Millis(25'000), now);
+    pass(Millis(500));
+  }
+  EXPECT_FALSE(stand_ins.empty());
+}
+
+TEST_F(SuperPeerChoiceTest, WaitsForNobodyOnceItsLastOneHasFailed) {
+  up = {node(1)};
+  choice.expect(node(2), Millis(20'000), now);
+  pass(Millis(5000));
+  up.clear();
+  pass(Millis(1500));
+  EXPECT_GE(stand_ins.size(), 2U);
+}
+
+TEST_F(SuperPeerChoiceTest, StopsDiallingFurtherStandInsOnceTwoAreConnected) {
+  up = {node(1)};
+  pass(3 * SuperPeerChoice::patience + Millis(500));
+  ASSERT_EQ(choice.chosen().size(), 5U);
+  up = {node(1), node(3), node(5)};
+  pass(Millis(500));
+  EXPECT_EQ(choice.chosen(), (std::vector{node(1), node(2), node(3), node(5)}));
+}
+
 TEST_F(SuperPeerChoiceTest, AddsOneAfterTheOtherUntilTwoAreConnected) {
   up.clear();
   pass(2 * SuperPeerChoice::patience_alone + Millis(500));

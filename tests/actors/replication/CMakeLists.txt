@@ -30,7 +30,8 @@ hearth_test(replication
 hearth_test(failover IN replication
   SOURCES
     actors/failover/link_health_test.cpp actors/failover/raft_health_test.cpp
-    actors/failover/stand_in_test.cpp
+    actors/failover/stand_in_test.cpp actors/failover/redial_pace_test.cpp
+    actors/failover/presence_fill_test.cpp
     actors/failover/tunnel_failover_test.cpp actors/failover/link_spares_test.cpp
     actors/failover/ejection_test.cpp actors/failover/home_directory_test.cpp
     actors/failover/command_failover_test.cpp

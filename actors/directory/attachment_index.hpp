@@ -1,0 +1,76 @@
+#pragma once
+
+#include "messages/base/ids.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <map>
+#include <span>
+#include <utility>
+#include <vector>
+
+namespace hearth::directory {
+
+/// Attachment says that a home is at a super-peer.
+struct Attachment {
+  NodeId home;
+  const NodeId* super_peer = nullptr;  ///< Compared by address.
+  std::uint32_t round = 0;  ///< Of the super-peer's full reports, the last that named it.
+  bool takes_name = false;
+};
+
+/// AttachmentIndex keeps millions of attachments in the order of their homes' ids, and those of one
+/// home in the order of their arrival. It is a B+ tree of two levels, because a tree with a node
+/// for each attachment spends its time on cache misses. Any change invalidates all pointers to
+/// rows.
+class AttachmentIndex {
+ public:
+  /// Returns the row of `home` at `super_peer`, and whether it was added.
+  std::pair<Attachment*, bool> find_or_add(const NodeId& home, const NodeId* super_peer);
+  /// Precondition: `row` is one of this index.
+  void erase(const Attachment& row);
+  /// Looks at every row. `is_gone` is called once for each.
+  template <class Predicate>
+  void erase_if(const Predicate& is_gone) {
+    for (auto leaf = leaves_.begin(); leaf != leaves_.end();) {
+      homes_ -= homes_in(leaf->second);
+      std::erase_if(leaf->second, is_gone);
+      homes_ += homes_in(leaf->second);
+      leaf = drop_if_empty(leaf);
+    }
+  }
+
+  [[nodiscard]] std::span<const Attachment> of(const NodeId& home) const;
+  [[nodiscard]] std::size_t home_count() const { return homes_; }
+
+  /// Calls `visit` with the rows of `lowest` and all higher ids, in order, until it returns false.
+  template <class Visit>
+  void each_from(const NodeId& lowest, const Visit& visit) const {
+    for (auto leaf = std::prev(leaves_.upper_bound(lowest)); leaf != leaves_.end(); ++leaf) {
+      for (const auto& row : leaf->second) {
+        if (!Less()(row.home, lowest) && !visit(row)) {
+          return;
+        }
+      }
+    }
+  }
+
+ private:
+  struct Less {
+    [[nodiscard]] bool operator()(const NodeId& a, const NodeId& b) const;
+  };
+  using Leaf = std::vector<Attachment>;
+  using Leaves = std::map<NodeId, Leaf, Less>;
+
+  [[nodiscard]] static std::size_t homes_in(const Leaf& leaf);
+  /// Returns the next leaf.
+  Leaves::iterator drop_if_empty(Leaves::iterator leaf);
+  void split(Leaves::iterator leaf);
+
+  /// By the lowest id that each may hold. The rows of one home are in one leaf.
+  Leaves leaves_{{NodeId{}, {}}};
+  std::size_t homes_ = 0;
+};
+
+}  // namespace hearth::directory

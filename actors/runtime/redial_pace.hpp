@@ -1,0 +1,45 @@
+#pragma once
+
+#include "actors/runtime/step.hpp"
+#include "messages/link/features.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace hearth {
+
+/// RedialPace decides how slowly a home or client returns to servers that it has lost and can do
+/// without, so that a returning server is not called by all its former callers at once. The spread
+/// grows with the size of the largest server that it has met, and is zero in a small service.
+///
+/// Report every server with `met`. Call `review` whenever a server comes, goes or fails. It is pure
+/// and stores nothing.
+class RedialPace {
+ public:
+  /// It doubles with each step of a server's size, which then gets 100 to 200 calls a second.
+  static constexpr Millis spread_least{20'000};
+  static constexpr Millis spread_most = std::chrono::minutes(10);
+
+  void met(const PeerInfo& server) {
+    if (const auto size = (server.features >> link::size_shift) & link::size_max; size > 0) {
+      spread_ = std::clamp(spread_least * (1U << (size - 1)), spread_, spread_most);
+    }
+  }
+
+  /// `has_enough`: the caller has all the working servers of `role` that it needs.
+  void review(Role role, bool has_enough, std::vector<LinkOrder>& orders) {
+    const auto spread = has_enough ? spread_ : Millis{0};
+    if (std::exchange(told_[role], spread) != spread) {
+      orders.emplace_back(PaceRedials{role, spread});
+    }
+  }
+
+ private:
+  Millis spread_{0};
+  std::map<Role, Millis> told_;  ///< The link's present spreads.
+};
+
+}  // namespace hearth
