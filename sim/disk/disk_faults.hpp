@@ -48,7 +48,12 @@ class DiskFaults final {
   DiskFaults(const Timers& timers, Random random) : timers_(timers), random_(std::move(random)) {}
 
   void set(const IoFaults& faults);
-  void set(const DiskTimes& times) { times_ = times; }
+  void set(const DiskTimes& times) {
+    times_ = times;
+    ++times_version_;
+  }
+  /// Rises whenever the times are set.
+  [[nodiscard]] std::uint64_t times_version() const { return times_version_; }
   void set(const PowerLossOptions& power_loss) { power_loss_ = power_loss; }
 
   /// No sync ends within the next `duration`.
@@ -79,6 +84,7 @@ class DiskFaults final {
   Random random_;
   IoFaults errors_;
   DiskTimes times_;
+  std::uint64_t times_version_ = 0;
   PowerLossOptions power_loss_;
   std::optional<Instant> stalled_until_;
   bool skips_syncs_ = false;

@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::sim {
@@ -13,6 +14,7 @@ using namespace std::chrono_literals;
 constexpr std::chrono::nanoseconds answer_max = 50us;
 constexpr std::chrono::nanoseconds mark_max = 5ms;
 constexpr std::chrono::nanoseconds work_max = 10ms;
+constexpr std::chrono::nanoseconds look_period = 250ms;
 
 }  // namespace
 
@@ -33,7 +35,7 @@ void SimCommitEngine::run(storage::CommitSteps steps, Done done) {
   const auto stage = is_to_sync ? Stage::written : Stage::settled;
   commit_ = Commit{std::move(steps), std::move(done), stage};
   if (is_to_sync) {
-    after(faults_.sync_time(), [this] { sync(); });
+    sync_after(faults_.sync_time());
   } else {
     after(moment(answer_max), [this, outcome = std::move(written)] { finish(outcome); });
   }
@@ -53,6 +55,16 @@ void SimCommitEngine::boot() {
 
 std::function<Result<void>()> SimCommitEngine::unsynced() const {
   return commit_ && commit_->stage == Stage::written ? commit_->steps.sync : nullptr;
+}
+
+/// A long sync looks at the disk now and then, so that it ends with the fault that has slowed it.
+void SimCommitEngine::sync_after(std::chrono::nanoseconds time) {
+  if (time <= look_period) {
+    return after(time, [this] { sync(); });
+  }
+  after(look_period, [this, left = time - look_period, version = faults_.times_version()] {
+    sync_after(version == faults_.times_version() ? left : std::min(left, faults_.sync_time()));
+  });
 }
 
 void SimCommitEngine::sync() {

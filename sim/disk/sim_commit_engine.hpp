@@ -38,6 +38,7 @@ class SimCommitEngine final : public storage::CommitEngine {
   };
   struct Life {};
 
+  void sync_after(std::chrono::nanoseconds time);
   void sync();
   void finish(Result<void> outcome);
   void mark_soon();

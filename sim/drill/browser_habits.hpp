@@ -15,6 +15,11 @@ inline constexpr Millis second_attempt_after{300};
 /// Then a person gives the request up.
 inline constexpr Millis request_patience{5000};
 
+/// The app's pause before its next try, as `backoffMs` in web/src/play_rules/recovery.ts has it.
+[[nodiscard]] constexpr Millis retry_pause(unsigned tries) {
+  return Millis{500} * (1U << std::min(tries, 3U));
+}
+
 /// How many browsers keep their connection. Whoever is connected to a lost server waits longest,
 /// and a few short requests meet that moment only by chance. Plain records hide a loss from all
 /// others, so there each of the `addresses` gets such a browser.

@@ -177,6 +177,10 @@ constexpr CatalogueEntry entries[] = {
     {70, "region-loss-millions",
      "A region dies for a minute under the three million subscribers of the capacity plan.",
      within},
+    {71, "rolling-upgrade-millions",
+     "The first six servers of the capacity plan are upgraded one at a time, under three million "
+     "subscribers.",
+     within},
 };
 
 }  // namespace

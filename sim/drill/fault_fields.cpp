@@ -71,6 +71,7 @@ struct Fields {
   void operator()(FailExports&) const {}
   void operator()(RecoverQuorum& f) const { v.node("survivor", f.survivor, Role::directory); }
   void operator()(MistypeDomain& f) const { v.nodes(f.nodes, edges); }
+  void operator()(DrainNode& f) const { v.nodes(f.nodes, super_peers); }
   void operator()(SleepHome& f) const { v.nodes(f.nodes, homes); }
   void operator()(FailDns& f) const { v.nodes_or_all(f.nodes); }
   void operator()(WrongNodeList& f) const {

@@ -68,10 +68,10 @@ struct Rules {
 };
 
 template <class T>
-concept StopsNodes =
-    std::same_as<T, KillProcess> || std::same_as<T, PauseProcess> || std::same_as<T, PowerLoss> ||
-    std::same_as<T, WipeDisk> || std::same_as<T, TamperSplice> || std::same_as<T, FailDisk> ||
-    std::same_as<T, FillDisk> || std::same_as<T, StrikeNode> || std::same_as<T, WrongNodeList>;
+concept StopsNodes = std::same_as<T, KillProcess> || std::same_as<T, PauseProcess> ||
+    std::same_as<T, PowerLoss> || std::same_as<T, WipeDisk> || std::same_as<T, TamperSplice> ||
+    std::same_as<T, FailDisk> || std::same_as<T, FillDisk> || std::same_as<T, StrikeNode> ||
+    std::same_as<T, WrongNodeList> || std::same_as<T, DrainNode>;
 
 template <class T>
 concept EmptiesARegion = std::same_as<T, KillRegion> || std::same_as<T, DrainRegion>;

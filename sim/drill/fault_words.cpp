@@ -25,6 +25,7 @@ constexpr std::array<FaultPhrase, std::variant_size_v<FaultAction>> fault_phrase
     {KillRegion::name, "the servers of region {0} died"},
     {RestoreRegion::name, "the servers of region {0} came back"},
     {DrainRegion::name, "the operator drained {0}"},
+    {DrainNode::name, "the operator drained {0}"},
     {ReplaceNode::name, "the operator replaced {0}"},
     {StrikeNode::name, "the operator struck {0} from the node list"},
     {WrongNodeList::name, "a node list came that was wrong for {0}"},

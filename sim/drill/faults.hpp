@@ -107,6 +107,13 @@ struct DrainRegion {
 
 // ---- what operators do ----
 
+/// Like `DrainRegion`, for these super-peers.
+struct DrainNode {
+  static constexpr std::string_view name = "node.drain";
+  NodeChoice nodes;
+  friend bool operator==(const DrainNode&, const DrainNode&) = default;
+};
+
 /// A new machine with new keys and an empty disk takes the place of one that is lost, and the
 /// operator signs a node list with it; a directory replaces the old one in every group.
 struct ReplaceNode {
@@ -434,7 +441,7 @@ using FaultAction =
                  OffsetClock, DriftClock, StepClock, LeapInTime,                                  //
                  SleepHome, FailDns, WrongNodeList, RenewNodeList, RecoverQuorum, RestoreExport,  //
                  FailStore, DamageStore, ReconnectHerd, HotItem, PoisonEvent, UpgradeProcess,
-                 FailAuthorities, MistypeDomain, FailExports, LoadSurge, HealAll>;
+                 FailAuthorities, MistypeDomain, FailExports, LoadSurge, DrainNode, HealAll>;
 
 /// "link.partition" and so on: what the file says after `fault =`.
 [[nodiscard]] std::string_view name_of(const FaultAction& action);

@@ -2,6 +2,7 @@
 
 #include "sim/drill/fault_words.hpp"
 #include "sim/drill/summary.hpp"
+#include "sim/drill/warnings.hpp"
 #include "sim/drill/words.hpp"
 #include "sim/drill/writer.hpp"
 
@@ -383,6 +384,9 @@ std::vector<std::string> story_of(const Drill& drill, const RunOutcome& run) {
         "homes, streams and calls are multiplied by that. It hides rare failures, and the servers' "
         "memory, disks and bandwidth. It overstates refused calls.",
         drill.sim.scale));
+  }
+  if (const auto why = why_scale_is_coarse(drill); !why.empty()) {
+    story.back() += fmt::format(" Warning: {}.", why);
   }
   return story;
 }

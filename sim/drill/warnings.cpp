@@ -3,6 +3,7 @@
 #include "sim/drill/control.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <fmt/format.h>
 #include <string_view>
 #include <utility>
@@ -54,6 +55,35 @@ std::string why_bound_is_meaningless(const SteadyState& bound) {
 
 }  // namespace
 
+std::string why_scale_is_coarse(const Drill& drill) {
+  // A scaled handshake takes 0.7 ms times the scale, and callers wait for at most 400 ms.
+  constexpr double scale_most = 300;
+  constexpr double homes_per_server_least = 50;
+  constexpr double phones_per_s_least = 1;
+  const double scale = drill.sim.scale;
+  const auto servers = static_cast<double>(drill.topology.servers(Role::super_peer));
+  const auto homes_per_server = 2.0 * drill.topology.homes / std::max(servers, 2.0);
+  const auto phones_per_s = drill.workload.browsers_per_s;
+  auto finer = scale_most;
+  std::string why = "a simulated server has room for only one waiting caller";
+  if (const auto enough = scale * homes_per_server / homes_per_server_least; enough < finer) {
+    finer = enough;
+    why = fmt::format("each super-peer has only {:.0f} simulated homes", homes_per_server);
+  }
+  if (const auto enough = scale * phones_per_s / phones_per_s_least; enough > 0 && enough < finer) {
+    finer = enough;
+    why = "less than one simulated phone comes in a second";
+  }
+  finer = std::max(std::floor(finer), 1.0);
+  if (scale <= finer) {
+    return {};
+  }
+  return fmt::format(
+      "scale = {} is too coarse, because {}, so the figures may differ from the real service's by "
+      "more than a third; use a scale of at most {}, with more homes, clients and workload",
+      scale, why, finer);
+}
+
 std::vector<std::string> warnings_of(const Drill& drill) {
   std::vector<std::string> warnings;
   for (const auto& bound : drill.steady_state) {
@@ -87,6 +117,9 @@ std::vector<std::string> warnings_of(const Drill& drill) {
     warnings.emplace_back(
         "without an objective, the drill holds however long users wait; add one such as "
         "served_badly to [objectives]");
+  }
+  if (auto why = why_scale_is_coarse(drill); !why.empty()) {
+    warnings.push_back(std::move(why));
   }
   if (auto why = why_rto_is_too_long(drill); !why.empty()) {
     warnings.push_back(std::move(why));

@@ -3,6 +3,7 @@
 #include "sim/promises/scene.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,6 +26,9 @@ class FaultReach final {
   [[nodiscard]] bool may_be_hindered(const SimNode& node) const;
   /// Whether both run unhindered, and nothing is wrong with the way between them.
   [[nodiscard]] bool is_clear(const SimNode& one, const SimNode& other) const;
+  /// When the last fault ended that may have hindered one of them or the way between them, apart
+  /// from those that the world shows. While one lasts, that is now.
+  [[nodiscard]] Instant unhindered_since(const SimNode& one, const SimNode& other) const;
   /// Whether every fault so far was one that the world shows.
   [[nodiscard]] bool has_been_plain() const { return has_been_plain_; }
 
@@ -34,9 +38,14 @@ class FaultReach final {
   struct Reach {
     Millis from{0};
     std::optional<Millis> until = {};  ///< Nothing: until all is healed.
+    Millis every{0};
+    std::int64_t rounds = 1;
+    std::optional<Millis> round_lasts = {};  ///< Likewise. Zero: it passes at once.
     Names nodes = {};
     std::optional<Names> peers = {};  ///< Of a fault of links: their other ends.
     bool is_active = false;
+
+    [[nodiscard]] bool lies_between(const SimNode& one, const SimNode& other) const;
   };
 
   [[nodiscard]] Names names_of(const drill::NodeChoice& choice) const;

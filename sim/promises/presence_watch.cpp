@@ -6,7 +6,6 @@
 
 #include <range/v3/algorithm/set_algorithm.hpp>
 #include <range/v3/algorithm/sort.hpp>
-#include <range/v3/view/set_algorithm.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -31,7 +30,10 @@ void PresenceWatch::look() {
     if (const auto* directory = node->machine<directory::DirectoryMachine>()) {
       Attachments shown;
       directory->presence().each_attached([&shown](const NodeId& super_peer, const NodeId& home) {
-        shown.push_back({super_peer, home});
+        // The homes come in order, but the super-peers of one home do not.
+        const Attachment next{home, super_peer};
+        const auto is_before = [&next](const Attachment& each) { return each < next; };
+        shown.insert(std::find_if(shown.rbegin(), shown.rend(), is_before).base(), next);
       });
       look_at(*node, shown, truth);
     }
@@ -41,19 +43,22 @@ void PresenceWatch::look() {
 
 /// Both ends have to hold it: a super-peer may not have noticed yet that a home is gone.
 PresenceWatch::Attachments PresenceWatch::true_now() {
-  std::map<NodeId, std::vector<NodeId>> homes_by_super_peer;
-  for (const auto* node : homes_) {
-    if (const auto* home = node->machine<home::HomeMachine>()) {
-      for (const auto& [super_peer, session] : home->attachments()) {
-        homes_by_super_peer[super_peer].push_back(node->id());
-      }
+  std::map<NodeId, const relay::RelayMachine*> running;
+  for (const auto* node : world_.nodes(drill::Role::super_peer)) {
+    if (const auto* super_peer = node->machine<relay::RelayMachine>()) {
+      running.emplace(node->id(), super_peer);
     }
   }
   Attachments held;
-  for (const auto& [id, homes] : homes_by_super_peer) {
-    if (const auto* super_peer = world_.find(id)->machine<relay::RelayMachine>()) {
-      for (const auto& home : ranges::views::set_intersection(homes, super_peer->homes())) {
-        held.push_back({id, home});
+  for (const auto* node : homes_) {
+    const auto* home = node->machine<home::HomeMachine>();
+    if (home == nullptr) {
+      continue;
+    }
+    for (const auto& [id, session] : home->attachments()) {
+      const auto super_peer = running.find(id);
+      if (super_peer != running.end() && super_peer->second->homes().contains(node->id())) {
+        held.push_back({node->id(), id});
       }
     }
   }

@@ -55,8 +55,8 @@ class PresenceWatch final {
 
  private:
   struct Attachment {
-    NodeId super_peer;
     NodeId home;
+    NodeId super_peer;
     auto operator<=>(const Attachment&) const = default;
   };
   using Attachments = std::vector<Attachment>;  // sorted
@@ -66,7 +66,7 @@ class PresenceWatch final {
   [[nodiscard]] bool can_be_told(const SimNode& directory, const Attachment& about);
 
   World& world_;
-  std::vector<SimNode*> homes_;  ///< Sorted by id, like the homes of a super-peer.
+  std::vector<SimNode*> homes_;  ///< Sorted by id.
   std::map<Mistake, Instant> wrong_since_;
   std::map<Mistake, Instant> still_wrong_;  ///< While a look goes on: what it has found.
   std::size_t known_ = 0;  ///< Attachments that are true or shown, at each directory.

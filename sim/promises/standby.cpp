@@ -2,13 +2,11 @@
 
 #include "actors/relay/relay_machine.hpp"
 #include "sim/promises/checkers.hpp"
-
-#include <range/v3/algorithm/any_of.hpp>
+#include "sim/promises/fault_reach.hpp"
 
 #include <algorithm>
 #include <set>
 #include <string>
-#include <variant>
 
 namespace hearth::sim {
 
@@ -21,10 +19,7 @@ class Standby final : public Checker {
 
   /// For ten minutes homes stay away from what has been drained.
   void finished() override {
-    const bool was_drained = ranges::any_of(scene_.method, [](const drill::Fault& fault) {
-      return std::holds_alternative<drill::DrainRegion>(fault.action);
-    });
-    if (was_drained) {
+    if (has_fault<drill::DrainRegion, drill::DrainNode>(scene_.method)) {
       return;
     }
     const auto regions = regions_of({});

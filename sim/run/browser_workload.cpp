@@ -261,8 +261,12 @@ void BrowserWorkload::add_phone(const Target& target, std::uint64_t user) {
 }
 
 void BrowserWorkload::keep_retrying() {
-  for (const auto& target : targets_) {
-    if (people_.record().meter().users().awaits(retrying_phone, target.number)) {
+  const auto now = people_.world().engine().now();
+  for (auto& target : targets_) {
+    if (!people_.record().meter().users().awaits(retrying_phone, target.number)) {
+      target.retries = 0;
+    } else if (target.retries == 0 || now >= target.retry_at) {
+      target.retry_at = now + drill::retry_pause(target.retries++);
       add_phone(target, retrying_phone);
     }
   }

@@ -37,6 +37,8 @@ class BrowserWorkload final {
     std::uint64_t number = 0;  ///< The home's, in the record.
     HostId host = {};          ///< Of its browsers, in its region.
     bool signs_in = false;
+    unsigned retries = 0;  ///< Since the home last served a phone.
+    Instant retry_at{};
   };
 
   [[nodiscard]] Target draw_target(bool is_screen, const Household* household = nullptr);

@@ -1,5 +1,8 @@
 #include "sim/run/scale.hpp"
 
+#include "messages/directory/presence_messages.hpp"
+
+#include <algorithm>
 #include <cstddef>
 #include <initializer_list>
 
@@ -16,8 +19,12 @@ void scale_limits(const drill::Drill& drill, NodeLimits& limits) {
   if (drill.sim.relay_homes == 0) {
     relay.homes = deployed_homes;
   }
-  for (auto* limit : {&limits.link.sessions, &relay.homes, &relay.streams, &relay.bills,
-                      &relay.browsers.strangers}) {
+  // Reports of presence then take as many round trips as the real ones.
+  relay.presence_part = std::max<std::size_t>(limits::presence_homes_max / scale, 2);
+  limits.directory.presence_part = relay.presence_part;
+  for (auto* limit :
+       {&limits.link.sessions, &limits.link.sessions_many, &relay.homes, &relay.streams,
+        &relay.bills, &relay.browsers.strangers, &relay.told_at_least}) {
     *limit = (*limit + scale - 1) / scale;
   }
   // Each server has one session with another, however many households there are.

@@ -239,7 +239,14 @@ void SimDriver::drain(SimNode& node, bool draining) {
 }
 
 void SimDriver::on(const drill::DrainRegion& fault, Undo& undo) {
-  for (auto* node : of_region(fault.region)) {
+  drill::DrainNode all;
+  all.nodes.role = drill::Role::super_peer;
+  all.nodes.region = fault.region;
+  on(all, undo);
+}
+
+void SimDriver::on(const drill::DrainNode& fault, Undo& undo) {
+  for (auto* node : chosen(fault.nodes)) {
     drain(*node, true);
     undo.push_back([this, node] { drain(*node, false); });
   }

@@ -108,6 +108,7 @@ class SimDriver final : public drill::FaultDriver {
   void on(const drill::FailAuthorities& fault, Undo& undo);
   void on(const drill::HealAll& fault, Undo& undo);
   void on(const drill::DrainRegion& fault, Undo& undo);
+  void on(const drill::DrainNode& fault, Undo& undo);
   void on(const drill::ReplaceNode& fault, Undo& undo);
   void on(const drill::StrikeNode& fault, Undo& undo);
   void on(const drill::SleepHome& fault, Undo& undo);

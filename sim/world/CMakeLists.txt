@@ -3,7 +3,8 @@ hearth_layer(sim_world FOLDER sim
   SOURCES
     world/engine.cpp world/entropy.cpp world/light_arithmetic.cpp
     world/light_seal.cpp world/media.cpp
-    world/member_operator.cpp world/message_filters.cpp world/network.cpp
+    world/member_operator.cpp world/message_filters.cpp
+    world/message_work.cpp world/network.cpp
     world/node.cpp world/player.cpp world/route.cpp world/served_stream.cpp world/sim_client.cpp
     world/sim_home.cpp world/sim_link.cpp world/sim_relay_engine.cpp world/sim_socket.cpp
     world/trace.cpp world/world.cpp
@@ -20,6 +21,7 @@ hearth_layer(sim_world FOLDER sim
     world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp
     world/folder_tree.hpp world/list_keeper.hpp
     world/sim_store.hpp world/timer_queue.hpp world/accept_queue.hpp world/processor.hpp
+    world/message_work.hpp
     world/alarm.hpp world/sim_door.hpp world/sim_paths.hpp world/sim_pool.hpp
   INTERNAL world/sim_passwords.hpp world/paced_clock.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill

@@ -50,8 +50,8 @@ class AcceptQueue final {
 
   void await_turn(Timers& timers) {
     timers.after(processor.busy_for(timers.now()), [this, &timers] {
-      const auto end =
-          std::next(waiting_.begin(), std::min(accepts_per_turn, std::ssize(waiting_)));
+      const auto turn = std::max<std::ptrdiff_t>(accepts_per_turn / processor.scale, 1);
+      const auto end = std::next(waiting_.begin(), std::min(turn, std::ssize(waiting_)));
       std::for_each(waiting_.begin(), end, [&timers](const auto& each) {
         each.second(std::chrono::duration_cast<Millis>(timers.now() - each.first));
       });

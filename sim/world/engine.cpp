@@ -150,9 +150,7 @@ void Engine::run_message(const Step& step) {
   clock_.running = pace;
   const auto kind = actor == nullptr ? std::nullopt : kind_of_next(*actor);
   if (kind) {
-    const auto* delivered = as<Delivered>(actor->mailbox().peek()->content());
-    owner_of(runs).handles(*kind, delivered != nullptr && (delivered->role == Role::home ||
-                                                           delivered->role == Role::client));
+    owner_of(runs).handles(*kind, as<Delivered>(actor->mailbox().peek()->content()));
   }
   if (kind && clock_in) {
     clock_in(*kind, [this] { scheduler_.try_run_once(); });
@@ -210,7 +208,7 @@ Instant Engine::steady_now(const caf::actor& root) const {
 }
 
 const Engine::Owner& Engine::owner_of(std::uint64_t actor) const {
-  static const Owner world{"world", [](MessageKind, bool) {}, nullptr};
+  static const Owner world{"world", [](MessageKind, const Delivered*) {}, nullptr};
   const bool is_known = actor < owner_by_id_.size() && owner_by_id_[actor] != nullptr;
   return is_known ? *owner_by_id_[actor] : world;
 }

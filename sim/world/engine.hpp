@@ -27,6 +27,10 @@ namespace caf::scheduler {
 class test_coordinator;
 }
 
+namespace hearth {
+struct Delivered;
+}  // namespace hearth
+
 namespace hearth::sim {
 
 class PacedClock;
@@ -81,9 +85,10 @@ class Engine final : public Timers {
   };
   /// Told of every step. `text` is slow: for whoever reads.
   std::function<void(const Step& step, const std::function<StepText()>& text)> watch;
-  using Handles = std::function<void(MessageKind kind, bool is_from_household)>;
+  using Handles = std::function<void(MessageKind kind, const Delivered* request)>;
   /// `root` and all that it spawns, and so on, are of `node`, as `watch` tells them. `handles` is
-  /// told of every message of another node that one of them is about to handle.
+  /// told of every message of another node that one of them is about to handle. For an answer,
+  /// `request` is null.
   void name_tree(const caf::actor& root, const std::string& node, Handles handles);
   /// From now on the steady clock of the process of `root` runs at `rate` times the world's. At 0
   /// the process is suspended: its messages and timers wait.

@@ -190,6 +190,8 @@ SocketId Network::dial(HostId from, const seal::Endpoint& to, SocketSink sink) {
   }
   pipe->ends[1].host = found == host_by_name_.end() ? from : found->second;
   pipe->ends[1].open = false;
+  pipe->is_for_households =
+      routes_.is_behind_nat(from) || routes_.is_behind_nat(pipe->ends[1].host);
   for (const std::size_t side : {0U, 1U}) {
     hosts_[index_of(pipe->ends[side].host)].sockets.insert(socket + side);
   }
@@ -343,17 +345,22 @@ bool Network::admit_syn(SocketId to, Pipe& pipe) {
   if (receiver.paused) {
     backlog.push(timers_, [this, to](Millis waited) { accept_from_backlog(to, waited); });
   } else {
-    backlog.processor.charge_call(backlog.processor.service.accept, timers_.now());
+    charge_accept(to);
   }
   transmit(to, {SocketEvent::Kind::connected, peer_of(to)});
   return !receiver.paused;
 }
 
+void Network::charge_accept(SocketId socket) {
+  auto& processor = processor_of(host_of(socket));
+  processor.charge_call(processor.cost_for(is_for_households(socket), processor.service.accept),
+                        timers_.now());
+}
+
 void Network::accept_from_backlog(SocketId socket, Millis waited) {
   if (auto* end = end_of(socket); end != nullptr && end->open) {
     end->is_in_backlog = false;
-    auto& processor = processor_of(end->host);
-    processor.charge_call(processor.service.accept, timers_.now());
+    charge_accept(socket);
     end->sink(0ns,
               {SocketEvent::Kind::accepted, socket, {}, static_cast<std::size_t>(waited.count())});
   }
@@ -400,7 +407,9 @@ bool Network::admit(SocketEvent& event) {
     end.held.push_back(std::move(event));
     return false;
   }
-  processor_of(end.host).charge_chunk(event.bytes.size(), timers_.now());
+  auto& processor = processor_of(end.host);
+  const auto work = processor.chunk_work(event.bytes.size());
+  processor.charge(processor.cost_for(pipe->is_for_households, work), timers_.now());
   take(event.socket, event);
   if (event.kind == Kind::bytes && tamper) {
     tamper(pipe->ends[1 - index_of(event.socket)].host, end.host, event.bytes);

@@ -103,6 +103,16 @@ class Network final {
   /// What handling costs the host's processor: what it sends leaves when that is done.
   void set_service(HostId host, const ServiceTimes& times) { processor_of(host).service = times; }
   [[nodiscard]] Processor& processor_of(HostId host) { return backlog_of(host).processor; }
+  /// Whether a scaled drill multiplies the work for this connection. That holds if one end is in a
+  /// household, and for one between servers once it carries a household's bytes.
+  [[nodiscard]] bool is_for_households(SocketId socket) const {
+    return pipe_of(socket) != nullptr && pipe_of(socket)->is_for_households;
+  }
+  void use_for_households(SocketId socket) {
+    if (auto* pipe = pipe_of(socket)) {
+      pipe->is_for_households = true;
+    }
+  }
   [[nodiscard]] AcceptQueue& backlog_of(HostId host) {
     return *hosts_[static_cast<std::size_t>(host)].backlog;
   }
@@ -177,6 +187,7 @@ class Network final {
     std::uint16_t port = 0;
     bool rebound[2] = {false, false};  ///< The NAT of that end has forgotten it.
     bool silent = false;               ///< Half-open: nothing arrives anywhere.
+    bool is_for_households = false;
     std::optional<Instant> stalled_since;
   };
 
@@ -188,6 +199,7 @@ class Network final {
   void transmit(SocketId from, SocketEvent event);
   [[nodiscard]] bool is_blocked(Pipe& pipe, SocketId to);
   [[nodiscard]] bool admit_syn(SocketId to, Pipe& pipe);
+  void charge_accept(SocketId socket);
   void accept_from_backlog(SocketId socket, Millis waited);
   void take(SocketId to, const SocketEvent& event);
   void hold(Pipe& pipe, SocketEvent event);

@@ -7,6 +7,7 @@
 #include "actors/roles/relay_role.hpp"
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/placement.hpp"
+#include "sim/world/message_work.hpp"
 #include "sim/world/post.hpp"
 #include "sim/world/sim_edge.hpp"
 #include "sim/world/sim_link.hpp"
@@ -192,10 +193,9 @@ void SimNode::start(storage::EventLog* log) {
   ports.door = &life->door;
   ports.failed = [this, weak = std::weak_ptr(life)](const Error& why) { stop_itself(weak, why); };
   life->root = spawn_node(world_.engine->system(), std::move(ports), std::move(built));
-  world_.engine->name_tree(life->root, name(), [this](MessageKind kind, bool is_from_household) {
+  world_.engine->name_tree(life->root, name(), [this](MessageKind kind, const Delivered* request) {
     auto& processor = world_.network->processor_of(parts_.host);
-    const std::chrono::nanoseconds cost(world_.profile->cost_ns(kind));
-    processor.charge(is_from_household ? cost : processor.unscaled(cost), world_.engine->now());
+    processor.charge(message_work(*world_.profile, processor, kind, request), world_.engine->now());
   });
   life_ = std::move(life);
   if (steady_rate_ != 1) {

@@ -48,7 +48,8 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   void carry_out(const edge::CallsCounted& calls) { actor(calls); }
   void carry_out(link::ParkingWish wish) { pool_.want(std::move(wish)); }
   void carry_out(edge::OpenData order) {
-    splicer_.charge_connection();
+    const auto& open = std::get<relay::OpenStream>(order.request.order.value());
+    splicer_.charge_connection(open.purpose != relay::StreamPurpose::extra);  // That is a trial.
     auto lease = pool_.open(std::move(order.request),
                             [this, attempt = order.attempt](Result<OpenedData> result) {
                               opened(attempt, std::move(result));

@@ -79,9 +79,9 @@ class SimWire final : public link::Wire {
     }
   }
 
-  [[nodiscard]] bool is_with_a_server(std::uint64_t connection) const {
+  [[nodiscard]] bool is_for_households(std::uint64_t connection) const {
     const auto socket = socket_of(connection);
-    return socket && !network_.routes().is_behind_nat(network_.host_of(Network::peer_of(*socket)));
+    return !socket || network_.is_for_households(*socket);
   }
 
   void on_event(SocketEvent& event) {
@@ -209,13 +209,13 @@ link::LinkOptions with_hello_thread(const SimLinkParts& parts, const SimWire& wi
     options.defer_hello = [&processor = parts.network->processor_of(parts.host),
                            &timers = *parts.timers, &wire,
                            link](std::shared_ptr<link::HelloWork> work) {
-      const auto one = processor.unscaled(processor.service.connection);
-      const auto cost =
-          wire.is_with_a_server(work->connection) ? one : processor.service.connection;
+      const auto one = processor.cost_for(false, processor.service.connection);
+      const auto cost = processor.cost_for(wire.is_for_households(work->connection),
+                                           processor.service.connection);
       const auto of_others = processor.time_for(cost - one);
       processor.charge_call(cost, timers.now());
       processor.overtaken += of_others;
-      timers.after(processor.busy_until - timers.now(),
+      timers.after(processor.handshakes_end_after(timers.now()),
                    [&processor, of_others, link, work = std::move(work)] {
                      processor.overtaken -= of_others;
                      if (const auto alive = caf::actor_cast<caf::actor>(link)) {

@@ -37,9 +37,10 @@ std::vector<IdleConnection> SimSplicer::idle() const {
   return all;
 }
 
-void SimSplicer::charge_connection() {
+void SimSplicer::charge_connection(bool is_for_a_browser) {
   auto& processor = network_.processor_of(host_);
-  processor.charge_call(processor.service.connection, timers_.now());
+  processor.charge_call(processor.cost_for(is_for_a_browser, processor.service.connection),
+                        timers_.now());
 }
 
 void SimSplicer::post(Task task) {
@@ -205,6 +206,8 @@ void SimSplicer::perform(const relay::Join& effect) {
     auto& processor = network_.processor_of(host_);
     processor.charge(processor.service.connection, timers_.now());
   }
+  network_.use_for_households(client->socket);
+  network_.use_for_households(home->socket);
   client->other = effect.home;
   home->other = effect.client;
   home->is_home = true;

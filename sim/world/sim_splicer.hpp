@@ -33,8 +33,8 @@ class SimSplicer final {
   /// Takes over a connection of a pool.
   void adopt(OpenedData opened, const Adopted& adopted);
 
-  /// Charges an edge for routing a browser, which may have left by the end of it.
-  void charge_connection();
+  /// Charges an edge for routing a browser, which may have left by the end of it, or for a trial.
+  void charge_connection(bool is_for_a_browser);
 
   /// The connections that are not joined.
   [[nodiscard]] std::vector<IdleConnection> idle() const;

@@ -76,6 +76,16 @@ TEST_F(SimCommitEngineTest, TakesAsLongAsTheDiskDraws) {
   EXPECT_GE(timers_.now(), Instant() + 3s) << "a mark is a sync, too";
 }
 
+TEST_F(SimCommitEngineTest, EndsASlowSyncWhenTheDiskRecovers) {
+  faults_.set(DiskTimes{90s, 90s, 0, 1});
+  run("a");
+  timers_.after(10s, [this] { faults_.set(DiskTimes{2ms, 2ms, 0, 1}); });
+  timers_.run_all();
+  EXPECT_EQ(done_.back(), "mark a");
+  EXPECT_GE(timers_.now(), Instant() + 10s);
+  EXPECT_LT(timers_.now(), Instant() + 11s);
+}
+
 TEST_F(SimCommitEngineTest, MarksTheNewestOfSeveralBatches) {
   faults_.set(DiskTimes{1us, 1us, 0, 1});
   for (const auto* name : {"a", "b", "c"}) {

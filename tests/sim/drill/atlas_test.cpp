@@ -175,7 +175,7 @@ TEST(DrawnFaults, AreTheSameForTheSameSeedAndOfEverySort) {
       FailStore::name,     DamageStore::name,   RestoreRegion::name,  LeapInTime::name,
       SleepHome::name,     FailDns::name,       WrongNodeList::name,  RenewNodeList::name,
       RecoverQuorum::name, RestoreExport::name, UpgradeProcess::name, FailAuthorities::name,
-      MistypeDomain::name, FailExports::name,   LoadSurge::name};
+      MistypeDomain::name, FailExports::name,   LoadSurge::name,      DrainNode::name};
   std::set<std::string_view> wanted;
   for (const auto& action : all_faults()) {
     if (!never.contains(name_of(action))) {

@@ -131,6 +131,29 @@ TEST(Presence, WhatStaysWrongAfterTheHealingBreaksAPromise) {
   EXPECT_EQ(town.record().violations().front().promise, "P8");
 }
 
+/// The reports stay lost, which no fault of the plan explains after its 30 s.
+TEST(Presence, IsJudgedFromTheEndOfAFaultAndNotFromTheRollback) {
+  const auto drill = drill_of(R"(fault = "link.filter"
+from  = "super-peer"
+to    = "directory"
+kinds = ["report_presence"]
+for   = "30s")");
+  WorldOptions options;
+  options.topology = drill.topology;
+  options.rocks = false;
+  Town town(options);
+  ASSERT_TRUE(town.found(60s) && town.everybody_browses(60s));
+  town.record().begin(town.world().engine().now(), drill.method, drill.tolerance);
+  town.world().run_for(20s);
+  const auto anybody = [](const NodeId&) { return true; };
+  static_cast<void>(town.world().filters().add({anybody, anybody, {"report_presence"}}));
+  town.world().run_for(30s + 14s);
+  EXPECT_THAT(town.record().violations(), IsEmpty());
+  town.world().run_for(3s);
+  ASSERT_THAT(town.record().violations(), testing::Not(IsEmpty()));
+  EXPECT_EQ(town.record().violations().front().promise, "P8");
+}
+
 TEST(Presence, ADirectoryThatIsDownSaysNothingThatCouldBeOld) {
   const auto run = outcome_of(drill_of(R"(fault = "process.kill"
 nodes = ["us/directory/1"]

@@ -122,6 +122,7 @@ TEST(ScaledDrill, OverloadsServersThatFewHomesWouldNotAndSaysThatItIsScaled) {
   EXPECT_EQ(outcome.servers.value().homes, 24'000U);
   EXPECT_EQ(outcome.users.value().total, 800U);
   EXPECT_TRUE(drill::story_of(large, outcome).back().starts_with("This run is scaled"));
+  EXPECT_NE(drill::story_of(large, outcome).back().find("is too coarse"), std::string::npos);
 }
 
 TEST(ScaledDrill, DividesTheLimitsOfTheRealServers) {
