@@ -7,7 +7,8 @@ in 120 streams all the time, and the others fall dormant.
 After a fifth of the run, a directory is killed for five minutes, or for a quarter of a shorter run.
 Another one makes a full export meanwhile, and a second export at the end.
 
-A row is `metric  value`. samples.csv has the memory and the replicated writes over time.
+A row is `metric  value`. samples.csv has the memory and the replicated writes over time. If a
+generator has run late, its clients take healthy servers for silent, so the run says that it is void.
 """
 
 import json
@@ -29,6 +30,9 @@ from stress_bench_idle import cpu_seconds, row
 OUTPUT = Path(os.environ["HEARTH_BENCH_OUTPUT"])
 REGIONS = ("eu", "us", "ap")
 HOMES_PER_GENERATOR = 3600  # Each needs four descriptors until it is dormant.
+PAGES_PER_GENERATOR = 200  # The homes and clients of one generator share a thread.
+LAG_MAX_MS = 500  # A client's patience with its super-peer.
+EXPORT_NICENESS = 10  # As in hearth-export.service.
 SAMPLE_EVERY_S = 10
 OUTAGE_S = 300
 ELECTION_S = 10  # An export is refused while a group has no leader.
@@ -119,10 +123,12 @@ class Service:
 
         store.mkdir(exist_ok=True)
         before = stored()
-        self.site.run("cluster", "export", "--data", self.first.data, "--to", store,
-                      "--cluster", self.first.place / "cluster.toml",
-                      "--node-list", self.first.place / "node_list",
-                      "--key", self.site.root / "exports.key.pub")
+        subprocess.run(["nice", f"-n{EXPORT_NICENESS}", PROGRAM, "cluster", "export",
+                        "--data", self.first.data, "--to", store,
+                        "--cluster", self.first.place / "cluster.toml",
+                        "--node-list", self.first.place / "node_list",
+                        "--key", self.site.root / "exports.key.pub"],
+                       env=self.site.environment, stdout=subprocess.DEVNULL, check=True)
         row(f"export.{name}.seconds", round(time.monotonic() - began, 1))
         row(f"export.{name}.mb", (stored() - before) / 1e6)
 
@@ -215,16 +221,27 @@ def report_servers(service: Service, samples: list[Sample]) -> None:
 def report_loads(service: Service) -> None:
     for run in service.loads.values():
         run.send_signal(signal.SIGINT)
+    pages_played = pages_failed = 0
     for name, run in service.loads.items():
         run.wait()
         report = json.loads((OUTPUT / f"{name}.json").read_text())
         for field in ("homes", "homesAttached", "errors", "detachments", "enrolRetries",
                       "generatorLagMs"):
             row(f"{name}.{field}", report[field])
+        for operation, outcomes in report["operations"].items():
+            for code, count in outcomes["errorsByCode"].items():
+                row(f"{name}.errors.{operation}.{code}", count)
+        if report["generatorLagMs"] > LAG_MAX_MS and report["clients"]:
+            print(f"The failures of {name} are void: its generator ran up to "
+                  f"{report['generatorLagMs']} ms late. Give it more processor time.", flush=True)
+        if name.startswith("pages"):
+            pages_played += report["streams"]["played"]
+            pages_failed += report["errors"]
         if report["clients"]:
             row(f"{name}.played", report["streams"]["played"])
             for field in ("p50Ms", "p99Ms"):
                 row(f"{name}.first_byte.{field}", report["operations"]["stream"][field])
+    row("pages.failed_percent", 100 * pages_failed / (pages_played + pages_failed))
 
 
 def measure(service: Service, homes: int, minutes: int) -> None:
@@ -232,15 +249,19 @@ def measure(service: Service, homes: int, minutes: int) -> None:
     dormant, began = homes - pages - streams, time.monotonic()
     for first in range(0, dormant, HOMES_PER_GENERATOR):
         service.load(f"dormant-{len(service.loads)}", min(HOMES_PER_GENERATOR, dormant - first), 0)
-    service.load("pages", pages, pages, *PAGE)
+    for first in range(0, pages, PAGES_PER_GENERATOR):
+        count = min(PAGES_PER_GENERATOR, pages - first)
+        service.load(f"pages-{len(service.loads)}", count, count, *PAGE)
     service.load("streams", streams, streams, *STREAM)
     row("run.setup_s", round(time.monotonic() - began))
-    survivors = [node for node in service.servers if node is not service.directories[-1]]
-    before = [cpu_seconds(pid_of(node)) for node in survivors]
+    pids = {node.name: pid_of(node) for node in service.servers
+            if node is not service.directories[-1]}
+    pids |= {name: run.pid for name, run in service.loads.items()}
+    before = {name: cpu_seconds(pid) for name, pid in pids.items()}
     samples = hold(service, 60 * minutes)
-    for node, used in zip(survivors, before, strict=True):
-        row(f"{node.name}.percent_of_a_core",
-            100 * (cpu_seconds(pid_of(node)) - used) / samples[-1].seconds)
+    for name, pid in pids.items():
+        row(f"{name}.percent_of_a_core",
+            100 * (cpu_seconds(pid) - before[name]) / samples[-1].seconds)
     report_servers(service, samples)
     service.export("second")
     report_loads(service)
