@@ -87,7 +87,9 @@ void LinkMachine::on_sent_away(const LinkSession& session, Millis return_after,
                             has_several_super_peers(nodes_);
     const auto wait = std::min(return_after, limits_.return_after_max) / (is_awaited ? 2 : 1);
     plan_.refused(*session.expected, at.now + wait);
-    outputs_.emplace_back(PeerBusy{*session.expected, wait});
+    if (self_.role == Role::home) {
+      outputs_.emplace_back(PeerBusy{*session.expected, wait});
+    }
   }
   detours_.remove(session.number);
   drop(session.number, at);

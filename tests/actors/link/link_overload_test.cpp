@@ -175,6 +175,21 @@ TEST(Refusal, ItsReceiverCallsAgainAtThatTimeButNotAfterTheBound) {
   }
 }
 
+/// A directory's replicas have no handler for it.
+TEST(Refusal, IsToldOnlyToTheActorsOfAHome) {
+  for (const auto& caller : {home_pc, directory_a}) {
+    LinkWorld world;
+    auto& node = world.add(caller, "caller");
+    node.machine.order(Idle{.is_unused = true}, world.at());
+    node.machine.order(Dial{super_peer.identity.id}, world.at());
+    static_cast<void>(node.machine.take_outputs());
+    node.machine.received(1, encode_refusal(7s), world.at());
+    world.settle(node);
+    ASSERT_EQ(node.busy.size(), caller.role == Role::home ? 1U : 0U);
+    EXPECT_TRUE(node.busy.empty() || node.busy.front().retry_after == 7s);
+  }
+}
+
 class RetryBudget : public ::testing::Test {
  public:
   RetryBudget() {
