@@ -101,6 +101,7 @@ void RelayMachine::on(const LineTest& test, const Answered& answer, Instant now,
 
 void RelayMachine::send_away(Instant now, Effects& out) {
   if (!draining_ && !is_ejected_) {
+    peers_to_tell_ = 0;
     return;
   }
   if (draining_ && now >= drain_ends_) {
@@ -108,7 +109,8 @@ void RelayMachine::send_away(Instant now, Effects& out) {
   }
   const bool tells_homes = draining_ || ranges::count(admission_.nodes().nodes, Role::super_peer,
                                                       &seal::ListedNode::role) > others_for_homes;
-  auto room = std::max(limits_.told_at_least, peers_.size() / ticks_to_tell_all);
+  peers_to_tell_ = std::max(peers_to_tell_, peers_.size());
+  auto room = std::max(limits_.told_at_least, peers_to_tell_ / ticks_to_tell_all);
   // Clients come first, so that they move their tunnels while their homes are still here.
   for (const bool tells_clients : {true, false}) {
     for (auto& [id, peer] : peers_) {

@@ -215,6 +215,7 @@ class RelayMachine {
   bool is_ejected_ = false;  ///< As of the last tick or report.
   bool draining_ = false;
   bool are_directories_older_ = false;  ///< Those that are connected all lack `feature_names`.
+  std::size_t peers_to_tell_ = 0;  ///< The most that it has had since it began to send them away.
   Instant drain_ends_{};  ///< Then what has not moved is cut. After a restart nothing is left.
   std::size_t streams_cut_ = 0;
   std::uint16_t load_told_ = 0;

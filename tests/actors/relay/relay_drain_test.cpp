@@ -126,9 +126,12 @@ TEST_F(RelayDrain, EmptiesAFullOneOverHalfAMinute) {
   order(true);
   std::size_t all = 0;
   for (int tick = 0; tick < 65; ++tick) {
-    const auto now = told().size();
-    EXPECT_LE(now, many / 64);
-    all += now;
+    const auto now = told();
+    EXPECT_LE(now.size(), many / 64);
+    all += now.size();
+    for (const auto& leaving : now) {  // The pace must not fall with the number that are left.
+      bench->step(PeerDown{leaving, 1});
+    }
   }
   EXPECT_EQ(all, many);
 }
