@@ -26,7 +26,7 @@ void RaftMachine::put_off_election(Instant now, Millis least) {
 /// Who is no voter in a configuration that may never be committed may have to lead until it is: the
 /// others may lack what it has, and nobody would vote for them. Source: thesis 4.2.2.
 bool RaftMachine::is_electable(Instant now) const {
-  return recalled_ && log_.was_voter_since(commit_, self_) && !is_disk_slow(now);
+  return recalled() && log_.was_voter_since(commit_, self_) && !is_disk_slow(now);
 }
 
 bool RaftMachine::has_live_leader(Instant now) const {

@@ -5,13 +5,20 @@
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 namespace hearth::replication {
 
 void RaftMachine::on(const Message& message, Append& append, Instant now) {
   follow(message.term, message.from, now);
+  if (contradicts(append)) {
+    return refute(message.from, now);
+  }
+  if (append.prev_index >= commit_ && log_.matches(append.prev_index, append.prev_term)) {
+    refuted_by_ = {};  // This leader has all that is committed here.
+  } else if (refuted_by_ == message.from) {
+    return;
+  }
   if (append.prev_index < commit_) {
     HEARTH_PROBE(true, "raft: an append is older than the commit");
     return owe_acknowledgement(commit_);  // which every leader's log has
@@ -38,12 +45,6 @@ bool RaftMachine::take_over(Append& append) {
   if (entry == append.entries.end()) {
     return true;
   }
-  if (entry->index <= commit_) {
-    stop(ErrorCode::log_corrupt, "the leader contradicts the committed entry " +
-                                     std::to_string(entry->index) +
-                                     ": do not start this replica again, ask for help");
-    return false;
-  }
   if (entry->index <= checked_) {  // It contradicts itself.
     return false;
   }
@@ -66,6 +67,9 @@ bool RaftMachine::take_over(Append& append) {
 
 void RaftMachine::on(const Message& message, const Heartbeat& heartbeat, Instant now) {
   follow(message.term, message.from, now);
+  if (refuted_by_ == message.from) {
+    return;  // The leader must not count us towards its majority.
+  }
   // Nothing says that the log beyond is the leader's.
   commit_up_to(std::min(heartbeat.commit, checked_));
   if (heartbeat.confirmation.stamp <= now) {
@@ -106,6 +110,9 @@ void RaftMachine::acknowledge() {
 
 void RaftMachine::on(const Message& message, const SnapshotChunk& chunk, Instant now) {
   follow(message.term, message.from, now);
+  if (contradicts(chunk.snapshot)) {
+    return refute(message.from, now);
+  }
   const auto& id = chunk.snapshot.id;
   if (id.index <= commit_) {
     return owe_acknowledgement(commit_);

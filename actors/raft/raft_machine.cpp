@@ -154,6 +154,9 @@ void RaftMachine::applied(Index index) {
 }
 
 void RaftMachine::disconnected(const NodeId& peer, Instant now) {
+  if (refuted_by_ == peer) {
+    refuted_by_ = {};
+  }
   if (auto* lost = find(peer); lost != nullptr && role_ == RaftRole::leader) {
     lost->stamp = {};  // It may come back with another clock.
     lost->ledger = {};

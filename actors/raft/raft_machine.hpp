@@ -123,8 +123,8 @@ class RaftMachine final {
   [[nodiscard]] std::size_t uncommitted_bytes() const { return reign_.uncommitted_bytes; }
   /// All that any leader had committed at this instant, by our own clock, is applied here.
   [[nodiscard]] Instant recent_since() const { return freshness_.since(); }
-  /// Whether a peer has told what it saw of us, so that we may vote and acknowledge.
-  [[nodiscard]] bool recalled() const { return recalled_; }
+  /// Whether a peer has told what it saw of us and none contradicts our log, so that we may vote.
+  [[nodiscard]] bool recalled() const { return recalled_ && refuted_by_.is_zero(); }
   /// The snapshot that comes in, or came last; no chunks: none since the last one was installed.
   [[nodiscard]] const Staged& staged() const { return staged_; }
   [[nodiscard]] const std::vector<Peer>& peers() const { return peers_; }
@@ -174,11 +174,16 @@ class RaftMachine final {
   // raft_receive.cpp: which messages count
   [[nodiscard]] bool ignores(const VoteRequest& request, Instant now) const;
   [[nodiscard]] bool enter_term(const Message& message, Instant now);
+  [[nodiscard]] bool cross_recovery(const Message& message, Instant now);
   void answer_stale(const Message& message);
   void remember(const Message& message, Instant now);
 
   // raft_recall.cpp: whether our disk is what it was
   void ask_all();
+  void refute(const NodeId& by, Instant now);
+  [[nodiscard]] bool contradicts(Index index, Term term) const;
+  [[nodiscard]] bool contradicts(const Append& append) const;
+  [[nodiscard]] bool contradicts(const Snapshot& snapshot) const;
   void on(const Message& message, const RecallRequest& request, Instant now);
   void on(const Message& message, const RecallReply& reply, Instant now);
 
@@ -269,6 +274,7 @@ class RaftMachine final {
   Staged staged_;
   RecallReply recovered_;  // what our disk had at start
   bool recalled_ = false;
+  NodeId refuted_by_;  // the connected peer whose history is not ours, or zero
   std::optional<Error> stop_;
 
   // to be told

@@ -57,6 +57,9 @@ Result<void> RaftMachine::receive(Message message, Instant now) {
   if (leads_too && accepted != nullptr && accepted->index > log_.last_index()) {
     return Error{ErrorCode::message_malformed, "an acknowledgement of entries that were not sent"};
   }
+  if (!cross_recovery(message, now)) {
+    return {};
+  }
   const bool is_of_a_term = !is_one_of<RecallRequest, RecallReply>(message.body);
   if (is_of_a_term && !recalled_) {  // One that joins knows of no other peer to ask.
     send(message.from, RecallRequest{});
@@ -66,6 +69,23 @@ Result<void> RaftMachine::receive(Message message, Instant now) {
     std::visit([this, &message, now](auto& body) { on(message, body, now); }, message.body);
   }
   return {};
+}
+
+/// Returns whether the message counts. A replica from before a recovery must not take the new term
+/// from an answer, or two of them would elect each other in it. Only members are sent requests, so
+/// one that has merely missed a stolen peer's leap in terms still follows.
+bool RaftMachine::cross_recovery(const Message& message, Instant now) {
+  if (log_.last_index() == 0 || !predates_recovery(term(), message.term) ||
+      is_one_of<RecallRequest>(message.body)) {
+    return true;
+  }
+  if (is_from_leader(message.body) || is_one_of<VoteRequest>(message.body)) {
+    refuted_by_ = {};
+    follow(message.term - 1, {}, now);
+    return true;
+  }
+  refute(message.from, now);
+  return is_one_of<RecallReply>(message.body);
 }
 
 void RaftMachine::remember(const Message& message, Instant now) {
@@ -87,7 +107,7 @@ bool RaftMachine::ignores(const VoteRequest& request, Instant now) const {
   const bool needless = has_live_leader(now) && !request.transfer;
   HEARTH_PROBE(needless, "raft: a vote is not given while the leader lives");
   HEARTH_PROBE(is_disk_slow(now), "raft: a vote is not given on a slow disk");
-  return needless || !recalled_ || is_disk_slow(now);
+  return needless || !recalled() || is_disk_slow(now);
 }
 
 /// Moves on to a newer term, and answers messages of an older one. Whether the message is then of

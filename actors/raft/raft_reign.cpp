@@ -177,7 +177,10 @@ Refusal RaftMachine::change(const Configuration& next, Instant now) {
     const bool promoted = !peer.member.votes && next.is_voter(peer.member.node);
     const auto match = peer.progress.match();
     const bool lacks_snapshot = match < log_.base().index;  // that may take minutes
-    if (promoted && (lacks_snapshot || match + options_.promotion_lag_max < log_.last_index())) {
+    // A short log is never far behind, so the learner must have the entry that added it.
+    const bool is_unmatched = match == 0 || match < log_.configuration_index();
+    if (promoted && (lacks_snapshot || is_unmatched ||
+                     match + options_.promotion_lag_max < log_.last_index())) {
       return Refusal::learner_behind;
     }
   }

@@ -52,7 +52,9 @@ MemberHealth member_health(const DirectoryReport& report, const GroupHealth& gro
     health.lives = true;
     health.lag = 0;
   } else if (const auto* state = follower(leader, report.node)) {
-    health.lives = state->silent_ms <= silent_ms_max;
+    const bool is_copying = report.replica && report.replica->snapshot_chunks > 0 &&
+                            state->match + 1 < leader.first_index;
+    health.lives = state->silent_ms <= silent_ms_max && !is_copying;
     health.lag = leader.last_index - std::min(leader.last_index, state->match);
   }
   return health;
@@ -94,6 +96,10 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
   if (auto clock = clock_finding(*health.report)) {
     group.wrong_clocks.push_back(std::move(*clock));
   }
+  if (auto outdated = recovery_finding(*health.report, group)) {
+    findings.push_back(std::move(*outdated));
+    return;
+  }
   if (!health.member) {
     return;
   }
@@ -111,14 +117,16 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
                        remedy_for_loss(*health.report, group));
     return;
   }
-  if (!health.lives && group.leader != nullptr) {
-    findings.push_back("directory " + label +
-                       " answers us, but the leader does not hear it: look "
-                       "at the network between the two");
-  }
   if (!health.report->replica->recalled) {
     findings.push_back("directory " + label +
-                       " has not heard yet whether its disk is what it was: it does not vote");
+                       " has not heard yet whether its disk is what it was, or its log contradicts "
+                       "the leader's: it does not vote. If that lasts, keep its folder and replace "
+                       "it with an empty one");
+  } else if (!health.lives && group.leader != nullptr &&
+             health.report->replica->snapshot_chunks == 0) {
+    findings.push_back("directory " + label +
+                       " answers us, but the leader does not hear it, or waits for it to store "
+                       "entries: look at the network between the two, and at its disk");
   }
   if (health.report->replica->is_late) {
     findings.push_back("directory " + label +
@@ -181,6 +189,19 @@ GroupHealth health_of(const ClusterSurvey& survey) {
   }
   add_findings(group);
   return group;
+}
+
+std::optional<std::string> recovery_finding(const DirectoryReport& report,
+                                            const GroupHealth& group) {
+  if (group.leader == nullptr || !report.replica || report.replica->last_index == 0 ||
+      !predates_recovery(report.replica->term, group.leader->replica->term)) {
+    return std::nullopt;
+  }
+  return "directory " + label_of(report) +
+         " has a log from before the cluster was recovered or restored, so it cannot take part: "
+         "remove it with `hearth cluster retire " +
+         to_text(report.node).substr(0, label_digits) +
+         "`, move its folder aside, and start it with an empty one";
 }
 
 std::optional<std::string> clock_finding(const DirectoryReport& report) {

@@ -42,6 +42,10 @@ struct GroupHealth {
 
 [[nodiscard]] GroupHealth health_of(const ClusterSurvey& survey);
 
+/// That its log is from before a recovery or a restore of the group, and how to start afresh.
+[[nodiscard]] std::optional<std::string> recovery_finding(const DirectoryReport& report,
+                                                          const GroupHealth& group);
+
 /// That its clock is far from the others'.
 [[nodiscard]] std::optional<std::string> clock_finding(const DirectoryReport& report);
 

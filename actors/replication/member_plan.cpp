@@ -79,6 +79,9 @@ Result<void> check_joining(const ClusterSurvey& survey, const GroupHealth& group
     return Error{ErrorCode::unreachable,
                  "directory " + label_of(*report) + " does not answer: start it first"};
   }
+  if (auto outdated = recovery_finding(*report, group)) {
+    return Error{ErrorCode::wrong_role, std::move(*outdated)};
+  }
   if (group.members.find(node) == nullptr &&
       group.members.members.size() >= Configuration::members_max) {
     return Error{ErrorCode::limit_reached, "a group has at most " +
@@ -199,9 +202,12 @@ ProposeMembers remove(const ClusterSurvey& survey, const GroupHealth& group, con
 }
 
 bool has_caught_up(const GroupHealth& group, const NodeId& node) {
-  return std::any_of(group.each.begin(), group.each.end(), [&node](const MemberHealth& each) {
-    return each.report->node == node && each.lives &&
-           each.lag.value_or(RaftOptions().promotion_lag_max) < RaftOptions().promotion_lag_max;
+  // A short log is never far behind, so the learner must have the entry that added it.
+  const auto& leader = *group.leader->replica;
+  const auto lag_max =
+      std::min(RaftOptions().promotion_lag_max - 1, leader.last_index - leader.members_index);
+  return std::any_of(group.each.begin(), group.each.end(), [&](const MemberHealth& each) {
+    return each.report->node == node && each.lives && each.lag && *each.lag <= lag_max;
   });
 }
 

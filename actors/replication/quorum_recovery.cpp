@@ -43,6 +43,18 @@ Result<std::optional<GroupRecovery>> recovery_of(const GroupRemains& remains, co
                                       std::make_shared<const Bytes>(encode(alone))}});
 }
 
+Term highest_term(const storage::LogReader& log, std::uint32_t groups) {
+  Term highest = 0;
+  for (std::uint32_t number = 0; number < groups; ++number) {
+    const auto row = log.row(log_stream(GroupId{number}), hard_state_key);
+    if (row && row.value()) {
+      const auto state = decode_hard_state(*row.value());
+      highest = std::max(highest, state ? state.value().term : 0);
+    }
+  }
+  return highest;
+}
+
 storage::Append append_of(GroupId group, const GroupRecovery& recovery) {
   storage::Append append;
   append.stream = log_stream(group);

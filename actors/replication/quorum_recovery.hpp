@@ -6,6 +6,7 @@
 // All that is in the replica's log stays, committed or not: what a majority has acknowledged may be
 // in it alone. What is gone is what a majority acknowledged without it.
 
+#include "actors/raft/quorum.hpp"
 #include "messages/base/result.hpp"
 #include "messages/replication/raft_types.hpp"
 #include "storage/event_log.hpp"
@@ -15,10 +16,6 @@
 #include <vector>
 
 namespace hearth::replication {
-
-/// Terms that a recovery skips: more than elections that it cannot know of have used. It keeps
-/// nobody out, for a majority of before that lives goes on counting: their ids must be struck.
-inline constexpr Term recovery_terms_skipped = 1'000'000;
 
 /// What one replica has of a group.
 struct GroupRemains {
@@ -47,6 +44,10 @@ struct GroupRecovery {
 /// log ended when it was removed, or never began.
 [[nodiscard]] Result<std::optional<GroupRecovery>> recovery_of(const GroupRemains& remains,
                                                                const NodeId& self);
+
+/// The highest term that `log` has in its first `groups` groups, for `predates_recovery`. It is 0
+/// for a directory that has never taken part. A term that cannot be read counts as 0.
+[[nodiscard]] Term highest_term(const storage::LogReader& log, std::uint32_t groups);
 
 /// Of the log of the node of the replica.
 [[nodiscard]] storage::Append append_of(GroupId group, const GroupRecovery& recovery);

@@ -35,8 +35,11 @@ ReplicaDescribed describe(GroupId group, const GroupReplica& replica, Instant no
   described.snapshot_chunks = raft.staged().chunks;
   if (raft.role() == RaftRole::leader) {
     for (const auto& peer : raft.peers()) {
-      described.followers.push_back(
-          {peer.member.node, peer.progress.match(), milliseconds(now - peer.heard_at)});
+      // Answers to heartbeats do not count while the group cannot commit for want of this peer.
+      const auto match = peer.progress.match();
+      const bool holds_up = std::max(match, raft.committed()) < peer.awaited;
+      const auto since = holds_up ? std::min(peer.heard_at, peer.awaited_since) : peer.heard_at;
+      described.followers.push_back({peer.member.node, match, milliseconds(now - since)});
     }
   }
   return described;

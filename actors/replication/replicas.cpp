@@ -360,7 +360,9 @@ void on_peer_down(Replicas* self, const NodeId& node) {
   }
   for (auto& [group, member] : self->state.groups) {
     const auto& peers = member.replica->raft().peers();
-    if (std::any_of(peers.begin(), peers.end(),
+    // A replica may be refuted by a node that its own configuration lacks.
+    if (!member.replica->raft().recalled() ||
+        std::any_of(peers.begin(), peers.end(),
                     [&node](const Peer& peer) { return peer.member.node == node; })) {
       member.replica->disconnected(node, self->clock().now());
       end_turn_soon(self, member);

@@ -2,6 +2,7 @@
 
 #include "actors/replication/member_plan.hpp"
 
+#include "actors/raft/quorum.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 
 #include <gtest/gtest.h>
@@ -95,6 +96,22 @@ TEST(MemberPlan, DoesNotLetALearnerVoteThatHasFallenSilent) {
   SurveySample sample(4, members);
   sample.follower(4).silent_ms = 9000;
   EXPECT_EQ(waits_for(sample, add(4)), "r4 (04040404) to catch up");
+}
+
+TEST(MemberPlan, DoesNotLetALearnerVoteThatLacksTheEntryThatAddedIt) {
+  auto members = three;
+  members.push_back(learner(4));
+  SurveySample sample(4, members);
+  sample.follower(4).match = 6;
+  EXPECT_EQ(waits_for(sample, add(4)), "r4 (04040404) to catch up");
+}
+
+TEST(MemberPlan, RefusesALogFromBeforeARecovery) {
+  SurveySample sample(4, three);
+  sample.replica(1).term = 2 + recovery_terms_skipped;
+  EXPECT_EQ(refusal(sample, add(4)), ErrorCode::wrong_role);
+  sample.replica(4).last_index = 0;
+  EXPECT_EQ(refusal(sample, add(4)), ErrorCode::none);
 }
 
 TEST(MemberPlan, WaitsForTheChangeBefore) {

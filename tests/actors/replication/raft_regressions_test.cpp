@@ -163,5 +163,67 @@ TEST(RaftRegressions, ALeaderGivesWayToNoPreVoteThatClaimsToBeATransfer) {
   EXPECT_EQ(one.machine().role(), RaftRole::leader);
 }
 
+constexpr Term recovered = 1 + recovery_terms_skipped;
+
+TEST(OldFolder, TakesNoPartUnderALeaderThatLacksWhatItHasCommitted) {
+  for (const Body& body :
+       std::vector<Body>{Append{3, recovered, 3, {}}, Append{2, 1, 3, {entry(3, recovered)}},
+                         SnapshotChunk{{{3, recovered}, voters(3)}, 0, 1}}) {
+    LoneReplica one(3, {1, {}}, entries({1, 1, 1, 1}));
+    one.say(2, 1, Append{4, 1, 4, {}});
+    one.sent.clear();
+    one.say(2, recovered, body);
+    one.say(2, recovered, Heartbeat{0, 1, {}});
+    one.say(2, recovered, Append{1, 1, 3, {}});
+    one.pass(Millis(5000));
+    one.say(3, recovered + 1, VoteRequest{9, recovered, false, false});
+    EXPECT_TRUE(one.sent.empty());
+    EXPECT_FALSE(one.machine().recalled());
+    EXPECT_EQ(one.disk().term_at(3), 1U);
+  }
+}
+
+TEST(OldFolder, IsNotOverwrittenByASnapshotFromAfterARecovery) {
+  LoneReplica one(3, {1, {}}, entries({1, 1}));
+  one.say(2, recovered, SnapshotChunk{{{9, recovered}, {{{node(2), true, 0}}}}, 0, 1});
+  EXPECT_EQ(one.disk().base.id.index, 0U);
+}
+
+TEST(OldFolder, ElectsNoOtherOldFolderOnceItHasHeardOfTheRecovery) {
+  LoneReplica one(3, {1, {}}, entries({1}));
+  one.say(2, recovered, HeartbeatReply{});
+  one.sent.clear();
+  one.pass(Millis(5000));
+  one.say(3, 2, VoteRequest{1, 1, false, false});
+  EXPECT_TRUE(one.sent.empty());
+  EXPECT_EQ(one.machine().term(), 1U);
+}
+
+TEST(OldFolder, OnePeersWordEndsWithItsConnection) {
+  LoneReplica one(3, {1, {}}, entries({1}));
+  one.say(2, recovered, HeartbeatReply{});
+  one.machine().disconnected(node(2), one.now);
+  one.win();
+}
+
+TEST(OldFolder, AVoterThatHasMissedALeapInTermsCatchesUp) {
+  LoneReplica one(3, {1, {}}, entries({1, 1, 1}));
+  one.say(2, recovered, HeartbeatReply{});
+  one.say(3, recovered, Append{1, 1, 2, {entry(2, recovered)}});
+  EXPECT_EQ(one.last<AppendAccepted>().value().index, 2U);
+  EXPECT_TRUE(one.machine().recalled());
+}
+
+TEST(OldFolder, ALearnerThatHasMatchedNothingGetsNoVote) {
+  auto members = voters(2);
+  members.members.push_back({node(3), false, 0});
+  LoneReplica one(members, {}, {});
+  one.win();
+  one.say(2, 1, AppendAccepted{1});
+  one.say(3, 1, HeartbeatReply{});
+  members.members.back().votes = true;
+  EXPECT_EQ(one.machine().change(members, one.now), Refusal::learner_behind);
+}
+
 }  // namespace
 }  // namespace hearth::replication::testing
