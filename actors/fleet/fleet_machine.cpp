@@ -28,8 +28,27 @@ FleetMachine::FleetMachine(Config config) : config_(std::move(config)) {}
 
 FleetMachine::Effects FleetMachine::start(Instant /*now*/) {
   adopt(config_.signed_list());
+  if (const auto& owed = config_.owed) {
+    const bool is_same_list = owed->serial == list_.serial;
+    for (const auto& id :
+         is_same_list ? std::vector(owed->members.begin(), owed->members.end()) : members_) {
+      unproven_.try_emplace(id);
+    }
+  }
   Effects out;
   out.timers.push_back(absence_tick);
+  return with_owed(std::move(out));
+}
+
+FleetMachine::Effects FleetMachine::with_owed(Effects out) {
+  OwedProofs owed{list_.serial};
+  for (const auto& [id, duty] : unproven_) {
+    owed.members.insert(id);
+  }
+  if (config_.owed != owed) {
+    config_.owed = owed;
+    out.commands.push_back({Outcome::proofs_changed, {}, {}, std::move(owed)});
+  }
   return out;
 }
 
@@ -40,7 +59,7 @@ FleetMachine::Effects FleetMachine::step(const AcceptedTokens& tokens, Instant /
 
 FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant /*now*/) {
   adopt(config_.signed_list());
-  return {};
+  return with_owed({});
 }
 
 /// The link's list may be older than an amendment that is still on its way there.
@@ -49,16 +68,13 @@ void FleetMachine::adopt(Bytes signed_list) {
   if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
     if (list.value().serial != list_.serial) {
       for (const auto& id : members_) {
-        unproven_.try_emplace(id);
+        unproven_[id].ticks_unlisted = 0;
       }
     }
     list_ = std::move(list.value());
     signed_list_ = std::move(signed_list);
     root_list_ = seal::root_list_of(signed_list_);
     members_ = members_of(list_, root_list_);
-    std::erase_if(unproven_, [this](const auto& each) {
-      return std::ranges::find(members_, each.first) == members_.end();
-    });
   }
 }
 
@@ -92,7 +108,7 @@ FleetMachine::Effects FleetMachine::step(const Delivered& request, Instant /*now
     out.replies.push_back({*request.reply_to, done.error()});
     out.commands.push_back({Outcome::refused});
   }
-  return out;
+  return with_owed(std::move(out));
 }
 
 /// A member may leave although its token has been replaced.
@@ -129,7 +145,9 @@ Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeI
   if (!amended) {
     return amended.error();
   }
-  unproven_.erase(id);
+  if (change.action == Action::add_super_peer) {  // Leaving takes no token, and so proves none.
+    unproven_.erase(id);
+  }
   return FleetChanged{list_for_member(signed_list_), {}};
 }
 
@@ -159,13 +177,22 @@ bool FleetMachine::hears_majority() const {
 }
 
 void FleetMachine::evict_unproven(Instant now, Effects& out) {
+  const bool is_reachable = !unproven_.empty() && hears_majority() && !config_.is_overloaded();
   std::vector<NodeId> late;
-  for (auto& [id, deadline] : unproven_) {
-    deadline = deadline.value_or(now + proof_timeout);
-    if (now >= *deadline) {
+  for (auto& [id, duty] : unproven_) {
+    if (!duty.since || !is_reachable) {
+      duty.since = duty.since.value_or(now);
+      duty.deadline = std::min(now + proof_timeout, *duty.since + proof_timeout_max);
+    }
+    const bool is_listed = std::ranges::find(members_, id) != members_.end();
+    duty.ticks_unlisted = !is_listed && is_reachable ? duty.ticks_unlisted + 1 : 0;
+    if (is_listed && now >= duty.deadline) {
       late.push_back(id);
     }
   }
+  // A concurrent amendment can bring a member back, so its duty ends only once the directories have
+  // had a whole tick to agree. It must end, because a member joins again at one directory only.
+  std::erase_if(unproven_, [](const auto& each) { return each.second.ticks_unlisted >= 2; });
   if (!late.empty()) {
     // It fails only where this directory has been removed itself.
     (void)amend(without_members(list_, root_list_, late), {Outcome::struck, late}, out);
@@ -176,6 +203,7 @@ FleetMachine::Effects FleetMachine::step(const TimerFired& /*fired*/, Instant no
   Effects out;
   out.timers.push_back(absence_tick);
   evict_unproven(now, out);
+  out = with_owed(std::move(out));
   const auto before = std::exchange(absent_since_, {});
   if (!hears_majority()) {
     return out;

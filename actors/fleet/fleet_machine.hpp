@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace hearth::fleet {
@@ -16,13 +17,21 @@ struct AcceptedTokens {
   std::vector<seal::SecretKey> keys;
 };
 
-enum class Outcome : std::uint8_t { added, removed, struck, permitted, refused };
+enum class Outcome : std::uint8_t { added, removed, struck, permitted, refused, proofs_changed };
+
+/// The members that have yet to prove their token under the root's list with `serial`.
+struct OwedProofs {
+  std::uint64_t serial = 0;
+  std::set<NodeId> members = {};
+  friend bool operator==(const OwedProofs&, const OwedProofs&) = default;
+};
 
 /// What a directory has done, for its link, its log and its metrics.
 struct FleetNews {
   Outcome outcome = Outcome::refused;
   std::vector<NodeId> members = {};
   Bytes signed_list = {};  ///< The amendment that the link is to spread. Empty: no change.
+  OwedProofs owed = {};    ///< Of `proofs_changed`: to be stored for the next start.
 };
 
 /// FleetMachine is the actor "fleet" of a directory that accepts join tokens. It amends the
@@ -31,7 +40,7 @@ struct FleetNews {
 ///
 /// A member that a root's new list has taken over must prove its token to every directory again.
 ///
-/// It stores nothing and needs no quorum. Of two concurrent amendments one is lost; the super-peer
+/// It needs no quorum. Of two concurrent amendments one is lost; the super-peer
 /// that it added finds itself refused and joins again.
 class FleetMachine {
  public:
@@ -42,6 +51,9 @@ class FleetMachine {
 
   /// A member repeats a failed proof after 8 s at most, so this leaves it two attempts.
   static constexpr Millis proof_timeout{25'000};
+  /// Proofs may not reach a directory that is overloaded or hears no majority, so its deadline
+  /// starts only when that ends. A thief could cause either, so it waits this long at most.
+  static constexpr Millis proof_timeout_max{600'000};
 
   struct Config {
     seal::Identity self;
@@ -51,6 +63,9 @@ class FleetMachine {
     /// A member is struck after this long without a session, while a majority of the directories
     /// has one. A directory that is cut off therefore strikes nobody.
     Millis strike_after{0};
+    /// As last stored. Nothing: no member owes a proof for the list at the start.
+    std::optional<OwedProofs> owed = {};
+    std::function<bool()> is_overloaded = [] { return false; };
   };
 
   explicit FleetMachine(Config config);
@@ -72,6 +87,13 @@ class FleetMachine {
     std::uint64_t session = 0;
   };
 
+  struct Duty {
+    std::optional<Instant> since = {};  ///< The next tick sets both.
+    Instant deadline{};
+    int ticks_unlisted = 0;
+  };
+
+  [[nodiscard]] Effects with_owed(Effects out);
   void adopt(Bytes signed_list);
   void evict_unproven(Instant now, Effects& out);
   [[nodiscard]] Result<FleetChanged> decide(const ChangeFleet& change, const NodeId& client,
@@ -88,8 +110,7 @@ class FleetMachine {
   std::vector<NodeId> members_;
   std::map<NodeId, Server> servers_;        ///< Those with a session.
   std::map<NodeId, Instant> absent_since_;  ///< Of members.
-  /// The members that owe a proof, with their deadlines, which the next tick sets.
-  std::map<NodeId, std::optional<Instant>> unproven_;
+  std::map<NodeId, Duty> unproven_;         ///< The members that owe a proof.
 };
 
 }  // namespace hearth::fleet

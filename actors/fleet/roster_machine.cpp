@@ -117,7 +117,7 @@ RosterMachine::Effects RosterMachine::step(const Delivered& request, Instant /*n
   const auto told = unpack<ReportServer>(request.envelope);
   const auto known = state_.edges.find(request.from);
   const bool is_known_edge = known != state_.edges.end() && !known->second.is_forgotten;
-  ServerReported answer;
+  ServerReported answer{.term = facts_.term};
   if (is_known_edge && facts_.signed_anew.contains(request.from)) {
     answer.permit = facts_.signed_anew.at(request.from);
   }
@@ -153,6 +153,7 @@ RosterMachine::Effects RosterMachine::step(const Answered& answer, Instant /*now
     return {};
   }
   state_.open_super_peers = told.value().open_super_peers;
+  state_.term = std::max(state_.term, told.value().term);
   if (const auto permit = seal::verify_edge_permit(told.value().permit, self_, nodes_)) {
     state_.permit = told.value().permit;
     state_.service = permit.value().service;

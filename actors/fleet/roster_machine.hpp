@@ -21,6 +21,7 @@ struct RosterFacts {
   std::vector<seal::EdgePermit> accepted = {};  ///< Of the edges that are connected.
   std::set<NodeId> of_servers = {};             ///< The edges that belong to a `hearth serve`.
   std::map<NodeId, Bytes> signed_anew = {};     ///< By the operator. Empty: forget that edge.
+  std::uint64_t term = 0;                       ///< See `ServerReported`.
 };
 
 struct RosterState {
@@ -32,6 +33,7 @@ struct RosterState {
   edge::EdgeService service = {};  ///< Of that permit.
   /// What a directory last told of the super-peers that take homes. An older one says 0.
   std::optional<std::uint32_t> open_super_peers = {};
+  std::uint64_t term = 0;  ///< The highest that a directory has told.
   friend bool operator==(const RosterState&, const RosterState&) = default;
 };
 

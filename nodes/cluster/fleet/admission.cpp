@@ -8,9 +8,11 @@
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <mutex>
+#include <sstream>
 #include <utility>
 
 namespace hearth::cli {
@@ -31,6 +33,42 @@ constexpr std::array<OutcomeText, 5> outcome_texts{{
 }};
 
 constexpr const char* changes_metric = "hearth_fleet_changes_total";
+/// The serial, then the id of each member that owes a proof, each on a line.
+constexpr const char* owed_proofs_file = "owed_proofs";
+
+/// A damaged file has the serial 0, so that every member is asked.
+std::optional<fleet::OwedProofs> load_owed_proofs(const std::filesystem::path& data) {
+  if (!is_there(data / owed_proofs_file)) {
+    return std::nullopt;
+  }
+  const auto bytes = read_file(data / owed_proofs_file, limits::node_list_bytes_max);
+  std::istringstream lines(bytes ? std::string(bytes.value().begin(), bytes.value().end()) : "");
+  fleet::OwedProofs owed;
+  lines >> owed.serial;
+  for (std::string line; lines >> line;) {
+    const auto id = NodeId::parse(line);
+    if (!id) {
+      return fleet::OwedProofs{};
+    }
+    owed.members.insert(*id);
+  }
+  return owed;
+}
+
+/// If it fails, the file keeps an earlier state, by which more members owe a proof and not fewer.
+void store_owed_proofs(const std::filesystem::path& data, const fleet::OwedProofs& owed) {
+  auto text = std::to_string(owed.serial) + "\n";
+  for (const auto& id : owed.members) {
+    text += to_text(id) + "\n";
+  }
+  static_cast<void>(write_file(data / owed_proofs_file, text, 0644));
+}
+
+bool fails_overload_check(const NodeProcess& process) {
+  return std::ranges::any_of(process.checks(), [](const HealthCheck& check) {
+    return check.name == "overload" && !check.problems.empty();
+  });
+}
 
 /// TokenWatch hands changed tokens to the machine. A bad file leaves the last good tokens in force.
 class TokenWatch final : public HealthSource {
@@ -70,6 +108,9 @@ class TokenWatch final : public HealthSource {
 };
 
 void take_news(NodeProcess& process, const fleet::FleetNews& news) {
+  if (news.outcome == fleet::Outcome::proofs_changed) {
+    return store_owed_proofs(process.data(), news.owed);
+  }
   const auto& text = outcome_texts.at(static_cast<std::size_t>(news.outcome));
   if (!news.signed_list.empty()) {
     process.offer_list(news.signed_list);
@@ -91,6 +132,7 @@ Result<std::vector<NodeActor>> admission_actors(NodeProcess& process,
   if (!options.tokens.is_set()) {
     std::error_code ignored;
     std::filesystem::remove(mark, ignored);
+    std::filesystem::remove(process.data() / owed_proofs_file, ignored);
     return std::vector<NodeActor>();
   }
   const auto watch = std::make_shared<TokenWatch>(options.tokens);
@@ -107,7 +149,9 @@ Result<std::vector<NodeActor>> admission_actors(NodeProcess& process,
                                   process.roots(),
                                   [&process] { return process.signed_list(); },
                                   {std::move(keys.value())},
-                                  options.strike_after});
+                                  options.strike_after,
+                                  load_owed_proofs(process.data()),
+                                  [&process] { return fails_overload_check(process); }});
   // The process keeps the watch longer than its actor system, which waits for every handle.
   const auto spawned = [watch](caf::actor actor) {
     actor->attach_functor([watch] { watch->close(); });

@@ -32,6 +32,12 @@ Result<seal::SecretKey> first_token(const TokenSource& source) {
   return keys ? Result<seal::SecretKey>(keys.value().front()) : keys.error();
 }
 
+std::vector<seal::ListedNode> listed_directories_of(const seal::NodeList& list) {
+  auto nodes = list.nodes.get();
+  std::erase_if(nodes, [](const auto& node) { return node.role != Role::directory; });
+  return nodes;
+}
+
 Result<fleet::Joined> run_request(const seal::Identity& client, fleet::JoinMachine::Config config,
                                   const std::stop_token& stop) {
   std::mutex mutex;
@@ -85,6 +91,10 @@ Result<JoinClient> JoinClient::open(const NodeOptions& node, MemberOptions optio
   client.region_ = node.region;
   client.cluster_folder_ = node.cluster.parent_path();
   client.list_file_ = node.node_list;
+  // It may have stopped before it had proven its token under the list that it stored.
+  if (role == Role::super_peer && client.has_place()) {
+    client.unproven_ = listed_directories_of(client.known_.list);
+  }
   return client;
 }
 
@@ -95,8 +105,7 @@ void JoinClient::learn(const Bytes& signed_list) {
   auto list = seal::verify_node_list(signed_list, cluster_.roots, WallTime{});
   if (list && supersedes({signed_list, list.value()}, known_)) {
     if (list.value().serial != known_.list.serial) {
-      unproven_ = list.value().nodes.get();
-      std::erase_if(unproven_, [](const auto& node) { return node.role != Role::directory; });
+      unproven_ = listed_directories_of(list.value());
     }
     known_ = {signed_list, std::move(list.value())};
   }

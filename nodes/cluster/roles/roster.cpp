@@ -1,5 +1,6 @@
 #include "nodes/cluster/roles/roster.hpp"
 
+#include "actors/replication/quorum_recovery.hpp"
 #include "messages/base/text.hpp"
 #include "messages/envelope/codec.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
@@ -13,6 +14,7 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
 #include <array>
@@ -127,6 +129,9 @@ void Roster::look() {
   }
   if (view_) {
     keep_edges(shown, facts);
+    // Callers look only for the leap of a recovery, which no running directory makes.
+    term_ = term_ > 0 ? term_ : replication::highest_term(process_.log(), groups_);
+    facts.term = term_;
   } else if (edge_.take_permit && shown.permit != last_permit_) {
     keep_permit(shown);
   }
@@ -217,6 +222,11 @@ std::uint32_t count_open_super_peers(const seal::NodeList& nodes) {
     return state.open_super_peers.has_value();
   };
   return ask_rosters(seal::Identity::generate(), nodes, is_told).open_super_peers.value_or(0);
+}
+
+std::uint64_t ask_for_term(const seal::NodeList& nodes) {
+  const auto is_told = [](const fleet::RosterState& state) { return state.term > 0; };
+  return ask_rosters(seal::Identity::generate(), nodes, is_told).term;
 }
 
 }  // namespace hearth::cli

@@ -56,6 +56,8 @@ class Roster {
   bool is_of_server_;        ///< The process belongs to a `hearth serve`.
   fleet::KnownEdges saved_;  ///< What the file has.
   Bytes last_permit_;
+  std::uint32_t groups_ = process_.membership().groups;
+  std::uint64_t term_ = 0;
   Instant served_well_at_ = steady_now();
   std::atomic<bool> fails_users_ = false;
   ActorInput<fleet::RosterFacts> input_;
@@ -70,5 +72,8 @@ class Roster {
 
 /// Asks a directory how many super-peers take homes, for up to 3 s. Returns 0 if none tells.
 [[nodiscard]] std::uint32_t count_open_super_peers(const seal::NodeList& nodes);
+
+/// Asks a directory for a Raft term of the cluster, for up to 3 s. Returns 0 if none tells.
+[[nodiscard]] std::uint64_t ask_for_term(const seal::NodeList& nodes);
 
 }  // namespace hearth::cli

@@ -72,10 +72,18 @@ PeerUp session_with(const seal::Identity& who, Role role,
 /// A directory's machine with the list of its link.
 class Directory {
  public:
-  explicit Directory(const seal::Identity& self, Bytes first = root_signed())
+  explicit Directory(const seal::Identity& self, Bytes first = root_signed(),
+                     std::optional<OwedProofs> owed = {})
       : signed_list(std::move(first)),
-        machine({self, {root.keys.signing}, [this] { return signed_list; }, {{token}}, 10s}) {
-    (void)machine.start(dawn);
+        stored(owed),
+        machine({self,
+                 {root.keys.signing},
+                 [this] { return signed_list; },
+                 {{token}},
+                 10s,
+                 std::move(owed),
+                 [this] { return is_overloaded; }}) {
+    spread(machine.start(dawn));
   }
 
   Result<Envelope> answer(const ChangeFleet& request) {
@@ -94,7 +102,7 @@ class Directory {
   void hear(const Bytes& other) {
     if (!other.empty() && list_in(other).version() > list().version()) {
       signed_list = other;
-      (void)machine.step(NodesListed{list()}, dawn);
+      spread(machine.step(NodesListed{list()}, dawn));
     }
   }
 
@@ -109,11 +117,14 @@ class Directory {
   }
 
   Bytes signed_list;
+  std::optional<OwedProofs> stored;
+  bool is_overloaded = false;
   FleetMachine machine;
 
  private:
   void spread(const FleetMachine::Effects& effects) {
     for (const auto& news : effects.commands) {
+      stored = news.outcome == Outcome::proofs_changed ? news.owed : stored;
       hear(news.signed_list);
     }
   }
@@ -123,6 +134,7 @@ TEST(FleetMachine, KeepsAMemberInANewListOnlyUntilItsProofIsDue) {
   for (const bool proves : {true, false}) {
     Directory directory(directories[0]);
     directory.meet(member, Role::super_peer);
+    directory.meet(directories[1], Role::directory);
     ASSERT_EQ(directory.ask(request_of(member)), ErrorCode::none);
     const auto next = root_signed(2);
     directory.hear(
@@ -138,6 +150,74 @@ TEST(FleetMachine, KeepsAMemberInANewListOnlyUntilItsProofIsDue) {
     EXPECT_EQ(directory.list().serial, 2U);
     EXPECT_EQ(directory.lists(member), proves);
   }
+}
+
+/// The member joins, and a root's new list keeps it.
+void sign_anew(Directory& directory) {
+  ASSERT_EQ(directory.ask(request_of(member)), ErrorCode::none);
+  const auto next = root_signed(2);
+  directory.hear(
+      keep_members(directory.signed_list, directory.list(), next, list_in(next), directories[1]));
+}
+
+/// Draws restarts, overload, isolation and amendments that lose the member for a moment.
+TEST(FleetMachine, EvictsAMemberWithoutAProofAndNeverEarlyOrWithOne) {
+  for (unsigned seed = 0; seed < 60; ++seed) {
+    std::mt19937 chance(seed);
+    std::optional<Directory> directory(std::in_place, directories[0]);
+    sign_anew(*directory);
+    const bool proves = seed % 2 == 0;
+    int healthy_ticks = 0;
+    for (int second = 0; second < 70; ++second) {
+      const auto event = second < 30 ? chance() % 8 : 8;
+      if (event == 0) {
+        auto [list, owed] = std::pair(directory->signed_list, directory->stored);
+        directory.emplace(directories[0], list, owed);
+      }
+      const auto with = directory->list();
+      const auto amend = [&](const seal::NodeList& list) {
+        auto next = list;
+        next.revision = directory->list().revision + 1;
+        directory->hear(
+            seal::amend_node_list(directory->signed_list, next, directories[1]).value());
+      };
+      if (event == 1) {
+        amend(without_members(with, list_in(root_signed(2)), {member.id}).value());
+        amend(with);
+      }
+      if (second == 3 && proves) {
+        ASSERT_EQ(directory->ask(request_of(member)), ErrorCode::none);
+      }
+      directory->meet(member, Role::super_peer);
+      directory->meet(directories[1], Role::directory);
+      directory->is_overloaded = event == 2;
+      if (event == 3) {
+        (void)directory->machine.step(PeerDown{directories[1].id, 1}, dawn);
+      }
+      healthy_ticks = event == 2 || event == 3 ? 0 : healthy_ticks + 1;
+      const bool was_listed = directory->lists(member);
+      directory->tick(std::chrono::seconds(second));
+      ASSERT_TRUE(directory->lists(member) == was_listed || healthy_ticks >= 25) << seed;
+    }
+    EXPECT_EQ(directory->lists(member), proves) << seed;
+  }
+}
+
+TEST(FleetMachine, AnIsolatedDirectoryWaitsForProofsOnlyForABoundedTime) {
+  Directory directory(directories[0]);
+  sign_anew(directory);
+  directory.tick(0s);
+  directory.tick(FleetMachine::proof_timeout_max - 1s);
+  EXPECT_TRUE(directory.lists(member));
+  directory.tick(FleetMachine::proof_timeout_max);
+  EXPECT_FALSE(directory.lists(member));
+}
+
+TEST(FleetMachine, AsksAllMembersIfItStoppedBeforeItStoredWhoOwesAProof) {
+  Directory before(directories[0]);
+  sign_anew(before);
+  const Directory after(directories[0], before.signed_list, OwedProofs{1});
+  EXPECT_EQ(after.stored, (OwedProofs{2, {member.id}}));
 }
 
 TEST(JoinToken, ProofHasTheBytesItAlwaysHad) {
