@@ -2,7 +2,9 @@
 
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
+#include "nodes/cluster/admin/stopped_directory.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
+#include "nodes/cluster/roles/roster.hpp"
 #include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
 #include "nodes/common/process/disk_health.hpp"
@@ -47,6 +49,20 @@ Result<ServerEntry> entry_from(const ServeFlags& flags) {
   return address ? Result(ServerEntry{address.value(), flags.region, {}, {}}) : address.error();
 }
 
+/// A folder that the cluster has gone on without may hold the only copy of the changes that were
+/// lost. Nothing records the refusal, because the directory that answers may be a stolen one.
+Result<void> check_history(const ServerFolder& folder) {
+  const auto own = stored_term(folder.path() / "directory", folder.cluster().groups);
+  if (own == 0 || !replication::predates_recovery(own, ask_for_term(folder.list()))) {
+    return {};
+  }
+  return Error{ErrorCode::wrong_role,
+               fmt::format("{} is from before the cluster was recovered or restored, so its "
+                           "accounts may contradict the cluster's, and it cannot be admitted. Move "
+                           "the folder aside, and start with an empty one, --public and --join",
+                           folder.path().string())};
+}
+
 /// Makes the keys that are missing, founds or joins the cluster, and completes `self`.
 Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, ServerEntry& self) {
   const auto directory = init_node_folder(data / "directory", "directory");
@@ -70,7 +86,11 @@ Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, Serve
     done = ServerFolder::found(data, self, SystemClock().now());
   }
   auto folder = done ? ServerFolder::open(data) : done.error();
-  if (const auto listed = folder ? folder.value().find(self.id()) : std::nullopt) {
+  const auto listed = folder ? folder.value().find(self.id()) : std::nullopt;
+  if (folder && !listed) {
+    HEARTH_TRY(check_history(folder.value()));
+  }
+  if (listed) {
     self.address = flags.address.empty() ? listed->address : self.address;
     self.region = flags.region.empty() ? listed->region : self.region;
   } else if (folder && !flags.invitation) {
@@ -122,8 +142,10 @@ Result<bool> wait_for_admission(ServerFolder& folder, const ServerEntry& self) {
     return true;
   }
   write_stderr(
-      fmt::format("{}Then type this on a server that has a root key, usually the first:\n\n"
-                  "    hearth cluster admit '{}'\n\nWaiting to be admitted.\n",
+      fmt::format("{}Then type this on a running server, with the file of a root key for KEY:\n\n"
+                  "    hearth cluster admit '{}' --root KEY\n\n"
+                  "Leave out --root if the keys are still in that server's folder.\n"
+                  "Waiting to be admitted.\n",
                   ports_text(self), admission_request(self)));
   for (StopSignals stop; !stop.wait(Millis{1000});) {
     auto again = ServerFolder::open(folder.path());

@@ -125,10 +125,13 @@ std::string edge_text(const ServerEdge& edge, const std::vector<std::string>& ho
   if (port != edge::EdgeService{}.port) {
     text += "Public CAs validate on port 443 only: forward that port to the edge as well.\n";
   }
-  return text + short_address_text(edge) +
-         "Once the records exist, the site gets its certificate, by default from Let's Encrypt, "
-         "whose "
-         "terms you thereby accept.\nA home's owner then runs `hearth https on`.\n";
+  const auto* certificate =
+      hosts.size() > 1 ? "With several servers, the site needs a certificate of yours "
+                         "(docs/operating/edge.md#https-for-the-site).\n"
+                       : "Once the records exist, the site gets its certificate, by default from "
+                         "Let's Encrypt, whose terms you thereby accept.\n";
+  return text + short_address_text(edge) + certificate +
+         "A home's owner then runs `hearth https on`.\n";
 }
 
 }  // namespace hearth::cli

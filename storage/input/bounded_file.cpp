@@ -81,7 +81,11 @@ ErrorCode file_error_code(int error_number) {
 
 Result<Bytes> read_bytes(const std::filesystem::path& path, std::size_t bytes_max) {
   // Without O_NONBLOCK, opening a FIFO that has no writer would never return.
-  const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+  int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+  // A socket, or a pipe of another user as after `sudo -u`, cannot be opened by its path.
+  if (fd < 0 && path == "/dev/stdin") {
+    fd = ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0);
+  }
   if (fd < 0) {
     return failed_call("open", path);
   }

@@ -84,6 +84,10 @@ hearth_test(nodes_cli IN nodes_cluster
     nodes/common/account/leaving_text_test.cpp nodes/cluster/admin/recovery_plan_test.cpp
   LINKS hearth::cli hearth::node_http nlohmann_json::nlohmann_json)
 
+hearth_test(nodes_operators IN nodes_cluster
+  SOURCES nodes/cluster/admin/drawn_operators_test.cpp
+  LINKS hearth::cli hearth::fleet_machines)
+
 hearth_test(nodes_storage IN nodes_common
   SOURCES
     nodes/common/support/commit_thread_test.cpp nodes/common/support/daily_purge_test.cpp

@@ -10,6 +10,7 @@
 #include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
+#include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/cluster/admin/store_folder.hpp"
 #include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/common/process/log_copy.hpp"
@@ -259,6 +260,7 @@ void record_attempt(const fs::path& data, WallTime time, const Result<void>& out
 
 Result<void> run_export(const ExportFlags& flags) {
   const auto data = role_folder(flags.folder.data, "directory");
+  HEARTH_TRY(check_owner(data));
   const auto began = wall_now();
   // First, whatever fails then: it fills the disk of a directory that serves.
   LogCopy::clear_left_over(data);

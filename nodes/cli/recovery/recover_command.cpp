@@ -4,10 +4,17 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
+#include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/recovery_plan.hpp"
 #include "nodes/cluster/admin/recovery_text.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
+#include "nodes/cluster/admin/server_folder.hpp"
+#include "nodes/cluster/admin/signing_record.hpp"
 #include "nodes/cluster/admin/stopped_directory.hpp"
+#include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -34,6 +41,7 @@ struct RecoverFlags {
   std::vector<std::string> beside;
   std::vector<std::string> kept_edges;
   std::string yes_lose;
+  std::string root;
   bool even_if_behind = false;
   bool dry_run = false;
   bool json = false;
@@ -42,10 +50,10 @@ struct RecoverFlags {
 /// What a recovery works on.
 struct Survivors {
   Cluster cluster;
-  seal::NodeList nodes;
+  SignedList nodes;
   std::unique_ptr<StoppedDirectory> directory;
   RecoveryPlan plan;
-  std::size_t generation = 0;  ///< Of the root keys that signed `nodes`.
+  bool is_filed = true;  ///< The folder has `nodes` already.
 };
 
 Result<Survivor> survivor_of(const StoppedDirectory& directory, const Cluster& cluster) {
@@ -60,7 +68,7 @@ Result<std::vector<Survivor>> beside(const std::vector<std::string>& folders,
                                      const Cluster& cluster) {
   std::vector<Survivor> all;
   for (const auto& folder : folders) {
-    const auto directory = open_stopped(folder);
+    const auto directory = open_stopped(role_folder(folder, "directory"));
     auto survivor =
         directory ? survivor_of(*directory.value(), cluster) : Result<Survivor>(directory.error());
     if (!survivor) {
@@ -71,40 +79,60 @@ Result<std::vector<Survivor>> beside(const std::vector<std::string>& folders,
   return all;
 }
 
+/// The list that the operator has signed beforehand.
+Result<SignedList> given_list(const NodeOptions& options, const Cluster& cluster) {
+  HEARTH_TRY_VALUE(filed, load_current_node_list(options.node_list, cluster, wall_now()));
+  // The directory starts with the newest list that it has, so no older one may be planned with.
+  auto newest = newest_node_list(filed, options.data, cluster);
+  if (newest.list.serial != filed.list.serial) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("the node list has the serial {}, and this directory has followed {} "
+                             "already: sign a new one over a copy of node_list_newest in its data "
+                             "folder. For a `hearth serve`, give --root instead",
+                             filed.list.serial, newest.list.serial)};
+  }
+  return newest;
+}
+
+/// Signs and shows the list of this server alone. It stays in memory until the loss is confirmed.
+Result<SignedList> list_without_others(const NodeOptions& options, const Cluster& cluster,
+                                       const std::string& root_file) {
+  const auto server = exports::server_above(options.data);
+  if (!server) {
+    return Error{ErrorCode::value_invalid,
+                 "--root is for the folder of a `hearth serve`: for a directory that runs by "
+                 "itself, sign the list first (docs/operating/quorum_loss.md)"};
+  }
+  HEARTH_TRY(check_owner(*server));
+  HEARTH_TRY_VALUE(filed, load_node_list(options.node_list, cluster));
+  const auto newest = refresh_node_list(newest_node_list(filed, options.data, cluster), cluster,
+                                        *server, Refresh::thorough);
+  HEARTH_TRY_VALUE(root, trust::load_root(root_file, cluster, newest.bytes));
+  HEARTH_TRY_VALUE(directory, load_identity(options.data / "identity"));
+  HEARTH_TRY_VALUE(super_peer, load_identity(*server / "super-peer" / "identity"));
+  HEARTH_TRY_VALUE(
+      next, recovery::list_of_survivor(newest, directory.id, super_peer.keys, root, wall_now()));
+  if (next.bytes != newest.bytes) {
+    write_stderr("The node list changes:\n" +
+                 trust::change_text(trust::signed_nodes(newest, false), next.list.nodes,
+                                    trust::vouched_nodes(*server, newest)));
+  }
+  return next;
+}
+
 Result<Survivors> look(const RecoverFlags& flags) {
-  const auto options = options_of(flags.folder);
-  auto cluster = options ? load_cluster(options.value().cluster) : options.error();
-  auto nodes = cluster
-                   ? load_current_node_list(options.value().node_list, cluster.value(), wall_now())
-                   : cluster.error();
-  if (nodes) {
-    // The directory starts with the newest list that it has, so no older one may be planned with.
-    const auto newest = newest_node_list(nodes.value(), options.value().data, cluster.value());
-    if (newest.list.serial != nodes.value().list.serial) {
-      return Error{
-          ErrorCode::value_invalid,
-          fmt::format(
-              "the node list has the serial {}, and this directory has followed {} already: "
-              "sign a new one over a copy of node_list_newest in its data folder",
-              nodes.value().list.serial, newest.list.serial)};
-    }
-    nodes = newest;
-  }
-  auto others = nodes ? beside(flags.beside, cluster.value()) : nodes.error();
-  auto directory = others ? open_stopped(options.value().data) : others.error();
-  auto survivor = directory ? survivor_of(*directory.value(), cluster.value())
-                            : Result<Survivor>(directory.error());
-  if (!survivor) {
-    return survivor.error();
-  }
-  auto plan = recovery::plan_recovery(cluster.value(), nodes.value().list,
-                                      std::move(survivor.value()), others.value());
-  if (!plan) {
-    return plan.error();
-  }
-  return Survivors{std::move(cluster.value()), std::move(nodes.value().list),
-                   std::move(directory.value()), std::move(plan.value()),
-                   seal::generation_of(nodes.value().bytes)};
+  HEARTH_TRY_VALUE(options, options_of(flags.folder));
+  HEARTH_TRY_VALUE(cluster, load_cluster(options.cluster));
+  HEARTH_TRY_VALUE(nodes, flags.root.empty() ? given_list(options, cluster)
+                                             : list_without_others(options, cluster, flags.root));
+  HEARTH_TRY_VALUE(others, beside(flags.beside, cluster));
+  HEARTH_TRY_VALUE(directory, open_stopped(options.data));
+  HEARTH_TRY_VALUE(survivor, survivor_of(*directory, cluster));
+  HEARTH_TRY_VALUE(plan, recovery::plan_recovery(cluster, nodes.list, std::move(survivor), others));
+  const auto filed = load_node_list(options.node_list, cluster);
+  const bool is_filed = filed && filed.value().list.serial == nodes.list.serial;
+  return Survivors{std::move(cluster), std::move(nodes), std::move(directory), std::move(plan),
+                   is_filed};
 }
 
 Result<void> keep_evidence(const Survivors& scene) {
@@ -117,14 +145,25 @@ Result<void> keep_evidence(const Survivors& scene) {
   return write_file(path, text + recovery::evidence_line(scene.plan, wall_now()), 0600);
 }
 
+Result<void> file_list(const Survivors& scene) {
+  const auto server = exports::server_above(scene.directory->data()).value_or("");
+  HEARTH_TRY(write_file(server / "node_list", scene.nodes.bytes, 0644));
+  return trust::record_nodes(server, scene.nodes.list.nodes,
+                             trust::vouched_nodes(server, scene.nodes));
+}
+
 /// Interrupted anywhere, it leaves the groups as they were, or all of them recovered.
 Result<void> carry_out(const RecoverFlags& flags, Survivors& scene) {
   auto done = recovery::check_plan(scene.plan, flags.even_if_behind);
   done = done ? confirm_loss(flags.yes_lose, scene.cluster.name) : done;
   // From then on it starts with no list that lets the others in.
-  done =
-      done ? follow_node_list(scene.directory->data(), scene.cluster, scene.nodes, scene.generation)
-           : done;
+  done = done && !flags.root.empty() ? file_list(scene) : done;
+  done = done ? follow_node_list(scene.directory->data(), scene.cluster, scene.nodes.list,
+                                 seal::generation_of(scene.nodes.bytes))
+              : done;
+  if (recovery::is_done(scene.plan)) {
+    return done;
+  }
   done = done ? keep_evidence(scene) : done;
   return done ? scene.directory->write(recovery::appends_of(scene.plan)) : done;
 }
@@ -139,10 +178,11 @@ Result<ExitCode> recover(const RecoverFlags& flags) {
     fmt::print("{}", recovery::plan_text(plan));
     static_cast<void>(flush_stdout());
   }
-  const bool was_done = recovery::is_done(plan);
+  // A server that is the only voter may still have to lock out others, whose admission had begun.
+  const bool was_done = recovery::is_done(plan) && scene.value().is_filed;
   const bool acts = !was_done && !flags.dry_run;
   const auto& data = scene.value().directory->data();
-  const auto& nodes = scene.value().nodes;
+  const auto& nodes = scene.value().nodes.list;
   const auto kept = choose_edges(known_edges(data), nodes, {flags.kept_edges, acts && !flags.json});
   if (!kept) {
     return kept.error();
@@ -158,7 +198,7 @@ Result<ExitCode> recover(const RecoverFlags& flags) {
     return carried.error();
   }
   if (!flags.json) {
-    fmt::print("{}", outcome_text(was_done, acts));
+    fmt::print("{}", outcome_text(was_done, acts, exports::server_above(data).has_value()));
   }
   return ExitCode::ok;
 }
@@ -181,6 +221,11 @@ void add_recover_command(CLI::App& cluster, Invocation& invocation) {
                     "Go on although one of those has more");
   command->add_option("--yes-lose", flags->yes_lose,
                       "Name of the cluster: the others are gone for good [asks on a terminal]");
+  command
+      ->add_option("--root", flags->root,
+                   "File of a root key: for a `hearth serve`, also sign the list that locks all "
+                   "other servers out")
+      ->excludes("--node-list");
   add_keep_edge_option(*command, flags->kept_edges);
   command->add_flag("--dry-run", flags->dry_run, "Only say what would be done, and lost");
   command->add_flag("--json", flags->json, "Print JSON");

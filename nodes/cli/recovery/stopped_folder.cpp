@@ -73,9 +73,13 @@ Result<void> confirm_loss(const std::string& yes_lose, const std::string& cluste
                      "that the others are gone for good"};
 }
 
-const char* outcome_text(bool was_done, bool is_done_now) {
+const char* outcome_text(bool was_done, bool is_done_now, bool is_server) {
   if (was_done) {
     return "nothing to do\n";
+  }
+  if (is_done_now && is_server) {
+    return "done: this server is the only one\nnext: start it, then add other servers with empty "
+           "folders and `hearth cluster admit`.\nNever start the lost ones again.\n";
   }
   return is_done_now
              ? "done: this directory is the only voter of every group\n"

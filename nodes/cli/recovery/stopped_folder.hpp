@@ -43,6 +43,6 @@ void add_stopped_folder_options(CLI::App& command, FolderFlags& flags);
 
 /// What to say at the end: the directory had become the only voter before, has now, or has not, as
 /// it was only rehearsed.
-[[nodiscard]] const char* outcome_text(bool was_done, bool is_done_now);
+[[nodiscard]] const char* outcome_text(bool was_done, bool is_done_now, bool is_server = false);
 
 }  // namespace hearth::cli

@@ -109,7 +109,8 @@ Result<void> run_change(const ChangeFlags& flags) {
         "If that node had the invitation or a join token, replace those too "
         "(docs/operating/founding.md#a-nodes-key-was-stolen).\n");
   }
-  if (!change.named.joining.empty() && is_there(directory.value().folder / exports::saved_edge)) {
+  if (!change.named.joining.empty() && servers_of({0, {}, nodes.value()}).size() > 1 &&
+      is_there(directory.value().folder / exports::saved_edge)) {
     write_stderr(
         "With several servers, the site can neither get nor renew its certificate by itself. Give "
         "each server one of yours, or the link of `hearth invite` stops opening "

@@ -258,16 +258,14 @@ Result<ChosenNodes> nodes_to_sign(const TrustFlags& flags,
   if (!nodes) {
     return nodes.error();
   }
-  const ChosenNodes chosen{nodes.value(), nodes.value() == filed.value()};
-  const auto kept = chosen.match_the_file ? Result<void>() : review->keep_base_of_file();
-  return kept ? Result(chosen) : kept.error();
+  return ChosenNodes{nodes.value(), nodes.value() == filed.value()};
 }
 
 Result<ExitCode> sign(const TrustFlags& given) {
   const auto flags = with_default_files(given);
   trust::ListOrder order{flags.cluster, flags.root, flags.out, std::chrono::days(flags.days),
                          flags.delegates};
-  const auto opened = trust::SignReview::open(order, flags.decisions);
+  const auto opened = trust::SignReview::open(order, flags.decisions, flags.nodes);
   if (!opened) {
     return opened.error();
   }
@@ -278,7 +276,9 @@ Result<ExitCode> sign(const TrustFlags& given) {
     return request.error();
   }
   if (request.value()) {
-    print_signed(flags, *request.value());
+    auto shown = flags;
+    shown.out = flags.nodes;
+    print_signed(shown, *request.value());
     write_stderr(fmt::format("Take {} back, and repeat the command that wrote it.\n", flags.nodes));
     return ExitCode::ok;
   }
@@ -288,19 +288,11 @@ Result<ExitCode> sign(const TrustFlags& given) {
     return key.error();
   }
   order.sign_up_key = key.value();
-  order.newest = review ? std::optional(review->newest()) : std::nullopt;
-  const auto allowed =
-      review && key.value() ? review->check_invitation(*key.value()) : Result<void>();
-  const auto done =
-      allowed ? trust::sign_nodes(order, chosen.value().nodes, wall_now()) : allowed.error();
-  if (!done) {
-    return done.error();
-  }
-  if (review && chosen.value().match_the_file) {
-    review->forget_base_of_file();
-  }
-  warn_of_losses(done.value());
-  print_signed(flags, done.value());
+  const auto& [wanted, match_the_file] = chosen.value();
+  HEARTH_TRY_VALUE(done, review ? review->sign(wanted, match_the_file, key.value())
+                                : trust::sign_nodes(order, wanted, wall_now()));
+  warn_of_losses(done);
+  print_signed(flags, done);
   return ExitCode::ok;
 }
 

@@ -57,55 +57,95 @@ Result<Nodes> nodes_called(const std::string& name, const seal::NodeList& list, 
   return found;
 }
 
-/// An interrupted change may have removed the directory from the list, which alone knew its host.
-/// Such a voter cannot run, because nobody connects to it.
-NodeId unlisted_voter(const NamedChange& change, const ClusterFacts& facts, const NodeId& joins) {
+/// An interrupted change may have removed a directory from the list, and not yet from the groups.
+std::set<NodeId> unlisted_voters(const ClusterFacts& facts, const NodeId& joins) {
   auto unlisted = raft_members(facts.surveys);
   std::erase_if(unlisted, [&](const NodeId& id) {
     return id == joins || facts.newest.list.find(id) != nullptr;
   });
+  return unlisted;
+}
+
+/// The one of `unlisted` that `name` means, or zero. Its host is known only where it was removed.
+Result<NodeId> unlisted_voter_called(const std::string& name, const std::set<NodeId>& unlisted,
+                                     const ClusterFacts& facts) {
   for (const auto& id : unlisted) {
-    if (is_id_of(id, change.leaving)) {
+    if (is_id_of(id, name)) {
       return id;
     }
   }
-  const bool is_repeated = change.is_stolen || facts.newest.list.find(joins) != nullptr;
-  return is_repeated && unlisted.size() == 1 ? *unlisted.begin() : NodeId{};
+  auto voters = facts.retired;
+  std::erase_if(voters, [&unlisted](const auto& node) { return !unlisted.contains(node.id()); });
+  HEARTH_TRY_VALUE(called, nodes_called(name, {0, {}, voters}, facts.has_servers));
+  return called.empty() ? NodeId{} : called.front().id();
+}
+
+/// Whether `change` repeats a replacement whose old node has left the list. Its host must then not
+/// be taken for the super-peer that is left there.
+bool repeats_replacement(const NamedChange& change, const ClusterFacts& facts,
+                         const ChangePlan& plan) {
+  if (change.joining.empty() || !without(change.joining, plan.before).empty()) {
+    return false;
+  }
+  return std::ranges::any_of(without(facts.retired, plan.before), [&](const auto& old) {
+    const auto called = nodes_called(change.leaving, {0, {}, {old}}, facts.has_servers);
+    return called && !called.value().empty() &&
+           (plan.leaving.empty() || (is_directory(old) && !plan.joins.is_zero()));
+  });
 }
 
 Result<void> find_leaving(const NamedChange& change, const ClusterFacts& facts, ChangePlan& plan) {
-  auto others = facts.newest.list;
-  others.nodes = without(others.nodes.get(), change.joining);
-  auto called = nodes_called(change.leaving, others, facts.has_servers);
-  if (!called) {
-    return called.error();
-  }
-  plan.leaving = std::move(called.value());
-  const auto directory = std::ranges::find_if(plan.leaving, is_directory);
-  if (directory != plan.leaving.end()) {
+  // The root's entries come last, so that no amendment decides which super-peer a server has.
+  auto known = without(facts.newest.list.nodes, plan.before);
+  known.insert(known.end(), plan.before.begin(), plan.before.end());
+  HEARTH_TRY_VALUE(called, nodes_called(change.leaving, {0, {}, without(known, change.joining)},
+                                        facts.has_servers));
+  plan.leaving = called;
+  const auto directory = std::ranges::find_if(called, is_directory);
+  const bool is_repeated = directory == called.end() && repeats_replacement(change, facts, plan);
+  const auto unlisted = unlisted_voters(facts, plan.joins);
+  if (directory != called.end()) {
     plan.leaves = directory->id();
-  } else if (plan.leaving.empty()) {
-    plan.leaves = unlisted_voter(change, facts, plan.joins);
+  } else if (called.empty() || is_repeated) {
+    HEARTH_TRY_VALUE(voter, unlisted_voter_called(change.leaving, unlisted, facts));
+    plan.leaving.clear();
+    plan.leaves = voter;
   }
   if (plan.leaves == facts.self) {
     return Error{ErrorCode::value_invalid,
                  "a server cannot retire itself: type this on a server that stays, with --root"};
   }
-  const bool is_done = !change.joining.empty() && without(change.joining, plan.before).empty();
-  if (!plan.leaving.empty() || !plan.leaves.is_zero() || is_done) {
+  if (!plan.leaving.empty() || !plan.leaves.is_zero() || is_repeated) {
     return {};
   }
   std::string listed;
   for (const auto& node : plan.before) {
     listed += "\n  " + node_text(node);
   }
+  for (const auto& id : unlisted) {
+    listed += fmt::format("\n  the voter {:.8}, which is no longer listed", to_text(id));
+  }
   return Error{ErrorCode::not_found, fmt::format("no server has the host or id {}; there are:{}",
                                                  change.leaving, listed)};
 }
 
+/// The nodes without the super-peer that a joining server had before it got new keys.
+Nodes without_former_super_peer(const Nodes& nodes, const Nodes& joining) {
+  auto left = nodes;
+  for (const auto& server : servers_of({0, {}, joining})) {
+    if (server.super_peer != PublicKeys{}) {
+      const auto former =
+          without(without(nodes, without_server({0, {}, nodes}, server.id())), joining);
+      left = without(left, former);
+    }
+  }
+  return left;
+}
+
 Result<void> add_joining(const NamedChange& change, const ClusterFacts& facts, ChangePlan& plan) {
   for (const auto& node : change.joining) {
-    if (has_entry(facts.vouched, node) && !has_entry(plan.before, node) && !change.admits_again) {
+    const bool is_listed = has_entry(plan.before, node) || has_entry(facts.newest.list.nodes, node);
+    if (has_entry(facts.vouched, node) && !is_listed && !change.admits_again) {
       return Error{ErrorCode::already_exists,
                    fmt::format("{} was admitted here, and has since been removed or changed "
                                "elsewhere. Ask the other operator, and give --again if it should "
@@ -214,7 +254,7 @@ Result<ChangePlan> plan_change(const NamedChange& change, const ClusterFacts& fa
                  "the file has several directories: admit them one at a time"};
   }
   ChangePlan plan;
-  plan.before = signed_nodes(facts.newest, facts.has_servers);
+  plan.before = signed_nodes(facts.newest, false);
   const auto directory = std::ranges::find_if(change.joining, is_directory);
   plan.joins = directory == change.joining.end() ? NodeId{} : directory->id();
   if (!change.leaving.empty()) {
@@ -223,6 +263,9 @@ Result<ChangePlan> plan_change(const NamedChange& change, const ClusterFacts& fa
     }
   }
   plan.after = without(plan.before, plan.leaving);
+  if (facts.has_servers) {
+    plan.after = without_former_super_peer(plan.after, change.joining);
+  }
   if (const auto added = add_joining(change, facts, plan); !added) {
     return added.error();
   }

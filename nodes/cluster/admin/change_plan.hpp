@@ -29,6 +29,7 @@ struct ClusterFacts {
   std::vector<replication::ClusterSurvey> surveys = {};
   /// The signers of the permits of the edges that have a join token.
   std::vector<NodeId> signers_of_members = {};
+  Nodes retired = {};  ///< See signing_record.hpp.
 };
 
 enum class Step : std::uint8_t { sign_interim, change_voters, sign_final };

@@ -6,9 +6,18 @@
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace hearth::cli {
+namespace {
+
+/// The directories renew a delegated list at once, whatever the signer's clock was.
+bool is_in_date(const SignedList& list) {
+  return seal::judge_dates(list.list, wall_now()) == seal::ListDates::current;
+}
+
+}  // namespace
 
 Result<ChangeSigner> ChangeSigner::with_key(const LocalDirectory& directory,
                                             const std::string& root, const SignedList& newest) {
@@ -48,12 +57,15 @@ Result<ChangeSigner> ChangeSigner::with_request(const LocalDirectory& directory,
   if (const auto written = trust::write_signing_request(file, {newest, plan.after}); !written) {
     return written.error();
   }
-  return Error{
-      ErrorCode::change_under_way,
-      fmt::format("{}{} now holds the request. Take it to the offline machine, type "
-                  "`hearth cluster sign FILE --root KEY` there, bring it back, and repeat "
-                  "this command",
-                  signer.lists_.empty() ? "" : "the signature fits no longer, and ", file)};
+  const auto* why = signer.lists_.empty() ? "" : "the signature fits no longer, and ";
+  if (!std::ranges::all_of(signer.lists_, is_in_date)) {
+    why = "the signed list is out of date here, so check the offline machine's clock. ";
+  }
+  return Error{ErrorCode::change_under_way,
+               fmt::format("{}{} now holds the request. Take it to the offline machine, type "
+                           "`hearth cluster sign FILE --root KEY` there, bring it back, and repeat "
+                           "this command",
+                           why, file)};
 }
 
 Result<SignedList> ChangeSigner::sign(const SignedList& newest, const trust::Nodes& nodes) const {
@@ -65,7 +77,7 @@ Result<SignedList> ChangeSigner::sign(const SignedList& newest, const trust::Nod
     if (trust::same_entries(each.list.nodes, nodes) && each.list.serial > newest.list.serial &&
         seal::generation_of(each.bytes) == seal::generation_of(newest.bytes) &&
         each.list.sign_up_key == newest.list.sign_up_key && each.list.lease == newest.list.lease &&
-        each.list.not_after > wall_now()) {
+        is_in_date(each)) {
       return each;
     }
   }

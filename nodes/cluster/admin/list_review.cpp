@@ -102,8 +102,9 @@ Error undecided_error(const std::vector<std::string>& lines) {
   return {ErrorCode::already_exists,
           fmt::format("nothing was signed, because the cluster's list differs from what this "
                       "folder knows:\n  {}\nAsk the other operator. If all of this is their "
-                      "work, `--keep others` accepts it. Otherwise decide each with --keep or "
-                      "--remove and its host or id",
+                      "work, `--keep others` accepts it, and if these nodes are lost, `--remove "
+                      "others` leaves them out. Otherwise decide each with --keep or --remove and "
+                      "its host or id",
                       fmt::join(lines, "\n  "))};
 }
 

@@ -190,6 +190,22 @@ Result<SignedList> sign_change(const SignedList& before, Nodes nodes, const seal
   return sign_behind(before, std::move(next), root);
 }
 
+SignedList keep_amended_keys(const SignedList& before, SignedList next,
+                             const seal::Identity& directory) {
+  const auto of_root = signed_nodes(before, false);
+  const auto in_force = signed_nodes(before, true);
+  auto amended = next.list;
+  for (std::size_t i = 0; i < of_root.size(); ++i) {
+    std::ranges::replace(amended.nodes.edit(), of_root[i], in_force[i]);
+  }
+  if (amended == next.list) {
+    return next;
+  }
+  ++amended.revision;
+  auto bytes = seal::amend_node_list(next.bytes, amended, directory);
+  return bytes ? SignedList{std::move(bytes.value()), std::move(amended)} : next;
+}
+
 std::vector<fs::path> root_keys_in(const fs::path& folder, const Cluster& cluster,
                                    BytesView signed_list) {
   std::map<SigningKey, fs::path> files;  // A copy of one key is not the other key.

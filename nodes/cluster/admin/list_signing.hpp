@@ -68,6 +68,12 @@ inline constexpr std::uint64_t change_serial_step = 100;
 [[nodiscard]] Result<SignedList> sign_change(const SignedList& before, Nodes nodes,
                                              const seal::Identity& root, WallTime now);
 
+/// A `hearth serve` gives its super-peer new keys by an amendment, and so can a thief, so no root
+/// key signs those. Returns the root's list `next` as `directory` amends it to keep the ones of
+/// `before`, or unchanged if there are none.
+[[nodiscard]] SignedList keep_amended_keys(const SignedList& before, SignedList next,
+                                           const seal::Identity& directory);
+
 /// The end of a list that follows `before` and is signed at `now`.
 [[nodiscard]] WallTime next_expiry(const seal::NodeList& before, WallTime now);
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/cluster/admin/change_plan.hpp"
+#include "nodes/cluster/admin/cluster_port.hpp"
 
 #include <filesystem>
 #include <optional>
@@ -14,6 +15,7 @@ struct LocalDirectory {
   std::filesystem::path data;    ///< The directory's data folder.
   Cluster cluster;
   SignedList filed;  ///< The list in the file that the directory is configured with.
+  const ClusterPort* port = &real_cluster();
 
   [[nodiscard]] bool is_of_server() const { return folder != data; }
 
@@ -25,8 +27,8 @@ struct LocalDirectory {
   /// Whether the directory accepts join tokens, so that it can keep members in a new list.
   [[nodiscard]] bool can_keep_members() const;
 
-  /// Puts the root's `list` in force, and returns once a server has it. The members of `kept` stay
-  /// listed, if that is given. Errors: `outcome_unknown`, those of files.
+  /// Puts the root's `list` in force, and returns once a server has it. If `kept` is given, what
+  /// its amendments have listed stays, as an amendment. Errors: `outcome_unknown`, those of files.
   [[nodiscard]] Result<void> publish(SignedList list, const std::optional<SignedList>& kept) const;
 };
 

@@ -13,7 +13,8 @@ using Nodes = std::vector<seal::ListedNode>;
 
 /// The nodes from which the next list is derived: those that a root key has signed, without the
 /// members. If the cluster `has_servers` of `hearth serve`, which give their super-peers new keys
-/// by an amendment, those stand in for the old ones.
+/// by an amendment, those stand in for the old ones. They may be a thief's, so a root key signs
+/// them only after the operator has decided.
 [[nodiscard]] Nodes signed_nodes(const SignedList& list, bool has_servers);
 
 /// Whether `nodes` has the keys of `node`, at whatever address.

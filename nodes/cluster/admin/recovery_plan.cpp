@@ -1,6 +1,9 @@
 #include "nodes/cluster/admin/recovery_plan.hpp"
 
+#include "messages/seal/root_changes.hpp"
+#include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/recovery_text.hpp"
+#include "nodes/cluster/admin/server_entry.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -84,6 +87,33 @@ Result<RecoveryPlan> plan_recovery(const Cluster& cluster, const seal::NodeList&
   return plan;
 }
 
+Result<SignedList> list_of_survivor(const SignedList& newest, const NodeId& directory,
+                                    const PublicKeys& super_peer, const seal::Identity& root,
+                                    WallTime now) {
+  const auto before = trust::signed_nodes(newest, false);
+  seal::NodeList next{0, {}, before};
+  if (!names(next, directory)) {
+    return Error{ErrorCode::identity_unknown,
+                 "the newest node list does not name this server: recover one that it names"};
+  }
+  for (auto& server : servers_of(next)) {
+    server.super_peer = super_peer;
+    next.nodes =
+        server.id() == directory ? with_server(next, server) : without_server(next, server.id());
+  }
+  if (trust::same_entries(next.nodes, before) && trust::same_entries(before, newest.list.nodes)) {
+    return newest;
+  }
+  // Households may follow a list that the lost servers have taken without this one. As after a
+  // restore, the time outranks all those.
+  const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch());
+  auto base = newest;
+  base.list.serial =
+      std::max(base.list.serial, seal::first_serial_of(seal::generation_of(base.bytes)) +
+                                     static_cast<std::uint64_t>(seconds.count()));
+  return trust::sign_change(base, next.nodes, root, now);
+}
+
 bool is_done(const RecoveryPlan& plan) {
   return std::none_of(plan.groups.begin(), plan.groups.end(),
                       [](const auto& recovery) { return recovery.has_value(); });
@@ -93,7 +123,8 @@ Result<void> check_plan(const RecoveryPlan& plan, bool even_if_behind) {
   if (!plan.lost_but_listed.empty()) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("the node list still names {}: sign one without those that are lost, "
-                             "give it to all nodes, and come back with it",
+                             "give it to all nodes, and come back with it. For a `hearth serve`, "
+                             "give --root instead",
                              labels_of(plan, plan.lost_but_listed))};
   }
   if (!plan.further.empty() && !even_if_behind) {

@@ -5,7 +5,7 @@
 #include "actors/replication/quorum_recovery.hpp"
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
 
 #include <optional>
 #include <string>
@@ -42,6 +42,13 @@ struct RecoveryPlan {
 [[nodiscard]] Result<RecoveryPlan> plan_recovery(const Cluster& cluster, const seal::NodeList& list,
                                                  Survivor survivor,
                                                  const std::vector<Survivor>& beside);
+
+/// Signs the list that locks every `hearth serve` out but the one with the keys `directory` and
+/// `super_peer`. Returns `newest` if that does so already.
+/// Errors: `identity_unknown` (the directory is not listed), those of `sign_change`.
+[[nodiscard]] Result<SignedList> list_of_survivor(const SignedList& newest, const NodeId& directory,
+                                                  const PublicKeys& super_peer,
+                                                  const seal::Identity& root, WallTime now);
 
 /// Whether nothing is left to do.
 [[nodiscard]] bool is_done(const RecoveryPlan& plan);

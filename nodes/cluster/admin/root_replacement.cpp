@@ -3,7 +3,6 @@
 #include "messages/seal/join_token.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/change_plan.hpp"
-#include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/nodes_file.hpp"
 #include "nodes/cluster/admin/signing_record.hpp"
@@ -101,16 +100,15 @@ Result<RootPlan> plan_root_change(const RootOrder& order, WallTime now) {
 }
 
 std::function<bool(const seal::ListedNode&)> running_directories(
-    const std::filesystem::path& folder) {
-  const auto client = ClusterClient::find(folder.empty() ? "." : folder);
-  if (auto surveys = client ? client.value().survey_all() : client.error()) {
-    return [surveys = std::move(surveys.value())](const seal::ListedNode& node) {
+    const std::filesystem::path& folder, const ClusterPort& port) {
+  if (auto found = port.survey(folder.empty() ? "." : folder); !found.empty()) {
+    return [surveys = std::move(found)](const seal::ListedNode& node) {
       return is_running_voter(surveys, node.id());
     };
   }
   // Each call may take 2 s, and a thief's list can have thousands of directories.
-  return [calls = std::size_t{0}](const seal::ListedNode& node) mutable {
-    return ++calls <= replication::Configuration::members_max && is_list_served_at(node.control);
+  return [&port, calls = std::size_t{0}](const seal::ListedNode& node) mutable {
+    return ++calls <= replication::Configuration::members_max && port.answers(node);
   };
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // Replacing root keys: docs/dev/decisions/0046-both-root-keys-sign-a-change.md.
 
+#include "nodes/cluster/admin/cluster_port.hpp"
 #include "nodes/cluster/admin/list_review.hpp"
 
 #include <filesystem>
@@ -33,7 +34,7 @@ struct RootPlan {
 /// For `ListReview`. It asks the directory in `folder` if one runs there, and otherwise counts a
 /// directory as running if a server answers at its address.
 [[nodiscard]] std::function<bool(const seal::ListedNode&)> running_directories(
-    const std::filesystem::path& folder);
+    const std::filesystem::path& folder, const ClusterPort& port = real_cluster());
 
 /// Creates the new keys and returns the signed list. Errors: `already_exists`, those of writing.
 [[nodiscard]] Result<SignedList> sign_root_change(const RootOrder& order, const RootPlan& plan);

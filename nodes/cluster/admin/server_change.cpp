@@ -2,19 +2,16 @@
 
 #include "nodes/cluster/admin/change_signer.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
-#include "nodes/cluster/admin/member_change.hpp"
 #include "nodes/cluster/admin/signing_record.hpp"
 #include "nodes/common/support/program/exit_code.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <poll.h>
 
 namespace hearth::cli {
 namespace {
 
-using replication::GoalKind;
 using trust::ChangePlan;
 using trust::ClusterFacts;
 using trust::Step;
@@ -25,27 +22,10 @@ constexpr Millis election_timeout{10'000};
 constexpr Millis start_timeout{60'000};
 /// An edge renews its permit within seconds. One that has vanished never does.
 constexpr Millis renewal_timeout{20'000};
-constexpr int change_poll_ms = 500;
 
 /// `not_found`: the new node list has not reached the directory's replicas yet.
 bool is_worth_a_retry(ErrorCode code) {
   return kind_of(code) == ErrorKind::transient || code == ErrorCode::not_found;
-}
-
-/// A goal that is reached already is a success.
-Result<void> try_goal(const LocalDirectory& directory, const replication::MemberGoal& goal) {
-  const auto client = ClusterClient::find(directory.data);
-  const auto surveys = client ? client.value().survey_all() : client.error();
-  if (!surveys) {
-    return surveys.error();
-  }
-  const auto groups = groups_to_change(surveys.value(), goal);
-  if (groups) {
-    return change_members(client.value(), groups.value(), goal, [](const std::string&) {});
-  }
-  const auto reached =
-      goal.kind == GoalKind::add ? ErrorCode::already_exists : ErrorCode::not_found;
-  return groups.error().code == reached ? Result<void>() : groups.error();
 }
 
 Result<void> change_voters(const LocalDirectory& directory, const ChangePlan& plan) {
@@ -58,10 +38,13 @@ Result<void> change_voters(const LocalDirectory& directory, const ChangePlan& pl
   }
   for (const auto& goal : plan.goals()) {
     const auto deadline = steady_now() + (plan.joins.is_zero() ? election_timeout : start_timeout);
-    auto reached = try_goal(directory, goal);
-    while (!reached && is_worth_a_retry(reached.error().code) && steady_now() < deadline) {
-      ::poll(nullptr, 0, change_poll_ms);
-      reached = try_goal(directory, goal);
+    const auto& port = *directory.port;
+    auto reached = port.reach(directory.data, goal);
+    while (!reached && is_worth_a_retry(reached.error().code) && port.wait_to_retry(deadline)) {
+      reached = port.reach(directory.data, goal);
+    }
+    if (!reached && reached.error().code == ErrorCode::wrong_role) {
+      return reached;  // Its log is from before a recovery, which no repetition changes.
     }
     if (!reached) {
       return Error{reached.error().code,
@@ -79,14 +62,14 @@ void await_renewed_permits(const LocalDirectory& directory, const NodeId& leaves
     return each.renews_itself && !each.is_forgotten && each.issuer == leaves;
   };
   const auto deadline = steady_now() + renewal_timeout;
-  while (directory.can_keep_members() && steady_now() < deadline &&
-         std::ranges::any_of(known_edges(directory.data).edges, depends)) {
-    ::poll(nullptr, 0, change_poll_ms);
+  while (directory.can_keep_members() &&
+         std::ranges::any_of(known_edges(directory.data).edges, depends) &&
+         directory.port->wait_to_retry(deadline)) {
   }
 }
 
 /// Who is cut off, apart from the edges that `choose_edges` names.
-std::string consequences_text(const ChangePlan& plan, const ClusterFacts& facts,
+std::string consequences_text(const ChangePlan& plan, const ClusterFacts& facts, bool is_stolen,
                               bool keeps_members) {
   std::string text;
   if (plan.is_running_voter) {
@@ -113,10 +96,13 @@ std::string consequences_text(const ChangePlan& plan, const ClusterFacts& facts,
                             : "");
     }
   }
+  const auto with_new_keys = trust::signed_nodes(facts.newest, facts.has_servers);
   for (const auto& node : trust::without(facts.newest.list.nodes, plan.before)) {
-    if (!keeps_members && !trust::has_keys(plan.leaving, node)) {
-      text += fmt::format("No root key has signed {}, so it returns only with a join token.\n",
-                          trust::node_text(node));
+    const bool is_of_server = trust::has_entry(with_new_keys, node);
+    if (!trust::has_keys(plan.leaving, node) && (is_stolen || (!is_of_server && !keeps_members))) {
+      text += fmt::format(
+          "No root key has signed {}, so it returns only {}.\n", trust::node_text(node),
+          is_of_server ? "if it is your server's, and you restart that" : "with a join token");
     }
   }
   return text;
@@ -145,7 +131,7 @@ struct Execution {
   /// The key must not sign what somebody else has added since the plan was shown.
   [[nodiscard]] Result<SignedList> unchanged_list() const {
     auto newest = directory.newest_list();
-    if (!trust::same_entries(trust::signed_nodes(newest, facts.has_servers), expected)) {
+    if (!trust::same_entries(trust::signed_nodes(newest, false), expected)) {
       return Error{ErrorCode::change_under_way,
                    "somebody else has changed the node list meanwhile: repeat this command"};
     }
@@ -162,10 +148,9 @@ struct Execution {
       return is_in_force ? Result<void>() : list.error();
     }
     newest.value().list.nodes = trust::without(newest.value().list.nodes, plan.leaving);
-    const bool keeps_members = !change.named.is_stolen && directory.can_keep_members();
     expected = nodes;
     return directory.publish(std::move(list.value()),
-                             keeps_members ? std::optional(newest.value()) : std::nullopt);
+                             change.named.is_stolen ? std::nullopt : std::optional(newest.value()));
   }
 
   [[nodiscard]] Result<void> take(Step step) {
@@ -186,6 +171,7 @@ struct Execution {
   }
 
   [[nodiscard]] Result<void> run() {
+    HEARTH_TRY(trust::record_retired(directory.folder, plan.leaving));
     for (const auto step : plan.steps) {
       auto done = take(step);
       done = done ? trust::record_nodes(directory.folder, expected, facts.vouched,
@@ -207,8 +193,7 @@ Result<trust::Nodes> change_servers(const LocalDirectory& directory, const Serve
   auto facts = directory.facts();
   auto planned = facts ? trust::plan_change(change.named, facts.value()) : facts.error();
   while (!planned && kind_of(planned.error().code) == ErrorKind::transient &&
-         steady_now() < deadline) {
-    ::poll(nullptr, 0, change_poll_ms);
+         directory.port->wait_to_retry(deadline)) {
     facts = directory.facts();
     planned = facts ? trust::plan_change(change.named, facts.value()) : facts.error();
   }
@@ -219,14 +204,17 @@ Result<trust::Nodes> change_servers(const LocalDirectory& directory, const Serve
   const auto& newest = facts.value().newest;
   const bool signs = plan.has(Step::sign_final);
   if (signs) {
-    write_stderr(
-        fmt::format("The node list of {} changes:\n{}{}", directory.cluster.name,
-                    trust::change_text(plan.before, plan.after, facts.value().vouched),
-                    consequences_text(plan, facts.value(),
-                                      !change.named.is_stolen && directory.can_keep_members())));
+    write_stderr(fmt::format("The node list of {} changes:\n{}{}", directory.cluster.name,
+                             trust::change_text(plan.before, plan.after, facts.value().vouched),
+                             consequences_text(plan, facts.value(), change.named.is_stolen,
+                                               directory.can_keep_members())));
   }
   if (!signs) {
     write_stderr("The node list needs no change.\n");
+    if (!plan.leaves.is_zero()) {
+      write_stderr(fmt::format("The voter {:.8}, which is no longer listed, leaves the groups.\n",
+                               to_text(plan.leaves)));
+    }
   } else if (!plan.leaves.is_zero() && !exports::read_last_export(directory.data)) {
     write_stderr("If the directory that leaves exports the accounts, move that timer.\n");
   }

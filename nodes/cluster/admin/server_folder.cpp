@@ -156,7 +156,7 @@ std::vector<fs::path> ServerFolder::root_files() const {
 Result<void> ServerFolder::sign_own_entry(const ServerEntry& self, const fs::path& root,
                                           WallTime now) {
   auto before = list();
-  before.nodes = trust::signed_nodes(nodes_, true);
+  before.nodes = trust::signed_nodes(nodes_, false);
   const auto after = with_server(before, self);
   const auto vouched = trust::vouched_nodes(path_, nodes_);
   write_stderr("The node list changes:\n" + trust::change_text(before.nodes, after, vouched));
@@ -165,7 +165,8 @@ Result<void> ServerFolder::sign_own_entry(const ServerEntry& self, const fs::pat
   if (!next) {
     return next.error();
   }
-  nodes_ = std::move(next.value());
+  HEARTH_TRY_VALUE(directory, load_identity(path_ / "directory" / "identity"));
+  nodes_ = trust::keep_amended_keys(nodes_, std::move(next.value()), directory);
   const auto written = write_file(path_ / server_list_file, nodes_.bytes, 0644);
   return written ? trust::record_nodes(path_, after, vouched, self.nodes()) : written;
 }

@@ -5,7 +5,15 @@
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 
+#include <algorithm>
+
 namespace hearth::cli::trust {
+namespace {
+
+constexpr const char* retired_nodes_file = "retired_nodes.toml";
+constexpr std::size_t retired_nodes_max = 64;
+
+}  // namespace
 
 bool is_server_folder(const std::filesystem::path& folder) {
   const auto role = role_of_folder(folder);
@@ -38,6 +46,26 @@ Result<void> record_nodes(const std::filesystem::path& folder, const Nodes& list
     }
   }
   return write_file(folder / signing_record_file, text, 0644);
+}
+
+Nodes retired_nodes(const std::filesystem::path& folder) {
+  const auto file = read_nodes_file(folder / retired_nodes_file);
+  return file ? file.value().nodes : Nodes();
+}
+
+Result<void> record_retired(const std::filesystem::path& folder, const Nodes& leaving) {
+  if (leaving.empty()) {
+    return {};
+  }
+  // Of two blocks with one address the first is read, so the newest come first.
+  auto nodes = leaving;
+  std::ranges::copy(without(retired_nodes(folder), leaving), std::back_inserter(nodes));
+  nodes.resize(std::min(nodes.size(), retired_nodes_max));
+  std::string text = "# The nodes that were removed from this folder. Hearth writes this file.\n";
+  for (const auto& node : nodes) {
+    text += "\n" + block_of(node);
+  }
+  return write_file(folder / retired_nodes_file, text, 0644);
 }
 
 }  // namespace hearth::cli::trust

@@ -21,4 +21,12 @@ inline constexpr const char* signing_record_file = "signed_nodes.toml";
 [[nodiscard]] Result<void> record_nodes(const std::filesystem::path& folder, const Nodes& listed,
                                         const Nodes& vouched, const Nodes& named = {});
 
+/// The last nodes that commands in `folder` have set out to remove. The list forgets a node's
+/// address before the change is over, and a repeated command must still know whom its name means.
+[[nodiscard]] Nodes retired_nodes(const std::filesystem::path& folder);
+
+/// Adds to `retired_nodes`. Errors: those of writing.
+[[nodiscard]] Result<void> record_retired(const std::filesystem::path& folder,
+                                          const Nodes& leaving);
+
 }  // namespace hearth::cli::trust

@@ -84,4 +84,12 @@ Result<void> StoppedDirectory::write(std::vector<storage::Append> appends) {
   return done.get_future().get();
 }
 
+replication::Term stored_term(const std::filesystem::path& data, std::uint32_t groups) {
+  CommitThread commits;
+  storage::RocksOptions options{(data / "log").string(), nullptr};
+  options.access = storage::LogAccess::read;
+  const auto log = storage::RocksEventLog::open(options, commits);
+  return log ? replication::highest_term(*log.value(), groups) : 0;
+}
+
 }  // namespace hearth::cli

@@ -40,4 +40,9 @@ class StoppedDirectory final {
   std::unique_ptr<State> state_;
 };
 
+/// `replication::highest_term` of the directory in `data`. It writes nothing, and returns 0 if the
+/// log cannot be read.
+[[nodiscard]] replication::Term stored_term(const std::filesystem::path& data,
+                                            std::uint32_t groups);
+
 }  // namespace hearth::cli

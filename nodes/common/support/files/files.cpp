@@ -80,8 +80,11 @@ Result<void> check_private(const fs::path& path) {
   struct stat status {};
   if (::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
       (status.st_mode & 077U) != 0) {
-    return Error{ErrorCode::not_readable,
-                 fmt::format("{} can be read by others; make its mode 0600", path.string())};
+    return Error{
+        ErrorCode::not_readable,
+        fmt::format("{} can be read by others; make its mode 0600, or mount a FAT or exFAT "
+                    "medium with `-o umask=077`",
+                    path.string())};
   }
   return {};
 }
