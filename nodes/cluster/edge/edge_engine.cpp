@@ -137,6 +137,10 @@ void EdgeEngine::order(EdgeCommand command) {
   });
 }
 
+void EdgeEngine::set_listening(bool listens) {
+  rules_->thread().set_listening(listens);
+}
+
 void EdgeEngine::stop() {
   rules_->stop_threads();
 }

@@ -39,6 +39,8 @@ class EdgeEngine final {
 
   /// Any thread; returns at once.
   void order(EdgeCommand command);
+  /// Any thread. While it does not listen, browsers are refused at once and try another address.
+  void set_listening(bool listens);
   /// Aborts all connections. No port is called afterwards.
   void stop();
   [[nodiscard]] const SpliceCounters& counters() const;

@@ -80,6 +80,23 @@ Result<void> SpliceLoop::prepare() {
   return ready ? Result<void>() : Error{ErrorCode::limit_reached, "descriptors of the relay"};
 }
 
+/// On Linux, a listener that is shut down stays bound to its port, and can listen again.
+void SpliceLoop::set_listening(bool listens) {
+  if (std::exchange(listens_, listens) == listens) {
+    return;
+  }
+  backlogs_.clear();
+  for (const auto& listener : listeners_) {
+    const int fd = listener.get();
+    if (!listens) {
+      ::epoll_ctl(epoll_.get(), EPOLL_CTL_DEL, fd, nullptr);
+      ::shutdown(fd, SHUT_RD);
+    } else if (::listen(fd, SOMAXCONN) == 0) {
+      watch(epoll_.get(), fd, EPOLLIN, listener_tag | static_cast<std::uint64_t>(fd));
+    }
+  }
+}
+
 void SpliceLoop::run() {
   std::array<epoll_event, events_max> events{};
   for (bool going = true; going;) {

@@ -41,6 +41,8 @@ class SpliceLoop {
   void run();
   /// Watches a connected socket. Returns nothing, and closes it, if that fails.
   std::optional<relay::ConnectionId> add_leg(UniqueFd socket);
+  /// While it does not listen, the kernel refuses new connections. Open ones go on.
+  void set_listening(bool listens);
 
  private:
   void on_event(const epoll_event& event);
@@ -73,6 +75,7 @@ class SpliceLoop {
   [[nodiscard]] int wait_ms() const;
 
   std::vector<UniqueFd> listeners_;
+  bool listens_ = true;
   std::unordered_map<int, ListenBacklog> backlogs_;  ///< By listener.
   SpliceRules& machine_;
   OrderQueue& queue_;

@@ -73,6 +73,13 @@ void SpliceThread::adopt(UniqueFd socket, Adopted adopted) {
   });
 }
 
+void SpliceThread::set_listening(bool listens) {
+  post([loop = &*state_->loop, listens](Instant /*now*/) {
+    loop->set_listening(listens);
+    return SpliceEffects{};
+  });
+}
+
 void SpliceThread::stop() {
   if (!state_->thread.joinable()) {
     return;

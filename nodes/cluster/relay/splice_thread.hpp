@@ -31,6 +31,8 @@ class SpliceThread final {
   void post(Task task);
   /// Like `post`, and gives the loop a connected, non-blocking socket.
   void adopt(UniqueFd socket, Adopted adopted);
+  /// Like `post`, for `SpliceLoop::set_listening`.
+  void set_listening(bool listens);
   /// Lets the rules end everything, and waits for the thread. Not from the loop's thread.
   void stop();
 

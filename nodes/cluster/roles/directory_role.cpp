@@ -1,3 +1,4 @@
+#include "actors/replication/quorum_recovery.hpp"
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/directory_roles.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
@@ -118,7 +119,9 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
     return listening.error();
   }
   auto& socket = *listening.value();
-  const auto replicas = std::make_shared<ReplicaHealth>(process.membership().groups, post, emit);
+  const auto groups = process.membership().groups;
+  const auto replicas = std::make_shared<ReplicaHealth>(
+      groups, post, emit, replication::highest_term(process.log(), groups) > 0);
   process.watch(replicas);
   process.watch(std::make_shared<ExportHealth>(process.data()));
   const auto answer = [&socket, replicas](const replication::OperatorReply& reply) {

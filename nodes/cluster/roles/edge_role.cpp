@@ -101,6 +101,7 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
     } else if (const auto* found = std::get_if<edge::NameFound>(&order)) {
       site.value()->take(*found);
     } else {
+      engine.set_listening(!std::get<edge::EdgeStatus>(order).is_refused);
       health->take(std::get<edge::EdgeStatus>(order));
       site.value()->show(std::get<edge::EdgeStatus>(order));
     }
@@ -112,12 +113,10 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   member.attach(process, {[&input] { input.post(edge::EdgeLeaving{}); }, is_idle, renew});
   Roster roster(process, {}, {options.permit, service, options.member.tokens.is_set(), renew},
                 load_of_edge(process, engine));
-  auto outcome =
+  const auto started =
       process.start({node_actor<edge::EdgeMachine>(std::move(machine), command, input.spawned()),
                      events.actor(), roster.actor()});
-  if (outcome) {
-    outcome = process.serve(listeners.value().bound);
-  }
+  auto outcome = started ? process.serve(listeners.value().bound) : started;
   member.detach();
   engine.stop();
   input.close();

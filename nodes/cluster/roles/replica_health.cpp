@@ -2,18 +2,35 @@
 
 #include "actors/health/cluster_findings.hpp"
 #include "actors/health/metric_names.hpp"
+#include "actors/raft/raft_options.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace hearth::cli {
+namespace {
 
-ReplicaHealth::ReplicaHealth(std::uint32_t groups, Post post, Emit emit)
-    : groups_(groups), post_(std::move(post)), emit_(std::move(emit)) {}
+/// A busy group always has entries on their way, so this is the test that a new voter must pass.
+bool is_in_step(const replication::MemberHealth& member,
+                const replication::ReplicaDescribed& leader) {
+  const auto lag = member.lag.value_or(leader.last_index);
+  return member.lives &&
+         lag < std::min(leader.last_index, replication::RaftOptions().promotion_lag_max);
+}
+
+}  // namespace
+
+ReplicaHealth::ReplicaHealth(std::uint32_t groups, Post post, Emit emit, bool has_accounts)
+    : groups_(groups),
+      post_(std::move(post)),
+      emit_(std::move(emit)),
+      is_catching_up_(has_accounts) {}
 
 void ReplicaHealth::poll(Instant now) {
   const std::lock_guard lock(mutex_);
+  first_poll_ = first_poll_.value_or(now);
+  awaits_leaders_ = now - *first_poll_ < leader_timeout;
   if (!is_surveying_ && now >= round_due_) {
     is_surveying_ = true;
     round_due_ = now + round_period;
@@ -29,6 +46,10 @@ void ReplicaHealth::add(const replication::ClusterSurvey& survey) {
       current_.surveyed == 0 ? group.may_fail() : std::min(current_.may_fail, group.may_fail());
   for (const auto& member : group.each) {
     current_.lag = std::max(current_.lag, member.lag.value_or(0));
+    if (member.report->node == survey.self && member.member && member.member->votes) {
+      current_.leaderless += member.lag ? 0U : 1U;
+      current_.behind += member.lag && !is_in_step(member, *group.leader->replica) ? 1U : 0U;
+    }
   }
   if (current_.findings.size() < findings_max) {
     current_.findings.insert(group.findings.begin(), group.findings.end());
@@ -58,6 +79,8 @@ void ReplicaHealth::take(const replication::OperatorAnswer& answer) {
   finished_ = std::exchange(current_, Round());
   is_surveying_ = false;
   had_quorum_ = had_quorum_ || finished_.with_quorum == groups_;
+  is_catching_up_ =
+      is_catching_up_ && (finished_.behind > 0 || (finished_.leaderless > 0 && awaits_leaders_));
   leader_changes_ += finished_.new_leaders;
   if (emit_ && finished_.taken_over > 0) {
     emit_({"failover", {{"kind", "leader"}, {"count", std::int64_t{finished_.taken_over}}}});
@@ -71,12 +94,17 @@ void ReplicaHealth::take(const replication::OperatorAnswer& answer) {
 
 HealthChecks ReplicaHealth::checks() const {
   const std::lock_guard lock(mutex_);
+  HealthCheck caught_up{"caught_up", {}, true};
+  if (is_catching_up_) {
+    caught_up.problems.emplace_back(
+        "this directory has not caught up since its start: do not stop another one yet");
+  }
   if (finished_.surveyed == 0) {
-    return {};
+    return {caught_up};
   }
   auto quorum = health::quorum_check(groups_, finished_.with_quorum);
   quorum.gates_readiness = had_quorum_;
-  return {quorum, {"replicas", {finished_.findings.begin(), finished_.findings.end()}}};
+  return {quorum, caught_up, {"replicas", {finished_.findings.begin(), finished_.findings.end()}}};
 }
 
 void ReplicaHealth::publish(Metrics& metrics) const {

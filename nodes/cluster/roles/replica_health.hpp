@@ -8,6 +8,7 @@
 #include <limits>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -18,17 +19,23 @@ namespace hearth::cli {
 ///
 /// A missing quorum fails readiness only after the process has seen one. Otherwise a script that
 /// starts the directories one after the other would wait for the first forever.
+///
+/// A directory that restarts with accounts is unready until it has caught up in every group, so
+/// that a rolling upgrade does not stop the next one early. A group without a leader is waited for
+/// only for `leader_timeout`, so that a cluster without a quorum can start and be repaired.
 class ReplicaHealth final : public HealthSource {
  public:
   /// Replies with this id go to `take`. The operator's socket counts its own up from 1.
   static constexpr std::uint64_t request_id = std::numeric_limits<std::uint64_t>::max();
   static constexpr Millis round_period{2000};
+  /// Long enough for the other directories to be reached through their load balancers.
+  static constexpr Millis leader_timeout{30'000};
 
   /// Hands a request to the replicas, which answer later.
   using Post = std::function<void(replication::OperatorRequest)>;
   /// Gets a `failover` event when this directory has taken groups over from one that is lost.
   using Emit = std::function<void(TelemetryEvent)>;
-  ReplicaHealth(std::uint32_t groups, Post post, Emit emit = {});
+  ReplicaHealth(std::uint32_t groups, Post post, Emit emit = {}, bool has_accounts = false);
 
   /// Takes the survey of one group, and asks for the next. Any thread.
   void take(const replication::OperatorAnswer& answer);
@@ -42,6 +49,8 @@ class ReplicaHealth final : public HealthSource {
     std::uint32_t surveyed = 0;
     std::uint32_t with_quorum = 0;
     std::uint32_t led_here = 0;
+    std::uint32_t behind = 0;      ///< Groups in which this voter lacks what is committed.
+    std::uint32_t leaderless = 0;  ///< Groups in which it cannot tell.
     std::uint32_t new_leaders = 0;
     std::uint32_t taken_over = 0;
     std::size_t may_fail = 0;  ///< Voters, in the weakest group.
@@ -59,6 +68,9 @@ class ReplicaHealth final : public HealthSource {
   Round finished_;
   bool is_surveying_ = false;
   bool had_quorum_ = false;
+  bool is_catching_up_;
+  std::optional<Instant> first_poll_;
+  bool awaits_leaders_ = true;
   Instant round_due_{};
   std::map<std::uint32_t, NodeId> leaders_;  ///< The last one seen, by group.
   std::uint64_t leader_changes_ = 0;

@@ -103,7 +103,9 @@ std::string ServerOverview::servers_json(bool with_details) const {
   for (const auto& [id, each] : known.edges) {
     const auto* issuer = service.nodes.find(each.issuer);
     const auto& told = known.loads[id].region;
-    if (!each.is_forgotten && each.noted_at >= oldest) {
+    // The edge of a removed server has left with it. One with a token returns with a new permit.
+    const bool has_left = each.is_forgotten || (each.renews_itself && issuer == nullptr);
+    if (!has_left && each.noted_at >= oldest) {
       add(id, "edge", told.empty() && issuer != nullptr ? issuer->region : told,
           std::ranges::count(service.edges, id, &seal::EdgePermit::edge) > 0);
     }

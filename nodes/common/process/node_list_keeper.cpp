@@ -2,6 +2,7 @@
 
 #include "actors/fleet/list_changes.hpp"
 #include "actors/link/link_self.hpp"
+#include "messages/seal/join_token.hpp"
 #include "messages/seal/random.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/common/link/list_fetch.hpp"
@@ -15,6 +16,25 @@
 #include <utility>
 
 namespace hearth::cli {
+namespace {
+
+/// Whether a root key has given the serial of `known` to another list, as two operators may. A mere
+/// renewal that lasts longer is no rival.
+bool reuses_serial(const SignedList& offered, const SignedList& known) {
+  if (offered.list.serial != known.list.serial) {
+    return false;
+  }
+  const auto one = seal::root_list_of(offered.bytes);
+  const auto other = seal::root_list_of(known.bytes);
+  return one != other && (!supersedes(offered, known) ||
+                          !std::ranges::is_permutation(one.nodes.get(), other.nodes.get()));
+}
+
+void log_refused_list(const std::string& why) {
+  logs::warning("node_list.refused", "the node list is not used", {{"why", why}});
+}
+
+}  // namespace
 
 NodeListKeeper::NodeListKeeper(NodeOptions options, seal::Identity self, Role role,
                                const WallClock& clock)
@@ -33,11 +53,22 @@ Result<void> NodeListKeeper::load() {
   }
   cluster_ = std::move(cluster.value());
   current_ = newest_node_list(configured.value(), options_.data, cluster_);
+  // A file that was refused while the process ran must not take effect at its next start.
+  if (const auto stored = load_node_list(options_.data / "node_list_newest", cluster_);
+      stored && reuses_serial(configured.value(), stored.value())) {
+    current_ = stored.value();
+  }
   auto done = link::is_listed(role_) ? check_server() : Result<void>();
-  // Only the file's serial is followed, so that a release that knows only the file still starts.
-  done = done ? follow_node_list(options_.data, cluster_, configured.value().list,
-                                 seal::generation_of(configured.value().bytes))
-              : done;
+  const auto may_follow = [this](const SignedList& list) {
+    return check_may_follow(options_.data, cluster_, list.list, seal::generation_of(list.bytes));
+  };
+  if (!may_follow(configured.value()) && may_follow(current_)) {
+    log_refused_list(options_.node_list.string() + " is older than the list in the data folder");
+  } else if (done) {
+    // Only the file's serial is followed, so that a release that knows only the file still starts.
+    done = follow_node_list(options_.data, cluster_, configured.value().list,
+                            seal::generation_of(configured.value().bytes));
+  }
   done = done ? store_node_list(options_.data, current_) : done;
   const bool plays_on = !done && role_ == Role::home && done.error().code == ErrorCode::disk_full;
   return plays_on ? Result<void>() : done;
@@ -122,10 +153,12 @@ Result<void> NodeListKeeper::read_changed_file() {
   if (!loaded || !seal::continues_roots(loaded.value().bytes, current_.bytes) ||
       (generation == seal::generation_of(current_.bytes) &&
        seal::is_rollback(loaded.value().list.serial, current_.list.serial))) {
-    logs::warning(
-        "node_list.refused", "the node list is not used",
-        {{"why", loaded ? "its serial is not higher, or it lacks a change of the root keys"
-                        : loaded.error().detail}});
+    log_refused_list(loaded ? "its serial is not higher, or it lacks a change of the root keys"
+                            : loaded.error().detail);
+    return {};
+  }
+  if (reuses_serial(loaded.value(), current_)) {
+    log_refused_list("another list has its serial: sign again over a copy of node_list_newest");
     return {};
   }
   const auto& list = loaded.value().list;
