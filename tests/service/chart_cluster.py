@@ -128,11 +128,11 @@ class Operator:
                 pod.wait_ready()
         return self
 
-    def sign(self):
+    def sign(self, *flags):
         """Signs a list of the directories, which are all new."""
         (self.root / "nodes.toml").write_text("".join(map(block_of, self.directories())))
         run(PROGRAM, "cluster", "sign", "nodes.toml", "--root", "root-1.key", "--delegate",
-            "--invite-file", "invitation", cwd=self.root)
+            "--invite-file", "invitation", *flags, cwd=self.root)
 
     def publish(self, hold=False):
         files = {name: (self.root / name).read_bytes()
@@ -149,7 +149,8 @@ class Operator:
 
     def admit(self, pod, *flags):
         """As kubernetes.md says, with the root key outside the cluster."""
-        stays, block = self.directories()[0], block_of(pod).encode()
+        stays = next(each for each in self.directories() if each is not pod)
+        block = block_of(pod).encode()
         admit = ("hearth", "cluster", "admit", "-", *flags, "--offline", "/tmp/request")
         asked = stays.exec(*admit, stdin=block, check=False)
         assert b"now holds the request" in asked.stderr, asked.stderr
@@ -177,7 +178,7 @@ class Operator:
 
     def restore(self):
         """Brings the accounts back from the store, after `lose_directories`."""
-        self.sign()
+        self.sign("--remove", "others")
         self.publish(hold=True)
         first, *others = self.directories()
         first.exec("sh", "-c", "umask 077; cat >/tmp/exports.key", container="enrol",

@@ -41,8 +41,9 @@ class PodsTest(unittest.TestCase):
         self.household.wait_until_it_plays()
         self.check_scaling()
         self.check_faults()
-        self.check_restore()
         self.check_replacement()
+        self.check_cold_start()
+        self.check_restore()
         for pod in reversed(self.region.all_pods()[:3] + self.region.pods["edge"]):
             self.assertEqual(self.region.remove(pod), 0, pod.log())
 
@@ -98,15 +99,28 @@ class PodsTest(unittest.TestCase):
                  lambda: len(self.operator.listed("super-peer")) == 2, pause=1)
         edge = self.region.pods["edge"][0]
         wait_for("the edge to get a new permit",
-                 lambda: "\nhearth_edge_directories 2" in edge.get("/metrics")[1], pause=1)
+                 lambda: "\nhearth_edge_directories 3" in edge.get("/metrics")[1], pause=1)
         self.household.wait_until_it_plays()
         self.assertEqual(len(self.household.devices()), 3)
 
     def check_replacement(self):
-        """A third directory is added, loses its volume, and is replaced."""
+        """A third directory is added. Then the founders lose their volumes, and are replaced."""
         self.operator.admit(self.region.add("directory"))
-        lost = self.region.pods["directory"][2].address("control")
-        self.operator.admit(self.region.replace_directory(2, lose_volume=True), "--replace", lost)
+        for ordinal in range(2):
+            lost = self.region.pods["directory"][ordinal].address("control")
+            self.operator.admit(self.region.replace_directory(ordinal, lose_volume=True),
+                                "--replace", lost)
+        self.household.wait_until_it_plays()
+
+    def check_cold_start(self):
+        """The ConfigMap names none of the directories, and no server has a list to hand out."""
+        self.region.kill()
+        for ordinal in range(3):
+            self.region.replace_directory(ordinal)
+        for pod in self.operator.directories():
+            pod.wait_ready()
+        for pod in self.region.pods["super-peer"] + self.region.pods["edge"]:
+            pod.start().wait_ready()
         self.household.wait_until_it_plays()
 
 

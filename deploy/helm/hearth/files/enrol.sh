@@ -15,8 +15,9 @@ block="$(hearth node show --data "$data" --control-address "$1")"
 id="$(echo "$block" | sed -n 's/^id *= *"\([0-9a-f]*\)".*/\1/p')"
 echo "$block"
 
+# The newest list of the ConfigMap, this volume and the directories that they name.
 is_listed() {
-  hearth cluster nodes "$cluster/node_list" --json 2>/dev/null | grep -q "\"$id\""
+  hearth cluster nodes "$data" --json 2>/dev/null | grep -q "\"$id\""
 }
 
 told=

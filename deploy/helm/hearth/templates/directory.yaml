@@ -12,7 +12,8 @@ spec:
   replicas: {{ .Values.directory.replicas }}
   # No directory is ready before all have shown their keys.
   podManagementPolicy: Parallel
-  # A restarted directory gets time to catch up before the next one goes.
+  # A restarted directory is unready until it has caught up. This adds time for its homes to return,
+  # but older controllers ignore it together with the policy above.
   minReadySeconds: 30
   selector:
     matchLabels:
