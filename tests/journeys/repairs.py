@@ -10,6 +10,7 @@ import subprocess
 import sys
 import threading
 import time
+import tomllib
 
 import network
 from edge_site import DOMAIN
@@ -19,7 +20,7 @@ from years_servers import ANY_PORTS, HOSTS, Servers
 
 OWN_FILES = ("--cluster", "cluster.toml", "--node-list", "node_list")
 PAUSE_BETWEEN_SONGS_S = 0.3
-TRY_AGAIN = 75
+CONFLICT, TRY_AGAIN = 4, 75
 PROOF_TIMEOUT_S = 25
 
 
@@ -331,8 +332,29 @@ def run_servers(servers):
         eventually(lambda: assert_plays(phone))
 
 
+def run_recovery(servers):
+    servers.start()
+    _, phone = join_household(servers, "ann", "home")
+    first = servers.running["edge"]
+    with step("Two servers are lost, and the first recovers in three commands"):
+        lost = servers.running["two"]
+        for host in ("two", "three"):
+            servers.running.pop(host).stop()
+        first.stop()
+        name = tomllib.loads((servers.offline / "cluster.toml").read_text())["cluster"]["name"]
+        first.hearth("cluster", "recover", "--data", DATA / "server", "--yes-lose", name,
+                     "--root", servers.offline / "root-1.key")
+        first.start("serve", until="hearth://")
+        servers.assert_healthy()
+        eventually(lambda: assert_plays(phone))
+    with step("A lost server turns up, is refused, and joins with an empty folder"), playing(phone):
+        lost.hearth("serve", "--public", HOSTS["two"], "--join", servers.invitation, code=CONFLICT)
+        servers.add("emptied", "two", admitter="edge")
+        servers.assert_healthy()
+
+
 PARTS = {"directories": run_directories, "root": run_root, "token": run_token,
-         "disasters": run_disasters, "servers": run_servers}
+         "disasters": run_disasters, "servers": run_servers, "recovery": run_recovery}
 
 
 def main(work):
@@ -342,7 +364,7 @@ def main(work):
 
 if __name__ == "__main__":
     # `root` has all steps of `directories`.
-    chosen = sys.argv[1:] or ["root", "token", "disasters", "servers"]
+    chosen = sys.argv[1:] or ["root", "token", "disasters", "servers", "recovery"]
     if chosen[0] != "--inside" and not PARTS.keys() >= set(chosen):
         sys.exit(f"choose from: {' '.join(PARTS)}")
     if chosen[0] == "--inside" or len(chosen) == 1:

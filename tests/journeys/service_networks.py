@@ -180,8 +180,11 @@ def run_beside(proxy, work):
             assert eventually(lambda: curl("-k", "https://blog.test/")) == network.PUBLIC["friend"]
         use_service(servers, servers.machine("home", "home"), "ann")
         with step("The checks pass, and a household that has only port 443 joins"):
-            (warning,) = server.json("cluster", "check")["warnings"]
-            assert "export" in warning, warning
+            warnings = server.json("cluster", "check")["warnings"]
+            assert any("has not exported" in each for each in warnings), warnings
+            # The last two depend on the kernel's settings, and on whether a CA can be reached.
+            expected = "has not exported|both root keys|nf_conntrack_max|certificate"
+            assert all(re.search(expected, each) for each in warnings), warnings
             assert "answers at each of its addresses" in server.hearth("doctor")
             run(*network.enter("stranger"), "nft", """table ip hotel { chain out {
                 type filter hook output priority filter; tcp dport 24372-24374 reject; }; }""")

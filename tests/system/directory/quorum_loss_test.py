@@ -178,9 +178,9 @@ class QuorumLossTest(unittest.TestCase):
         lost.stop()
         self.left.stop()
         (self.left.place / "node_list").write_bytes(old_list)
-        self.assertIn("has followed 2 already", self.left.refused()[1])
-        self.left.take_files()
         self.start_again()
+        self.assertIn("older than the list in the data folder", self.left.log())
+        self.assertEqual(self.left.metric("hearth_node_list_serial"), 2)
         wait_for("it to lead alone", self.leads_alone, pause=0.5)
 
 

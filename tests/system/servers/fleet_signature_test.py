@@ -26,6 +26,10 @@ class SignatureTest(FleetCase):
             node.take_files()
         wait_for("the proofs", lambda: directory.metric(
             r'hearth_fleet_changes_total\{change="refused"\}') > 0, pause=0.3)
+        wait_for("the one proof", lambda: (directory.data / "owed_proofs").read_text().split() == [
+            "2", evicted.id()])
+        directory.stop()
+        directory.start("--join-token-file", directory.place / "token")
         self.clocks.hurry_until("the eviction", lambda: "fleet.struck" in directory.log(),
                                 PROOF_TIMEOUT_S)
         self.wait_listed([kept])

@@ -8,12 +8,16 @@ import json
 import os
 import random
 import shutil
+import socket
+import struct
 import subprocess
 import time
 import unittest
 
+from clocks import Clocks
 from cluster import PROGRAM, wait_for
 from directory.founding_test import CONFLICT, USAGE, Site
+from servers.health_test import admin
 from suite import PATIENCE
 
 NOT_FOUND, TRY_AGAIN = 3, 75
@@ -24,6 +28,10 @@ class Operator:
         self.folder = shutil.copytree(site.root, site.work / name)
         self.key = self.folder / key
 
+    def signs(self, *arguments):
+        return ["cluster", "sign", *arguments, "--root", self.key, "--out",
+                self.folder / "node_list", "--cluster", self.folder / "cluster.toml"]
+
     def list_bytes(self):
         return (self.folder / "node_list").read_bytes()
 
@@ -31,13 +39,16 @@ class Operator:
 class Service:
     """Three directories that were founded by hand. `voters` is what the operators have named."""
 
-    def __init__(self, case):
+    def __init__(self, case, *flags):
         self.case, self.site = case, Site()
         case.addCleanup(self.site.close)
         self.site.run("cluster", "init", "two", "--out", self.site.root, "--groups", "3")
         self.voters = [self.create() for _ in range(3)]
         self.founders = list(self.voters)
         self.site.sign([node.file.read_text() for node in self.voters])
+        if flags:
+            self.site.run("cluster", "sign", self.site.root / "nodes.toml", "--root",
+                          self.site.root / "root-1.key", *flags)
         self.operators = [Operator(self.site, "ann", "root-1.key"),
                           Operator(self.site, "ben", "root-2.key")]
         for node in self.voters:
@@ -119,8 +130,7 @@ class Service:
         for _ in range(2):  # The operator forgets to sign it.
             self.site.run("cluster", *command, code=TRY_AGAIN)
         self.assert_as_named()
-        sign = ["cluster", "sign", request, "--root", operator.key, "--out",
-                operator.folder / "node_list", "--cluster", operator.folder / "cluster.toml"]
+        sign = operator.signs(request)
         self.case.assertRegex(self.site.run(*sign, code=USAGE).stderr,
                               r"(?s)add +directory .* at 127.0.0.1.*remove directory")
         self.site.run(*sign, "--yes")
@@ -213,6 +223,7 @@ class OperatorsTest(unittest.TestCase):
         retire = ["cluster", "retire", stolen.id()[:8], "--data", at.data, "--root", key]
         self.assertIn("needed", service.site.run(*retire, code=TRY_AGAIN).stderr)
         self.assertIn("no majority", service.site.run(*retire, "--stolen", code=TRY_AGAIN).stderr)
+        service.site.run("cluster", "retire", "typo", *retire[3:], "--stolen", code=NOT_FOUND)
         self.assertNotIn(stolen.id(), json.dumps(service.json("nodes", at.data)))
         down.start()
         service.site.run(*retire, "--stolen")
@@ -224,8 +235,8 @@ class OperatorsTest(unittest.TestCase):
         (at, old, other), (ann, ben) = service.voters, service.operators
         retire = ["retire", old.id()[:8], "--data", at.data, "--offline", at.place / "request"]
         service.site.run("cluster", *retire, code=TRY_AGAIN)
-        service.site.run("cluster", "sign", retire[-1], "--root", ann.key, "--yes", "--out",
-                         ann.folder / "node_list", "--cluster", ann.folder / "cluster.toml")
+        before = ann.list_bytes()
+        service.site.run(*ann.signs(retire[-1], "--yes"))
         service.voters.append(new := service.create())
         new.take_files()
         code, said = service.attend(["admit", new.file, "--data", other.data, "--root", ben.key],
@@ -233,6 +244,79 @@ class OperatorsTest(unittest.TestCase):
         self.assertEqual(code, 0, said)
         self.assertIn("fits no longer", service.site.run("cluster", *retire, code=TRY_AGAIN).stderr)
         service.assert_as_named()
+
+        said = service.site.run(*ann.signs(), code=CONFLICT).stderr
+        self.assertRegex(said, f"(?s){old.id()[:8]}.*{new.id()[:8]}.*is not in force")
+        self.assertEqual(ann.list_bytes(), before)
+        service.site.run(*ann.signs("--keep", "others"))
+        shutil.copy(ann.folder / "node_list", at.place / "new")
+        (at.place / "new").rename(at.place / "node_list")
+        wait_for("the renewal", lambda: service.json("nodes", old.data)["serial"] == 202, pause=0.2)
+        service.assert_as_named()
+
+    def test_a_key_and_cluster_toml_sign_a_request_that_came_through_a_socket(self):
+        service = Service(self)
+        at, ann, new = service.voters[0], service.operators[0], service.create()
+        for name in ("node_list", "signed_nodes.toml"):
+            (ann.folder / name).unlink()
+        request = at.place / "request"
+        sender, receiver = socket.socketpair()  # Like another user's pipe, it has no usable path.
+        with sender, receiver:
+            sender.sendall(new.file.read_bytes())
+            sender.shutdown(socket.SHUT_WR)
+            asked = subprocess.run(
+                [PROGRAM, "cluster", "admit", "-", "--data", at.data, "--offline", request],
+                env=service.site.environment, stdin=receiver, capture_output=True, check=False)
+        self.assertEqual(asked.returncode, TRY_AGAIN, asked.stderr)
+        service.site.run(*ann.signs(request, "--yes"))
+        new.take_files()
+        code, said = service.attend(["admit", new.file, "--data", at.data, "--offline", request],
+                                    new)
+        self.assertEqual(code, 0, said)
+
+    def test_the_signer_names_a_clock_that_is_behind_and_its_signature_still_fits(self):
+        service = Service(self, "--delegate")
+        (at, old, _), site = service.voters, service.site
+        retire = ["cluster", "retire", old.id(), "--data", at.data, "--offline",
+                  at.place / "request"]
+        site.run(*retire, code=TRY_AGAIN)
+        clocks, right = Clocks(site.work), site.environment
+        clocks.file.write_bytes(struct.pack("3q", -45 * 86_400_000, 0, 0))
+        site.environment = {**right, **clocks.environment}
+        self.assertIn("set the clock",
+                      site.run(*service.operators[0].signs(retire[-1], "--yes")).stderr)
+        site.environment = right
+        site.run(*retire)
+
+    def test_a_restarted_voter_is_ready_once_it_has_caught_up_or_has_waited_for_a_quorum(self):
+        service = Service(self)
+        first, second, _ = service.voters
+        clocks = Clocks(service.site.work)
+        service.site.environment.update(clocks.environment)
+        for node in service.voters:
+            node.stop()
+            node.log_file.unlink()
+        status, body = admin(first.start().ready().data, "/readyz")
+        self.assertEqual((status, "has not caught up" in body), (503, True))
+        clocks.hurry_until("its readiness", lambda: admin(first.data, "/readyz")[0] == 200, 30)
+        second.start().ready()
+        wait_for("the next one's", lambda: admin(second.data, "/readyz")[0] == 200, pause=0.2)
+
+    def test_a_second_list_with_one_serial_is_refused_aloud(self):
+        service = Service(self)
+        at, (ann, ben) = service.voters[0], service.operators
+        service.site.run(*ann.signs())
+        with open(ben.folder / "nodes.toml", "a") as nodes:
+            nodes.write(service.site.node("super-peer", "relay", "eu").block())
+        service.site.run(*ben.signs(ben.folder / "nodes.toml"))
+        for operator, event in ((ann, "node_list.taken"), (ben, "another list has its serial")):
+            shutil.copy(operator.folder / "node_list", at.place / "new")
+            (at.place / "new").rename(at.place / "node_list")
+            wait_for(event, lambda event=event: event in at.log())
+        at.stop()
+        at.start()
+        service.assert_as_named()
+        self.assertEqual((at.data / "node_list_newest").read_bytes(), ann.list_bytes())
 
 
 if __name__ == "__main__":

@@ -1,0 +1,121 @@
+"""What several `hearth serve` have left behind: a lost folder, and a server that was replaced."""
+
+import json
+import os
+import re
+import shutil
+import socket
+import unittest
+
+from cluster import wait_for
+from servers.root_site import RootSite
+from servers.serve_test import AUTH, CONFLICT, USAGE
+
+SECOND, THIRD = "127.0.0.2:21100", "127.0.0.3:21200"
+NOBODY = 65534
+
+
+def accepts(port):
+    try:
+        socket.create_connection(("127.0.0.1", port)).close()
+    except ConnectionRefusedError:
+        return False
+    return True
+
+
+class LeftBehindTest(RootSite):
+    def add(self, name, address, *flags):
+        server = self.machine(name)
+        server.request = server.start("serve", "--public", address, "--join", self.invitation,
+                                      *flags, until=r"cluster admit '(\S+)' --root").group(1)
+        self.signed("admit", server.request)
+        server.said("Hearth serves")
+        return server
+
+    def signed(self, *arguments, **expected):
+        return self.server.operate("cluster", *arguments, "--root", self.work / "root-1.key",
+                                   **expected)
+
+    def sign_up(self, *names):
+        for name in names:
+            self.machine(name).run("account", "create", name, "--recovery-key-file", "key",
+                                   "--join", self.invitation)
+
+    def servers_on_the_page(self):
+        with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as desk:
+            desk.connect(str(next((self.server.data / "directory/overview").glob("*.sock"))))
+            desk.send(b"servers")
+            return json.loads(desk.recv(1 << 16))["servers"]
+
+    def test_a_lost_folder_is_refused_after_a_recovery_by_one_command(self):
+        second, third = self.add("second", SECOND), self.add("third", THIRD)
+        self.invitation = self.server.operate("invite")
+        self.server.stop()
+        wait_for("new leaders", lambda: all(group["leader"] for group in json.loads(
+            second.attempt("cluster", "status", "--json").stdout)["groups"]), pause=0.5)
+        self.sign_up("ann", "ben")
+        second.stop()
+        third.stop()
+
+        listed = (self.server.data / "node_list").read_bytes()
+        name = re.match(r"cluster (\S+),", self.signed("recover", "--dry-run"))[1]
+        self.assertRegex(self.signed("recover", code=USAGE), "remove directory .* at 127.0.0.2")
+        self.assertIn("give --root", self.server.operate("cluster", "recover", "--yes-lose", name,
+                                                         code=USAGE))
+        self.assertEqual((self.server.data / "node_list").read_bytes(), listed)
+        self.assertIn("cluster admit", self.signed("recover", "--yes-lose", name))
+        self.assertIn("nothing to do", self.signed("recover"))
+        self.server.start("serve", until="Hearth serves")
+        self.sign_up("cid")
+
+        log = second.data / "directory/log"
+        before = {file: file.read_bytes() for file in log.iterdir()}
+        for flags in ([], ["--public", SECOND, "--join", self.invitation]):
+            said = second.operate("serve", *flags, code=CONFLICT)
+            self.assertIn("start with an empty one", said)
+            self.assertNotIn("cluster admit", said)
+        self.assertEqual({file: file.read_bytes() for file in log.iterdir()}, before)
+
+        self.add("empty", SECOND)
+        self.sign_up("dan")
+        wait_for("a healthy cluster", lambda: self.check().returncode == 0, pause=0.5)
+
+    def test_a_retired_server_refuses_phones_until_it_is_admitted_again(self):
+        second = self.add("second", SECOND, "--domain", "homes.localhost", "--edge-port", "21443")
+        wait_for("its edge", lambda: any(each["role"] == "edge" and each["up"]
+                                         for each in self.servers_on_the_page()), pause=0.5)
+        self.signed("retire", SECOND)
+        wait_for("a closed port", lambda: not accepts(21443), pause=0.2)
+        self.assertEqual([each["up"] for each in self.servers_on_the_page()], [True, True])
+        self.signed("admit", second.request)
+        wait_for("an open port", lambda: accepts(21443), pause=0.2)
+
+        # Its folder is merely behind, so it may ask again.
+        self.signed("retire", SECOND)
+        second.stop()
+        self.sign_up("ann")
+        second.start("serve", "--public", SECOND, "--join", self.invitation, until="cluster admit")
+        self.signed("admit", second.request)
+
+    def test_a_super_peer_keeps_its_new_keys_although_no_root_key_signs_them(self):
+        self.server.stop()
+        shutil.rmtree(self.server.data / "super-peer")
+        self.server.start("serve", until="Hearth serves")
+        self.add("second", SECOND)
+        self.server.await_roles()
+        shown = json.loads(self.server.operate("cluster", "nodes", "--json"))
+        own = self.server.run("node", "status", "--json", "--data", self.server.data / "super-peer")
+        self.assertIn(json.loads(own)["id"], [node["id"] for node in shown["nodes"]])
+
+    @unittest.skipUnless(os.stat("/").st_uid == os.geteuid(), "it needs root")
+    def test_an_export_as_another_user_writes_nothing(self):
+        directory, key = self.server.data / "directory", self.work / "exports.key"
+        self.server.run("cluster", "export-key", key)
+        os.chown(directory, NOBODY, NOBODY)
+        self.assertIn("sudo -u", self.server.operate("cluster", "export", "--to", self.work,
+                                                     "--key", f"{key}.pub", code=AUTH))
+        self.assertEqual(list(directory.glob("*export")), [])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
