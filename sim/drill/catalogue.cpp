@@ -181,6 +181,10 @@ constexpr CatalogueEntry entries[] = {
      "The first six servers of the capacity plan are upgraded one at a time, under three million "
      "subscribers.",
      within},
+    {72, "old-folder-after-recovery",
+     "A directory with changes that a recovery lost turns up, and the operator admits it.", beyond},
+    {73, "old-folder-after-restore",
+     "A directory with changes that a restore lost turns up, and the operator admits it.", beyond},
 };
 
 }  // namespace

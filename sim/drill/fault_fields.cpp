@@ -67,9 +67,12 @@ struct Fields {
   void operator()(OnlyRegion auto& f) const { v.region("region", f.region); }
   void operator()(HealAll&) const {}
   void operator()(RenewNodeList&) const {}
-  void operator()(RestoreExport&) const {}
+  void operator()(RestoreExport& f) const { v.flag("readmit", f.readmit); }
   void operator()(FailExports&) const {}
-  void operator()(RecoverQuorum& f) const { v.node("survivor", f.survivor, Role::directory); }
+  void operator()(RecoverQuorum& f) const {
+    v.node("survivor", f.survivor, Role::directory);
+    v.flag("readmit", f.readmit);
+  }
   void operator()(MistypeDomain& f) const { v.nodes(f.nodes, edges); }
   void operator()(DrainNode& f) const { v.nodes(f.nodes, super_peers); }
   void operator()(SleepHome& f) const { v.nodes(f.nodes, homes); }

@@ -150,12 +150,15 @@ struct RenewNodeList {
 struct RecoverQuorum {
   static constexpr std::string_view name = "cluster.recover";
   std::string survivor;  ///< A directory's name.
+  /// A lost directory that still has its log turns up later, and the operator admits it again.
+  bool readmit = false;
   friend bool operator==(const RecoverQuorum&, const RecoverQuorum&) = default;
 };
 /// The operator follows docs/operating/backup.md: new machines replace all directories, and the
 /// first is restored from the exports.
 struct RestoreExport {
   static constexpr std::string_view name = "cluster.restore";
+  bool readmit = false;  ///< As in `RecoverQuorum`.
   friend bool operator==(const RestoreExport&, const RestoreExport&) = default;
 };
 

@@ -15,6 +15,10 @@ namespace {
 
 /// Shorter than any command takes, so that the ledger sees a group before anybody changes it.
 constexpr Millis group_poll_period{2};
+/// By then the new history has grown beside the one that was lost.
+constexpr Millis old_folder_returns_after{10'000};
+/// The operator then follows the refusal's advice.
+constexpr Millis old_folder_runs_for{15'000};
 
 bool is_directory_node(const std::unique_ptr<SimNode>& node) {
   return node->spec().role == drill::Role::directory;
@@ -79,10 +83,11 @@ Result<void> RecoveryOperator::export_from(const storage::EventLog& log) {
   return {};
 }
 
-void RecoveryOperator::restore() {
+void RecoveryOperator::restore(bool readmits) {
   const auto first = std::find_if(world_.nodes().begin(), world_.nodes().end(), is_directory_node);
   auto& node = **first;  // a run without directories never reaches its steady state
-  world_.replace_directories(nullptr);
+  left_behind_ = readmits ? find_old_folder(node) : nullptr;
+  world_.replace_directories(nullptr, left_behind_);
   const auto log = exported_.empty() ? Error{ErrorCode::not_found, "the store has no export"}
                                      : node.disk().boot();
   if (!log) {
@@ -118,8 +123,9 @@ void RecoveryOperator::restore_next(const std::shared_ptr<Restoring>& restoring)
   write(node, *restoring->log, std::move(appends), [this, &node, last] { start(node, last); });
 }
 
-void RecoveryOperator::recover(SimNode& survivor) {
-  world_.replace_directories(&survivor);
+void RecoveryOperator::recover(SimNode& survivor, bool readmits) {
+  left_behind_ = readmits ? find_old_folder(survivor) : nullptr;
+  world_.replace_directories(&survivor, left_behind_);
   const auto log = survivor.disk().boot();
   if (!log) {
     return give_up(survivor, log.error());
@@ -166,6 +172,52 @@ void RecoveryOperator::start(SimNode& voter, const std::vector<replication::Inde
   for (std::uint32_t number = 0; number < world_.groups(); ++number) {
     await_group(voter, GroupId{number}, last[number]);
   }
+  if (auto* old = std::exchange(left_behind_, nullptr)) {
+    world_.engine().befall(old_folder_returns_after,
+                           [this, old, &voter] { readmit_old_folder(*old, voter); });
+  }
+}
+
+SimNode* RecoveryOperator::find_old_folder(const SimNode& voter) {
+  for (auto* node : world_.nodes(drill::Role::directory)) {
+    if (node == &voter) {
+      continue;
+    }
+    node->crash();
+    const auto log = node->disk().boot();
+    const bool has_log = log && replication::highest_term(*log.value(), world_.groups()) > 0;
+    node->disk().crash();
+    if (has_log) {
+      return node;
+    }
+  }
+  return nullptr;
+}
+
+void RecoveryOperator::readmit_old_folder(SimNode& old, const SimNode& voter) {
+  const auto remains = [this, &old] {
+    std::vector<replication::SnapshotId> last;
+    for (std::uint32_t number = 0; old.up() && number < world_.groups(); ++number) {
+      const auto found = read_remains(*old.log(), GroupId{number});
+      last.push_back(found ? found.value().last : replication::SnapshotId{});
+    }
+    return last;
+  };
+  world_.readmit(old, false);
+  record_.count("old folders admitted");
+  world_.engine().befall(old_folder_runs_for, [this, &old, &voter, remains, before = remains()] {
+    for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+      const auto group = voter.describe(GroupId{number});
+      if (group && group->members.find(old.id()) != nullptr) {
+        return record_.violate("P1", old.name(), "is a member with a log that was given up");
+      }
+    }
+    if (old.up() && remains() != before) {
+      return record_.violate("P1", old.name(), "has changed the only copy of what was lost");
+    }
+    old.crash();
+    world_.readmit(old, true);
+  });
 }
 
 void RecoveryOperator::await_group(SimNode& voter, GroupId group, replication::Index last) {

@@ -24,9 +24,10 @@ class RecoveryOperator {
   /// Exports now and after every `period`, from the first directory that runs and can.
   void export_every(Millis period);
   /// Replaces all directories, and restores the first from the exports. That takes a while.
-  void restore();
+  /// `readmits` is the drill's key `readmit`.
+  void restore(bool readmits);
   /// Replaces all other directories, and makes `survivor` the only voter. That takes a while.
-  void recover(SimNode& survivor);
+  void recover(SimNode& survivor, bool readmits);
 
   /// Call it once, at the end of the run.
   [[nodiscard]] std::vector<drill::LostEvent> lost() { return ledger_.finish(); }
@@ -52,11 +53,15 @@ class RecoveryOperator {
   /// Starts the directories. `last` has the index that `voter` has to reach in each group.
   void start(SimNode& voter, const std::vector<replication::Index>& last);
   void await_group(SimNode& voter, GroupId group, replication::Index last);
+  /// Stops the directories but `voter`, and returns one that still has a log, or null.
+  [[nodiscard]] SimNode* find_old_folder(const SimNode& voter);
+  void readmit_old_folder(SimNode& old, const SimNode& voter);
   void give_up(const SimNode& node, const Error& why);
 
   World& world_;
   Record& record_;
   LossLedger ledger_;
+  SimNode* left_behind_ = nullptr;  ///< It returns after the next `start`.
   std::vector<StoredPiece> store_;
   std::vector<replication::SnapshotId> exported_;  ///< By group. Empty before the first export.
 };

@@ -115,11 +115,11 @@ void SimDriver::on(const drill::RenewNodeList& /*fault*/, Undo& /*undo*/) {
 }
 
 void SimDriver::on(const drill::RecoverQuorum& fault, Undo& /*undo*/) {
-  recovery_->recover(*world_.find(fault.survivor));
+  recovery_->recover(*world_.find(fault.survivor), fault.readmit);
 }
 
-void SimDriver::on(const drill::RestoreExport& /*fault*/, Undo& /*undo*/) {
-  recovery_->restore();
+void SimDriver::on(const drill::RestoreExport& fault, Undo& /*undo*/) {
+  recovery_->restore(fault.readmit);
 }
 
 }  // namespace hearth::sim

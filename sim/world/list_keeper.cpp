@@ -63,10 +63,10 @@ Result<void> ListKeeper::load(const seal::Identity& self) {
   if (auto checked = check_server(); !checked) {
     return checked;
   }
-  if (seal::is_rollback(list.serial, serial_followed_)) {
+  if (seal::is_rollback(current_.list.serial, serial_followed_)) {
     return Error{ErrorCode::value_invalid, "the node list is older than one that was followed"};
   }
-  serial_followed_ = list.serial;
+  serial_followed_ = std::max(serial_followed_, list.serial);
   stored_ = current_;
   return {};
 }

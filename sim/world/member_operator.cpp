@@ -61,6 +61,10 @@ void MemberOperator::on_survey(const replication::ClusterSurvey& survey) {
   if (step && std::holds_alternative<replication::GoalReached>(step.value())) {
     return group_done();
   }
+  if (!step && step.error().code == ErrorCode::wrong_role) {
+    group_ = groups_ - 1;  // The command refuses a log from before a recovery, and ends.
+    return group_done();
+  }
   if (step && std::holds_alternative<replication::ProposeMembers>(step.value())) {
     return give({std::get<replication::ProposeMembers>(step.value()).change},
                 [this](const replication::OperatorAnswer&) { look_again(); });

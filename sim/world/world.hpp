@@ -124,10 +124,14 @@ class World final {
   /// The operator signs `list()` again and rolls it out.
   void publish_list();
   /// The operator stops all directories and lists new machines in the place of all but `survivor`,
-  /// which may be null. They stay down. What was acknowledged may be lost from here on.
-  void replace_directories(const SimNode* survivor);
+  /// which may be null. They stay down. What was acknowledged may be lost from here on. The machine
+  /// `left_behind` is only unlisted, and keeps its keys and its disk.
+  void replace_directories(const SimNode* survivor, const SimNode* left_behind);
   /// Starts the directories after `replace_directories`, and adds the others to `voter`'s groups.
   void rebuild_directories(const SimNode& voter);
+  /// The operator lists a directory that is down, starts it, and adds it to the groups unless the
+  /// command refuses it. With `is_emptied`, it first leaves the list and gets a new folder.
+  void readmit(SimNode& directory, bool is_emptied);
   [[nodiscard]] bool has_lost_history() const { return has_lost_history_; }
   /// Since when.
   [[nodiscard]] const std::map<const SimNode*, Instant>& struck() const { return struck_; }

@@ -107,7 +107,7 @@ void World::replace(SimNode& node) {
   }
 }
 
-void World::replace_directories(const SimNode* survivor) {
+void World::replace_directories(const SimNode* survivor, const SimNode* left_behind) {
   has_lost_history_ = true;
   std::erase_if(list_.nodes.edit(), [survivor](const seal::ListedNode& entry) {
     return entry.role == Role::directory && (survivor == nullptr || entry.id() != survivor->id());
@@ -116,7 +116,7 @@ void World::replace_directories(const SimNode* survivor) {
     if (is_directory(*node)) {
       keep_down(*node);
       node->crash();
-      if (node.get() != survivor) {
+      if (node.get() != survivor && node.get() != left_behind) {
         enlist_anew(*node);
       }
     }
@@ -127,7 +127,7 @@ void World::replace_directories(const SimNode* survivor) {
 
 void World::rebuild_directories(const SimNode& voter) {
   for (const auto& node : nodes_) {
-    if (is_directory(*node)) {
+    if (is_directory(*node) && list_.find(node->id()) != nullptr) {
       node->take_list(signed_list_);
       let_start(*node);
       node->boot();
@@ -136,6 +136,22 @@ void World::rebuild_directories(const SimNode& voter) {
       }
     }
   }
+}
+
+void World::readmit(SimNode& directory, bool is_emptied) {
+  if (is_emptied) {
+    std::erase_if(list_.nodes.edit(),
+                  [&](const auto& node) { return node.id() == directory.id(); });
+    enlist_anew(directory);
+  } else {
+    list_.nodes.push_back(listed(directory.spec(), directory.member().self));
+  }
+  keep_edges(*this, list_);
+  publish_list();
+  directory.take_list(signed_list_);
+  let_start(directory);
+  directory.boot();
+  operator_.pursue({replication::GoalKind::add, directory.id(), {}});
 }
 
 bool World::operator_finishes(Millis patience) {
