@@ -201,6 +201,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
       effects.notify(play_notice(*wanted, caller, changed.value().items.front()));
     }
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
+    want_proofs_of_marked_photos();
     // The last part of an import is short. Its many marks make the lists start anew, and
     // keeping them up to date between its parts would cost as much as the import.
     if (wanted->is_import() && wanted->described().size() < imported_items_max) {

@@ -69,6 +69,7 @@ std::vector<ItemId> LibraryMachine::take(const ScanInput& input, WallTime now,
     personal_.settle(personal);
     has_personal_work_ = !personal_.advance(personal, budget);
     warm({LibraryScope::all()});
+    want_proofs_of_marked_photos();
   }
   return scan_.take_moved();
 }
@@ -144,6 +145,25 @@ void LibraryMachine::step_scan(WallTime now, const LibraryEffects& effects,
     index_.update(catalogue_.store(), touched);
     personal_.touch(touched);
   }
+}
+
+/// By its proof, a photo stays in its albums when its date and keywords are rewritten. They are
+/// looked for only when personal data has come to name other files.
+void LibraryMachine::want_proofs_of_marked_photos() {
+  const auto& known = personal_.known();
+  if (std::exchange(known_at_last_proofs_, known.size()) == known.size()) {
+    return;
+  }
+  const auto& store = catalogue_.store();
+  std::vector<Slot> photos;
+  for (const auto slot : known.slots()) {
+    const auto& entry = known.at(slot);
+    if (const auto file = entry.kind == ItemKind::image ? store.find(entry.id) : no_slot;
+        file != no_slot && store.at(file).proof == 0) {
+      photos.push_back(file);
+    }
+  }
+  scan_.proofs().add(photos, store);
 }
 
 Grant LibraryMachine::with_due_proofs(Grant link, const LibraryItems& items) {

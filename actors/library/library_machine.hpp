@@ -139,6 +139,7 @@ class LibraryMachine {
                                             const StreamRequest& request);
   [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query,
                                                 const LibraryView& view) const;
+  void want_proofs_of_marked_photos();
   [[nodiscard]] Grant with_due_proofs(Grant link, const LibraryItems& items);
   [[nodiscard]] LibraryView view_for_links(const FamilyScopes& family = {}) const;
   [[nodiscard]] std::optional<Result<ItemId>> folder_on_disk(const std::string& path) const;
@@ -155,6 +156,7 @@ class LibraryMachine {
   LibraryScan scan_;
   Arrivals arrivals_;
   std::uint64_t link_salt_ = 0;
+  std::size_t known_at_last_proofs_ = 0;  ///< See `want_proofs_of_marked_photos`.
   bool is_disk_full_ = false;
   bool is_between_scans_ = false;
   bool has_personal_work_ = false;

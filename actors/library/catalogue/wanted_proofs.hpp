@@ -11,8 +11,8 @@
 
 namespace hearth::home {
 
-/// WantedProofs are the files whose `CatalogueEntry::proof` a link needs. Hashing a whole photo is
-/// too slow for every scan, so the scanner reads just these again.
+/// WantedProofs are the files whose `CatalogueEntry::proof` a link or an album needs. Hashing a
+/// whole photo is too slow for every scan, so the scanner reads just these again.
 class WantedProofs {
  public:
   /// Each file starts one run. If it cannot be read then, a later run that passes it tries again.

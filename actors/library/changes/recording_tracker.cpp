@@ -41,8 +41,8 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
   const auto& one = known.at(before);
   const auto& other = store.at(after);
   return one.version == other.version && one.probe_version == other.probe_version &&
-         one.fingerprint == other.fingerprint && one.name() == other.name() &&
-         known.text(one.directory) == store.text(other.directory) &&
+         one.fingerprint == other.fingerprint && one.proof == other.proof &&
+         one.name() == other.name() && known.text(one.directory) == store.text(other.directory) &&
          known.text(one.folder) == store.text(other.folder) &&
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }

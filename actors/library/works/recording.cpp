@@ -167,6 +167,7 @@ Recording::Recording(const CatalogueStore& store, Slot slot)
       fingerprint(store.at(slot).fingerprint),
       disk_key(store.at(slot).disk.key),
       sound(store.at(slot).sound),
+      proof(store.at(slot).proof),
       size(store.at(slot).size),
       duration_ms(store.at(slot).duration_ms),
       disc(store.at(slot).disc),
@@ -188,9 +189,10 @@ bool is_replaced(const Recording& before, const Recording& after) {
   if (before.kind != after.kind) {
     return true;
   }
-  if (before.kind == ItemKind::image) {  // A corrected date hardly changes the size.
-    return before.taken_at_s && after.taken_at_s && before.taken_at_s != after.taken_at_s &&
-           gap_between(before.size, after.size) > 4096;
+  if (before.kind == ItemKind::image) {  // A corrected date alone hardly changes the size.
+    const bool has_same_picture = before.proof != 0 && before.proof == after.proof;
+    return !has_same_picture && before.taken_at_s && after.taken_at_s &&
+           before.taken_at_s != after.taken_at_s && gap_between(before.size, after.size) > 4096;
   }
   if (have_same_bytes(before, after) || (before.sound != 0 && before.sound == after.sound)) {
     return false;

@@ -27,6 +27,7 @@ struct Recording {
   std::uint64_t fingerprint;
   std::uint64_t disk_key;
   std::uint32_t sound;
+  std::uint32_t proof;
   std::uint64_t size;
   std::uint64_t duration_ms;
   std::uint32_t disc;
