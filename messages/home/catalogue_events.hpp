@@ -21,7 +21,7 @@ struct DiskState {
   /// the media folder or lies in it. Otherwise zero.
   std::uint16_t mount_bytes = 0;
   bool is_linked = false;  ///< The path leads through a symlinked folder.
-  /// A hash of the state of the NFO, XMP and JSON files that describe a video or a photo.
+  /// A hash of the state of the NFO, XMP, JSON and exclusion files that bear on a file.
   std::uint32_t sidecars = 0;
   friend bool operator==(const DiskState&, const DiskState&) = default;
 };
@@ -48,7 +48,7 @@ struct CatalogueEntry {
   DiskState disk = {};
   std::uint32_t sound = 0;  ///< A hash of some of its audio, which retagging keeps. Zero: unknown.
   /// A hash that new metadata keeps and that other content does not share, by which a link follows
-  /// its file. Zero: unknown. A photo gets it only when a link needs it.
+  /// its file. Zero: unknown. A photo gets it only when a link or an album needs it.
   std::uint32_t proof = 0;
   SeriesFolder series = {};
   CueSheet cue = {};  ///< Of a disc image.
@@ -68,8 +68,8 @@ struct ItemRemoved {
   ItemId item;
   friend bool operator==(const ItemRemoved&, const ItemRemoved&) = default;
 };
-/// A file that no prober can open, as it is: it is not tried again before it changes. It is no
-/// item; an item that it was before is removed first. `ItemRemoved` also ends this.
+/// A file that no prober can open, or that another program hides. It is not tried again before it
+/// changes. It is no item; an item that it was before is removed first. `ItemRemoved` ends this.
 struct FileRejected {
   ItemId item;  ///< That it would be.
   std::uint64_t size = 0;
@@ -79,6 +79,8 @@ struct FileRejected {
   std::string path = {};
   std::int64_t ctime_ns = 0;
   std::uint32_t probe_version = 0;
+  /// The `DiskState::sidecars` under which the file is hidden. Zero: it cannot be opened.
+  std::uint32_t hidden_stamp = 0;
   friend bool operator==(const FileRejected&, const FileRejected&) = default;
 };
 /// Stream "catalogue".

@@ -234,7 +234,7 @@ struct ItemRemoved {
 }
 
 struct FileRejected {
-  # A file that no prober can open; not tried again before it changes.
+  # A file that was probed and is no item; not tried again before it changes.
   item @0 :Data $Codec.id("ItemId");
   size @1 :UInt64;
   mtimeNs @2 :Int64;
@@ -243,6 +243,7 @@ struct FileRejected {
   path @5 :Data $Codec.path;
   ctimeNs @6 :Int64;
   probeVersion @7 :UInt32;
+  hiddenStamp @8 :UInt32;
 }
 
 struct CatalogueEvent $Codec.record {

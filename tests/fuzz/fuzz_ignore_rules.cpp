@@ -1,4 +1,4 @@
-// Any bytes as a .hearthignore file, against paths that make its patterns backtrack.
+// Any bytes as an exclusion file, against paths that make its patterns backtrack.
 
 #include "messages/base/check.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
@@ -10,7 +10,12 @@
 namespace fuzz_ignore_rules {
 
 int test_one_input(const std::uint8_t* data, std::size_t size) {
-  const hearth::home::IgnoreRules rules({reinterpret_cast<const char*>(data), size}, "", nullptr);
+  using hearth::home::PatternSyntax;
+  hearth::home::IgnoreRules rules({reinterpret_cast<const char*>(data), size}, "", nullptr,
+                                  size % 2 == 0 ? PatternSyntax::gitignore : PatternSyntax::plex);
+  if (size % 3 == 0) {
+    rules.drop_catch_alls();
+  }
   std::string deep;
   for (int level = 0; level < 32; ++level) {
     deep += "a/";

@@ -231,7 +231,8 @@ void CatalogueMachine::decide_on(const FileBroken& broken, ScanOutcome& outcome)
                         file.folder,
                         file.path,
                         file.disk.ctime_ns,
-                        broken.probe_version};
+                        broken.probe_version,
+                        broken.hidden_stamp};
   const auto known = store_.rejected().find(rejected.item);
   if (known == store_.rejected().end() || known->second != rejected) {
     outcome.events.push_back(std::move(rejected));
@@ -451,13 +452,14 @@ std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScop
   }
   for (const auto& [id, file] : store_.rejected()) {
     if (is_rejected_in(scope, file)) {
-      known.emplace_back(item_id_of(file.folder, file.path),
-                         KnownFile{.size = file.size,
-                                   .mtime_ns = file.mtime_ns,
-                                   .inode = file.inode,
-                                   .disk = {file.ctime_ns},
-                                   .probe_version = file.probe_version,
-                                   .rejected = true});
+      known.emplace_back(
+          item_id_of(file.folder, file.path),
+          KnownFile{.size = file.size,
+                    .mtime_ns = file.mtime_ns,
+                    .inode = file.inode,
+                    .disk = {.ctime_ns = file.ctime_ns, .sidecars = file.hidden_stamp},
+                    .probe_version = file.probe_version,
+                    .rejected = true});
     }
   }
   sort_by_place(known);

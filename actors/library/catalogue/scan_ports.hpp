@@ -46,10 +46,11 @@ struct FileProbed {
   std::uint32_t proof = 0;
 };
 
-/// A file with a media extension that no prober can open.
+/// A file with a media extension that no prober can open, or that has turned out to be hidden.
 struct FileBroken {
   FileSeen file;
   std::uint32_t probe_version = 0;
+  std::uint32_t hidden_stamp = 0;  ///< As in `FileRejected`.
 };
 
 /// A file that did not change itself, beside which a folder cover came, went or changed its name.
@@ -139,7 +140,7 @@ struct KnownFile {
   std::uint32_t subtitles_hash = 0;
   std::uint32_t probe_version = 0;
   bool embedded_art = false;  ///< It has its own cover: folder covers do not matter.
-  bool rejected = false;      ///< No prober could open it; all else is as for an item.
+  bool rejected = false;      ///< It is no item. If it is hidden, `disk.sidecars` is not zero.
   bool is_video = false;
   std::uint64_t fingerprint = 0;
   bool has_proof = false;    ///< See `CatalogueEntry`. If the file changes, it gets a new one.

@@ -40,6 +40,7 @@ inline constexpr TextTag text_tags[] = {
     {"barcode", "barcode wmbarcode upc", TagLevel::album},
     {"bpm", "bpm tbpm tmpo wmbeatsperminute", TagLevel::track, false},
     {"camera", "camera"},
+    {"caption", "caption", TagLevel::track},
     {"catalognumber", "catalognumber wmcatalogno", TagLevel::album},
     {"comment", "comment ©cmt"},
     {"composer", "composer tcom ©wrt wmcomposer imus"},

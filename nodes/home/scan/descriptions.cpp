@@ -307,7 +307,14 @@ std::unique_ptr<Descriptions> FolderDescriptions::of(std::string_view name,
     const auto lower = ascii_lower(name);
     const auto xmp = path_named(lower + ".xmp");
     add(xmp.empty() ? path_named(film_key(name) + ".xmp") : xmp);
-    add(takeout_path(lower));
+    auto takeout = takeout_path(lower);
+    // The video of a Live Photo has no JSON file, and is deleted or locked with its still.
+    for (const auto* extension : {".heic", ".jpg", ".jpeg"}) {
+      if (is_video && takeout.empty()) {
+        takeout = takeout_path(film_key(name) + extension);
+      }
+    }
+    add(takeout);
     add(is_video ? nfo_path(name, found->is_alone) : std::string());
   }
   add(is_video ? series_nfo_ : std::string());
@@ -342,6 +349,11 @@ void apply_descriptions(const Descriptions* descriptions, std::string_view own_t
   }
   if (item.kind == ItemKind::image || facts.role == VideoRole::clip) {
     date_by_evidence(read, is_from_camera, known.is_poster, probed);
+    for (const auto* sidecar : {read.takeout, read.xmp}) {
+      if (sidecar != nullptr && sidecar->details.tags.contains("caption")) {
+        item.details.tags["caption"] = sidecar->details.tag("caption");
+      }
+    }
   } else {
     item.details.clock = ClockKind::unknown;  // A film's date says nothing about the family's zone.
   }

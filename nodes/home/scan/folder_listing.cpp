@@ -37,8 +37,8 @@ std::optional<FolderListing> read_listing(int fd, const std::function<bool()>& s
   return listing;
 }
 
-PassedOver drop_skipped(const std::string& path, FolderListing& listing, const IgnoreRules* rules,
-                        std::vector<std::string>& ignored_folders) {
+PassedOver drop_skipped(const std::string& root, const std::string& path, FolderListing& listing,
+                        const Exclusions& exclusions, HiddenPlaces& hidden) {
   PassedOver passed;
   for (const bool is_folder : {false, true}) {
     std::erase_if(is_folder ? listing.folders : listing.files, [&](const std::string& name) {
@@ -49,12 +49,14 @@ PassedOver drop_skipped(const std::string& path, FolderListing& listing, const I
         ++passed.system;
         return true;
       }
-      const bool is_ignored = rules != nullptr && rules->ignores(join_path(path, name), is_folder);
-      passed.ignored += is_ignored ? 1U : 0U;
-      if (is_ignored && is_folder) {
-        ignored_folders.push_back(join_path(path, name));
+      auto reason = exclusions.reason_for(name, is_folder, Hides::everything);
+      if (reason.empty() && is_folder && is_apple_derivative(path.empty() ? root : path, name)) {
+        reason = hidden_by_apple;
       }
-      return is_ignored;
+      if (!reason.empty()) {
+        hidden[join_path(path, name)] = {reason, is_folder};
+      }
+      return !reason.empty();
     });
   }
   return passed;

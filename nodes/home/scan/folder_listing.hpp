@@ -1,8 +1,8 @@
 #pragma once
 
+#include "nodes/home/scan/exclusions.hpp"
 #include "nodes/home/scan/scan_ledger.hpp"
 #include "nodes/home/scan/sidecars.hpp"
-#include "nodes/home/scan/skip_rules.hpp"
 
 #include <functional>
 #include <optional>
@@ -15,9 +15,10 @@ namespace hearth::home {
 [[nodiscard]] std::optional<FolderListing> read_listing(int fd,
                                                         const std::function<bool()>& stopped);
 
-/// Drops the names that the library leaves out, and counts them.
-PassedOver drop_skipped(const std::string& path, FolderListing& listing, const IgnoreRules* rules,
-                        std::vector<std::string>& ignored_folders);
+/// Drops the names that the library leaves out of the folder `path` in `root`. It counts the
+/// housekeeping among them, and adds the others to `hidden`.
+PassedOver drop_skipped(const std::string& root, const std::string& path, FolderListing& listing,
+                        const Exclusions& exclusions, HiddenPlaces& hidden);
 
 // Programs keep their caches, mail and wastebasket in the hidden folders of a home folder. Hidden
 // folders elsewhere are the owner's own, and are read.

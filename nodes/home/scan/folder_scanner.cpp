@@ -111,6 +111,8 @@ class FolderScanner {
       mallctl("arena.4096.purge", nullptr, nullptr, nullptr, 0);
     }
     report(order, finished);
+    ledger_.name_hidden(order.scope.folder,
+                        finished);  // They are no faults, and stay out of the log.
     send(std::move(finished));
   }
 

@@ -9,6 +9,7 @@
 #include "nodes/home/scan/disc_playlist.hpp"
 #include "nodes/home/scan/disk_status.hpp"
 #include "nodes/home/scan/folder_listing.hpp"
+#include "nodes/home/scan/hidden_media.hpp"
 #include "nodes/home/scan/move_origins.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
@@ -32,7 +33,6 @@ namespace {
 
 using Status = struct statx;
 
-constexpr std::size_t ignore_file_bytes_max = std::size_t{64} << 10U;
 constexpr std::size_t walk_depth_max = 256;
 /// A file that was written so recently may be half written, in a folder that had no watch yet.
 constexpr Millis freshly_written{200};
@@ -49,7 +49,7 @@ class Walk {
   Findings run() {
     auto& walked = found_.walked;
     walked.leads_outside = context_.leads_outside && context_.leads_outside(root_);
-    walked.leads_outside ? unreadable({}) : visit(nullptr, {}, nullptr);
+    walked.leads_outside ? unreadable({}) : visit(nullptr, {}, {});
     confirm_moves(found_, is_present_);
     for (std::size_t i = 0; i < is_present_.size(); ++i) {
       if (!is_present_[i] && !order_.known[i].second.rejected) {
@@ -64,7 +64,7 @@ class Walk {
   }
 
  private:
-  void visit(FoundFolder* parent, const std::string& path, const IgnoreRules* rules) {
+  void visit(FoundFolder* parent, const std::string& path, const Exclusions& outer) {
     bool is_link = false;
     auto fd = open_folder(parent, path, is_link);
     if (!fd) {
@@ -83,26 +83,22 @@ class Walk {
       return;
     }
     auto& folder = add_folder(parent, path, fd.get(), *listing, is_link);
-    std::optional<IgnoreRules> own_rules;
-    if (!read_rules(path, *listing, rules, own_rules)) {
+    const auto exclusions = exclusions_in(path, *listing, outer);
+    if (!exclusions) {
       unreadable(path);  // Listing it might show what the owner wants hidden.
       return;
     }
-    // A blank file at the top is about to be edited, and must not empty the library.
-    if (own_rules && own_rules->is_blank() && parent != nullptr) {
-      context_.ledger.passed_over[path].ignored = 1;
-      found_.walked.ignored.push_back(path);
-      has_content_ = true;
+    if (const auto reason = exclusions->reason_for_folder(); !reason.empty()) {
+      hide(path, {reason, true});
       return;
     }
-    rules = own_rules ? &*own_rules : rules;
-    take_files(folder, fd.get(), *listing, rules);
+    take_files(folder, fd.get(), *listing, *exclusions);
     fd.reset();
     for (const auto& name : listing->folders) {
       if (const auto below = join_path(path, name); !order_.scope.reaches(below)) {
         has_content_ = true;
       } else if (!context_.stopped()) {
-        visit(&folder, below, rules);
+        visit(&folder, below, *exclusions);
       }
     }
   }
@@ -196,38 +192,29 @@ class Walk {
     return folder;
   }
 
-  /// False: the folder has an ignore file that cannot be read.
-  bool read_rules(const std::string& path, const FolderListing& listing, const IgnoreRules* outer,
-                  std::optional<IgnoreRules>& rules) const {
-    const auto name = std::ranges::find_if(listing.files, is_ignore_file);
-    if (name == listing.files.end()) {
-      return std::ranges::none_of(listing.folders, is_ignore_file);  // Symlinks are among them.
-    }
-    const auto opened = open_media_file(root_, join_path(path, *name), context_.follow_symlinks);
-    const auto* file = std::get_if<MediaFile>(&opened);
-    if (file == nullptr || file->identity.size > ignore_file_bytes_max) {
-      return false;
-    }
-    std::string content(file->identity.size, ' ');
-    if (::read(file->fd.get(), content.data(), content.size()) != std::ssize(content)) {
-      return false;
-    }
-    rules.emplace(content, path, outer);
-    return true;
+  [[nodiscard]] std::optional<Exclusions> exclusions_in(const std::string& path,
+                                                        const FolderListing& listing,
+                                                        const Exclusions& outer) const {
+    return outer.enter(path, listing, [&](const std::string& file) {
+      auto text = read_exclusion_file(root_, file, context_.follow_symlinks);
+      if (path.empty() && text == ExclusionText(OpenFailure::unreadable)) {
+        problem(file, "unreadable");
+      }
+      return text;
+    });
   }
 
   /// Lists a folder of subtitles or artwork.
-  FolderListing list_aside(const std::string& path, bool is_linked,
-                           const IgnoreRules* rules) const {
+  FolderListing list_aside(const std::string& path, bool is_linked, const Exclusions& outer) const {
     const auto opened = open_media_folder(root_, path, is_linked);
     const auto* fd = std::get_if<UniqueFd>(&opened);
     auto listing = fd == nullptr ? std::nullopt : read_listing(fd->get(), context_.stopped);
-    std::optional<IgnoreRules> own;
-    if (!listing || !read_rules(path, *listing, rules, own) || (own && own->is_blank())) {
+    const auto own = listing ? exclusions_in(path, *listing, outer) : std::nullopt;
+    if (!listing || !own || !own->reason_for_folder().empty()) {
       return {};
     }
-    std::vector<std::string> ignored;
-    drop_skipped(path, *listing, own ? &*own : rules, ignored);
+    HiddenPlaces unused;
+    drop_skipped(root_, path, *listing, *own, unused);
     return std::move(*listing);
   }
 
@@ -242,13 +229,22 @@ class Walk {
     return is_usable ? stable_hash(written, time_ns(status.stx_ctime)) | 1U : 0;
   }
 
-  void take_files(FoundFolder& folder, int fd, FolderListing& listing, const IgnoreRules* rules) {
+  PassedOver drop_unwanted(const std::string& path, FolderListing& listing,
+                           const Exclusions& exclusions) {
     const bool is_home = has_settings_of_user(listing);
-    const auto hidden =
-        is_home || is_own_home(join_path(root_, folder.path)) ? drop_hidden(listing) : 0;
-    auto passed = drop_skipped(folder.path, listing, rules, found_.walked.ignored);
-    passed.system += hidden;
-    has_content_ = has_content_ || passed.ignored != 0 || is_home;
+    const auto dotted = is_home || is_own_home(join_path(root_, path)) ? drop_hidden(listing) : 0;
+    HiddenPlaces hidden;
+    auto passed = drop_skipped(root_, path, listing, exclusions, hidden);
+    passed.system += dotted;
+    has_content_ = has_content_ || is_home;
+    for (const auto& [dropped, place] : hidden) {
+      hide(dropped, place);
+    }
+    return passed;
+  }
+
+  void take_files(FoundFolder& folder, int fd, FolderListing& listing, const Exclusions& rules) {
+    auto passed = drop_unwanted(folder.path, listing, rules);
     const SidecarDisk disk{
         [&](const std::string& path) { return list_aside(path, folder.disk.is_linked, rules); },
         [this](const std::string& path) { return sidecar_state(path) != 0; }};
@@ -269,10 +265,11 @@ class Walk {
     const LyricsFiles lyrics(folder.path, listing, disk);
     const bool is_in_scope = order_.scope.contains(folder.path);
     const auto others = take_other_files(listing);
-    for (auto& name : std::exchange(listing.files, {})) {
+    HiddenMedia hidden(rules, listing);
+    for (const auto& name : listing.files) {
       has_content_ = true;
       const auto* type = media_type_of(name);
-      FoundFile file{&folder, std::move(name), type, nullptr, nullptr};
+      FoundFile file{&folder, name, type, nullptr, nullptr};
       const bool is_wanted = is_in_scope || order_.scope.paths.contains(file.path());
       // A file outside the scope still decides which of the others count as skipped.
       if (context_.stopped() || (!is_wanted && others.empty() && type->prober != Prober::streams)) {
@@ -287,10 +284,13 @@ class Walk {
       }
       file.descriptions = descriptions.of(file.name, *type);
       used_.note(file);
-      if (is_wanted) {
+      if (is_wanted && hidden.mark(file)) {
+        hide(file.path(), {reason_for_hiding(file)});
+      } else if (is_wanted) {
         take_file(std::move(file), fd, cues);
       }
     }
+    listing.files = {};
     used_.count_unused(folder.path, others, passed);
     if (passed != PassedOver{}) {
       context_.ledger.passed_over[folder.path] = passed;
@@ -369,8 +369,11 @@ class Walk {
       return false;
     }
     const auto subtitles = file.sidecars ? paths_hash(file.sidecars->subtitle_paths) : 0;
-    return known->rejected ? known->disk.ctime_ns == disk.ctime_ns
-                           : known->disk == disk && known->subtitles_hash == subtitles;
+    if (known->rejected) {
+      return known->disk.ctime_ns == disk.ctime_ns &&
+             (known->disk.sidecars == 0 || known->disk.sidecars == disk.sidecars);
+    }
+    return known->disk == disk && known->subtitles_hash == subtitles;
   }
 
   /// If so, the watcher will name the file again.
@@ -391,7 +394,9 @@ class Walk {
     keep(file, place);
     context_.watcher.take_written(file.path());
     const auto cover = file.cover(file.known->is_video);
-    if (file.known->rejected) {
+    if (file.known->rejected && file.known->disk.sidecars != 0) {
+      hide(file.path(), {reason_for_hiding(file)});
+    } else if (file.known->rejected) {
       problem(file.path(), "broken");
     } else if (!file.known->embedded_art && paths_hash({&cover, 1}) != file.known->art_hash) {
       found_.covers.push_back({file.known->id, cover, extension_of_cover(cover)});
@@ -435,6 +440,14 @@ class Walk {
     found_.walked.unreadable.push_back(path);
   }
 
+  void hide(const std::string& path, HiddenPlace place) {
+    context_.ledger.hidden[path] = place;
+    has_content_ = true;
+    if (place.is_folder) {
+      found_.walked.ignored.push_back(path);
+    }
+  }
+
   void problem(const std::string& path, std::string_view reason) const {
     context_.ledger.problems[path] = reason;
   }
@@ -450,25 +463,6 @@ class Walk {
 };
 
 }  // namespace
-
-std::string FoundFile::cover(bool is_video) const {
-  if (type->prober == Prober::picture || type->prober == Prober::playlist) {
-    return {};
-  }
-  if (!is_video || !descriptions) {
-    return sidecars && !sidecars->poster.empty() ? sidecars->poster : folder->cover;
-  }
-  // The cover of a folder would make all its videos look alike. A "-thumb" is no upright poster.
-  const auto& own = sidecars->poster;
-  const bool takes_cover = descriptions->is_alone && !folder->cover.empty() &&
-                           (own.empty() || film_key(own).ends_with("-thumb"));
-  return takes_cover ? folder->cover : own;
-}
-
-std::string extension_of_cover(std::string_view path) {
-  const auto* type = media_type_of(path);
-  return type == nullptr ? std::string{} : std::string{type->extension};
-}
 
 DiskState disk_state_of(int fd, const FoundFolder& folder) {
   Status status{};

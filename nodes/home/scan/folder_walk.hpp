@@ -50,13 +50,19 @@ struct FoundFile {
   std::uint32_t cue_stamp = 0;
   std::unique_ptr<CueSheet> cue = {};
   std::unique_ptr<MovedFile> moved = {};
+  bool is_hidden_if_music = false;  ///< By an exclusion file, as is the next.
+  bool is_hidden_if_photo = false;
 
   [[nodiscard]] bool needs_proof() const {
     return known != nullptr && (known->has_proof || known->wants_proof);
   }
+  /// They change a stamp, so that the file is judged anew. The lowest bit stays as it is.
+  [[nodiscard]] std::uint32_t exclusion_bits() const {
+    return (is_hidden_if_music ? 2U : 0U) | (is_hidden_if_photo ? 4U : 0U);
+  }
   /// For `DiskState::sidecars`.
   [[nodiscard]] std::uint32_t sidecars_stamp() const {
-    return descriptions ? descriptions->stamp : cue_stamp;
+    return descriptions ? descriptions->stamp : cue_stamp ^ exclusion_bits();
   }
   [[nodiscard]] std::string path() const { return join_path(folder->path, name); }
   /// The path of its poster or cover. Pictures and playlists have none.

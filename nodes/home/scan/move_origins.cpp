@@ -9,7 +9,8 @@ std::unique_ptr<MovedFile> MoveOrigins::find(const FoundFile& file, const FileId
   const bool was_renamed = watcher_.take_renamed(file.path());
   // Only an odd key is unique. What a video or a described photo is follows from its path together
   // with answers of the prober that are not stored.
-  if (file.known != nullptr || !is_inode_key(disk.key) || file.descriptions) {
+  if (file.known != nullptr || !is_inode_key(disk.key) || file.descriptions ||
+      file.exclusion_bits() != 0) {
     return nullptr;
   }
   if (by_key_.empty()) {

@@ -215,6 +215,7 @@ Bytes encode_probe_answer(ProbeAnswer answer) {
   if (answer.readable) {
     clean(answer);
     swap_fields(answer, sent.entries.emplace_back());
+    sent.rejected.resize(answer.is_hidden ? 1 : 0);
   }
   return encode(sent);
 }
@@ -228,6 +229,7 @@ Result<ProbeAnswer> decode_probe_answer(BytesView bytes) {
   answer.readable = !received.value().entries.empty();
   if (answer.readable) {
     swap_fields(answer, received.value().entries.front());
+    answer.is_hidden = !received.value().rejected.empty();
     clean(answer);
   }
   const bool known_art = answer.art_extension.empty() || is_picture_extension(answer.art_extension);

@@ -25,7 +25,8 @@ inline constexpr std::uint32_t picture_decoder_version = 3;
 /// all versions above by two when a text tag is removed.
 [[nodiscard]] constexpr std::uint32_t probe_version_of(const MediaType& type) {
   const auto seen = type.mime.starts_with("image/") ? picture_decoder_version : decoder_version;
-  return (type.mime.starts_with("audio/") ? song_decoder_version : seen) +
+  // The tag "caption" is for pictures, so it is no reason to read all songs again.
+  return (type.mime.starts_with("audio/") ? song_decoder_version - 1 : seen) +
          static_cast<std::uint32_t>(std::size(text_tags));
 }
 
@@ -53,6 +54,7 @@ struct ProbeAnswer {
   CueSheet cue = {};        ///< The one inside the file.
   std::uint32_t proof =
       0;  ///< As in `CatalogueEntry`. Zero also if the file has nothing that proves.
+  bool is_hidden = false;  ///< Of a description: its file is in a bin or a locked folder.
 
   friend bool operator==(const ProbeAnswer&, const ProbeAnswer&) = default;
 };
@@ -66,7 +68,7 @@ inline constexpr std::size_t art_bytes_max = std::size_t{16} << 20U;
 [[nodiscard]] std::string_view mime_of(const MediaType& type, const ProbeAnswer& answer);
 
 /// A `CatalogueSnapshot` with one entry, or with none for a file that is not readable. The entry's
-/// extension is `true_extension`.
+/// extension is `true_extension`. With `is_hidden`, it also has one rejected file.
 [[nodiscard]] Bytes encode_probe_answer(ProbeAnswer answer);
 
 /// Numbers that make no sense become 0, texts are cleaned: what comes out may be shown to anyone.

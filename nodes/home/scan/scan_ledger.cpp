@@ -1,6 +1,12 @@
 #include "nodes/home/scan/scan_ledger.hpp"
 
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
+#include "nodes/home/scan/skip_rules.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
 
 namespace hearth::home {
 
@@ -18,6 +24,7 @@ std::string_view ScanLedger::note_lost_prober(const std::string& path, std::int6
 void ScanLedger::forget(const StartScan& order) {
   const auto is_reached = [&](const auto& entry) { return order.scope.reaches(entry.first); };
   std::erase_if(passed_over, is_reached);
+  std::erase_if(hidden, is_reached);
   std::erase_if(problems, is_reached);
   std::erase_if(link_targets, is_reached);
   if (order.is_requested) {
@@ -40,12 +47,30 @@ void ScanLedger::report(const std::string& folder, ScanFinished& finished) const
   for (const auto& [path, names] : passed_over) {
     counts["not_media"] += names.not_media;
     counts["system"] += names.system;
-    counts["ignored"] += names.ignored;
     counts["subtitle"] += names.subtitle;
+  }
+  for (const auto& [path, place] : hidden) {
+    ++counts[place.reason];
   }
   for (const auto& [reason, count] : counts) {
     if (count != 0) {
       finished.skipped.push_back({std::string(reason), count});
+    }
+  }
+}
+
+void ScanLedger::name_hidden(const std::string& folder, ScanFinished& finished) const {
+  constexpr std::size_t named_max = 100;  // An answer must keep its room for damaged files.
+  const auto problems_max = std::min(finished.problems.size() + named_max, scan_problems_max);
+  std::set<std::pair<std::string_view, std::string_view>> sampled;
+  for (const bool takes_folders : {true, false}) {
+    for (const auto& [path, place] : hidden) {
+      if (finished.problems.size() < problems_max && place.reason != own_exclusion &&
+          place.is_folder == takes_folders &&
+          (place.is_folder || sampled.emplace(split_path(path).first, place.reason).second)) {
+        const auto whole = join_path(folder, path).substr(0, limits::path_bytes_max);
+        finished.problems.push_back({Bytes(whole.begin(), whole.end()), std::string(place.reason)});
+      }
     }
   }
 }

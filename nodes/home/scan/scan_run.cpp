@@ -5,6 +5,7 @@
 #include "messages/base/legacy_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/scan/cue_files.hpp"
+#include "nodes/home/scan/hidden_media.hpp"
 #include "nodes/home/scan/song_files.hpp"
 
 #include <algorithm>
@@ -276,8 +277,9 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
     batch_.broken.push_back({std::move(task.seen), probe_version_of(*task.file.type)});
     return;
   }
-  if (task.file.type->prober != Prober::playlist) {
-    show_folders(task.file.folder);
+  if (is_hidden_by_takeout(task.file, order_.scope.folder)) {
+    hide(task.file, std::move(task.seen));
+    return;
   }
   apply_cue_sheet(task.file.cue.get(), answer);
   FileProbed probed{std::move(task.seen), item_of(task.file, answer), {}};
@@ -304,7 +306,20 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
   }
   probed.cue = std::move(answer.cue);
   apply_descriptions(task.file.descriptions.get(), answer.title, probed);
+  if (is_excluded(task.file, probed.item)) {
+    hide(task.file, std::move(probed.file));
+    return;
+  }
+  if (task.file.type->prober != Prober::playlist) {
+    show_folders(task.file.folder);
+  }
   batch_.probed.push_back(std::move(probed));
+}
+
+void ScanRun::hide(const FoundFile& file, FileSeen seen) {
+  context_.ledger.hidden[seen.path] = {reason_for_hiding(file)};
+  const auto stamp = std::max(seen.disk.sidecars, 1U);  // Zero would call the file broken.
+  batch_.broken.push_back({std::move(seen), probe_version_of(*file.type), stamp});
 }
 
 void ScanRun::show_folders(FoundFolder* folder) {

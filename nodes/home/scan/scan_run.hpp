@@ -39,6 +39,7 @@ class ScanRun final {
   [[nodiscard]] bool read_description(ProbeLane::Task& task, ProbeAnswer& answer);
   void finish_probe(ProbeLane::Task task, ProbeAnswer answer);
   void collect();
+  void hide(const FoundFile& file, FileSeen seen);
   void show_folders(FoundFolder* folder);
   void report_folder(FoundFolder& folder);
   void give_batch();

@@ -31,6 +31,8 @@ constexpr auto housekeeping_names = std::to_array<std::string_view>({
     // Linux, Android and photo managers.
     ".trash", "lost+found", "lost.dir", ".thumbnails", ".thumbnail", ".thumbs", ".thumb", ".cache",
     ".sh_thumbnails", ".dtrash", ".picasaoriginals", ".actors", "extrathumbs",
+    // The bins of Android's galleries, WhatsApp's statuses, and Plex's unfinished files.
+    ".globaltrash", ".trashbin", ".dustbin", ".statuses", ".grab", ".inprogress",
     // Sync tools.
     ".stversions", ".stfolder", ".sync", ".dropbox.cache", ".git", ".svn", ".rsync-partial"});
 constexpr auto housekeeping_prefixes = std::to_array<std::string_view>({
@@ -69,6 +71,32 @@ bool matches_parts(const std::vector<std::string>& parts, const std::vector<std:
 
 }  // namespace
 
+const ExclusionFile* exclusion_file_named(std::string_view name) {
+  if (!name.starts_with('.')) {
+    return nullptr;
+  }
+  if (name == ".hearthignore.txt") {  // Notepad adds ".txt" to the name, and Windows hides that.
+    name = name.substr(0, name.rfind('.'));
+  }
+  const auto* found = std::ranges::find(exclusion_files, name, &ExclusionFile::name);
+  return found == exclusion_files.end() ? nullptr : found;
+}
+
+bool is_apple_derivative(std::string_view folder, std::string_view name) {
+  const auto dot = folder.rfind('.');
+  return dot != std::string_view::npos && folder.ends_with("library") &&
+         is_one_of(folder.substr(dot + 1),
+                   "photoslibrary photolibrary migratedphotolibrary aplibrary") &&
+         !is_one_of(ascii_lower(name), "originals masters");
+}
+
+bool is_takeout_bin(std::string_view name) {
+  constexpr auto names = std::to_array<std::string_view>(
+      {"trash", "bin", "locked folder", "papierkorb", "gesperrter ordner", "corbeille",
+       "dossier verrouillé", "papelera", "carpeta bloqueada"});
+  return std::ranges::count(names, comparable_name(name)) != 0;
+}
+
 bool is_housekeeping(std::string_view name) {
   // Only in capitals, because "Recycler" and "Recycled" are albums too.
   if (name == "RECYCLER" || name == "RECYCLED") {
@@ -87,21 +115,23 @@ bool is_wastebasket(std::string_view path, const std::vector<std::string>& subfo
          std::ranges::binary_search(subfolders, "files");
 }
 
-IgnoreRules::IgnoreRules(std::string_view content, std::string folder, const IgnoreRules* outer)
-    : folder_(std::move(folder)), outer_(outer) {
+IgnoreRules::IgnoreRules(std::string_view content, std::string folder,
+                         std::shared_ptr<const IgnoreRules> outer, PatternSyntax syntax)
+    : folder_(std::move(folder)), outer_(std::move(outer)) {
   for (auto& line : split_at_any(decode_any_text(content), "\r\n")) {
     line.erase(line.find_last_not_of(" \t") + 1);
     line.erase(0, line.find_first_not_of(" \t"));
     is_blank_ = is_blank_ && line.empty();
     if (!line.empty() && line.front() != '#') {
-      add(comparable_name(line));
+      add(comparable_name(line), syntax);
     }
   }
 }
 
-void IgnoreRules::add(std::string line) {
+void IgnoreRules::add(std::string line, PatternSyntax syntax) {
+  const bool is_plex = syntax == PatternSyntax::plex;
   Pattern pattern;
-  pattern.is_negated = line.starts_with('!');
+  pattern.is_negated = !is_plex && line.starts_with('!');
   line.erase(0, pattern.is_negated ? 1 : 0);
   for (auto at = line.find('\\'); at != std::string::npos; at = line.find('\\', at + 1)) {
     if (std::string_view("#![]? ").find(line[at + 1]) == std::string_view::npos) {
@@ -110,18 +140,33 @@ void IgnoreRules::add(std::string line) {
   }
   pattern.is_for_folders = line.ends_with('/');
   pattern.parts = split_at_any(line, "/");
-  if (pattern.parts.size() == 1 && !line.starts_with('/')) {
+  pattern.is_for_files = is_plex && line.find('/') == std::string::npos;
+  if (is_plex ? pattern.is_for_files : pattern.parts.size() == 1 && !line.starts_with('/')) {
     pattern.parts.insert(pattern.parts.begin(), "**");
   }
   std::erase(pattern.parts, ".");
   patterns_.push_back(std::move(pattern));
 }
 
+void IgnoreRules::drop_catch_alls() {
+  const auto is_wildcard = [](const std::string& part) {
+    return part == "*" || part == "**" || part == "*.*";
+  };
+  if (std::ranges::none_of(patterns_, &Pattern::is_negated)) {
+    std::erase_if(patterns_, [&](const Pattern& pattern) {
+      const auto& parts = pattern.parts;
+      return !pattern.is_for_folders && std::ranges::all_of(parts, is_wildcard) &&
+             std::ssize(parts) - std::ranges::count(parts, "**") <= 1;
+    });
+  }
+}
+
 bool IgnoreRules::ignores(std::string_view path, bool is_folder) const {
   auto names = split_at_any(path.substr(folder_.size()), "/");
   std::ranges::transform(names, names.begin(), comparable_name);
   for (auto pattern = patterns_.rbegin(); pattern != patterns_.rend(); ++pattern) {
-    if ((is_folder || !pattern->is_for_folders) && matches_parts(pattern->parts, names)) {
+    const bool applies = is_folder ? !pattern->is_for_files : !pattern->is_for_folders;
+    if (applies && matches_parts(pattern->parts, names)) {
       return !pattern->is_negated;
     }
   }

@@ -2,16 +2,64 @@
 
 #include "messages/base/split.hpp"
 
+#include <array>
+#include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace hearth::home {
 
-/// Notepad adds ".txt" to the name, and Windows hides that.
+enum class Hides : std::uint8_t {
+  everything,
+  music,   ///< Songs, but no audiobooks.
+  photos,  ///< Photos and the family's clips, but no films, covers or posters.
+};
+
+enum class PatternSyntax : std::uint8_t {
+  gitignore,
+  plex,  ///< Nothing is negated, and a pattern without a slash matches only files.
+  none,  ///< The content does not matter.
+};
+
+/// ExclusionFile is a kind of file by which a program is told to pass over a folder or parts of it.
+struct ExclusionFile {
+  std::string_view name;
+  std::string_view reason;  ///< The stable word in a scan's summary.
+  PatternSyntax syntax = PatternSyntax::gitignore;
+  Hides hides = Hides::everything;
+};
+
+inline constexpr std::string_view own_exclusion = "ignored";
+inline constexpr std::string_view hidden_by_android = "android";
+inline constexpr std::string_view hidden_by_navidrome = "navidrome";
+inline constexpr std::string_view hidden_by_apple = "apple_photos";
+inline constexpr std::string_view hidden_by_google = "google_photos";
+
+/// Sources: Jellyfin's "Excluding Files and Directories", `Filter.py` of Plex's scanners,
+/// Navidrome's `IgnoreChecker`, and `FileUtils.isDirectoryHidden` of Android's MediaProvider.
+inline constexpr auto exclusion_files = std::to_array<ExclusionFile>({
+    {".hearthignore", own_exclusion},
+    {".ignore", "jellyfin"},
+    {".embyignore", "emby"},
+    {".plexignore", "plex", PatternSyntax::plex},
+    {".ndignore", hidden_by_navidrome, PatternSyntax::gitignore, Hides::music},
+    {".nomedia", hidden_by_android, PatternSyntax::none, Hides::photos},
+});
+
+/// Null if `name` is none.
+[[nodiscard]] const ExclusionFile* exclusion_file_named(std::string_view name);
 [[nodiscard]] inline bool is_ignore_file(std::string_view name) {
-  return name == ".hearthignore" || name == ".hearthignore.txt";
+  return exclusion_file_named(name) != nullptr;
 }
+
+/// Whether the folder `name` in `folder` is a part of a library of Apple Photos, iPhoto or Aperture
+/// that holds no originals.
+[[nodiscard]] bool is_apple_derivative(std::string_view folder, std::string_view name);
+
+/// Whether Google Takeout gives this name to the bin or to the locked folder.
+[[nodiscard]] bool is_takeout_bin(std::string_view name);
 
 /// Whether a file or folder is a bin, snapshot, thumbnail store or temporary file that an
 /// operating system, a NAS or a sync tool keeps for itself.
@@ -22,16 +70,21 @@ namespace hearth::home {
 [[nodiscard]] bool is_wastebasket(std::string_view path,
                                   const std::vector<std::string>& subfolders);
 
-/// IgnoreRules holds the patterns of one `.hearthignore` file. They are those of gitignore(5),
-/// except that case does not matter and a backslash may separate folders.
+/// IgnoreRules holds the patterns of one exclusion file. In any syntax, case does not matter and a
+/// backslash may separate folders.
 class IgnoreRules {
  public:
   /// `content` may have any encoding and line ending. `folder` holds the file. `outer` are the
-  /// rules of the folders above, or null, and must outlive these.
-  IgnoreRules(std::string_view content, std::string folder, const IgnoreRules* outer);
+  /// rules of the folders above, or null.
+  IgnoreRules(std::string_view content, std::string folder,
+              std::shared_ptr<const IgnoreRules> outer,
+              PatternSyntax syntax = PatternSyntax::gitignore);
 
-  /// A blank file excludes its whole folder.
+  /// Whether it has not even a comment.
   [[nodiscard]] bool is_blank() const { return is_blank_; }
+  [[nodiscard]] bool has_patterns() const { return !patterns_.empty(); }
+  /// Forgets patterns such as "*" that match everything, unless another pattern makes exceptions.
+  void drop_catch_alls();
   /// `path` is in the media folder, below the folder of these rules.
   [[nodiscard]] bool ignores(std::string_view path, bool is_folder) const;
 
@@ -40,12 +93,13 @@ class IgnoreRules {
     std::vector<std::string> parts;
     bool is_negated = false;
     bool is_for_folders = false;
+    bool is_for_files = false;
   };
 
-  void add(std::string line);
+  void add(std::string line, PatternSyntax syntax);
 
   std::string folder_;
-  const IgnoreRules* outer_;
+  std::shared_ptr<const IgnoreRules> outer_;
   std::vector<Pattern> patterns_;
   bool is_blank_ = true;
 };

@@ -381,7 +381,9 @@ ProbeAnswer parse_takeout_json(std::string_view content) {
   const auto json = input::json_or_null<nlohmann::json>(content);
   const auto stamp = json_string(json_member(json_member(json, "photoTakenTime"), "timestamp"));
   ProbeAnswer answer;
-  answer.readable = !stamp.empty();
+  answer.is_hidden =
+      json_member(json, "trashed") == true || json_member(json, "inLockedFolder") == true;
+  answer.readable = !stamp.empty() || answer.is_hidden;
   std::int64_t seconds = 0;
   std::from_chars(stamp.data(), stamp.data() + stamp.size(), seconds);
   if (seconds != 0 && seconds != -1) {
@@ -389,6 +391,9 @@ ProbeAnswer parse_takeout_json(std::string_view content) {
     answer.details.clock = ClockKind::utc;
   }
   answer.keywords = json_string(json_member(json, "description"));
+  if (!answer.keywords.empty()) {
+    answer.details.tags["caption"] = answer.keywords;
+  }
   for (const auto& person : json_member(json, "people")) {
     append_distinct(answer.keywords, "; ", json_string(json_member(person, "name")));
   }

@@ -15,9 +15,9 @@ inline constexpr std::size_t description_bytes_max = std::size_t{1} << 20U;
 /// Reads one of Kodi's NFO files in any encoding. The role is `film` or `episode`, or none for a
 /// series. Other text, such as a URL or a release group's notes, is not readable.
 [[nodiscard]] ProbeAnswer parse_nfo(std::string_view content);
-/// Reads the capture time and the keywords in a JSON file of Google Takeout.
+/// Reads the capture time, caption and keywords in a JSON file of Google Takeout, and `is_hidden`.
 [[nodiscard]] ProbeAnswer parse_takeout_json(std::string_view content);
-/// Reads the capture time and the keywords in an XMP sidecar.
+/// Reads the capture time, caption and keywords in an XMP sidecar.
 [[nodiscard]] ProbeAnswer parse_xmp(std::string_view content);
 /// Calls the one of these that `extension` names.
 [[nodiscard]] ProbeAnswer parse_description(std::string_view extension, std::string_view content);

@@ -1,12 +1,17 @@
 #include "nodes/home/scan/decode/photo_metadata.hpp"
 
 #include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"
 #include "nodes/home/scan/decode/media_tags.hpp"
 
 #include <algorithm>
+#include <array>
+#include <libxml/parser.h>
+#include <libxml/tree.h>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -121,6 +126,45 @@ std::string xmp_text(std::string_view xmp, const std::string& name) {
   return text;
 }
 
+/// The description in its first language, with its entities resolved.
+std::string xmp_description(std::string_view xmp) {
+  constexpr std::string_view name = "dc:description";
+  const auto at = xmp.find(name);
+  if (at == std::string_view::npos) {
+    return {};
+  }
+  xmp.remove_prefix(at + name.size());
+  std::string_view ends = "<";
+  if (xmp.starts_with('=')) {
+    ends = xmp.substr(1, 1) == "'" ? "'<" : "\"<";
+    take_field(xmp, ends);
+  } else {
+    xmp = xmp.substr(0, xmp.find("</dc:description") + 1);
+    if (const auto first = xmp.find("<rdf:li"); first != std::string_view::npos) {
+      xmp.remove_prefix(first);
+    }
+    take_field(xmp, ">");
+  }
+  const auto xml =
+      "<a>" + std::string(take_field(xmp, ends).substr(0, 4 * limits::title_bytes_max)) + "</a>";
+  const std::unique_ptr<xmlDoc, decltype(&xmlFreeDoc)> document(
+      xmlReadMemory(xml.data(), static_cast<int>(xml.size()), nullptr, "UTF-8",
+                    XML_PARSE_RECOVER | XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING),
+      &xmlFreeDoc);
+  const std::unique_ptr<xmlChar, xmlFreeFunc> text(
+      document ? xmlNodeGetContent(xmlDocGetRootElement(document.get())) : nullptr, xmlFree);
+  return text ? reinterpret_cast<const char*>(text.get()) : "";
+}
+
+/// Many cameras fill the description with their maker, their mode or the file's path.
+bool is_written_caption(std::string_view description) {
+  const auto text = ascii_lower(ascii_trim(description));
+  const auto is_end = [&text](std::string_view end) { return text.ends_with(end); };
+  constexpr std::array ends{"digital camera"sv, "digital still camera"sv, " dsc"sv, ">"sv};
+  return !text.empty() && !text.starts_with("dcim") && std::ranges::none_of(ends, is_end) &&
+         !is_one_of(text, "default untitled samsung exif_jpeg_picture dav hdr sdr cof mde oznor");
+}
+
 }  // namespace
 
 int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswer& answer) {
@@ -157,6 +201,12 @@ int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswe
   MediaTags tags;
   tags.add("make", fields.text(exif_make));
   tags.add("model", fields.text(exif_model));
+  for (const auto& description : {xmp_description(xmp), fields.text(exif_description)}) {
+    if (is_written_caption(description)) {
+      tags.add("caption", description);
+      break;
+    }
+  }
   for (const auto tag : {exif_description, exif_artist}) {
     tags.add("keywords", fields.text(tag));
   }

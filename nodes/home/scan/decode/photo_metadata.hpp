@@ -10,8 +10,9 @@
 
 namespace hearth::home {
 
-/// Sets a photo's capture time and keywords, and returns its EXIF orientation, from 1 to 8.
-/// `exif` is an EXIF block, a TIFF file, or a file that has an EXIF block near its start or end.
+/// Sets a photo's capture time, caption and keywords, and returns its EXIF orientation, from 1
+/// to 8. `exif` is an EXIF block, a TIFF file, or a file that has an EXIF block near its start or
+/// end.
 int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswer& answer);
 
 }  // namespace hearth::home

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <map>
+#include <memory>
 #include <random>
 #include <string>
 
@@ -55,8 +56,8 @@ TEST(IgnoreRules, FollowsGitignore) {
   EXPECT_FALSE(is_ignored_by("b/", "a/b"));
   EXPECT_FALSE(is_ignored_by("#1", "#1"));
   EXPECT_TRUE(is_ignored_by("\\#1", "#1"));
-  const IgnoreRules outer("*.wav", "", nullptr);
-  const IgnoreRules inner("!/b.wav", "a", &outer);
+  const auto outer = std::make_shared<const IgnoreRules>("*.wav", "", nullptr);
+  const IgnoreRules inner("!/b.wav", "a", outer);
   EXPECT_FALSE(inner.ignores("a/b.wav", false));
   EXPECT_TRUE(inner.ignores("a/c.wav", false));
 }

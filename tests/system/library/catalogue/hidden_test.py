@@ -1,0 +1,218 @@
+"""What the program that made a folder hides stays hidden, and what only looks like it stays."""
+
+import ctypes
+import json
+import os
+import pathlib
+import select
+import unittest
+
+from cluster import wait_for
+from library.catalogue.prober_test import tiff, with_app1
+from library.films.evening_library import XMP, Photos, put
+from library.personal.works_test import WorksSite, name_of
+
+TAKEOUT, APPLE = "Takeout/Google Photos", "Mac/Photos Library.photoslibrary"
+SONG = {"title": "Anchor", "artist": "Ann", "album": "Shore"}
+
+
+def takeout(**fields: object) -> str:
+    return json.dumps({"photoTakenTime": {"timestamp": "1600000000"}, **fields})
+
+
+# By the reason in the scan's summary: the program's own files, what it hides, and what stays.
+PROGRAMS: dict[str, tuple[dict[str, str], list[str], list[str]]] = {
+    "google_photos": (
+        {f"{TAKEOUT}/Trash/IMG_2.jpg.json": takeout(trashed=True),
+         f"{TAKEOUT}/Photos from 2020/IMG_3.jpg.supplemental-metadata.json":
+             takeout(inLockedFolder=True),
+         f"{TAKEOUT}/Photos from 2020/IMG_4.jpg.json": takeout(trashed=False, archived=True),
+         "Takeout 2/Google Photos/Trash/IMG_5.jpg.json": takeout(description="trashed")},
+        [f"{TAKEOUT}/Trash/IMG_2.jpg", f"{TAKEOUT}/Trash/IMG_2-edited.jpg",
+         f"{TAKEOUT}/Trash/IMG_2.mp4", f"{TAKEOUT}/Photos from 2020/IMG_3.jpg"],
+        [f"{TAKEOUT}/Photos from 2020/IMG_4.jpg", "Takeout 2/Google Photos/Trash/IMG_5.jpg"]),
+    "jellyfin": (
+        {"Films/Private/.ignore": "", "Films/Old/.ignore": "# not for the children\n",
+         "Shows/.ignore": "*.avi\nspecials/\n", "Code/.ignore/notes.txt": "A folder of that name."},
+        ["Films/Private/Salt (2010).mkv", "Films/Old/More/Sand (2012).mkv",
+         "Shows/Tides/Tides S01E01.avi", "Shows/Tides/Specials/Tides S00E01.mkv"],
+        ["Films/Fox (2015).mkv", "Shows/Tides/Tides S01E02.mkv", "Code/Logo study.jpg"]),
+    "emby": ({"Emby/Drafts/.embyignore": "*\n"}, ["Emby/Drafts/Cut (2020).mkv"],
+             ["Emby/Mill (2020).mkv"]),
+    "plex": (
+        {"Plex/.plexignore": "# mine\n*draft*\nUnsorted/*\n!Snow*\n", "Plex/New/.plexignore": ""},
+        ["Plex/New/Snow Draft (2014).mkv", "Plex/Unsorted/Rain (2001).mkv"],
+        ["Plex/Draft Days/Pines (2003).mkv", "Plex/New/Unsorted/Hail (2004).mkv"]),
+    "navidrome": (
+        {"Mixed/.ndignore": "", "Albums/.ndignore": "Demos/\n"},
+        ["Mixed/Shore/1.flac", "Albums/Demos/Early/1.flac"],
+        ["Mixed/Audiobooks/Saga/1.flac", "Mixed/Tale/Told.flac", "Mixed/IMG_6.jpg",
+         "Mixed/Concert (1999).mkv", "Albums/Live/1.flac"]),
+    "android": (
+        {"Phone/WhatsApp/Sent/.nomedia": "/storage/emulated/0", "Phone/Media/.nomedia": "",
+         "Phone/Android/data/notes.txt": "An app's own."},
+        ["Phone/WhatsApp/Sent/IMG-20200101-WA0001.jpg", "Phone/WhatsApp/Sent/Sea front.jpg",
+         "Phone/WhatsApp/Sent/2020/VID-20200101-WA0002.mp4", "Phone/Pictures/.vault/IMG_7.jpg"],
+        ["Phone/DCIM/Camera/IMG_8.jpg", "Phone/Media/Audiobooks/Saga/2.flac",
+         "Phone/Media/Shore/2.flac", "Phone/Media/Shore/cover.jpg", "Phone/Media/Up (2009).mkv",
+         "Phone/Media/Up (2009)-fanart.jpg", "Phone/Media/Reeds/poster.jpg",
+         "Phone/Media/Reeds/Season 1/Reeds S01E01.mkv", ".38 Special/IMG_9.jpg"]),
+    "apple_photos": (
+        {},
+        [f"{APPLE}/resources/derivatives/A/ID_1_105_c.jpeg",
+         f"{APPLE}/resources/derivatives/masters/A/ID_4_5005_c.jpeg",
+         f"{APPLE}/scopes/syndication/originals/B/ID.jpeg",
+         "Mac/iPhoto Library.photolibrary/Thumbnails/2012/IMG_10.jpg"],
+        [f"{APPLE}/originals/A/ID.jpeg", "Mac/iPhoto Library.photolibrary/Masters/2012/IMG_10.jpg",
+         "Mac/resources/derivatives/IMG_11.jpg"]),
+    "system": (
+        {"Phone/WhatsApp/Media/.Statuses/.nomedia": ""},
+        ["Phone/WhatsApp/Media/.Statuses/status.jpg", "Phone/DCIM/.globalTrash/IMG_12.jpg",
+         "NAS/#recycle/IMG_13.jpg", "NAS/@eaDir/IMG_14.jpg/SYNOPHOTO_THUMB_XL.jpg",
+         "NAS/@Recycle/IMG_15.jpg"],
+        ["NAS/Recycle/IMG_16.jpg"]),
+}
+
+
+class HiddenSite(WorksSite):
+    def setUp(self) -> None:
+        super().setUp()
+        self.photos = Photos(self.work)
+        self.before = self.files(self.music)
+
+    def create(self, *paths: str) -> None:
+        for path in paths:
+            if path.endswith((".jpg", ".jpeg")):
+                put(self.music / path, self.photos.jpeg + path.encode())
+            elif path.endswith(".flac"):
+                self.write(path, **SONG, genre="Audiobook" if "Told" in path else "Folk")
+            else:
+                put(self.music / path, self.photos.video + bytes(8) + path.encode())
+
+    def files(self, top: pathlib.Path, parent: str = "") -> set[pathlib.Path]:
+        found = set()
+        for item in self.pc.call("GET", f"items?limit=500{parent}")["items"]:
+            if item["kind"] == "container":
+                found |= self.files(top / item["title"], f"&parent={item['id']}")
+            else:
+                found.add(top / item["fileName"])
+        return found
+
+    def listed(self) -> set[str]:
+        return {str(each.relative_to(self.music)) for each in self.files(self.music) - self.before}
+
+    def reasons(self) -> dict[str, int]:
+        return {each["reason"]: each["count"] for each in self.pc.call("GET", "scan")["skipped"]}
+
+
+class ProgramsTest(HiddenSite):
+    def test_each_programs_folder_shows_only_what_that_program_shows(self) -> None:
+        for own, hidden, staying in PROGRAMS.values():
+            for path, text in own.items():
+                put(self.music / path, text)
+            self.create(*hidden, *staying)
+        self.pc.rescan()
+        expected = {path for _, _, staying in PROGRAMS.values() for path in staying}
+        self.assertEqual(self.listed(), expected)
+        reasons = self.reasons()
+        self.assertEqual(set(reasons) - {"not_media"}, set(PROGRAMS))
+        self.assertIn({"path": str(self.music / "Films/Private"), "reason": "jellyfin"},
+                      self.pc.call("GET", "scan")["problems"])
+        self.assertIn("artUrl", self.item("Phone/Media/Shore/2.flac"))
+        self.assertIn("backdropUrl", self.item("Phone/Media/Up (2009).mkv"))
+        (reeds,) = (one for one in self.pc.view("series") if "Reeds" in str(one))
+        self.assertIn("posterUrl", reeds)
+
+        # The verdicts are stored, so the next start opens none of these files.
+        libc, in_open = ctypes.CDLL(None), 0x20
+        watch = libc.inotify_init()
+        self.addCleanup(os.close, watch)
+        for _, hidden, _ in PROGRAMS.values():
+            for path in hidden:
+                watched = libc.inotify_add_watch(watch, bytes(self.music / path), in_open)
+                self.assertGreater(watched, 0)
+        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.assertEqual((self.listed(), self.reasons()), (expected, reasons))
+        self.assertEqual(select.select([watch], [], [], 0)[0], [])
+
+    def test_marks_and_entries_return_when_the_marker_goes(self) -> None:
+        markers = {"A/.ignore": "", "B/.ndignore": "", "C/.nomedia": "",
+                   "D/IMG_2.jpg.json": takeout(trashed=True)}
+        paths = ["A/Salt (2010).mkv", "B/1.flac", "C/IMG_1.jpg", "C/VID_0001.mp4", "D/IMG_2.jpg"]
+        self.create(*paths)
+        self.pc.rescan()
+        items = [self.item(path) for path in paths]
+        playlist = self.playlist(*items)
+        for item in items:
+            self.pc.call("PUT", f"items/{item['id']}/rating", {"rating": 4})
+        self.pc.call("PUT", f"items/{items[0]['id']}/position", {"positionMs": 1500})
+        for path, text in markers.items():
+            put(self.music / path, text)
+        self.pc.rescan()
+        self.assertEqual(self.listed(), set())
+        self.pc.up("--standalone", "--media", self.music).scanned()
+        for path in markers:
+            (self.music / path).unlink()
+        wait_for("the watcher", lambda: self.listed() == set(paths), pause=0.3)
+        entries = self.pc.call("GET", f"items?parent={playlist}")["items"]
+        self.assertEqual([(each["id"], each["rating"]) for each in entries],
+                         [(each["id"], 4) for each in items])
+        self.assertEqual(entries[0]["positionMs"], 1500)
+
+    def test_a_folder_that_the_owner_has_chosen_is_read(self) -> None:
+        paths = ["Trash/IMG_1.jpg", "Trash/Shore/1.flac", "Trash/Salt (2010).mkv"]
+        self.create(*paths, "Trash/Sand (2012).avi")
+        for name, text in {".ignore": "", ".nomedia": "", ".ndignore": "**/*\n",
+                           ".plexignore": "*\n*.avi\n",
+                           "IMG_1.jpg.json": takeout(trashed=True)}.items():
+            put(self.music / "Trash" / name, text)
+        chosen = self.music / "Trash"
+        (chosen / ".embyignore").symlink_to(self.work / "nowhere")
+        self.pc.up("--standalone", "--media", chosen).scanned()
+        self.assertEqual(self.files(chosen), {self.music / path for path in paths})
+
+
+class PhotoTextsTest(HiddenSite):
+    def described(self, time: str, text: str = "", xmp: str = "") -> bytes:
+        fields = {0x9003: time.encode(), **({0x010E: text.encode()} if text else {})}
+        photo = with_app1(self.photos.jpeg, XMP + xmp.encode()) if xmp else self.photos.jpeg
+        return with_app1(photo, b"Exif\0\0" + tiff(fields))
+
+    def test_a_caption_is_shown_except_by_a_link_that_hides_the_place(self) -> None:
+        time = "2021:05:01 10:00:00"
+        xmp = ('<dc:description><rdf:Alt><rdf:li xml:lang="x-default">Tom &amp; Zo&#235;</rdf:li>'
+               '<rdf:li xml:lang="de">Zwei</rdf:li></rdf:Alt></dc:description>')
+        for number, photo in enumerate([
+                self.described(time, "Grandma at the beach"), self.described(time, "Old", xmp),
+                self.described(time, "OLYMPUS DIGITAL CAMERA"), self.described(time, "Older"),
+                self.described(time, xmp="<rdf:Description dc:description=\"Ann's\"/>")]):
+            put(self.music / f"Beach/IMG_{number}.jpg", photo)
+        put(self.music / "Beach/IMG_3.jpg.json", takeout(description="Low tide"))
+        self.pc.rescan()
+        photos = [self.item(f"Beach/IMG_{number}.jpg") for number in range(5)]
+        self.assertEqual([each.get("tags", {}).get("caption") for each in photos],
+                         ["Grandma at the beach", "Tom & Zoë", None, "Low tide", "Ann's"])
+        for originals in (True, False):
+            wish = {"item": photos[0]["id"], "originals": originals}
+            link = self.pc.call("POST", "links", wish, 201)
+            given = self.pc.at_public(f"/api/v1/shared/{name_of(link['url'])}")[2]
+            self.assertEqual((b"IMG_0" in given, b"Grandma" in given), (True, originals))
+
+    def test_a_redated_photo_stays_in_its_album_and_another_picture_stays_out(self) -> None:
+        file = put(self.music / "Beach/IMG_1.jpg", self.described("2001:05:01 10:00:00"))
+        self.pc.rescan()
+        album = self.playlist(self.item("Beach/IMG_1.jpg"))
+        self.pc.rescan()
+        keywords = f"<dc:subject>{'sand ' * 1200}</dc:subject>"
+        other = self.photos.taken("2022:06:01 10:00:00")[:-4] + bytes(2) + b"\xff\xd9"
+        for photo, is_in_album in ((self.described("2021:05:01 10:00:00", xmp=keywords), True),
+                                   (other, False)):
+            file.write_bytes(photo)
+            self.pc.rescan()
+            entries = self.pc.call("GET", f"items?parent={album}")["items"]
+            present = [each["id"] for each in entries if not each.get("missing")]
+            self.assertEqual(present == [self.item("Beach/IMG_1.jpg")["id"]], is_in_album, entries)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
