@@ -274,6 +274,7 @@ Result<void> complete_record(PersonalChange change, PersonalChanged& event, Chan
   if (written) {
     event.noted = history_entry_of(change, event, items);
     event.noted.tv = event.noted.step.id.is_zero() ? ItemId{} : items.view().tv();
+    fit_into_history(event, items.view().personal().history());
   }
   return written;
 }

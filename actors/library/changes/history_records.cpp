@@ -7,6 +7,7 @@
 #include "messages/home/views.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -21,6 +22,11 @@ constexpr std::int64_t rest_ms = 120'000;
 constexpr std::int64_t play_speed_max_percent = 250;
 /// Favourites that are removed at this pace were selected together, and make one entry.
 constexpr std::int64_t together_ms = 2000;
+/// A skip continues a run within this time, in which no more is watched than a TV skips at once.
+constexpr std::int64_t skip_run_ms = 30'000;
+/// All entries up to this size fit beside one of the largest size.
+constexpr std::size_t small_entry_ids_max =
+    (history_ids_max - playlist_items_max) / history_steps_max;
 
 bool replaces_queue(const PlayQueue& former, const SaveQueue& queue) {
   if (former.items.empty() || former.items == queue.items) {
@@ -109,7 +115,16 @@ struct EntryWriter {
 
   HistoryEntry operator()(const SaveQueue& /*command*/) const {
     const auto& queue = std::get<SaveQueue>(event.change.command);
-    return replaces_queue(data.queue(), queue) ? of_queue(queue) : HistoryEntry{};
+    if (replaces_queue(data.queue(), queue)) {
+      return of_queue(queue);
+    }
+    // An album that was removed from the history returns to it when another of its songs begins.
+    const auto is_its_entry = [&queue](const HistoryEntry& entry) {
+      return entry.step.kind == HistoryKind::queue && entry.step.list == queue.list;
+    };
+    const bool returns = !queue.list.is_zero() && queue.index != data.queue().index &&
+                         std::ranges::none_of(data.history().entries(), is_its_entry);
+    return returns ? of_queue(queue) : HistoryEntry{};
   }
 
   HistoryEntry operator()(const OneOf<CreatePlaylist, SetLanguages, ForgetHistory> auto&) const {
@@ -258,11 +273,138 @@ PersonalMarks marks_put_back(PersonalMarks marks, const MarkedItem& former, Hist
   return marks;
 }
 
+bool is_move(const HistoryStep& step) {
+  return step.kind <= HistoryKind::jump && !step.is_undo;
+}
+
+/// The latest entry about the work that `move` plays, if that is a move which came just before it.
+const HistoryEntry* move_before(const HistoryEntry& move, const PersonalHistory& history) {
+  const auto& entries = history.entries();
+  for (auto entry = entries.rbegin(); entry != entries.rend() && !move.marks.empty(); ++entry) {
+    if (std::abs(move.step.at_ms - entry->step.at_ms) <= skip_run_ms &&
+        std::ranges::count(entry->marks, move.marks.front().item, &MarkedItem::item) != 0) {
+      return is_move(entry->step) && entry->tv == move.tv ? &*entry : nullptr;
+    }
+  }
+  return nullptr;
+}
+
+void join_skips(PersonalChanged& event, const PersonalHistory& history) {
+  auto& move = event.noted;
+  const auto* before = is_move(move.step) ? move_before(move, history) : nullptr;
+  if (before == nullptr) {
+    return;
+  }
+  if (before->step.kind == HistoryKind::jump) {
+    const auto at_ms = std::max(move.step.at_ms, before->step.at_ms);
+    move = *before;
+    move.step.at_ms = at_ms;
+    event.forgotten.push_back(move.step.id);
+    return;
+  }
+  // The first skip after a rest looks like playing on, and so it was noted as the start.
+  const auto is_saved_later = [before](const MarkedItem& each) {
+    return each.marks.played_at_ms > before->step.at_ms;
+  };
+  if (move.step.kind == HistoryKind::jump && !before->step.file.is_zero() &&
+      std::ranges::none_of(move.marks, is_saved_later)) {
+    move.marks = before->marks;
+    move.step.file = before->step.file;
+    move.step.position_ms = before->step.position_ms;
+  }
+}
+
+/// What an entry takes of the history's room.
+struct EntryRoom {
+  ChangeId id;
+  HistoryKind kind = HistoryKind::start;
+  std::size_t ids = 0;
+};
+
+using EntryRooms = std::vector<EntryRoom>;
+
+EntryRoom room_of(const HistoryEntry& entry) {
+  return {entry.step.id, entry.step.kind, entry.marks.size() + entry.queue.items.size()};
+}
+
+EntryRooms::iterator next_queue(EntryRooms& rooms, EntryRooms::iterator after) {
+  return std::ranges::find(after + 1, rooms.end(), HistoryKind::queue, &EntryRoom::kind);
+}
+
+/// The oldest entry of the kind with the highest sum of weights. Those without weight stay.
+EntryRooms::iterator oldest_of_heaviest_kind(EntryRooms& rooms, const auto& weight_of) {
+  std::map<HistoryKind, std::size_t> sums;
+  for (const auto& room : rooms) {
+    sums[room.kind] += weight_of(room);
+  }
+  auto oldest = rooms.end();
+  for (auto room = rooms.begin(); room != rooms.end(); ++room) {
+    if (weight_of(*room) != 0 && (oldest == rooms.end() || sums[room->kind] > sums[oldest->kind])) {
+      oldest = room;
+    }
+  }
+  return oldest;
+}
+
+/// A long queue is held by the entry that has replaced it, which may be that of an album.
+/// Forgetting the long queue's own entry frees those ids too, and leaves the album's entry.
+EntryRooms::iterator entry_to_free_ids(EntryRooms& rooms) {
+  const auto large = oldest_of_heaviest_kind(
+      rooms, [](const EntryRoom& room) { return room.ids > small_entry_ids_max ? room.ids : 0; });
+  if (large == rooms.end() || large->kind != HistoryKind::queue) {
+    return large;
+  }
+  auto own = std::ranges::find(rooms, HistoryKind::queue, &EntryRoom::kind);
+  for (auto next = next_queue(rooms, own); next != rooms.end(); next = next_queue(rooms, own)) {
+    if (next->ids > small_entry_ids_max) {
+      return own;
+    }
+    own = next;
+  }
+  return large;
+}
+
+void make_room(PersonalChanged& event, const PersonalHistory& history) {
+  const auto added = room_of(event.noted);
+  auto ids = added.ids;
+  EntryRooms rooms;
+  for (const auto& entry : history.entries()) {
+    const auto room = room_of(entry);
+    ids += std::ranges::count(event.forgotten, room.id) == 0 ? room.ids : 0;
+    if (room.id != added.id) {  // The new entry takes its place, or is merged into it.
+      rooms.push_back(room);
+    }
+  }
+  while (rooms.size() >= history_steps_max || ids > history_ids_max) {
+    const auto leaving =
+        ids > history_ids_max
+            ? entry_to_free_ids(rooms)
+            : oldest_of_heaviest_kind(rooms, [](const EntryRoom&) { return std::size_t{1}; });
+    if (leaving == rooms.end()) {
+      return;
+    }
+    if (const auto next = next_queue(rooms, leaving);
+        leaving->kind == HistoryKind::queue && next != rooms.end()) {
+      ids -= std::exchange(next->ids, 0);  // As in `PersonalHistory::forget`.
+    }
+    ids -= leaving->ids;
+    event.forgotten.push_back(leaving->id);
+    rooms.erase(leaving);
+  }
+}
+
 }  // namespace
 
 HistoryEntry history_entry_of(const PersonalChange& change, const PersonalChanged& event,
                               const LibraryItems& items) {
   return std::visit(EntryWriter{change, event, items}, change.command);
+}
+
+void fit_into_history(PersonalChanged& event, const PersonalHistory& history) {
+  if (!event.noted.step.id.is_zero()) {
+    join_skips(event, history);
+    make_room(event, history);
+  }
 }
 
 Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOrder& order,

@@ -3,6 +3,7 @@
 // from the changes alone, so it holds for every app and player.
 
 #include "actors/library/changes/late_changes.hpp"
+#include "actors/library/marks/personal_history.hpp"
 
 namespace hearth::home {
 
@@ -11,6 +12,11 @@ namespace hearth::home {
 [[nodiscard]] HistoryEntry history_entry_of(const PersonalChange& change,
                                             const PersonalChanged& event,
                                             const LibraryItems& items);
+
+/// Joins the entry that `event` notes to the run of skips that it continues, and lists as
+/// `forgotten` the entries that make room for it. The log states both, so that the log of an
+/// earlier release is replayed into the history that its person saw, and has perhaps cleared.
+void fit_into_history(PersonalChanged& event, const PersonalHistory& history);
 
 /// Puts into `event` what the undone step has overwritten, as far as the caller sees those items.
 /// Error: `not_found`.

@@ -59,6 +59,18 @@ std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStor
   return {slots.begin(), slots.end()};
 }
 
+/// A record that forgets entries does nothing else, so room in the history is made by one of its
+/// own.
+std::vector<PersonalChanged> records_of(const PersonalChanged& event) {
+  std::vector records{event};
+  if (!event.noted.step.id.is_zero() && !event.forgotten.empty()) {
+    records.insert(records.begin(), {.account = event.account,
+                                     .change = neutral_change(),
+                                     .forgotten = std::exchange(records.back().forgotten, {})});
+  }
+  return records;
+}
+
 }  // namespace
 
 Result<void> PersonalLibrary::recover(const storage::LogReader& log, const CatalogueStore& store) {
@@ -237,7 +249,9 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
   for (const auto slot : described) {
     tracker_.known().put(missing.entry(slot));
   }
-  add_to_log(event, items, step);
+  for (const auto& each : records_of(event)) {
+    add_to_log(each, items, step);
+  }
   if (charged.value() == PersonalBudget::Count::stale) {
     forget_unreferenced(step);
     budget_.recount(event.account, log_.of(event.account), tracker_.known().store());

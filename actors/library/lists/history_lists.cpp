@@ -106,11 +106,9 @@ Uses started_music(const LibraryItems& items, const Refs& begun) {
   };
   for (const auto& entry : data.history().entries()) {
     if (entry.step.kind == HistoryKind::queue && is_for_device(items, entry)) {
-      use(entry.step.list, entry.step.at_ms);
+      const bool goes_on = items.view().tv().is_zero() && entry.step.list == data.queue().list;
+      use(entry.step.list, goes_on ? data.queue().changed_at_ms : entry.step.at_ms);
     }
-  }
-  if (items.view().tv().is_zero()) {
-    use(data.queue().list, data.queue().changed_at_ms);
   }
   if (is_queue_left_in_song(items)) {
     uses[{Ref::Table::views, static_cast<Slot>(View::queue)}] = data.queue().changed_at_ms;

@@ -153,6 +153,26 @@ class BoundsTest(HistorySite):
         self.pc.call("POST", undo, {"change": "soon"}, 400)
         self.pc.call("GET", "history?cursor=soon", status=400)
 
+    def test_a_run_of_skips_after_a_resume_leads_back_to_where_it_began(self) -> None:
+        self.place("Salt", 700, 2 * HOUR)
+        for press in range(1, 9):
+            self.place("Salt", 700 + 30 * press, HOUR - 500 * press)
+        (jump,) = (each for each in self.history() if each["kind"] == "jump")
+        self.assertEqual((jump["positionMs"], jump.get("others")), (700_000, None))
+        self.undo(jump)
+        self.assertEqual(self.marks()["Salt"][2], 700_000)
+
+    def test_one_kind_of_entry_makes_room_among_its_own(self) -> None:
+        for title, album in (("Anchor", "Shore"), ("Daisy", "Meadow")):
+            self.queue(title, query=f"list={self.ids[album]}&ageMs={9 * HOUR}")
+        self.change("Tides", "PUT watched", age_ms=9 * HOUR)
+        before = self.history()
+        for at in range(210):
+            self.place("Salt", 100 + 900 * (at % 2), 8 * HOUR - 60_000 * at)
+        self.pc.up("--standalone", "--media", self.music).scanned()
+        after = self.history()
+        self.assertEqual((len(after), after[-3:]), (200, before))
+
     def test_favourites_that_are_removed_together_return_together(self) -> None:
         for what, age_ms in (("PUT", 2 * HOUR), ("DELETE", HOUR)):
             for title in ("Anchor", "Daisy", "Salt"):
@@ -205,6 +225,15 @@ class ForgettingTest(HistorySite):
         self.pc.up("--standalone", "--media", self.music).scanned()
         self.assertEqual((self.history(), self.marks()), ([], marks))
         self.assertNotIn("history", self.pc.call("GET", "personal"))
+
+    def test_a_cleared_album_leaves_recent_music_until_it_is_played_again(self) -> None:
+        query = f"list={self.ids['Shore']}"
+        self.queue("Anchor", "Anchor", query=query)
+        self.pc.call("DELETE", "history", status=204)
+        self.queue("Anchor", "Anchor", query=query, positionMs=100)
+        self.assertNotIn("Shore", self.titles("continue"))
+        self.queue("Anchor", "Anchor", query=query, index=1)
+        self.assertIn("Shore", self.titles("continue"))
 
     def test_a_person_removes_only_their_own_entries(self) -> None:
         ben = self.limit_ben("Films")

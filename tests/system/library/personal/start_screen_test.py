@@ -1,4 +1,5 @@
 """In drawn weeks on two devices, music never displaces an unfinished work from the start screen.
+Neither skips nor long queues displace an album, and clearing the history leaves none.
 
 HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of weeks.
 """
@@ -18,6 +19,7 @@ FILMS = ("Salt", "Fox", "Mill")
 SERIES = {name: [f"{name}{at}" for at in (1, 2, 3)] for name in ("Tides", "Pines")}
 BOOKS = {"Saga": ["Saga1", "Saga2", "Saga3"], "Tale": ["Tale1", "Tale2"], "Memoir": ["Memoir1"]}
 ALBUMS = {f"Album{at}": [f"Song{at}a", f"Song{at}b"] for at in range(9)}
+LOOSE = [f"Loose{at}" for at in range(4)]
 
 
 class Week:
@@ -32,11 +34,11 @@ class Week:
         self.albums = []  # Those that were started as albums and not removed, the latest last.
         self.finished = set()
 
-    def send(self, method, path, body=None, query=""):
+    def send(self, method, path, body=None, query="", after_ms=0):
         self.changes += 1
-        self.age_ms -= self.chance.randint(1, 4) * MINUTE
+        self.age_ms -= after_ms or self.chance.randint(1, 4) * MINUTE
         change = f"changeId={self.device * 8}{self.changes:016x}&ageMs={self.age_ms}"
-        self.pc.call(method, f"{path}?{change}{query}", body)
+        self.pc.call(method, f"{path}?{change}{query}", body, 204 if method == "DELETE" else 200)
 
     def queue(self, titles, index=0, album=None):
         body = {"items": [self.ids[each] for each in titles], "index": index}
@@ -63,13 +65,53 @@ class Week:
         if album:
             self.albums = [each for each in self.albums if each != album] + [album]
 
+    def skip(self, film):
+        """Resumes a film, and presses Left and Right in runs. Each leaves one way back."""
+        path, place, due = f"items/{self.ids[film]}/position", 10 * MINUTE, []
+        self.send("PUT", path, {"positionMs": place}, after_ms=10 * MINUTE)
+        known = {each["id"] for each in self.history()}
+        for run in range(self.chance.choice([1, 3, 70])):
+            due.append(place)
+            step = self.chance.choice([30_000, -30_000 if place > 10 * MINUTE else 30_000])
+            for press in range(self.chance.randint(2, 4)):
+                place += step
+                # The first press comes just after a resume, or after a minute of playing.
+                rest_ms = 5 * MINUTE if run == 0 else 2000
+                self.send("PUT", path, {"positionMs": place}, after_ms=500 if press else rest_ms)
+            place += MINUTE
+            self.send("PUT", path, {"positionMs": place}, after_ms=MINUTE)
+        ways = [each["positionMs"] for each in reversed(self.history())
+                if each["id"] not in known and each["kind"] == "jump"]
+        assert ways == due[-len(ways):] and len(ways) >= min(len(due), 20), (ways, due)
+        self.works.pop(film, None)
+        self.works[film] = film
+
+    def shuffle(self):
+        """The longest queue, several times in a row. No two share a song."""
+        for song in self.chance.sample(LOOSE, self.chance.randint(1, 4)):
+            self.queue([song] * 10_000)
+
+    def clear(self):
+        self.send("DELETE", "history")
+        assert self.history() == []
+        self.albums = []
+
+    def history(self):
+        return self.pc.call("GET", "history?limit=500")["entries"]
+
     def sit_down(self):
         pick = self.chance.choice
         self.device = pick(["d0", "d1"])
         self.age_ms -= self.chance.randint(1, 6 * 60) * MINUTE
         works = {**{film: [film] for film in FILMS}, **SERIES, **BOOKS}
         kind, work, album = self.chance.random(), pick(list(works)), pick(list(ALBUMS))
-        if kind < 0.55 and work not in self.finished:
+        if kind < 0.08:
+            self.skip("Rapids")
+        elif kind < 0.16:
+            self.shuffle()
+        elif kind < 0.19:
+            self.clear()
+        elif kind < 0.55 and work not in self.finished:
             self.go_on(work, works[work])
         elif kind < 0.75:
             self.hear(ALBUMS[album], album)
@@ -85,12 +127,12 @@ class Week:
 class StartScreenTest(WorksSite):
     def setUp(self):
         super().setUp()
-        for film in FILMS:
+        for film in (*FILMS, "Rapids"):
             self.write(f"Films/{film} (2010).mkv")
         for name, episodes in SERIES.items():
             for at, title in enumerate(episodes, 1):
                 self.write(f"Series/{name}/{name} S01E0{at} - {title}.mkv")
-        for folder, albums in (("Audiobooks", BOOKS), ("Music", ALBUMS)):
+        for folder, albums in (("Audiobooks", BOOKS), ("Music", {**ALBUMS, "Singles": LOOSE})):
             for album, titles in albums.items():
                 for track, title in enumerate(titles, 1):
                     self.write(f"{folder}/{album}/{title}.flac", title=title, album=album,
