@@ -24,14 +24,15 @@ namespace hearth::screen {
 namespace {
 
 /// Keeps the fields that the page shows, and points its pictures below the screen's own path. The
-/// URLs of files are left out, because the TV gets those only from its player.
+/// URLs of files are left out, because the TV gets those only from its player. So is the time of
+/// the last play, which may have been on the viewer's phone.
 nlohmann::ordered_json tv_item_json(const home::Item& item, const NodeId& home,
                                     const std::string& pictures_url) {
   const gateway::Capabilities unused{{}};
   auto json = gateway::item_json(item, {unused, "", home, {}, "-"});
   for (const auto* name :
        {"mediaUrl", "artUrl", "zipUrl", "transcodeUrl", "hlsUrl", "lyricsUrl", "subtitles",
-        "thumbnailUrl", "posterUrl", "backdropUrl", "rules", "problem"}) {
+        "thumbnailUrl", "posterUrl", "backdropUrl", "rules", "problem", "playedAt"}) {
     json.erase(name);
   }
   for (const auto& [name, id] : {std::pair("thumbnailUrl", item.context.picture),

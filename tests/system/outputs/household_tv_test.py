@@ -323,6 +323,7 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         begun = self.lan.json(page.path + "items?view=resume")["items"]
         self.assertEqual([(film["title"], film["positionMs"]) for film in begun],
                          [("Anchor", 40_000)])
+        self.assertNotIn("playedAt", begun[0])
         self.play(page, "Ferry")
         status = self.home.run("renderer", "status", "--on", first.id)
         self.assertEqual((status["state"], status["item"]["title"]), ("playing", "Ferry"))
@@ -483,6 +484,9 @@ class TvPageTest(unittest.TestCase):
         short = make(media / "Open/Short/Always.mp3", ["sine=d=0.3"]).read_bytes()
         for number, letter in enumerate("BCEFGHIKLMNÖ", 1):
             (media / f"Open/Short/{letter} minor.mp3").write_bytes(short + bytes(number))
+        for part in (1, 2):
+            make(media / f"Open/Saga/{part}.m4b", ["anullsrc=r=8000:cl=mono:d=600"],
+                 f"-metadata title=Part{part} -metadata album=Saga -metadata track={part}")
         (media / "Open/Supper.m3u").write_text("Nights/1.flac\n")
         (media / "Open/Films/Ferry (2019).nfo").write_text(
             "<movie><title>Ferry</title><genre>Drama</genre><mpaa>PG</mpaa><plot>A night on the "
