@@ -80,7 +80,13 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
   if (urls.hides_originals && item.kind == home::ItemKind::video) {
     choices.handling_min = std::max(choices.handling_min, media::Handling::remux);
   }
-  const auto plan = media::plan_playback(item, asked.device, choices);
+  auto plan = media::plan_playback(item, asked.device, choices);
+  // A receiver is given one URL, and only a playlist leads it to the subtitles.
+  if (asked.is_for_receiver && asked.lists_subtitles && plan.subtitles.track &&
+      plan.method == media::PlaybackMethod::original) {
+    choices.handling_min = media::Handling::remux;
+    plan = media::plan_playback(item, asked.device, choices);
+  }
   nlohmann::ordered_json json{{"url", planned_url(item, plan, asked, urls)},
                               {"hls", media::is_hls(plan.rendition.format)}};
   const auto add = [&](const char* name, const media::StreamPlan& stream) {
@@ -140,15 +146,21 @@ http::RouteHandler playback_route(const ApiContext& context) {
     const auto home = home_of(values);
     const auto id = home ? item_of(values.at("item")) : home.error();
     const auto request = id ? playback_request(exchange->request()) : id.error();
-    // It is in the query, because earlier releases refuse an unknown member of the body.
+    // These are in the query, because earlier releases refuse an unknown member of the body.
     const auto query = http::Query::parse(exchange->request().query);
     const auto media_playlist = query ? flag_in(*query, "mediaPlaylist") : false;
-    if (!request || !media_playlist) {
-      exchange->respond(http::problem_of(request ? media_playlist.error() : request.error()));
+    const auto same_origin =
+        query && media_playlist ? flag_in(*query, "sameOrigin") : media_playlist;
+    if (!request || !same_origin) {
+      exchange->respond(http::problem_of(request ? same_origin.error() : request.error()));
       return;
     }
-    const auto usual = urls_for(context, exchange->request(), home.value());
-    const auto answer = [exchange, asked = request.value(), usual,
+    auto urls = urls_for(context, exchange->request(), home.value());
+    const bool is_signed = request.value().is_for_receiver && !context.login.is_zero();
+    if (is_signed && !same_origin.value()) {
+      urls.origin = origin_for_receiver(context, exchange->request());
+    }
+    const auto answer = [exchange, asked = request.value(), urls, is_signed,
                          takes_media_playlist = media_playlist.value(),
                          login = context.login](const Result<home::Item>& shown) {
       const auto item = shown ? version_for(shown.value(), asked) : shown;
@@ -157,9 +169,8 @@ http::RouteHandler playback_route(const ApiContext& context) {
         exchange->respond(http::problem_of(checked.error()));
         return;
       }
-      const bool is_signed = asked.is_for_receiver && !login.is_zero();
       auto json = plan_json(item.value(), asked,
-                            is_signed ? for_receiver(usual, login, item.value().id) : usual,
+                            is_signed ? for_receiver(urls, login, item.value().id) : urls,
                             takes_media_playlist);
       if (const auto speed = item.value().context.slow_percent;
           speed != 0 && json["picture"]["action"] == "convert") {

@@ -92,6 +92,13 @@ void add_wifi_routes(http::Router& router, const ApiContext& context, const Node
              });
 }
 
+std::string origin_for_receiver(const ApiContext& context, const http::Request& request) {
+  // Of several networks, the one at whose address the phone has arrived is the receiver's too.
+  const bool is_numeric = request.host.find_first_not_of("0123456789.:") == std::string::npos;
+  const auto url = request.is_lan && (request.is_vpn || !is_numeric) ? lan_url_of(context) : "";
+  return url.empty() ? origin_of(request) : url;
+}
+
 MediaUrls for_receiver(MediaUrls urls, const home::GrantId& login, const ItemId& item) {
   urls.origin += receiver_path.substr(0, receiver_path.size() - 1);
   urls.capability =

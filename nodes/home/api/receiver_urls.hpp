@@ -14,6 +14,11 @@ namespace hearth::gateway {
 
 inline constexpr std::string_view receiver_path = "/cast/";
 
+/// The origin at which a receiver in the home's network reaches the home. A Chromecast resolves no
+/// local name, and is in no VPN.
+[[nodiscard]] std::string origin_for_receiver(const ApiContext& context,
+                                              const http::Request& request);
+
 /// Turns the URLs that `login` gets for `item` into such URLs.
 [[nodiscard]] MediaUrls for_receiver(MediaUrls urls, const home::GrantId& login,
                                      const ItemId& item);

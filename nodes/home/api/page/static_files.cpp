@@ -21,10 +21,11 @@ const File& file_at(std::string_view path) {
 
 /// The page at the public address may fetch media from the LAN address. The policy cannot name that
 /// address, because a phone keeps its copy of the page while the address changes. The page at the
-/// LAN address may ask whether the computer's name leads to the same home.
+/// LAN address may ask whether the computer's name leads to the same home. If it was opened at that
+/// name or in a VPN, it plays a receiver's URL from the wifi's address.
 http::Response response_with_policy(std::string_view type, const char* caching,
                                     bool is_public = false, bool is_lan = false) {
-  const std::string wifi = is_public ? " http://*:*/cast/" : "";
+  const std::string wifi = is_public || is_lan ? " http://*:*/cast/" : "";
   const std::string name = is_lan ? " http://*.local:*/lan-address" : "";
   http::Response response;
   response.fields.add("content-type", std::string{type});
