@@ -1,6 +1,8 @@
 #include "nodes/common/acme/lego_failure.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -81,11 +83,25 @@ std::string last_line_of(std::string_view output) {
   return mask_controls(http::trimmed(line).substr(0, bytes_max));
 }
 
+/// lego repeats a request whose nonce was refused. Version 4 logs that as "retry due to: …" or
+/// "nonce error retry: …", and version 5 as "Retry.". Such a line is not why the run has failed.
+std::string without_retries(std::string_view output) {
+  std::string kept;
+  for (const auto& line : split_at_any(output, "\n")) {
+    const auto nonce = line.find("error:badNonce");
+    if (nonce == std::string::npos || ascii_lower(line).find("retry") > nonce) {
+      kept.append(line).push_back('\n');
+    }
+  }
+  return kept;
+}
+
 }  // namespace
 
 LegoFailure explain_lego_output(std::string_view output) {
-  const auto& symptom = *std::find_if(symptoms.begin(), symptoms.end(), [output](const auto& each) {
-    return output.find(each.words) != std::string_view::npos;
+  const auto lines = without_retries(output);
+  const auto& symptom = *std::find_if(symptoms.begin(), symptoms.end(), [&lines](const auto& each) {
+    return lines.find(each.words) != std::string::npos;
   });
   return {symptom.kind,
           {symptom.summary, last_line_of(output)},

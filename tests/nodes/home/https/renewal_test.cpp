@@ -112,6 +112,16 @@ TEST(LegoOutput, TellsOutagesFromRefusals) {
   EXPECT_TRUE(explain_lego_output("acme:error:accountDoesNotExist").is_account_lost);
 }
 
+TEST(LegoOutput, ARetriedNonceIsNotTheFailure) {
+  const std::string nonce = "acme: error: 400 :: urn:ietf:params:acme:error:badNonce :: bad";
+  for (const std::string retry : {"[INFO] retry due to: ", "level=WARN msg=Retry. error="}) {
+    const auto failure = explain_lego_output(retry + nonce + "\nacme:error:connection :: x\n");
+    EXPECT_EQ(failure.kind, FailureKind::refused);
+    EXPECT_NE(failure.problem.summary.find("edge"), std::string::npos);
+    EXPECT_EQ(explain_lego_output(retry + nonce + "\n" + nonce).kind, FailureKind::unreachable);
+  }
+}
+
 TEST(LegoOutput, AnyTextGivesOneShortPrintableLine) {
   const std::array<std::string, 8> pieces{
       "retry after ", "2027-01-16 09:30:00", "\n", "\x1B[2J", "2027/01/15 08:00:00 ",
