@@ -115,8 +115,14 @@ std::set<std::string> spellings_of(const std::string& word) {
     return {word};
   }
   const auto stem = word.find('.') == std::string::npos ? std::string_view() : name_stem(word);
-  return {without_punctuation(word), with_spaces(word),
-          without_punctuation(stem) + as_whole_word(word.substr(stem.size()))};
+  std::set spellings{without_punctuation(word), with_spaces(word),
+                     without_punctuation(stem) + as_whole_word(word.substr(stem.size()))};
+  if (const auto numeral = other_numeral(word); !numeral.empty()) {
+    for (const char end : {' ', '\n', '\x02'}) {  // Of a word, a field or a file's stem.
+      spellings.insert(' ' + numeral + end);
+    }
+  }
+  return spellings;
 }
 
 /// How "Rock 'n' Roll" and "Rock'n'Roll" spell the "and" of a query.

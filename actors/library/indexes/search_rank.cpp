@@ -1,6 +1,7 @@
 #include "actors/library/indexes/search_rank.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace hearth::home {
@@ -148,16 +149,36 @@ unsigned worth_of(std::string_view word, const RankedTexts& texts) {
   return 0;
 }
 
+/// A sequel's number never comes first, as the "I" of "I Robot" does.
+bool has_later_word(std::string_view title, const std::string& word) {
+  return (std::string(title) + ' ').find(' ' + word + ' ') != std::string::npos;
+}
+
 std::string_view without_the(std::string_view title) {
   return title.substr(title.starts_with("the ") ? 4 : 0);
 }
 
 }  // namespace
 
+std::string other_numeral(std::string_view word) {
+  constexpr std::array units{"", "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix"};
+  for (std::size_t number = 1; number < 40; ++number) {
+    auto roman = std::string(number / 10, 'x') + units.at(number % 10);
+    if (word == std::to_string(number)) {
+      return roman;
+    }
+    if (word == roman && word.size() > 1) {
+      return std::to_string(number);
+    }
+  }
+  return {};
+}
+
 SearchRank::SearchRank(std::vector<std::string> words) : words_(std::move(words)) {
   std::erase(words_, "");
   for (const auto& word : words_) {
     phrase_.append(phrase_.empty() ? "" : " ").append(word);
+    numerals_.push_back(other_numeral(word));
   }
 }
 
@@ -167,8 +188,15 @@ std::uint8_t SearchRank::of(const RankedTexts& texts) const {
   }
   std::size_t worth = 0;
   std::size_t in_title = 0;
-  for (const auto& word : words_) {
+  for (std::size_t at = 0; at < words_.size(); ++at) {
+    const auto& word = words_[at];
+    const auto& numeral = numerals_[at];
     const auto own = worth_of(word, texts);
+    if (own < 9 && !numeral.empty() && has_later_word(texts.title, numeral)) {
+      worth += 8;
+      in_title += numeral.size();
+      continue;
+    }
     worth += own;
     // The extra byte allows for a missing letter.
     in_title += own == 9 || own == 3 ? word.size() + (own == 3 ? 1 : 0) : 0;

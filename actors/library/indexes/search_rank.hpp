@@ -18,6 +18,10 @@ struct RankedTexts {
 /// Whether `word` is `text`, or its first words, with at most one typo. Both are folded.
 [[nodiscard]] bool is_within_one_typo(std::string_view word, std::string_view text);
 
+/// "ii" for "2" and the reverse, up to 39. Empty for any other folded word, and for a single
+/// letter.
+[[nodiscard]] std::string other_numeral(std::string_view word);
+
 /// SearchRank judges how well the words of a query fit an item. Spaces in the item's texts may be
 /// left out of a word, and a word of four letters or more may have one typo.
 class SearchRank {
@@ -38,6 +42,7 @@ class SearchRank {
 
  private:
   std::vector<std::string> words_;
+  std::vector<std::string> numerals_;  ///< The `other_numeral` of each word.
   std::string phrase_;
 };
 

@@ -18,13 +18,31 @@ namespace {
 
 constexpr std::uint32_t episodes_in_file_max = 26;
 
+/// Turns dots into spaces, except within initials: "Agents.of.S.W.I.M" is "Agents of S.W.I.M.".
+std::string without_dots(const std::string& words) {
+  static const NamePattern initials(
+      R"((?<![^.])(?-i:\p{Lu}(?:\.\p{Lu})+|\p{Ll}(?:\.\p{Ll})+)(?![^.]))");
+  const auto spaced = [](std::string_view dotted) {
+    std::string text(dotted);
+    std::ranges::replace(text, '.', ' ');
+    return text;
+  };
+  std::string text;
+  std::string_view rest = words;
+  while (const auto found = initials.find(rest)) {
+    text.append(spaced(found->before)).append(found->groups[0]).push_back('.');
+    rest = found->after;
+  }
+  return text + spaced(rest);
+}
+
 /// Drops the separators around a part of a name, and turns those that stand for spaces into spaces.
 std::string tidy_words(std::string_view part) {
   part.remove_prefix(std::min(part.size(), part.find_first_not_of(" ._-])")));
   std::string words(part.substr(0, part.find_last_not_of(" _-,[(") + 1));
   std::ranges::replace(words, '_', ' ');
   if (words.find(' ') == std::string::npos) {
-    std::ranges::replace(words, '.', ' ');
+    words = without_dots(words);
   } else if (words.ends_with('.') && !part.ends_with(' ')) {
     words.pop_back();
   }

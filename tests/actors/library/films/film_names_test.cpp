@@ -41,6 +41,18 @@ void expect_identified(NameCases cases, bool is_alone = false) {
   }
 }
 
+TEST(FilmNames, KeepTheDotsOfInitials) {
+  expect_identified({
+      {"S.W.I.M. (2003).mkv", "film: S.W.I.M. (2003)"},
+      {"S.W.I.M.2003.1080p.BluRay.mkv", "film: S.W.I.M. (2003)"},
+      {"L.A.Nights.1997.720p.mkv", "film: L.A. Nights (1997)"},
+      {"L.A. Nights (1997).mkv", "film: L.A. Nights (1997)"},
+      {"Was.I.a.Fool.2001.720p.mkv", "film: Was I a Fool (2001)"},
+      {"Plan.B.2009.720p.mkv", "film: Plan B (2009)"},
+      {"S.W.A.P. (2017)/S.W.A.P.S01E02.mkv", "episode S.W.A.P. (2017) 1/2: Episode 2"},
+  });
+}
+
 TEST(FilmNames, GiveACleanTitleAndAYear) {
   expect_identified({
       {"Red.Desert.2021.1080p.BluRay.x264.AC3-GRP.mkv", "film: Red Desert (2021)"},

@@ -48,6 +48,17 @@ TEST_F(RankedSearch, AnExactTitleIsNotHiddenByLyricsOrNames) {
   EXPECT_EQ(best("somebody rain", 2), "Rain|The Rain");
 }
 
+TEST_F(RankedSearch, ARomanNumeralMatchesItsNumber) {
+  add("Rocket III", "Somebody", "1982");
+  for (const auto* title : {"Rocket", "Rocket II", "Rocket 4", "Rocket Valley", "Rocket V Again"}) {
+    add(title);
+  }
+  EXPECT_EQ(best("rocket 2", 1), "Rocket II");
+  EXPECT_EQ(best("rocket 3", 1), "Rocket III");
+  EXPECT_EQ(best("rocket iv"), "Rocket 4");
+  EXPECT_EQ(best("rocket 5", 1), "Rocket V Again");
+}
+
 TEST_F(RankedSearch, AnExactNameLeadsItsKind) {
   for (const auto* artist : {"Air Supply", "Blair", "Air"}) {
     add("Song", artist);
