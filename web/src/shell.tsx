@@ -68,7 +68,7 @@ function Screen() {
   if (name === "music" || name === "library") return <MusicScreen />;
   if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
   if (name === "resume" || name === "next-up") return <ContinueScreen />;
-  if (name === "undo") return <HistoryScreen home={homeId.value} />;
+  if (name === "undo" || name === "history") return <HistoryScreen home={homeId.value} />;
   if (name === "photos") return <PhotosScreen part={id} />;
   if (id && (name === "top" || name === "similar"))
     return <SongsScreen home={homeId.value} id={id} isTop={name === "top"} />;

@@ -166,7 +166,6 @@ test("the lists of music have no books or films, unless the API is asked as befo
   for (const [list, titles] of Object.entries({
     albums: "Harbour,Meadow,Wood",
     artists: "Ann",
-    history: "Fern,Daisy,Anchor",
   })) {
     await visit(`#/${list}`);
     assert.equal((await main.locator(".title").allInnerTexts()).join(), titles);
@@ -249,7 +248,7 @@ test("a book that was marked as finished gets its place back from the history", 
   await main.getByRole("heading", { name: "Today" }).waitFor();
   await inspect(page, "history");
   await button(main, "More for Voyage").click();
-  await button(page.getByRole("dialog"), /^Undo “Finished” · Go back to 2:/).click();
+  await button(page.getByRole("dialog"), /^Undo “Finished” and go back to 2:/).click();
   await until("it is begun", async () => (await titlesIn("resume")).includes("Voyage, read aloud"));
 });
 
@@ -260,6 +259,7 @@ test("a row of the history is removed, and then all, and the places stay", async
   await button(page.getByRole("dialog"), "Clear history").click();
   await says(page, "What you play or mark will appear here.");
   assert.ok((await titlesIn("resume")).includes("Salt"));
+  await visit("#/").then(async () => assert.doesNotMatch(await main.innerText(), /Recent m|Fern/));
 });
 
 test("cast music comes from URLs that need no login, also after the first song", async () => {
@@ -287,6 +287,7 @@ test("eight taps make a link to five photos, whose guest gets no others", async 
   for (const name of five) await main.getByRole("checkbox", { name }).click();
   await inspect(page, "photo-selection");
   await button(main, "Share a link").click();
+  await says(page, "This link will work only in the home's network");
   await button(page, "Create link").click();
   const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
   const guest = await open(link);

@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Item } from "../src/api/types";
+import type { HistoryEntry, Item } from "../src/api/types";
 import { byTime, withCover, withMoved, withPhotos } from "../src/library/album_order";
 import { laterPartsMs } from "../src/play_rules/chapters";
 import { queueOf } from "../src/play_rules/queue";
 import { namesMonth } from "../src/text/format";
+import { sittingsOf, waysBack } from "../src/text/history";
 import { folded, latinDigits } from "../src/text/typed";
 import { followed } from "../src/ui/selection";
 
@@ -103,4 +104,30 @@ test("the rest of a book has its later files, and no other entry of the queue", 
     [0, 1, 2].map((index) => laterPartsMs(queueOf(files, index))),
     [120_000, 60_000, 0],
   );
+});
+
+/** The title and the ways back of the sitting with these entries, the latest first. */
+function rowOf(item: Item, ...steps: [HistoryEntry["kind"], number?][]): string[] {
+  const [sitting = assert.fail()] = sittingsOf(
+    steps.map(([kind, positionMs], at) => ({
+      ...{ id: `${at}`, at: "2027-01-04T12:00:00Z", kind, item, positionMs },
+      file: positionMs ? item : undefined,
+    })),
+  );
+  return [sitting.title, ...waysBack(sitting).map(({ text }) => text)];
+}
+
+test("a row of the history offers each place once, in a sentence", () => {
+  const film: Item = { home: "", id: "a", title: "Salt", kind: "video" };
+  const episode = { ...film, seriesId: "s", series: "Tides", season: 1, episode: 2 };
+  for (const row of [
+    rowOf(film, ["jump", 700_000], ["start", 700_000]),
+    rowOf(film, ["start", 700_000]),
+  ])
+    assert.deepEqual(row, ["Salt", "Go back to 11:40"]);
+  assert.deepEqual(rowOf(episode, ["watched", 100_000]), [
+    "Tides",
+    "Undo “Watched” and go back to 1:40 in “S1 E2”",
+  ]);
+  assert.deepEqual(rowOf({ ...film, kind: "audio" }, ["queue"]), ["Music starting with “Salt”"]);
 });

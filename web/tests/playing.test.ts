@@ -37,7 +37,7 @@ test("an album plays on through navigation, in one element", async () => {
   await seek(19);
   await isOn("Sunrise & Dew");
   assert.equal((await plays(page)).source, source);
-  await go(page, "#/history");
+  await go(page, "#/most-played");
   await page.locator("main").getByText("Dawn").waitFor();
 });
 

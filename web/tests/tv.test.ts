@@ -330,6 +330,37 @@ test("photos and clips are one slide show", async () => {
   await stop();
 });
 
+test("the start page offers a book by its own title and length", async () => {
+  hearth("play", "Part1", "--on", "Den");
+  await plays(tv, 0.1, "#media");
+  for (const command of [["seek", "2:00"], ["stop"]]) hearth("renderer", ...command, "--on", "Den");
+  await openTab("Home");
+  await shows(".page .wide", "Saga");
+  await press("Down");
+  await button(tv.locator(".page"), "Saga").first().waitFor();
+  await pressUntil("Left", "Saga");
+  await shows(".hero .facts", "18 min left");
+  await screenshot(tv, "tv-book");
+});
+
+test("the history has one way back from a run of skips", async () => {
+  hearth("play", "Shore S01E02", "--on", "Den");
+  await plays(tv, 0.1, "#media");
+  for (const place of ["0:35", "1:05", "0:40", "1:10"]) {
+    hearth("renderer", "seek", place, "--on", "Den");
+    await plays(tv, 0.1, "#media");
+  }
+  hearth("renderer", "stop", "--on", "Den");
+  await openTab("History");
+  const row = tv.locator(".cells:has(.sitting)").first();
+  await row.getByText("Shore", { exact: true }).waitFor();
+  assert.equal(await row.locator(".pill", { hasText: /^Go back/ }).count(), 1);
+  await press("Down");
+  await row.locator("img:visible").waitFor();
+  await tv.locator(".backdrop:visible").waitFor();
+  await screenshot(tv, "tv-history");
+});
+
 test("it asks who is watching once two people have allowed that", async () => {
   for (const person of [[], ["--person", "Kim"]]) {
     if (person[1]) hearth("person", "add", person[1], "--folder", "Open/Shore");

@@ -16,6 +16,10 @@ const parts = [
 /** Both parts, with the largest catalogue and the script that loads it. */
 const allBytesMax = 60_000;
 
+/** Of the library's classes. No other script or JSON has these names, so they can be shortened. */
+const privateMembers =
+  /^(actions|isOnTabs|placeAt|pageBox|menuBox|isStarting|tabCells|nowPlaying|showMenu|setOpen|openPlace|addGrid|addButtons|playButtons)$/;
+
 export function classicScript(entry: string, define?: Record<string, string>): string {
   const { outputFiles } = buildSync({
     entryPoints: [entry],
@@ -27,9 +31,15 @@ export function classicScript(entry: string, define?: Record<string, string>): s
     charset: "utf8",
     bundle: true,
     minify: true,
+    mangleProps: privateMembers,
     write: false,
   });
   return outputFiles[0]?.text ?? "";
+}
+
+function styleOf(sheet: string): string {
+  const options = { loader: "css", target: `chrome${oldestChromium}`, minify: true } as const;
+  return transformSync(readFileSync(`src/styles/${sheet}`), options).code;
 }
 
 export const tvSources = () => parts.map(({ entry }) => classicScript(`src/tv/${entry}.ts`));
@@ -48,11 +58,7 @@ export function tvPage(): Plugin {
         const source = sources[at] ?? "";
         const files = others.map((name) => readFileSync(`public/${name}`, "utf8"));
         const sheet = script.replace(".js", ".css");
-        const { code: style } = transformSync(readFileSync(`src/styles/${sheet}`), {
-          loader: "css",
-          target: `chrome${oldestChromium}`,
-          minify: true,
-        });
+        const style = styleOf(sheet);
         this.emitFile({ type: "asset", fileName: sheet, source: style });
         const bytes = Buffer.byteLength(source + style + files.join(""));
         if (bytes > bytesMax) this.error(`${script} loads ${bytes} bytes of at most ${bytesMax}`);
@@ -61,6 +67,11 @@ export function tvPage(): Plugin {
       }
       const history = classicScript("src/tv/history.ts"); // It is loaded on demand.
       this.emitFile({ type: "asset", fileName: "tv-history.js", source: history });
+      this.emitFile({
+        type: "asset",
+        fileName: "tv-history.css",
+        source: styleOf("tv-history.css"),
+      });
       if (all > allBytesMax) this.error(`the TV loads ${all} bytes of at most ${allBytesMax}`);
       this.info(`the TV loads ${all} bytes`);
     },

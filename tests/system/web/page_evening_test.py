@@ -13,7 +13,7 @@ from web.page_test import run_steps
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
 class EveningPageTest(unittest.TestCase):
-    def test_a_series_films_and_photos(self):
+    def setUp(self):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         make_videos(work / "Media", work)
         photos = Photos(work)
@@ -22,7 +22,14 @@ class EveningPageTest(unittest.TestCase):
         home = self.enterContext(Home(work, "--lan", "lo"))
         wait_for("the scan", lambda: home.run("library", "search", "Tides")["items"]
                  and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
-        run_steps("evening", login=home.run("login", "invite")["url"])
+        self.login = home.run("login", "invite")["url"]
+
+    def test_a_series_films_and_photos(self):
+        run_steps("evening", login=self.login)
+
+    def test_casting_from_the_computers_name(self):
+        run_steps("casting", login=self.login,
+                  chromiumFlag="--host-resolver-rules=MAP attic.local 127.0.0.1")
 
 
 if __name__ == "__main__":

@@ -17,10 +17,11 @@ import type { Item, Link, PlaylistExport } from "../api/types";
 import { bytes, dayOf, facts, length, listed, takenAt, when } from "../text/format";
 import { creditsOf } from "../text/music";
 import { reachOf } from "../text/reach";
+import { tagLabel } from "../text/tags";
 import { saveText, saveUrl } from "../browser/save";
 import { useLoad } from "../ui/use_load";
 import { offerUndo, tell } from "../state/notices";
-import { hrefOf, revision } from "../state/session";
+import { can, hrefOf, revision } from "../state/session";
 import { Button, Check, Field, Form, Icon, Select } from "../ui/controls";
 import { Dialog, openDialog, openTask } from "../ui/dialog";
 import { Entry } from "../ui/entry";
@@ -29,7 +30,7 @@ import { Loaded } from "../ui/states";
 import { byTime } from "../library/album_order";
 import { changePlaylist } from "../library/changes";
 import { mayAskHome } from "../library/contents";
-import { fetchLinked } from "../library/links";
+import { fetchLinked, warningFor } from "../library/links";
 import { ownPlaylist } from "../library/playlist_edits";
 import { addEntries, addPhotos } from "./playlist_actions";
 import { plural, t } from "../words/words";
@@ -189,6 +190,7 @@ const placeNote = (givesOriginals: boolean) =>
 
 interface NewLinkProps {
   item: Item;
+  warning?: string;
   photos?: Item[];
   /** What the dialog chooses at first. Undefined: it offers no choice. */
   hidesAtFirst?: boolean;
@@ -196,7 +198,7 @@ interface NewLinkProps {
 }
 
 /** Photos become an album when their link is created. */
-function NewLink({ item, photos, hidesAtFirst, onCreated }: NewLinkProps) {
+function NewLink({ item, warning, photos, hidesAtFirst, onCreated }: NewLinkProps) {
   const album = useRef<Item>();
   const [link, setLink] = useState<Link>();
   const [hides, setHides] = useState(hidesAtFirst);
@@ -218,6 +220,12 @@ function NewLink({ item, photos, hidesAtFirst, onCreated }: NewLinkProps) {
   };
   return (
     <Dialog title={t("Share a link")}>
+      {warning && !link && (
+        <p>
+          <strong>{warning}</strong>{" "}
+          {can("logins") && <a href="#/settings/phone">{t("Set up remote access")}</a>}
+        </p>
+      )}
       <p>
         {t("Anybody who has the link can play and download “{title}”, without an account.", {
           title: item.title,
@@ -254,8 +262,8 @@ function NewLink({ item, photos, hidesAtFirst, onCreated }: NewLinkProps) {
 }
 
 export async function shareLink(item: Item): Promise<void> {
-  const hides = await hasPhotos(item);
-  void openDialog(() => <NewLink item={item} hidesAtFirst={hides} />);
+  const [hides, warning] = await Promise.all([hasPhotos(item), warningFor(item.home)]);
+  void openDialog(() => <NewLink item={item} warning={warning} hidesAtFirst={hides} />);
 }
 
 /** Names photos by their first and last day. */
@@ -269,44 +277,16 @@ export async function sharePhotos(chosen: Item[]): Promise<boolean> {
   const [first, second] = photos;
   if (!first) return false;
   const item = second ? { ...first, title: nameOfPhotos(photos) } : first;
+  const warning = await warningFor(item.home);
   return openTask((done) => (
-    <NewLink item={item} photos={second && photos} hidesAtFirst onCreated={done} />
+    <NewLink
+      item={item}
+      warning={warning}
+      photos={second && photos}
+      hidesAtFirst
+      onCreated={done}
+    />
   ));
-}
-
-const tagNames: Record<string, string> = {
-  albumartist: t("Album artist"),
-  camera: t("Camera"),
-  comment: t("Comment"),
-  composer: t("Composer"),
-  date: t("Date"),
-  grouping: t("Grouping"),
-  label: t("Label"),
-  language: t("Language"),
-  mood: t("Mood"),
-  movement: t("Movement"),
-  originaldate: t("Original date"),
-  releasedate: t("Release date"),
-  releasetype: t("Release type"),
-  work: t("Work"),
-};
-
-/** Rarer tags keep Picard's names, which run their words together, as in "albumartistsort". */
-function tagLabel(name: string): string {
-  if (tagNames[name]) return tagNames[name];
-  const words = name
-    .replace(
-      /^(album|catalog|disc|dj|movement|original|release|show|title|total)(?=[a-z]{2})/,
-      "$1 ",
-    )
-    .replace(/(album|release)(artist|group|track)/, "$1 $2")
-    .replace(/_?id$/, " ID")
-    .replace(/sort$/, " (for sorting)")
-    .replace(/[_ ]+/g, " ")
-    .replace(/^(bpm|isrc|dj)\b/, (short) => short.toUpperCase())
-    .replace("musicbrainz", "MusicBrainz")
-    .replace("replaygain", "ReplayGain");
-  return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
 export function showDetails(item: Item): void {
@@ -317,7 +297,10 @@ export function showDetails(item: Item): void {
     [t("Album"), item.album],
     [t("Genre"), item.genre],
     [t("Year"), !item.takenAt && item.year],
-    ...tags.map(([name, text]) => [tagLabel(name), name === "comment" ? text : listed(text)]),
+    ...tags.map(([name, text]) => [
+      tagLabel(name),
+      /^(caption|comment)$/.test(name) ? text : listed(text),
+    ]),
     [t("Picture"), item.width && `${item.width} × ${item.height}`],
     [t("Length"), length(item.durationMs)],
     [t("File"), item.fileName],

@@ -177,6 +177,11 @@ function Caption({ item, index, total, isQuiet }: CaptionProps) {
       <span class="about" dir="auto">
         {facts(place, item && takenAt(item))}
       </span>
+      {item?.tags?.caption && (
+        <span class="caption" dir="auto">
+          {item.tags.caption}
+        </span>
+      )}
     </span>
   );
 }

@@ -105,6 +105,13 @@ function OwnersMatch({ item }: { item: Item }) {
     ? t("From TMDB: {name}.", { name: named(match.match) })
     : match && states[match.state];
   if (isFollowing) return <p class="match about">{t("Changing the match …")}</p>;
+  // An embedded home asks no outside service, neither for scrobbling nor for posters.
+  if (match?.state === "off" && !urlOf(item, "poster") && can("scrobbling"))
+    return (
+      <p class="match about">
+        <a href="#/settings/posters">{t("Get posters and plots")}</a>
+      </p>
+    );
   if (!match || !text) return null;
   const open = () =>
     void openDialog((close) => {

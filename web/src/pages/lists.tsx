@@ -272,7 +272,6 @@ const shelves = [
   ["continue"],
   ["next-up"],
   ["recent-albums", t("Recently added")],
-  ["history", t("Recently played")],
   ["playlists", t("Playlists")],
   ["films", t("Films"), "-added"],
   ["series", t("Series"), "-added"],
@@ -418,6 +417,7 @@ export function MenuLink({
 
 export function MusicScreen() {
   const list = useList({ home: homeId.value, view: "recent-albums" }, shelfLength);
+  const music = useRecentMusic();
   return (
     <>
       <Heading title={t("Music")} isTop>
@@ -436,7 +436,7 @@ export function MusicScreen() {
         </Empty>
       )}
       <Shelf title={t("Recently added")} list={list} more="#/recent-albums" />
-      {!!list.total && <ViewShelf view="history" title={t("Recently played")} />}
+      <RecentMusic list={music} />
     </>
   );
 }

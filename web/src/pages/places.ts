@@ -7,7 +7,6 @@ import {
   mdiChartLine,
   mdiFolder,
   mdiHeart,
-  mdiHistory,
   mdiImage,
   mdiMovieOpen,
   mdiMusicNote,
@@ -43,7 +42,6 @@ export interface Place {
 }
 
 export const noMusic = t("No music has been found in the home's media folders.");
-const notPlayed = t("What you play will appear here.");
 const byTitle: [string, string] = ["", t("By title")];
 const byAdded: [string, string] = ["-added", t("Recently added")];
 
@@ -180,17 +178,6 @@ export const places: Place[] = [
     media: true,
   },
   {
-    name: "history",
-    title: t("Recently played"),
-    icon: mdiHistory,
-    layout: "rows",
-    empty: notPlayed,
-    isPlayable: true,
-    isMinor: true,
-    tab: "music",
-    siblings: t("Your lists"),
-  },
-  {
     name: "rated",
     title: t("Best rated"),
     icon: mdiStar,
@@ -206,7 +193,7 @@ export const places: Place[] = [
     title: t("Most played"),
     icon: mdiChartLine,
     layout: "rows",
-    empty: notPlayed,
+    empty: t("What you play will appear here."),
     isPlayable: true,
     isMinor: true,
     tab: "music",

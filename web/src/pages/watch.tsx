@@ -117,6 +117,9 @@ function usePlayback(film: Film) {
   return { isAwake, wake, sleep: () => setAwake(false) };
 }
 
+/** On iOS, only the buttons of the device set the volume. */
+const hasVolume = Object.assign(document.createElement("video"), { volume: 0.5 }).volume === 0.5;
+
 function Volume() {
   const level = video.muted ? 0 : video.volume;
   const change = (volume: number) => Object.assign(video, { volume, muted: false });
@@ -127,15 +130,17 @@ function Volume() {
         label={video.muted ? t("Unmute") : t("Mute")}
         onClick={toggleMute}
       />
-      <input
-        type="range"
-        aria-label={t("Volume")}
-        max={1}
-        step={0.05}
-        value={level}
-        style={{ "--filled": `${level * 100}%` }}
-        onInput={(event) => change(event.currentTarget.valueAsNumber)}
-      />
+      {hasVolume && (
+        <input
+          type="range"
+          aria-label={t("Volume")}
+          max={1}
+          step={0.05}
+          value={level}
+          style={{ "--filled": `${level * 100}%` }}
+          onInput={(event) => change(event.currentTarget.valueAsNumber)}
+        />
+      )}
     </div>
   );
 }

@@ -15,7 +15,7 @@ import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abili
 import { diagnose, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
 import { keptPlan } from "./film_copy";
-import { showSubtitles, video } from "./film_element";
+import { hasReceiver, showSubtitles, video } from "./film_element";
 import { askPlan, lookAhead, playlistLoader, type PlanQuestion } from "./film_lookahead";
 import { asVersion, chosenVersions } from "./film_versions";
 import { measureLine } from "./slow_line";
@@ -56,7 +56,8 @@ export function planQuestion(
   const limit = limitNamed(quality);
   const request = {
     ...abilities(Math.max(0, ...sounds.map(({ channels }) => channels ?? 0))),
-    ...(isCast && receiverAbilities),
+    // An AirPlay receiver is taken to play what Safari does.
+    ...(isCast && (isSafari() ? { hlsSubtitles: true } : receiverAbilities)),
     // AirPlay can also be started from outside the page.
     forReceiver: isCast || isSafari() || undefined,
     needsClosedGops: isChromium,
@@ -65,7 +66,7 @@ export function planQuestion(
     maxHeight: limit?.height,
     atLeast,
   };
-  const query = isSafari() ? "?mediaPlaylist=true" : "";
+  const query = isSafari() ? `?mediaPlaylist=true&sameOrigin=${!isCast}` : "";
   return { path: `${homePath(item.home)}/items/${item.id}/playback${query}`, request };
 }
 
@@ -86,7 +87,7 @@ export class Film {
   /** The film with the file and the tracks of the version that plays. */
   playing: Item;
   /** The film is planned for a Chromecast or an AirPlay receiver, which fetches it by itself. */
-  private isCast = false;
+  private isCast = hasReceiver();
   private hls: Hls | undefined;
   /** Of the stream in the element, until that fails. */
   private intactUrl: string | undefined;
@@ -128,6 +129,8 @@ export class Film {
     on("progress", () => video.readyState < 3 && !video.error && this.watch());
     on("canplay", () => this.intactUrl && clearTimeout(this.timer));
     document.addEventListener("visibilitychange", () => this.save(), { signal });
+    for (const name of "remote" in video ? ["connect", "disconnect"] : [])
+      video.remote.addEventListener(name, () => this.followReceiver(), { signal });
     signal.addEventListener(
       "abort",
       wifiOrigin.subscribe(() => this.changeWay()),
@@ -153,12 +156,24 @@ export class Film {
       await this.load();
       const { signal } = this.listeners;
       if (video.readyState === 0 && this.intactUrl)
-        await new Promise((go) => video.addEventListener("loadedmetadata", go, { signal }));
+        await new Promise((go) => {
+          for (const name of ["loadedmetadata", "error"])
+            video.addEventListener(name, go, { signal });
+        });
     }
     await video.remote.prompt().catch(({ name }: Error) => {
-      if (name === "InvalidAccessError") tell(t("The film is ready. Tap the button again."));
-      else if (name !== "NotAllowedError") tell(t("This browser has found no TV to send it to."));
+      if (name === "InvalidAccessError" && video.readyState > 0)
+        return tell(t("The film is ready. Tap the button again."));
+      if (name !== "NotAllowedError") tell(t("This browser has found no TV to send it to."));
+      this.followReceiver();
     });
+  }
+
+  /** Plans the film anew for a receiver that has come, or for this browser when there is none. */
+  private followReceiver(): void {
+    if (this.isCast === hasReceiver() || this.listeners.signal.aborted) return;
+    this.isCast = !this.isCast;
+    this.play();
   }
 
   seek(seconds: number): void {
@@ -241,7 +256,8 @@ export class Film {
       if (library && this.startsLate) this.startAfterFirstPicture(library.default);
       else this.start();
     }
-    showSubtitles(subtitlesUrl(plan));
+    // A receiver's playlist has the subtitles, and a track could not take them from its origin.
+    showSubtitles(this.isCast ? undefined : subtitlesUrl(plan));
   }
 
   /**

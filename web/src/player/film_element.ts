@@ -8,6 +8,10 @@ import { t } from "../words/words";
 export const video = document.createElement("video");
 video.playsInline = true;
 
+/** Whether a Chromecast or an AirPlay receiver plays the element's source, or is about to. */
+export const hasReceiver = (): boolean =>
+  "remote" in video && video.remote.state !== "disconnected";
+
 /** Call this in a tap that may lead to a film. */
 export function unlockVideo(): void {
   if (!video.isConnected) video.load();
@@ -46,7 +50,7 @@ function loadSubtitles(url: string | undefined, tries = 0, wasServed = false): v
   track.track.mode = "showing";
 }
 
-// WebKit also shows a file's own subtitles, which would double the lines.
+// WebKit also shows a file's own subtitles, which would double the lines. A receiver has only those.
 video.textTracks.addEventListener("addtrack", ({ track }) => {
-  if (track && track !== shown?.track) track.mode = "disabled";
+  if (track && track !== shown?.track && !hasReceiver()) track.mode = "disabled";
 });

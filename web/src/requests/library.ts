@@ -57,7 +57,7 @@ export function itemOf(home: string, item: Omit<Item, "home">): Item {
 
 /** Books, films and photo albums have lists of their own. A search finds them everywhere. */
 const musicViews =
-  /^((recent-|played-)?albums|(album-)?artists|composers|genres|tracks|history|most-played|playlists)$/;
+  /^((recent-|played-)?albums|(album-)?artists|composers|genres|tracks|most-played|playlists)$/;
 
 async function askPage(listing: Listing, paging: Query): Promise<Page> {
   const { home, view, parent, words, sort, like, seed, filter } = listing;

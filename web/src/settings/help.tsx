@@ -13,6 +13,14 @@ const answers: [title: string, text: string, page: string, link: string][] = [
     t("Folders and scan"),
   ],
   [
+    t("Get posters and plots"),
+    t(
+      "Put a picture named poster.jpg into a film's own folder. Or the owner lets the home look up all films and series at TMDB.",
+    ),
+    "posters",
+    t("Posters and plots"),
+  ],
+  [
     t("Let somebody in"),
     t(
       "Add each family member as a person, and let them scan their QR code. For anybody else, choose “Share a link” in the menu of an album, film or folder.",

@@ -14,15 +14,26 @@ import { HomeSetting } from "./home_settings";
 import { MediaFoldersPanels } from "./media_folders";
 import { homeWords, plural, t } from "../words/words";
 
+const excludedBy = (file: string, program: string) =>
+  t("Hidden from {program} by a file named {file}", { file, program });
+
+/* eslint-disable hearth/texts -- The names of programs. */
 const reasons: Record<string, string> = {
   album_list: t("Playlist files that only list their own album"),
+  android: t("Hidden from Android's galleries, as by a .nomedia file"),
+  apple_photos: t("Previews and other files that Apple Photos keeps for itself"),
   broken: t("Cannot be parsed, so it may be damaged"),
   disk_full: t("Its scan waits for room on the home’s disk"),
+  emby: excludedBy(".embyignore", "Emby"),
   empty: t("Empty"),
+  google_photos: t("Deleted or locked in Google Photos"),
   ignored: t("Matches a .hearthignore file"),
+  jellyfin: excludedBy(".ignore", "Jellyfin"),
   missing_entry: t("Named in a playlist file, but not in the library"),
+  navidrome: excludedBy(".ndignore", "Navidrome"),
   not_media: t("Not music, a film or a photo"),
   not_responding: t("The drive does not respond"),
+  plex: excludedBy(".plexignore", "Plex"),
   special: t("Not a regular file"),
   subtitle: t("Subtitles that belong to no film"),
   symlink: t(
@@ -33,6 +44,7 @@ const reasons: Record<string, string> = {
   no_prober: t("The program hearth-prober is missing, so install Hearth again"),
   unreadable: t("Cannot be opened, so check its permissions"),
 };
+/* eslint-enable hearth/texts */
 
 const brokenRules = t(
   "Its rules cannot be read. The command “hearth playlist create NAME --rules FILE” says why",

@@ -30,7 +30,6 @@ const views: Record<string, (item: Item) => unknown> = {
   clips: ({ role }) => role === "clip",
   favourites: ({ favouriteAt }) => favouriteAt,
   rated: ({ rating }) => rating,
-  history: (item) => isAudio(item) && item.playedAt,
   "most-played": (item) => isAudio(item) && item.playCount,
   resume: ({ positionMs }) => positionMs,
   continue: ({ positionMs }) => positionMs,
@@ -165,13 +164,13 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
   };
   // As at the home, only a search finds audiobooks among the music.
   const isMusic =
-    !words && ["albums", "recent-albums", "tracks", "history", "most-played"].includes(view ?? "");
+    !words && ["albums", "recent-albums", "tracks", "most-played"].includes(view ?? "");
   const found = all
     .filter((item) => isListed(withMarks(item)))
     .filter((item) => item.home === home && !item.missing && !(isMusic && item.audiobook))
     .filter((item) => !words || fits(item))
     .map(shown);
-  if (/^(continue|resume|history)$/.test(view ?? "")) return found.sort(byLastPlay);
+  if (/^(continue|resume)$/.test(view ?? "")) return found.sort(byLastPlay);
   if (view === "most-played")
     return found.sort((one, other) => (other.playCount ?? 0) - (one.playCount ?? 0));
   return isChosen ? found : found.sort((one, other) => one.title.localeCompare(other.title));

@@ -29,7 +29,10 @@ function workOf({ kind, item, list }: HistoryEntry): [id: string, title: string]
   if (item.seriesId) return [item.seriesId, item.series ?? item.title];
   if (item.audiobook && item.albumId) return [item.albumId, item.album ?? item.title];
   const work = (kind === "queue" && item.kind !== "video" && list) || item;
-  return [work.cardId ?? work.id, shownTitle(work)];
+  const title = shownTitle(work);
+  // A mix or a choice of songs was started from no list.
+  const isMix = kind === "queue" && work.kind === "audio" && !work.audiobook;
+  return [work.cardId ?? work.id, isMix ? t("Music starting with “{title}”", { title }) : title];
 }
 
 function dayName(time: string): string {
@@ -81,7 +84,7 @@ export function aboutSitting({ entries: [last] }: Sitting): string {
   const time = new Date(last.at).toLocaleTimeString(locale, { hour: "2-digit", minute: "2-digit" });
   const change = markOf(last);
   const deed = change && last.isUndo ? t("Undone: {change}", { change }) : change;
-  return facts(time, episodeNumber(last.item), deed);
+  return facts(t("At {time}", { time }), episodeNumber(last.item), deed);
 }
 
 /** Such as "Go back to 1:10". It names the file if the work has several, or is another one. */
@@ -103,17 +106,35 @@ function startOf({ kind, item, file }: HistoryEntry, { entries }: Sitting): stri
     : undefined;
 }
 
+/** One sentence, which names an episode once. */
+function undoing(change: string, entry: HistoryEntry, { work }: Sitting): string {
+  const { item, file, positionMs = 0 } = entry;
+  const episode = episodeNumber(item);
+  if (!file)
+    return episode
+      ? t("Undo “{change}” for {episode}", { change, episode })
+      : t("Undo “{change}”", { change });
+  const time = clock(positionMs / 1000);
+  if ((file.cardId ?? file.id) === work)
+    return t("Undo “{change}” and go back to {time}", { change, time });
+  const title = episodeNumber(file) || file.title;
+  return t("Undo “{change}” and go back to {time} in “{title}”", { change, time, title });
+}
+
 /** An older sitting must not take back the marks of later ones. */
 export function waysBack(sitting: Sitting): WayBack[] {
   const ways: WayBack[] = [];
+  // A single skip just after resuming is noted as a start, so that place is offered if no other is.
+  const hasWays = sitting.entries.some(({ kind, file }) => kind !== "start" && file);
+  const [start] = sitting.entries.filter(({ kind, file }) => kind === "start" && file);
   for (const entry of sitting.entries) {
-    const place = entry.kind === "start" ? undefined : goingBack(entry, sitting);
+    const isStart = entry.kind === "start";
+    const place = !isStart || (entry === start && !hasWays) ? goingBack(entry, sitting) : undefined;
     const mark = markOf(entry) ?? startOf(entry, sitting);
     if (mark && !sitting.isOvertaken && !entry.isUndo) {
-      const change = facts(episodeNumber(entry.item), mark);
-      ways.push({ text: facts(t("Undo “{change}”", { change }), place), entry, undoes: true });
+      ways.push({ text: undoing(mark, entry, sitting), entry, undoes: true });
     } else if (place) {
-      const undoes = entry.kind === "queue" || !(mark || sitting.isOvertaken);
+      const undoes = entry.kind === "queue" || !(mark || isStart || sitting.isOvertaken);
       ways.push({ text: place, entry, undoes });
     }
   }

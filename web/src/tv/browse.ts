@@ -69,7 +69,7 @@ class TvLibrary implements Library {
       },
       back: () => this.back(),
       reload: () => void this.load(),
-      say: (texts) => this.hero.say(texts),
+      say: (texts, backdrop) => this.hero.say(texts, backdrop),
       describe: (item) => this.hero.describe(item),
       addViewers: (rows) => this.viewers.addRow(rows),
     });

@@ -2,11 +2,11 @@
 // is opened. Its words are in the app's catalogue.
 
 import type { History, HistoryEntry } from "../api/types";
-import { facts } from "../text/format";
 import { aboutSitting, sittingsOf, waysBack, type Sitting, type WayBack } from "../text/history";
 import { t } from "../words/words";
 import { queueId, type Actions, type Page } from "./pages";
 import { make, onFocus, pill, type Cell } from "./rows";
+import { sized, tile } from "./tiles";
 
 /** A place is played from, because a player that goes on elsewhere would overwrite it again. */
 async function goBack(actions: Actions, { entry, undoes }: WayBack): Promise<void> {
@@ -17,26 +17,31 @@ async function goBack(actions: Actions, { entry, undoes }: WayBack): Promise<voi
   actions.reload();
 }
 
-/** The work, and beside it each way back. */
+/** The work with its picture, and beside it each way back. */
 function cellsOf(actions: Actions, sitting: Sitting): Cell[] {
-  const { work, title } = sitting;
+  const { work, title, entries } = sitting;
+  const { item } = entries[0];
   const about = aboutSitting(sitting);
-  const element = make("button", "song");
+  const backdrop = sized(item.backdropUrl ?? item.thumbnailUrl, 800);
+  const say = (text = "") => actions.say([title, about, text], backdrop);
+  const { element, onNear } = tile(
+    Object.assign({}, item, { home: "", title, episode: 0 }),
+    "wide",
+    false,
+  );
   element.classList.add("sitting");
-  // The first load has no room for these in its style sheet.
-  Object.assign(element.style, { width: "45vw", marginLeft: "0.75vw", marginRight: "0.75vw" });
-  make("span", "name", facts(title, about), element);
-  const fail = ({ message }: Error) => actions.say([title, about, message]);
+  make("span", "when", about, element);
   const ways = waysBack(sitting).map((way) =>
-    pill(way.text, () => void goBack(actions, way).catch(fail)),
+    pill(way.text, () => void goBack(actions, way).catch(({ message }: Error) => say(message))),
   );
   return [
     {
       element,
+      onNear,
       run: () => actions.play({ item: work, resume: true }),
-      onFocus: () => actions.say([title, about, t("OK: {action}", { action: t("Play") })]),
+      onFocus: () => say(t("OK: {action}", { action: t("Play") })),
     },
-    ...onFocus(ways, () => actions.say([title, about])),
+    ...onFocus(ways, () => say()),
   ];
 }
 
@@ -45,10 +50,16 @@ async function fetchHistory(actions: Actions, from = ""): Promise<HistoryEntry[]
   return next ? entries.concat(await fetchHistory(actions, `&cursor=${next}`)) : entries;
 }
 
+// The first load has no room for these styles.
+const style = Object.assign(document.createElement("link"), { rel: "stylesheet" });
+const styled = new Promise((go) => (style.onload = style.onerror = go));
+document.head.appendChild(style).href = "/tv-history.css";
+
 window.historyPage =
   (actions): Page =>
   async (rows) => {
     let lastDay = "";
+    await styled;
     for (const sitting of sittingsOf(await fetchHistory(actions))) {
       rows.add(cellsOf(actions, sitting), { title: sitting.day === lastDay ? "" : sitting.day });
       lastDay = sitting.day;

@@ -30,7 +30,7 @@ export interface Actions {
   /** Makes the open page anew. */
   reload: () => void;
   /** Shows a title, facts and a longer text above the rows. */
-  say(texts: string[]): void;
+  say(texts: string[], backdrop?: string): void;
   /** Shows the item's title, facts and plot above the rows. */
   describe(item: Item): void;
   /** Adds the choice of who is watching, if there is one. */

@@ -1,6 +1,7 @@
 // The tabs of the household's TV, and the three pages that are made of shelves.
 
 import type { Item } from "../api/types";
+import { bookProgress } from "../play_rules/chapters";
 import { episodeNumber, facts, isMusic } from "../text/format";
 import { chooseLanguage, languages } from "../words/languages";
 import { filteredPage } from "./filters";
@@ -85,6 +86,15 @@ function startPage(pages: Pages, actions: Actions): Page {
     // The saved queue is shown as the song at which it was left, which may be a song of a mix.
     const queue = music.find(({ id }) => id === queueId);
     const [song] = queue ? await first(`queue&offset=${queue.index ?? 0}`) : [];
+    // A book goes by its own title and length, and not by those of its file.
+    const asWork = async (file: Item) => {
+      if (!file.audiobook || !file.albumId) return file;
+      const book = await actions.get<{ items: Item[] }>(`items?limit=500&parent=${file.albumId}`);
+      return Object.assign(file, bookProgress(book.items, file), {
+        title: file.album ?? file.title,
+      });
+    };
+    const works = await Promise.all(due.filter((item) => !isMusic(item)).map(asWork));
     const cellOf = (item: Item) => {
       const { id, series, seriesId } = item;
       const shown = (item === queue && song) || item;
@@ -96,9 +106,7 @@ function startPage(pages: Pages, actions: Actions): Page {
     };
     actions.addViewers(rows);
     const firstShelf = rows.length;
-    rows.add(due.filter((item) => !isMusic(item)).map(cellOf), {
-      title: tAs("playback", "Continue"),
-    });
+    rows.add(works.map(cellOf), { title: tAs("playback", "Continue") });
     rows.add(music.map(cellOf), { title: t("Recent music") });
     addShelves(rows);
     rows.select(firstShelf, 0);

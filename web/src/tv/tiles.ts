@@ -82,6 +82,7 @@ export function tile(
   const { posterUrl, thumbnailUrl, backdropUrl } = item;
   const wideUrl = item.role === "film" ? backdropUrl : undefined;
   const url = (shape === "poster" ? posterUrl : wideUrl) ?? thumbnailUrl;
+  if (shape === "wide" && item.kind === "audio") picture.style.objectFit = "contain";
   picture.alt = "";
   picture.hidden = true;
   picture.onload = () => (picture.hidden = false);
