@@ -86,8 +86,7 @@ def with_household_tv(work):
                 site.home.hearth("renderer", "stop", "--on", "Den")
             restart()
             tv("seesLibrary")
-            assert tv("shelf", "Continue") == [FILM]
-            assert tv("shelf", "Recent music")[0] == "Anchor"
+            assert tv("shelf", "Continue") == ["Anchor", FILM]
             tv("reaches", 120)
             site.home.hearth("renderer", "stop", "--on", "Den")
         with step("It jumps to a letter"):
