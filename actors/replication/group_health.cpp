@@ -60,18 +60,42 @@ MemberHealth member_health(const DirectoryReport& report, const GroupHealth& gro
   return health;
 }
 
-/// The command that puts a listed, running directory without a vote in the place of `lost`. One of
-/// the same region is preferred.
-std::optional<std::string> replace_command(const DirectoryReport& lost, const GroupHealth& group) {
-  const DirectoryReport* spare = nullptr;
+/// A listed, running directory without a vote. Each lost member gets another one, and of its own
+/// region if there is one.
+const DirectoryReport* spare_for(const DirectoryReport& lost, const GroupHealth& group) {
+  std::vector<const DirectoryReport*> spares;
+  std::vector<const DirectoryReport*> losses;
   for (const auto& each : group.each) {
-    const auto& report = *each.report;
-    const bool waits =
-        report.replica && !report.region.empty() && !group.members.is_voter(report.node);
-    if (waits && (spare == nullptr || report.region == lost.region)) {
-      spare = &report;
+    const bool is_usable = each.report->replica && !each.report->region.empty();
+    if (is_usable && !group.members.is_voter(each.report->node)) {
+      spares.push_back(each.report);
+    } else if (!is_usable && each.member) {
+      losses.push_back(each.report);
     }
   }
+  // A voter needs the spare more than a learner does.
+  std::stable_partition(losses.begin(), losses.end(),
+                        [&group](const auto* each) { return group.members.is_voter(each->node); });
+  for (const bool takes_any_region : {false, true}) {
+    for (auto& loss : losses) {
+      const auto spare = std::ranges::find_if(spares, [&](const auto* each) {
+        return loss != nullptr && (takes_any_region || each->region == loss->region);
+      });
+      if (spare == spares.end()) {
+        continue;
+      }
+      if (std::exchange(loss, nullptr) == &lost) {
+        return *spare;
+      }
+      spares.erase(spare);
+    }
+  }
+  return nullptr;
+}
+
+/// The command that puts a spare directory in the place of `lost`.
+std::optional<std::string> replace_command(const DirectoryReport& lost, const GroupHealth& group) {
+  const auto* spare = spare_for(lost, group);
   if (spare == nullptr) {
     return std::nullopt;
   }

@@ -50,6 +50,15 @@ TEST(GroupHealth, TellsWhoIsSilentAndThatNoOtherMayFail) {
   EXPECT_TRUE(finds(group, "directory r3 (03030303) does not answer"));
 }
 
+TEST(GroupHealth, OffersEachSpareDirectoryForOnlyOneLostVoter) {
+  SurveySample sample(6, {voter(1), voter(2), voter(3), voter(4), voter(5)});
+  sample.kill(4);
+  sample.kill(5);
+  const auto group = health_of(sample.survey());
+  EXPECT_TRUE(finds(group, "member replace 04040404 06060606"));
+  EXPECT_TRUE(finds(group, "admit NEW --replace 05050505"));
+}
+
 TEST(GroupHealth, CountsAmongTheLivingWhoAnswersOnlyTheLeader) {
   SurveySample sample(3, three);
   sample.kill(3);
