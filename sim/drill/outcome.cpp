@@ -87,7 +87,12 @@ std::vector<Judgement> judgements_of(const Drill& drill, const RunOutcome& run) 
   }
   all.push_back({"converge_within", "did not converge", !run.waiting_for.empty()});
   if (goals.no_alert) {
-    all.push_back({"no_alert", "a critical alert was raised", run.alerts && !run.alerts->empty()});
+    const bool is_raised = run.alerts && !run.alerts->empty();
+    const bool only_pends = is_raised && !run.alerts->front().at;  // The pending ones come last.
+    all.push_back(
+        {"no_alert",
+         only_pends ? "a critical alert was pending at the end" : "a critical alert was raised",
+         is_raised});
   }
   for (const auto& measure : measures()) {
     if (measure.goal(goals)) {

@@ -168,8 +168,8 @@ bool misleads(const Drill& drill, const RunOutcome& run, const Finding& finding)
   return finding.check == health::Check::serving && are_browsers_well;
 }
 
-/// One for each check. What explains the verdict comes first, then what users felt, and then what
-/// is nearest to a cause.
+/// One for each check. A dead region comes first, because it causes most others. Then comes what
+/// explains the verdict, then what users felt, and then what is nearest to a cause.
 std::vector<Finding> telling_findings(const Drill& drill, const RunOutcome& run,
                                       std::optional<Period> outage) {
   const auto explains_verdict = [&](const Finding& each) {
@@ -184,7 +184,8 @@ std::vector<Finding> telling_findings(const Drill& drill, const RunOutcome& run,
   });
   std::ranges::stable_sort(all, {}, [&](const Finding& each) {
     const bool is_apart = outage && (each.end < outage->begin || each.begin > outage->end);
-    return std::tuple(!explains_verdict(each), is_apart, each.check);
+    return std::tuple(each.check != health::Check::region, !explains_verdict(each), is_apart,
+                      each.check);
   });
   std::set<health::Check> checks;
   std::erase_if(all, [&checks](const Finding& each) { return !checks.insert(each.check).second; });
@@ -315,18 +316,22 @@ std::string what_ended_it(const Drill& drill, const RunOutcome& run, Period outa
     return fmt::format("{}, after {}.", ended, remedy);
   }
   constexpr std::array deeds{"other directories had taken the lead",
-                             "homes had moved to other super-peers", "DNS had changed its answers"};
+                             "homes had begun to move to other super-peers",
+                             "DNS had changed its answers"};
   std::vector<std::string> done;
+  std::set<Reaction::Kind> begun;
   Millis last{0};
   for (const auto& reaction : reactions_of(run)) {
-    const std::string deed = deeds.at(static_cast<std::size_t>(reaction.kind));
     // A server that was struck only takes its own work back.
     const bool is_failover = reaction.kind == Reaction::Kind::dns ||
                              !was_struck(drill, run, reaction.server, reaction.at);
     // A sample shows what happened in the second before it.
-    if (is_failover && reaction.at + 2 * sample_period >= outage.begin &&
-        reaction.at <= outage.end + sample_period && std::ranges::count(done, deed) == 0) {
-      done.push_back(deed);
+    const bool is_during = reaction.at + 2 * sample_period >= outage.begin &&
+                           reaction.at <= outage.end + sample_period;
+    // A kind of failover that began long before the end has not helped, however often it recurs.
+    if (is_failover && is_during && begun.insert(reaction.kind).second &&
+        reaction.at + remedy_reach >= outage.end) {
+      done.emplace_back(deeds.at(static_cast<std::size_t>(reaction.kind)));
       last = reaction.at;
     }
   }

@@ -104,7 +104,14 @@ std::vector<std::string> users_details(const Users& users, const std::vector<Run
 }  // namespace
 
 std::string count_text(const UserCount& count, std::string_view kind) {
-  return fmt::format("{} of {} {}{}", count.affected, count.total, kind,
+  const auto grouped = [](auto number) {  // As the picture of the cluster writes it: 44,400.
+    auto text = std::to_string(number);
+    for (auto digits = text.size(); digits > 3; digits -= 3) {
+      text.insert(digits - 3, ",");
+    }
+    return text;
+  };
+  return fmt::format("{} of {} {}{}", grouped(count.affected), grouped(count.total), kind,
                      count.total == 1 ? "" : "s");
 }
 

@@ -15,6 +15,8 @@ namespace hearth::drill {
 namespace {
 
 constexpr std::size_t finding_rows_max = 100;
+/// Further rows are folded away, or they would be half of a large drill's page.
+constexpr std::size_t finding_rows_open = 12;
 
 }  // namespace
 
@@ -41,6 +43,14 @@ std::string findings_part(const RunOutcome& run) {
     return {};
   }
   rows.resize(std::min(rows.size(), finding_rows_max));
+  const bool is_complete = rows.size() == findings.size();
+  std::string folded;
+  if (rows.size() > finding_rows_open) {
+    const decltype(rows) later(rows.begin() + finding_rows_open, rows.end());
+    folded = fmt::format("<details><summary>{} later findings</summary>{}</details>", later.size(),
+                         table({"from", "until", "finding", "runbook"}, later));
+    rows.resize(finding_rows_open);
+  }
   std::string runbooks;
   alerts.erase("");
   for (const auto alert : alerts) {
@@ -49,10 +59,10 @@ std::string findings_part(const RunOutcome& run) {
   }
   return section(
       "What the operator would have seen",
-      rows.size() < findings.size() ? "These are the first findings. All are in the JSON." : "",
+      is_complete ? "" : "These are the first findings. All are in the JSON.",
       fmt::format(
           R"(<div class="stack">{}<section class="card"><h3>Runbooks</h3>{}</section></div>)",
-          table({"from", "until", "finding", "runbook"}, rows), runbooks));
+          table({"from", "until", "finding", "runbook"}, rows) + folded, runbooks));
 }
 
 std::string cluster_part(const Report& report) {

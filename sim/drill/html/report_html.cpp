@@ -368,7 +368,7 @@ std::string coverage(const Report& report) {
 
 std::string to_html(const Report& report) {
   auto out = head(report) + story_card(report) + users_cards(report) + failures(report);
-  out += opening_timeline(report) + findings_part(*featured_run(report).run) + cluster_part(report);
+  out += opening_timeline(report) + cluster_part(report) + findings_part(*featured_run(report).run);
   out += steady_state(report);
   out += objectives(report) + worst_seed(report) + violations(report) + lost_events(report);
   out += peak_load(report) + offered_and_useful_work(report) + promise_table(report);

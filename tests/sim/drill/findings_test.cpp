@@ -156,7 +156,7 @@ TEST(Story, NamesTheCauseBeforeItsEffects) {
           "The operator's tools showed the first finding at 12 s. Whether an alert would have "
           "woken anybody was not checked, which takes --alerts and promtool.",
           "- From 13 s, us/super-peer/1: no answer.", "- From 12 s, us/edge/1: many fail.",
-          "It ended at 20 s. By 19 s, homes had moved to other super-peers."));
+          "It ended at 20 s. By 19 s, homes had begun to move to other super-peers."));
 }
 
 TEST(Story, SaysUnknownWhereTheRecordsDoNotTell) {
@@ -173,6 +173,29 @@ TEST(Story, CreditsNoFaultThatEndedAfterTheWaiting) {
   const auto drill = drill_that_strikes(server_dies);
   EXPECT_EQ(story_of(drill, run_that_suffers(drill, {11s, 109800ms})).back(),
             "It ended at 1 min 49 s. What ended it is unknown.");
+}
+
+TEST(Story, CreditsNoFailoverThatBeganLongBeforeTheEnd) {
+  const auto drill = drill_that_strikes(server_dies);
+  auto run = run_that_suffers(drill, {11s, 90s});
+  run.server_samples = {{.at = 0s, .server = "eu/edge/1"},
+                        {.at = 14s, .server = "eu/edge/1", .is_out_of_dns = true},
+                        {.at = 80s, .server = "eu/edge/1"}};
+  EXPECT_EQ(story_of(drill, run).back(), "It ended at 1 min 30 s. What ended it is unknown.");
+}
+
+TEST(Story, QuotesADeadRegionBeforeWhatStayedBrokenAndGroupsDigits) {
+  const auto drill = drill_that_strikes(server_dies);
+  auto run = run_that_suffers(drill, {11s, 20s});
+  run.users->by_kind[0] = {11'700, 1'500'000};
+  run.waiting_for = {"home/1 has no super-peer"};
+  run.findings = {{Check::overload, "busy", {"eu/super-peer/1"}, 12s, duration_of(drill)},
+                  {Check::capacity, "full", {"eu/super-peer/1"}, 12s, duration_of(drill)},
+                  {Check::sessions, "crowded", {"eu/super-peer/1"}, 12s, duration_of(drill)},
+                  {Check::region, "nobody answers", {"region us"}, 11s, 110s}};
+  const auto story = story_of(drill, run);
+  EXPECT_THAT(story.at(2), testing::StartsWith("11,700 of 1,500,000 clients"));
+  EXPECT_THAT(story.at(4), HasSubstr("region us: nobody answers"));
 }
 
 TEST(Story, CreditsNoFaultWhileAnotherIsInForce) {
@@ -239,6 +262,8 @@ TEST(AlertObjectives, ForbidAPendingAlertToo) {
   run.alerts.emplace();
   EXPECT_THAT(failures_of(drill, run), IsEmpty());
   run.alerts = {{"HearthNoEdge", std::nullopt}};
+  EXPECT_THAT(failures_of(drill, run), ElementsAre("a critical alert was pending at the end"));
+  run.alerts = {{"HearthNoDirectory", 70s}, {"HearthNoEdge", std::nullopt}};
   EXPECT_THAT(failures_of(drill, run), ElementsAre("a critical alert was raised"));
 }
 
