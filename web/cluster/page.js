@@ -51,7 +51,7 @@ function make(tag, ...content) {
 }
 
 /** @type {(answer: ClusterAnswer) => DrawnServer[]} */
-function serversOf({ servers = [], findings = [] }) {
+function serversOf({ servers = [], findings = [], demo: isDemo }) {
   // A finding is about the first server that it names.
   const troubled = new Set(findings.map(({ text }) => /\b[0-9a-f]{8}/.exec(text)?.[0]));
   /** @type {Map<string, number>} */
@@ -63,7 +63,10 @@ function serversOf({ servers = [], findings = [] }) {
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
     const name = `${kind}/${counts.get(kind)}`;
     const state = troubled.has(server.id) || server.drained ? "troubled" : "up";
-    return { ...server, region, name, state: server.up ? state : "down" };
+    const number = counts.get(kind) === 1 ? "" : ` ${counts.get(kind)}`;
+    // A visitor of the demo cannot tell servers apart by their ids.
+    const label = isDemo ? `${region} ${server.role}${number}` : server.id;
+    return { ...server, region, name, label, state: server.up ? state : "down" };
   });
 }
 
@@ -74,7 +77,8 @@ function showFindings({ findings, warnings = [] }, servers) {
   // The picture is some seconds ahead of the findings, which must not contradict it meanwhile.
   // No finding need follow for an edge, because no node list has it.
   const missing = servers.filter(({ state }) => state === "down");
-  const down = missing.length;
+  // The three roles of one server have the same host, and count once.
+  const down = new Set(missing.map(({ host, name }) => (host?.length ? host : name))).size;
   const isKnown = findings && (findings.length > 0 || missing.every(({ role }) => role === "edge"));
   const count = findings?.length ?? 0;
   const verdict = count > 0 ? `${count} finding${count === 1 ? "" : "s"}` : "Healthy";

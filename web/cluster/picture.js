@@ -7,7 +7,7 @@
 {
   const styles = `
 .hcp { --hcp-card: #fff; --hcp-tile: #f5f1ec; --hcp-line: #d9d1c8; --hcp-text: #211c18;
-  --hcp-muted: #655c54; --hcp-flow: #b8430a; --hcp-flow-fill: #fdeadb; --hcp-up: #1f7a45;
+  --hcp-muted: #655c54; --hcp-flow: #0a6482; --hcp-flow-fill: #def1f7; --hcp-up: #1f7a45;
   --hcp-lead: #2f5fb3; --hcp-warn: #855d00; --hcp-warn-fill: #fdf2cd; --hcp-down: #9f1d1d;
   --hcp-down-fill: #fbe9e7;
   display: grid; grid-template-columns: repeat(auto-fit, minmax(min(12.5rem, 100%), 1fr));
@@ -15,7 +15,7 @@
   font-variant-numeric: tabular-nums; overflow-wrap: anywhere; }
 @media (prefers-color-scheme: dark) {
   .hcp { --hcp-card: #211d1a; --hcp-tile: #2e2925; --hcp-line: #48413a; --hcp-text: #f3eee9;
-    --hcp-muted: #b9afa5; --hcp-flow: #fb9a54; --hcp-flow-fill: #43291a; --hcp-up: #62c98d;
+    --hcp-muted: #b9afa5; --hcp-flow: #6fcbe8; --hcp-flow-fill: #15323d; --hcp-up: #62c98d;
     --hcp-lead: #8db4f7; --hcp-warn: #f0c64f; --hcp-warn-fill: #3d3212; --hcp-down: #ffb4ab;
     --hcp-down-fill: #431a17; } }
 .hcp-column { display: flex; flex-direction: column; align-items: center; min-width: 0; }
@@ -97,7 +97,8 @@
   /** @type {(server: DrawnServer, buttonFor?: ButtonFor) => HTMLElement} */
   const tileOf = (server, buttonFor) => {
     const { name, role, state, id, host, release } = server;
-    const label = box("label", id ?? `${role} ${name.slice(name.lastIndexOf("/") + 1)}`);
+    const numbered = `${role} ${name.slice(name.lastIndexOf("/") + 1)}`;
+    const label = box("label", server.label ?? id ?? numbered);
     const facts = factsOf(server).map((fact) =>
       Object.assign(document.createElement("span"), { className: "hcp-fact", textContent: fact }),
     );

@@ -16,6 +16,8 @@ interface DrawnServer {
   streams: number;
   /** The first digits of its id, by which findings name it. */
   id?: string;
+  /** What its tile is called, if not by its id. */
+  label?: string;
   /** The page of a running cluster has these, unless it has hundreds of servers. */
   host?: string;
   release?: string;

@@ -121,6 +121,7 @@ test("the film plays on when its region is lost, and the findings clear afterwar
 });
 
 test("one server is killed and started", async () => {
+  await region("ap").getByText("ap super-peer", { exact: true }).waitFor();
   await button(page, "Kill ap/super-peer/1").click();
   await region("ap").getByText("down", { exact: true }).waitFor();
   await says(page, "hearth drill run superpeer-crash-midstream");

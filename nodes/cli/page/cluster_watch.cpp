@@ -19,8 +19,26 @@ constexpr Millis cluster_probe_period{30'000};
 /// Longer than the slowest check takes. Older findings are those of a page that was closed.
 constexpr Millis findings_life{30'000};
 
+/// The checks `super_peers` and `replicas` have only the general runbook, but a server that is down
+/// fails both, and has better ones.
+std::string_view runbook_for(const health::Finding& finding) {
+  using health::Check;
+  const auto says = [&finding](const char* words) {
+    return finding.text.find(words) != std::string::npos;
+  };
+  if (finding.check == Check::super_peers || finding.check == Check::replicas) {
+    if (says(" does not answer: ")) {
+      return health::info_of(Check::up).alert;
+    }
+    if (says(": 0 more may fail")) {
+      return "HearthNoSpareDirectory";
+    }
+  }
+  return health::info_of(finding.check).alert;
+}
+
 Json finding_json(const health::Finding& finding, const seal::NodeList& nodes) {
-  const auto alert = health::info_of(finding.check).alert;
+  const auto alert = runbook_for(finding);
   return {{"text", with_hosts(finding.text, nodes)},
           {"alert", alert},
           {"runbook", health::runbook_of(alert)}};

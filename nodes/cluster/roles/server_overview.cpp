@@ -25,6 +25,23 @@ std::string region_shown(const std::string& region, const seal::NodeList& list) 
   return region.starts_with("site-") && first != list.nodes.end() ? host_of(*first, list) : region;
 }
 
+/// The directory of the `hearth serve` to which `edge` belongs, or null. While that server is down,
+/// only the region that it has made up tells.
+const seal::ListedNode* server_of_edge(const NodeId& edge, const fleet::RosterState& known,
+                                       const directory::ServiceState& service) {
+  const auto found = known.edges.find(edge);
+  const auto* issuer =
+      found == known.edges.end() ? nullptr : service.nodes.find(found->second.issuer);
+  if (issuer == nullptr) {
+    return nullptr;
+  }
+  const auto voice = service.directories.find(issuer->id());
+  const bool is_its_own = voice != service.directories.end()
+                              ? voice->second.own_edge == edge
+                              : found->second.renews_itself && issuer->region.starts_with("site-");
+  return is_its_own ? issuer : nullptr;
+}
+
 std::string overview_refusal(const Error& why) {
   return json_object({{"error", json_text(why.detail)}});
 }
@@ -83,7 +100,8 @@ std::string ServerOverview::servers_json(bool with_details) const {
                                {"homes", std::to_string(load.homes)},
                                {"streams", std::to_string(load.streams)}});
     if (with_details) {
-      const auto* node = service.nodes.find(id);
+      const auto* node =
+          role == "edge" ? server_of_edge(id, known, service) : service.nodes.find(id);
       const auto host = node == nullptr ? known.loads[id].host : host_of(*node, service.nodes);
       server.back() = ',';
       server += json_object({{"host", json_text(printable(host))},

@@ -122,14 +122,16 @@ class ServersPageTest(unittest.TestCase):
     def test_a_server_is_named_by_its_host_and_missed_when_it_stops(self):
         server = Machine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "server")
         self.addCleanup(server.stop)
-        server.start("serve", "--public", "localhost:21000", until="hearth://")
+        server.start("serve", "--public", "localhost:21000", "--domain", "homes.localhost",
+                     "--edge-port", "21443", until="hearth://")
         command = self.enterContext(subprocess.Popen(
             [PROGRAM, "cluster", "page", "--no-browser", "--data", server.data],
             env=server.environment, stdout=subprocess.PIPE, text=True))
         self.addCleanup(command.terminate)
         page = Page(command.stdout.readline())
-        wait_for("the super-peer", lambda: page.shown()["servers"] and page.down() == [])
-        self.assertEqual([each["region"] for each in page.shown()["servers"]], ["localhost"] * 2)
+        wait_for("all roles", lambda: len(page.shown()["servers"]) == 3 and page.down() == [])
+        wait_for("one name for all", lambda: [(each["region"], each["host"]) for each in
+                                              page.shown()["servers"]] == [("localhost",) * 2] * 3)
         server.stop()
         self.assertIn("No directory on this machine answers", page.shown()["error"])
 
@@ -215,6 +217,8 @@ class ButtonsTest(unittest.TestCase):
         wait_for("the same findings", lambda: findings() == json.loads(
             self.cluster.run("cluster", "check", "--json").stdout)["findings"] != [])
         self.assertTrue(all(each["runbook"] for each in self.page.shown()["findings"]))
+        self.assertLessEqual({"HearthServerDown", "HearthNoSpareDirectory"},
+                             {each["alert"] for each in self.page.shown()["findings"]})
         press("start")
         wait_for("health", lambda: findings() == [] and self.page.down() == [])
 
