@@ -7,10 +7,13 @@
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <condition_variable>
 #include <fmt/format.h>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <utility>
 
@@ -21,7 +24,28 @@ constexpr Millis refresh_interval{5000};
 constexpr Millis download_timeout{120'000};
 constexpr std::size_t pem_bytes_max = 256U << 10U;
 
+/// ACME clients renew when a third of the lifetime is left, so by then a renewal has failed.
+constexpr Millis ends_soon_max = std::chrono::days(14);
+constexpr int ends_soon_part = 4;
+
 using Certificate = std::shared_ptr<const http::TlsCertificate>;
+
+/// A cause and a remedy, if the operator's certificate in `file` has ended or ends soon.
+std::optional<std::string> certificate_end_problem(const http::TlsCertificate& certificate,
+                                                   const std::filesystem::path& file) {
+  const auto now = wall_now();
+  const auto end = certificate.not_after();
+  const auto lifetime = std::chrono::duration_cast<Millis>(end - certificate.not_before());
+  if (end - now > std::min<Millis>(ends_soon_max, lifetime / ends_soon_part)) {
+    return std::nullopt;
+  }
+  const bool has_ended = now >= end;
+  return fmt::format(
+      "the site's certificate {} {} at {}, so the link of `hearth invite` {}: renew it, and "
+      "replace the files on every server",
+      file.string(), has_ended ? "expired" : "expires", time_text(end),
+      has_ended ? "does not open" : "will stop opening");
+}
 
 }  // namespace
 
@@ -159,6 +183,9 @@ class Site::Impl {
                                options_.service.domain)};
     }
     pem_ = pem;
+    if (parsed.value()) {
+      from_files_ = parsed.value();
+    }
     return parsed;
   }
 
@@ -179,6 +206,11 @@ class Site::Impl {
     } else if (certificate.value()) {
       loop_.post([this, renewed = certificate.value()] { use(renewed); });
     }
+    if (from_files_) {
+      if (auto problem = certificate_end_problem(*from_files_, options_.certificate)) {
+        found.push_back(std::move(*problem));
+      }
+    }
     return found;
   }
 
@@ -194,6 +226,7 @@ class Site::Impl {
   SiteOptions options_;
   PackageMirror mirror_;
   std::string pem_;
+  Certificate from_files_;  ///< That of `pem_`.
   http::EventLoop loop_;
   SiteView view_;        ///< Belongs to the loop's thread.
   WallTime tls_ends_{};  ///< Likewise.

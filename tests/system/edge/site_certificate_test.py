@@ -2,6 +2,8 @@
 
 import json
 import re
+import subprocess
+import time
 
 from cluster import wait_for
 from edge.public_server import DOMAIN, PublicServerTest, fetch, run_in_own_network
@@ -66,6 +68,29 @@ class SiteCertificateTest(PublicServerTest):
         own, _ = make_certificate(self.work / "own", DOMAIN)
         wait_for("the site", lambda: fetch(link, own), pause=0.2)
         self.assertFalse((self.server.data / "edge/site").exists())
+
+    def test_the_end_of_the_operators_certificate_is_told_with_its_file_and_date(self) -> None:
+        self.create_record()
+        own, key = make_certificate(self.work / "own", DOMAIN)
+        self.server.environment.update(HEARTH_SITE__CERTIFICATE=str(own), HEARTH_SITE__KEY=str(key))
+        self.serve()
+        self.assertNotIn("site", self.warnings())
+        (self.work / "index").touch()
+        (self.work / "ca.conf").write_text(
+            "[ca]\ndefault_ca = own\n[own]\ndatabase = index\nnew_certs_dir = .\n"
+            "unique_subject = no\ndefault_md = sha256\ncopy_extensions = copy\npolicy = any\n"
+            "rand_serial = yes\n[any]\ncommonName = supplied\n")
+        for days, verb in (10, "expires"), (-1, "expired"):
+            end = time.gmtime(time.time() + days * 86400)
+            subprocess.run(
+                f"openssl x509 -x509toreq -copy_extensions copy -in own.crt -key own.key -out csr"
+                f" && openssl ca -batch -config ca.conf -selfsign -keyfile own.key -in csr"
+                f" -startdate 20200101000000Z -enddate {time.strftime('%Y%m%d%H%M%SZ', end)}"
+                f" -out own.crt", shell=True, cwd=self.work, check=True, capture_output=True)
+            self.wait_for_warning(f"certificate {own} {verb} at {time.strftime('%F', end)}")
+        self.server.operate("cluster", "check")  # A warning leaves the exit code alone.
+        make_certificate(self.work / "own", DOMAIN)
+        wait_for("the warning's end", lambda: "site" not in self.warnings(), pause=0.5)
 
     def test_no_ca_is_asked_for_a_reserved_name_or_against_the_setting(self) -> None:
         self.create_record()
