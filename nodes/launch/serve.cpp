@@ -18,6 +18,7 @@
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/first_start.hpp"
+#include "nodes/launch/server_admin.hpp"
 #include "nodes/launch/server_edge.hpp"
 #include "nodes/launch/server_setup_text.hpp"
 #include "nodes/launch/supervisor.hpp"
@@ -175,7 +176,8 @@ up::ProcessPlan process_of(const std::string& role, const fs::path& data, const 
   add("--cluster", data / "cluster.toml");
   add("--node-list", data / "node_list");
   // The edge's port wraps around if the server has one of the highest first ports.
-  add("--admin", fmt::format("127.0.0.1:{}", admin < self.address.port ? 0 : admin));
+  std::ranges::copy(admin_arguments(flags, admin < self.address.port ? std::uint16_t{0} : admin),
+                    std::back_inserter(plan.arguments));
   add("--log-level", flags.log_level);
   add("--log-format", "logfmt");
   if (is_edge) {
@@ -293,6 +295,7 @@ void warn_of_new_urls(const ServeFlags& flags, const ServerEdge& edge) {
 }  // namespace
 
 Result<int> serve(const ServeFlags& flags) {
+  HEARTH_TRY(check_admin_flags(flags));
   auto entry = entry_from(flags);
   if (entry && flags.address.empty() && !ServerFolder::is_set_up(flags.data)) {
     return needs_address();

@@ -20,9 +20,11 @@ struct ServeFlags {
   std::optional<std::string> domain;  ///< Of the edge, as typed, or "off". Nothing: as remembered.
   std::uint16_t edge_port = 0;        ///< 0: that of `domain`.
   std::string edge_listen;
-  std::string site_listen;           ///< Like `edge_listen`, or "off". Empty: as remembered.
-  std::vector<std::string> proxies;  ///< Of the edge, or "off". Empty: as remembered.
-  std::string store;                 ///< Empty: as configured, or the folder `store` in `data`.
+  std::string site_listen;               ///< Like `edge_listen`, or "off". Empty: as remembered.
+  std::vector<std::string> proxies;      ///< Of the edge, or "off". Empty: as remembered.
+  std::string store;                     ///< Empty: as configured, or the folder `store` in `data`.
+  std::string admin = "127.0.0.1";       ///< The IP address of the admin ports.
+  std::vector<std::string> admin_hosts;  ///< Further HOST[:PORT] for which they answer.
 };
 
 /// Founds or joins a cluster at the first start, then supervises a directory, a super-peer and,

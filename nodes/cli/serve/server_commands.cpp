@@ -51,6 +51,21 @@ Result<void> invite(ServerFolder& folder, const ServerFlags& flags) {
   return {};
 }
 
+void add_admin_options(CLI::App& command, ServeFlags& flags) {
+  command
+      .add_option("--admin", flags.admin,
+                  "IP address of the admin ports, for Prometheus. They have no password, so give "
+                  "one in a private network")
+      ->capture_default_str();
+  command
+      .add_option(
+          "--admin-host", flags.admin_hosts,
+          "Further HOST[:PORT] of the admin ports, such as a DNS name or the other end of a "
+          "tunnel. Repeat it for more")
+      ->delimiter(',')
+      ->allow_extra_args(false);
+}
+
 }  // namespace
 
 void add_serve_commands(CLI::App& app, Invocation& invocation) {
@@ -87,6 +102,7 @@ void add_serve_commands(CLI::App& app, Invocation& invocation) {
       "--join", flags->invitation,
       "Invitation of a running server, to join its cluster instead of founding one");
   command->add_option("--region", flags->region, "Name of its region [one of its own]");
+  add_admin_options(*command, *flags);
   command->add_option("--log-level", flags->log_level, "How much to log [info]")
       ->check(CLI::IsMember({"debug", "info", "warning", "error", "off"}));
   command->add_flag("--json", flags->json, "Print ports and invitation as JSON");
