@@ -10,6 +10,7 @@
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/roles/server_overview.hpp"
+#include "nodes/common/client/api_client.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
 #include "nodes/common/process/disk_health.hpp"
 #include "nodes/common/process/operator_socket.hpp"
@@ -21,6 +22,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <iterator>
+#include <map>
 #include <optional>
 
 namespace hearth::cli {
@@ -35,10 +37,34 @@ std::optional<exports::LastExport> newest_local_export(const ClusterClient& clie
   return newest;
 }
 
-bool does_another_directory_export(const ClusterClient& client) {
+Json overview_at(const ClusterClient& client) {
   const auto told = ask_server_overview(client.folders().front());
-  const auto overview = input::json_or_null<nlohmann::json>(told ? told.value() : "");
-  return overview.is_object() && overview.value("exportedElsewhere", false);
+  return input::json_or_null<Json>(told ? told.value() : "");
+}
+
+bool does_another_directory_export(const ClusterClient& client) {
+  return flag_at(overview_at(client), "exportedElsewhere");
+}
+
+/// What the loss of one server would stop, although there are several. Call it only while
+/// all are well, or a server that is down would be taken for one that lacks something.
+void add_dependence_warnings(ClusterCheck& found, const ClusterClient& client) {
+  const auto overview = overview_at(client);
+  std::map<std::string, std::size_t> running;
+  for (const auto& server : list_at(overview, "servers")) {
+    running[text_at(server, "role")] += flag_at(server, "up") ? 1U : 0U;
+  }
+  if (running["edge"] > 1) {
+    std::ranges::move(doctor::single_edge_warnings(found.nodes),
+                      std::back_inserter(found.warnings));
+  }
+  const auto last = newest_local_export(client);
+  if (exports::server_above(client.folders().front()) && running["directory"] > 1 && last &&
+      last->has_succeeded && !flag_at(overview, "exportedElsewhere")) {
+    found.warnings.emplace_back(
+        "only this server exports the accounts, so the exports stop while it is down: enable "
+        "hearth-export.timer on the others too");
+  }
 }
 
 /// A super-peer dials the directories, so they do not notice that its own address leads nowhere.
@@ -61,7 +87,13 @@ void add_path_problem(ClusterCheck& found, const std::string& cluster) {
   if (!path || path->remedy.empty()) {
     return;
   }
-  if (path->status == doctor::Status::warning) {
+  const bool has_super_peer =
+      std::ranges::count(found.nodes.nodes, Role::super_peer, &seal::ListedNode::role) > 0;
+  if (path->status == doctor::Status::warning && !has_super_peer) {
+    found.problems.push_back({health::Check::service,
+                              "no super-peer is left, so nothing plays: start one, and look at its "
+                              "log if it cannot join"});
+  } else if (path->status == doctor::Status::warning) {
     found.problems.push_back({health::Check::service, path->detail + ": " + path->remedy});
   } else {
     found.warnings.push_back(path->detail + ": " + path->remedy);
@@ -124,6 +156,9 @@ ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
     }
     add_path_problem(found, founding_name(known.value().nodes.bytes, known.value().cluster.roots));
     std::ranges::move(doctor::troubled_servers(found.nodes), std::back_inserter(found.problems));
+    if (is_content && found.problems.empty()) {
+      add_dependence_warnings(found, client);
+    }
     for (const auto& text : root_change_findings(known.value().nodes.bytes, folder)) {
       found.problems.push_back({health::Check::service, text});
     }

@@ -176,7 +176,7 @@ class Servers:
         self.exports.mkdir(exist_ok=True)
         self.running["three"].hearth("cluster", "export", "--data", DATA / "server", "--to",
                                      self.exports, "--key", self.offline / "exports.key.pub")
-        assert "export" not in str(self.assert_healthy()["three"])
+        assert "has not exported" not in str(self.assert_healthy()["three"])
 
     @step("All servers are lost")
     def lose_all(self):

@@ -4,6 +4,7 @@
 #include "actors/health/server_checks.hpp"
 #include "messages/edge/tunnel.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/admin/server_entry.hpp"
 #include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/http/public_url.hpp"
@@ -218,7 +219,58 @@ std::string short_address_remedy(const std::string& domain, const std::set<std::
                            fmt::join(reach.dead, ", "));
 }
 
+/// The host of the only server to which `name` leads, if there are others. A name that also leads
+/// elsewhere, as to a load balancer, may not depend on that server.
+std::optional<std::string> only_server_behind(const std::string& name, const seal::NodeList& list) {
+  const auto addresses = published_addresses(name);
+  std::optional<std::string> only;
+  bool has_others = false;
+  for (const auto& server : servers_of(list)) {
+    const auto own = published_addresses(server.address.host);
+    const auto is_own = [&own](const auto& each) { return std::ranges::count(own, each) > 0; };
+    if (std::ranges::none_of(addresses, is_own)) {
+      has_others = true;
+    } else if (std::ranges::all_of(addresses, is_own)) {
+      only = server.address.host;
+    }
+  }
+  return has_others ? only : std::nullopt;
+}
+
+bool has_geographic_dns(const std::string& domain) {
+  const auto found = published_addresses(fmt::format("{}.{}", geographic_label, domain));
+  return std::ranges::count(found, std::string(geographic_address)) > 0;
+}
+
 }  // namespace
+
+std::vector<std::string> single_edge_warnings(const seal::NodeList& list) {
+  const auto service = find_edges(list);
+  const auto& domain = service.domain;
+  if (domain.empty()) {
+    return {};
+  }
+  std::vector<std::string> found;
+  const auto of_homes = only_server_behind(std::string(edge::check_label) + domain, list);
+  const auto only = of_homes ? of_homes : only_server_behind(domain, list);
+  if (only && !has_geographic_dns(domain)) {
+    found.push_back(fmt::format(
+        "DNS leads {}{} only to {}, so {} while that server is down: give the name an address "
+        "record for each edge (docs/operating/three_servers.md)",
+        of_homes ? "*." : "", domain, *only,
+        of_homes ? "no phone plays" : "the site and short addresses fail"));
+  }
+  const seal::Endpoint site{domain, service.port};
+  const auto secure = try_each_address(site, page_probe("https://" + to_text(site) + "/healthz"),
+                                       router_addresses(list));
+  if (!secure.dead.empty() && secure.dead.size() + secure.hidden.size() < secure.tried) {
+    found.push_back(fmt::format(
+        "the site has no certificate at {}, so the link of `hearth invite` fails there: give every "
+        "server a certificate of yours (docs/operating/three_servers.md)",
+        fmt::join(secure.dead, ", ")));
+  }
+  return found;
+}
 
 std::optional<Verdict> path_to_edges(const seal::NodeList& list, const std::string& cluster) {
   const auto [domain, port] = find_edges(list);
@@ -236,8 +288,10 @@ std::optional<Verdict> path_to_edges(const seal::NodeList& list, const std::stri
     return Verdict{Status::warning,
                    fmt::format("the edge at {} belongs to another cluster, so phones fail there",
                                fmt::join(foreign.dead, ", ")),
-                   "if that server has started on an empty disk, stop it, move its folder aside "
-                   "and let it join; otherwise remove its DNS record"};
+                   "one of the two has probably started on an empty disk. Look at `hearth cluster "
+                   "nodes` on both: stop the one that lists only itself, and mount its disk or let "
+                   "it join with an empty folder. Never move aside a folder that has the accounts. "
+                   "If the edge is not yours, remove its DNS record"};
   }
   const auto busy =
       verdict.status == Status::ok ? try_each_address(name, keeps_up_probe(name), {}) : Reach{};

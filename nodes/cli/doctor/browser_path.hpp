@@ -6,6 +6,8 @@
 #include "nodes/common/client/api_client.hpp"
 
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace hearth::cli::doctor {
 
@@ -18,6 +20,10 @@ namespace hearth::cli::doctor {
 /// `founding_name` has it, an edge that names another one is a `warning`.
 [[nodiscard]] std::optional<Verdict> path_to_edges(const seal::NodeList& list,
                                                    const std::string& cluster = {});
+
+/// For a service with several edges, which all answer: a cause and a remedy if DNS or the site's
+/// certificate makes it depend on one of them.
+[[nodiscard]] std::vector<std::string> single_edge_warnings(const seal::NodeList& list);
 
 /// Whether each address leads to the home whose answer to `GET /https` is `status`. Nothing unless
 /// that home is ready for browsers through an edge. `data` is its folder, or empty.

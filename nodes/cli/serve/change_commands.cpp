@@ -10,6 +10,7 @@
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "nodes/launch/server_setup_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -79,6 +80,22 @@ void print_servers(const LocalDirectory& directory, const trust::Nodes& nodes, b
   }
 }
 
+void print_dns_records(const LocalDirectory& directory, const trust::Nodes& nodes) {
+  ServeFlags remembered;
+  remembered.data = directory.folder.string();
+  const auto own = ServerEdge::choose(remembered);
+  std::vector<std::string> hosts;
+  for (const auto& server : servers_of({0, {}, nodes})) {
+    hosts.push_back(server.address.host);
+  }
+  if (own && own.value().is_on() && hosts.size() > 1) {
+    write_stderr(
+        fmt::format("Replace the domain's DNS records with these, or phones depend on one "
+                    "server:\n\n    {}\n\n",
+                    fmt::join(dns_records(own.value().service.domain, hosts), "\n    ")));
+  }
+}
+
 Result<void> run_change(const ChangeFlags& flags) {
   auto change = flags.change;
   const auto directory = find_directory(flags.data);
@@ -104,10 +121,13 @@ Result<void> run_change(const ChangeFlags& flags) {
     return nodes ? Result<void>() : nodes.error();
   }
   print_servers(directory.value(), nodes.value(), flags.json);
+  if (!change.named.joining.empty()) {
+    print_dns_records(directory.value(), nodes.value());
+  }
   if (change.named.is_stolen) {
     write_stderr(
         "If that node had the invitation or a join token, replace those too "
-        "(docs/operating/founding.md#a-nodes-key-was-stolen).\n");
+        "(docs/operating/directories.md#a-nodes-key-was-stolen).\n");
   }
   if (!change.named.joining.empty() && servers_of({0, {}, nodes.value()}).size() > 1 &&
       is_there(directory.value().folder / exports::saved_edge)) {

@@ -13,6 +13,11 @@ namespace hearth::cli {
 /// The name of the permit in an edge's data folder.
 inline constexpr const char* edge_permit_file = "permit";
 
+/// A zone says with this name and address that its answers depend on who asks. The address is of
+/// RFC 5737, and nothing connects to it.
+inline constexpr const char* geographic_label = "geographic";
+inline constexpr const char* geographic_address = "192.0.2.0";
+
 /// Reads DOMAIN or DOMAIN:PORT in any case. It may be written as an https URL, as a wildcard
 /// record, or with a final dot. Errors: `value_invalid`.
 [[nodiscard]] Result<edge::EdgeService> parse_edge_domain(

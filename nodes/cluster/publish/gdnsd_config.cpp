@@ -1,5 +1,7 @@
 #include "nodes/cluster/publish/gdnsd_config.hpp"
 
+#include "nodes/cluster/admin/edge_domain.hpp"
+
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
@@ -139,6 +141,11 @@ std::string addresses_section(const DnsRegion& region, int unchecked) {
                      region.name, text);
 }
 
+/// It tells `hearth cluster check` why the domain leads to only some of the edges.
+std::string geographic_record() {
+  return fmt::format("{} 300 A {}", geographic_label, geographic_address);
+}
+
 }  // namespace
 
 std::string gdnsd_config(const DnsPlan& plan) {
@@ -172,6 +179,7 @@ std::string gdnsd_zone(const DnsPlan& plan) {
   for (const auto& name : plan.nameservers) {
     text += fmt::format("@ 86400 NS {}.\n", name);
   }
+  text += geographic_record() + "\n";
   return text + fmt::format("@ 5/5 DYNA {0}!edges\n* 5/5 DYNA {0}!edges\n",
                             views_of(plan).size() > 1 ? "metafo" : "geoip");
 }
@@ -182,7 +190,7 @@ std::string added_records(const std::string& zone) {
   for (std::string line; std::getline(lines, line);) {
     const auto starts = [&line](const char* words) { return line.starts_with(words); };
     if (!starts("; Written by `hearth") && !starts("@ 300 SOA ") && !starts("@ 86400 NS ") &&
-        !starts("@ 5/5 DYNA ") && !starts("* 5/5 DYNA ")) {
+        !starts("@ 5/5 DYNA ") && !starts("* 5/5 DYNA ") && line != geographic_record()) {
       added += line + "\n";
     }
   }
