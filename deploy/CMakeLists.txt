@@ -54,7 +54,7 @@ endforeach()
 install(FILES systemd/hearth-export.timer DESTINATION lib/systemd/system COMPONENT hearth-server)
 install(FILES systemd/hearth.default DESTINATION share/doc/hearth-server/examples
   COMPONENT hearth-server)
-install(FILES monitoring/alerts.yml monitoring/dashboard.json
+install(FILES monitoring/alerts.yml monitoring/dashboard.json monitoring/heartbeat.rules
   DESTINATION share/hearth/monitoring COMPONENT hearth-server)
 install(PROGRAMS drills/hearth-fault DESTINATION sbin COMPONENT hearth-server)
 

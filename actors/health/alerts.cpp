@@ -18,6 +18,7 @@ constexpr std::array check_table{
     CheckInfo{Check::clock, "clock", "HearthClockOff", "hearth_clock_ahead_seconds"},
     CheckInfo{Check::service, "service", ""},
     CheckInfo{Check::drained, "drained", "HearthNoSuperPeer", "hearth_relay_draining"},
+    CheckInfo{Check::restarts, "restarts", "HearthRestarting", "process_start_time_seconds"},
     CheckInfo{Check::up, "up", "HearthServerDown", "up"},
     CheckInfo{Check::overload, "overload", "HearthOverloaded"},
     CheckInfo{Check::capacity, "capacity", any_check},

@@ -19,6 +19,7 @@ enum class Check : std::uint8_t {
   clock,
   service,
   drained,
+  restarts,
   up,
   overload,
   capacity,

@@ -11,6 +11,9 @@ inline constexpr const char* servers_connected = "hearth_servers_connected";
 inline constexpr const char* groups = "hearth_raft_groups";
 inline constexpr const char* groups_with_quorum = "hearth_raft_groups_with_quorum";
 inline constexpr const char* draining = "hearth_relay_draining";
+inline constexpr const char* relay_homes = "hearth_relay_homes";
+inline constexpr const char* link_rejected = "hearth_link_rejected_total";
+inline constexpr const char* edge_late = "hearth_edge_late";
 inline constexpr const char* events_refused = "hearth_events_refused_total";
 
 }  // namespace hearth::health::metric

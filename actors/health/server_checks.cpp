@@ -116,17 +116,33 @@ void LoadChecks::look(const Facts& facts, Instant now) {
   session_load_ = static_cast<double>(facts.sessions) / static_cast<double>(facts.sessions_max);
   is_overloaded_ = now < facts.overloaded_until;
   syncs_.look(facts.syncs, 0, now);
+  if (facts.does_sync_hang) {  // The check must not pass between two syncs that hang.
+    hang_shown_until_ = now + DelayTrend::window;
+  }
+  has_sync_hung_ = now < hang_shown_until_;
   requests_.look(facts.served, facts.failed, now);
   homes_.look(facts.homes_online, now);
 }
 
 HealthChecks LoadChecks::checks() const {
+  auto syncs = syncs_.check();
+  if (has_sync_hung_ && syncs.problems.empty()) {
+    syncs.problems.emplace_back(
+        "a write to the log has waited for over 3 s, and changes wait for it: look at the disk, "
+        "and at what else uses it");
+  }
   HealthChecks all{overload_check(name_of(role_), is_overloaded_),
-                   capacity_check("sessions", session_load_, "sessions"), syncs_.check()};
+                   capacity_check("sessions", session_load_, "sessions"), syncs};
   if (role_ == Role::directory) {  // A super-peer's answers wait for homes.
     all.insert(all.end(), {requests_.check(), homes_.check()});
   }
   return all;
+}
+
+bool has_hanging_sync(const LogDoor& log, Instant now) {
+  constexpr Millis hangs_after{3000};
+  // The oldest write that waits now had closed the door so long ago.
+  return !log.open(now - hangs_after);
 }
 
 double relay_load(const relay::RelayCounts& counts, const relay::RelayLimits& limits) {
@@ -161,9 +177,11 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
   // This is also true of an edge that has heard from no server since its start.
   const bool has_no_way = std::ranges::none_of(
       status.regions, [](const auto& each) { return each.second.super_peers_open > 0; });
+  // A late edge still finds homes, so the names that it refuses may be a stranger's inventions.
+  const bool is_cut_off = has_no_way || (is_fault(status.trouble) && !is_late());
   if (why == edge::Refusal::overloaded ||
       (why == edge::Refusal::too_many && load >= crowded_share) ||
-      (why == edge::Refusal::home_unreachable && (has_no_way || is_fault(status.trouble)))) {
+      (why == edge::Refusal::home_unreachable && is_cut_off)) {
     ++failed;
   }
 }

@@ -6,6 +6,7 @@
 #include "actors/events/spool_machine.hpp"
 #include "actors/health/trends.hpp"
 #include "actors/relay/relay_ports.hpp"
+#include "actors/runtime/log_door.hpp"
 #include "messages/base/health_check.hpp"
 #include "messages/seal/node_list.hpp"
 
@@ -48,6 +49,7 @@ class LoadChecks {
     std::size_t sessions = 0;
     std::size_t sessions_max = 0;
     std::size_t homes_online = 0;  ///< Of a directory.
+    bool does_sync_hang = false;   ///< See `has_hanging_sync`.
   };
 
   explicit LoadChecks(Role role) : role_(role) {}
@@ -61,10 +63,15 @@ class LoadChecks {
   Role role_;
   double session_load_ = 0;
   bool is_overloaded_ = false;
+  bool has_sync_hung_ = false;
+  Instant hang_shown_until_ = Instant::min();
   DelayTrend syncs_ = DelayTrend::of_syncs();
   DelayTrend requests_ = DelayTrend::of_requests();
   HomeTrend homes_;
 };
+
+/// Whether a write to the log has been waiting for some seconds. No histogram has it until it ends.
+[[nodiscard]] bool has_hanging_sync(const LogDoor& log, Instant now);
 
 [[nodiscard]] std::string overload_remedy(std::string_view role);
 
@@ -78,6 +85,9 @@ struct EdgeFacts {
   std::uint64_t failed = 0;  ///< Browsers that were refused by the service's fault.
   Instant overloaded_until = Instant::min();
   DelayTrend requests = DelayTrend::of_requests();
+
+  /// Its only trouble is that the servers answer late. It still brings phones to their homes.
+  [[nodiscard]] bool is_late() const { return status.trouble == edge::Trouble::late; }
 
   void on_refused(edge::Refusal why, Instant now);
   /// Call it about once a second.

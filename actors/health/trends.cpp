@@ -1,5 +1,6 @@
 #include "actors/health/trends.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace hearth::health {
@@ -62,6 +63,27 @@ HealthCheck HomeTrend::check() const {
         "most of the {} homes that were online have gone at once: if the super-peers run, check "
         "from outside that their public addresses, DNS records and firewalls let households in",
         peaks_.front().homes));
+  }
+  return check;
+}
+
+HealthCheck restart_check(std::span<const Millis> ages) {
+  constexpr Millis short_run_max{120'000};
+  constexpr Millis margin{10'000};  // The runs of a crash loop differ a little.
+  HealthCheck check{"restarts"};
+  if (ages.size() < starts_judged) {
+    return check;
+  }
+  const auto last = ages.last(starts_judged);
+  Millis longest{0};
+  for (std::size_t i = 1; i < last.size(); ++i) {
+    // A clock that was set back in between makes the difference negative.
+    longest = std::max(longest, std::chrono::abs(last[i - 1] - last[i]));
+  }
+  if (longest <= short_run_max && std::chrono::abs(last.back()) < longest + margin) {
+    check.problems.emplace_back(
+        "this process keeps restarting: read the last lines of its log before each start, and look "
+        "for the out-of-memory killer in the kernel's log");
   }
   return check;
 }

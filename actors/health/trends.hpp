@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <span>
 
 namespace hearth::health {
 
@@ -66,5 +67,13 @@ class HomeTrend {
 
   std::deque<Count> peaks_;  ///< Of the window, falling. The last is the newest look.
 };
+
+/// The check `restarts` judges this many starts, and so one crash fewer.
+inline constexpr std::size_t starts_judged = 4;
+
+/// The check `restarts` of a server. `ages` say how long ago its process has started since the last
+/// clean stop, with the present start last. It fails after three crashes in quick succession, until
+/// the process has outlived each of those runs.
+[[nodiscard]] HealthCheck restart_check(std::span<const Millis> ages);
 
 }  // namespace hearth::health

@@ -3,17 +3,134 @@ groups:
   - name: hearth
     rules:
       # A super-peer's answers wait for homes, so they say little about the service.
+      - record: instance:hearth_measured_role
+        expr: max by (environment, instance, role) (hearth_build_info{role=~"edge|directory"})
+
       - record: role:hearth_requests:rate5m
         expr: |
           sum by (environment, role) (
             (rate(hearth_request_duration_seconds_count[5m]) + rate(hearth_request_failures_total[5m]))
-            * on (instance) group_left (role) hearth_build_info{role=~"edge|directory"})
+            * on (environment, instance) group_left (role) instance:hearth_measured_role)
 
       - record: role:hearth_requests_in_time:rate5m
         expr: |
           sum by (environment, role) (
             rate(hearth_request_duration_seconds_bucket{le="1.5"}[5m])
-            * on (instance) group_left (role) hearth_build_info{role=~"edge|directory"})
+            * on (environment, instance) group_left (role) instance:hearth_measured_role)
+
+      - record: role:hearth_requests:rate1m
+        expr: |
+          sum by (environment, role) (
+            (rate(hearth_request_duration_seconds_count[1m]) + rate(hearth_request_failures_total[1m]))
+            * on (environment, instance) group_left (role) instance:hearth_measured_role)
+
+      - record: role:hearth_requests_in_time:rate1m
+        expr: |
+          sum by (environment, role) (
+            rate(hearth_request_duration_seconds_bucket{le="1.5"}[1m])
+            * on (environment, instance) group_left (role) instance:hearth_measured_role)
+
+      - record: role:hearth_requests:failing
+        expr: |
+          role:hearth_requests_in_time:rate5m < 0.95 * role:hearth_requests:rate5m
+          and 300 * (role:hearth_requests:rate5m - role:hearth_requests_in_time:rate5m) > 20
+
+      # A server that keeps restarting counts as absent, even if every scrape finds it running.
+      - record: instance:hearth_steady
+        expr: |
+          hearth_build_info{role=~"edge|directory|super-peer"}
+          unless on (instance) changes(process_start_time_seconds[3m]) >= 3
+
+      # The series that end in "missing" exist only while something is wrong. Their alerts count
+      # such moments over two minutes, in steps of 15 s, so that one good scrape resets nothing.
+      # A whole role may be gone, so none may rely on that role's own metrics.
+      - record: environment:hearth_directories:missing
+        expr: |
+          count by (environment) (max_over_time(hearth_build_info{role="directory"}[6h]))
+          unless count by (environment) (instance:hearth_steady{role="directory"})
+          or max by (environment) (
+            hearth_servers_connected{role="directory"}
+            and on (instance) hearth_build_info{role="super-peer"}) == 0
+
+      # Tickets bear a clock that is 2.5 s off.
+      - record: environment:hearth_super_peers:missing
+        expr: |
+          count by (environment) (max_over_time(hearth_build_info{role="super-peer"}[6h]))
+          unless count by (environment) (
+            instance:hearth_steady{role="super-peer"}
+            unless on (instance) hearth_relay_draining == 1
+            unless on (instance) abs(hearth_clock_ahead_seconds) > 2.5
+            unless on (instance) hearth_health_check_ok{check="line"} == 0)
+          or max by (environment) (
+            hearth_servers_connected{role="super-peer"}
+            and on (instance) hearth_build_info{role="directory"}) == 0
+
+      # An edge with a fault still counts while it is only late, or while it serves phones well.
+      - record: environment:hearth_edges:missing
+        expr: |
+          count by (environment) (max_over_time(hearth_build_info{role="edge"}[6h]))
+          unless count by (environment) (
+            instance:hearth_steady{role="edge"}
+            unless on (instance) hearth_health_check_ok{check="super_peers"} == 0
+            unless on (instance) (
+              hearth_health_check_ok{check="serving"} == 0
+              unless on (instance) hearth_edge_late == 1
+              unless on (instance) (
+                rate(hearth_request_duration_seconds_bucket{le="1.5"}[1m]) > 0
+                and on (instance) hearth_health_check_ok{check="requests"} == 1)))
+
+      - record: environment:hearth_quorum:missing
+        expr: |
+          max by (environment) (hearth_raft_groups_with_quorum)
+          < max by (environment) (hearth_raft_groups)
+
+      # It lasts for 30 minutes after the last scrape of the region's super-peers.
+      - record: region:hearth_drained
+        expr: |
+          count by (environment, region) (
+            last_over_time(hearth_build_info{role="super-peer"}[30m])
+            and on (instance) last_over_time(hearth_relay_draining[30m]) == 1)
+          unless count by (environment, region) (
+            last_over_time(hearth_build_info{role="super-peer"}[30m])
+            and on (instance) last_over_time(hearth_relay_draining[30m]) == 0)
+
+      # The directories that answer used to list the region, and no longer do.
+      - record: region:hearth_retired
+        expr: |
+          max by (environment, region) (label_replace(
+            max_over_time(hearth_region_servers_listed[1d])
+            unless on (environment, name) hearth_region_servers_listed > 0
+            and on (environment) hearth_region_servers_listed,
+            "region", "$1", "name", "(.*)"))
+
+      # The check `member` fails at a server that is leaving on purpose.
+      - record: region:hearth_servers:missing
+        expr: |
+          count by (environment, region) (
+            max_over_time(hearth_build_info{role=~"directory|super-peer"}[6h])
+            unless on (instance) last_over_time(hearth_health_check_ok{check="member"}[6h]) == 0)
+          unless count by (environment, region) (instance:hearth_steady{role!="edge"})
+          unless region:hearth_drained
+          unless region:hearth_retired
+
+      # A home attaches to two super-peers, if there are two.
+      - record: environment:hearth_homes:attached
+        expr: |
+          sum by (environment) (hearth_relay_homes)
+          / clamp_max(count by (environment) (hearth_relay_homes), 2)
+
+      # How many homes there were before nearly all timed out. Homes that are stopped, as those of
+      # a stress test are, close their connections instead. The series carries itself forward until
+      # homes return.
+      - record: environment:hearth_homes:shut_out
+        expr: |
+          (
+            environment:hearth_homes:shut_out
+            or max_over_time(environment:hearth_homes:attached[2m]) > 5
+            and max_over_time(environment:hearth_homes:attached[2m]) < 2 * sum by (environment) (
+              increase(hearth_link_rejected_total{reason="silent"}[2m])
+              and on (instance) hearth_relay_homes)
+          ) > 10 * environment:hearth_homes:attached
 
       # A series begins with its first report, which `increase` would not count.
       - record: outcome:hearth_home_certificates:increase6h
@@ -22,60 +139,60 @@ groups:
             hearth_home_certificates_total unless hearth_home_certificates_total offset 6h
             or increase(hearth_home_certificates_total[6h]))
 
-      # Directories may fail 15 %, because each restart of one fails requests that clients repeat.
+      # The last minute must be bad too, so that one burst of failures wakes nobody. Directories may
+      # fail 15 % for a while, because each restart of one fails requests that clients repeat.
       - alert: HearthPeopleNotServed
         expr: |
-          role:hearth_requests_in_time:rate5m < 0.95 * role:hearth_requests:rate5m
-          and 300 * (role:hearth_requests:rate5m - role:hearth_requests_in_time:rate5m) > 20
-          unless role:hearth_requests_in_time:rate5m{role="directory"}
-            > 0.85 * role:hearth_requests:rate5m
-        for: 1m
+          role:hearth_requests:failing
+          unless role:hearth_requests_in_time:rate1m >= 0.95 * role:hearth_requests:rate1m
+          unless (
+            role:hearth_requests_in_time:rate1m{role="directory"} >= 0.85 * role:hearth_requests:rate1m
+            unless (
+              count_over_time(role:hearth_requests:failing[10m:15s]) >= 40
+              unless on (environment) (
+                changes(process_start_time_seconds[10m]) > 0 and on (instance) hearth_raft_groups)))
+        for: 90s
         labels: {severity: critical}
         annotations:
           summary: "Less than 95 % of the requests at the role {{ $labels.role }} are served in time."
           runbook: docs/operating/alerts.md#hearthpeoplenotserved
 
-      # These three fire when a whole role is gone, so none may rely on that role's own metrics.
       - alert: HearthNoDirectory
-        expr: |
-          count by (environment) (max_over_time(hearth_build_info{role="directory"}[6h]))
-          unless count by (environment) (hearth_build_info{role="directory"})
-          or max by (environment) (
-            hearth_servers_connected{role="directory"}
-            and on (instance) hearth_build_info{role="super-peer"}) == 0
-        for: 30s
+        expr: count_over_time(environment:hearth_directories:missing[2m:15s]) >= 3
         labels: {severity: critical}
         annotations:
-          summary: "No directory answers, or no super-peer reaches one."
+          summary: "Every directory is down, keeps restarting, or is cut off from the super-peers."
           runbook: docs/operating/alerts.md#hearthnodirectory
 
       - alert: HearthNoSuperPeer
-        expr: |
-          count by (environment) (max_over_time(hearth_build_info{role="super-peer"}[6h]))
-          unless count by (environment) (
-            hearth_build_info{role="super-peer"}
-            unless on (instance) hearth_relay_draining == 1
-            unless on (instance) hearth_health_check_ok{check="line"} == 0)
-          or max by (environment) (
-            hearth_servers_connected{role="super-peer"}
-            and on (instance) hearth_build_info{role="directory"}) == 0
-        for: 1m
+        expr: count_over_time(environment:hearth_super_peers:missing[2m:15s]) >= 4
         labels: {severity: critical}
         annotations:
-          summary: "Every super-peer is down, drained, cut off or slow."
+          summary: "Every super-peer is down, keeps restarting, is drained or slow, disagrees on the time, or hears late or nothing from the directories."
           runbook: docs/operating/alerts.md#hearthnosuperpeer
 
       - alert: HearthNoEdge
-        expr: |
-          count by (environment) (max_over_time(hearth_build_info{role="edge"}[6h]))
-          unless count by (environment) (
-            hearth_build_info{role="edge"}
-            unless on (instance) hearth_health_check_ok{check=~"super_peers|serving"} == 0)
+        expr: count_over_time(environment:hearth_edges:missing[2m:15s]) >= 4
+        labels: {severity: critical}
+        annotations:
+          summary: "Every edge is down, keeps restarting, or is cut off from the servers."
+          runbook: docs/operating/alerts.md#hearthnoedge
+
+      - alert: HearthHomesShutOut
+        expr: environment:hearth_homes:shut_out
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Every edge is down, or cannot bring phones to their homes."
-          runbook: docs/operating/alerts.md#hearthnoedge
+          summary: "Nearly all homes have timed out at once, and do not reach the super-peers."
+          runbook: docs/operating/alerts.md#hearthhomesshutout
+
+      - alert: HearthLinesSlow
+        expr: avg by (environment) (hearth_edge_late) > 0.5
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Most edges hear late from the servers: look at the lines between the regions."
+          runbook: docs/operating/alerts.md#hearthlinesslow
 
       - alert: HearthEdgeWithdrawn
         expr: hearth_edge_withdrawn == 1
@@ -110,24 +227,20 @@ groups:
           summary: "A home cannot renew its certificate at {{ $labels.authority }}, and it ends soon."
           runbook: docs/operating/alerts.md#hearthcertificatesexpiring
 
-      # The check `member` fails at a server that is leaving on purpose.
       - alert: HearthRegionDown
-        expr: |
-          count by (environment, region) (
-            max_over_time(hearth_build_info{role=~"directory|super-peer"}[6h])
-            unless on (instance) last_over_time(hearth_health_check_ok{check="member"}[6h]) == 0)
-          unless count by (environment, region) (hearth_build_info{role=~"directory|super-peer"})
-        for: 30s
+        expr: count_over_time(region:hearth_servers:missing[2m:15s]) >= 3
         labels: {severity: critical}
         annotations:
-          summary: "No server of region {{ $labels.region }} answers."
+          summary: >-
+            Every server of region {{ $labels.region }} is down or keeps restarting
+            {{- with printf "last_over_time(instance:hearth_steady{environment=%q,region=%q}[6h])"
+            $labels.environment $labels.region | query }}
+            {{- with sortByLabel "instance" . | first }}: {{ or .Labels.host .Labels.instance }}
+            {{- end }}{{ end }}.
           runbook: docs/operating/alerts.md#hearthregiondown
 
       - alert: HearthQuorumLost
-        expr: |
-          max by (environment) (hearth_raft_groups_with_quorum)
-          < max by (environment) (hearth_raft_groups)
-        for: 30s
+        expr: count_over_time(environment:hearth_quorum:missing[2m:15s]) >= 3
         labels: {severity: critical}
         annotations:
           summary: "Some accounts cannot be changed, because their directories have no majority."
@@ -168,14 +281,24 @@ groups:
           summary: "{{ $labels.instance }} is overloaded: add a server of its role, and do not restart it."
           runbook: docs/operating/alerts.md#hearthoverloaded
 
-      # Needs the blackbox exporter: docs/operating/monitoring.md.
+      # These two need the blackbox exporter: docs/operating/three_servers.md.
       - alert: HearthPhonesCannotConnect
-        expr: probe_success{job="hearth-browser"} == 0
-        for: 2m
+        expr: |
+          count_over_time((max by (environment) (probe_success{job="hearth-browser"}) == 0)[3m:15s]) >= 8
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not answer a browser."
+          summary: "The probe fails at every address. Its own home, link or line may be down."
           runbook: docs/operating/alerts.md#hearthphonescannotconnect
+
+      - alert: HearthAddressDown
+        expr: |
+          probe_success{job="hearth-browser"} == 0
+          and on (environment) probe_success{job="hearth-browser"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The probe fails at {{ $labels.instance }}, and works at another address."
+          runbook: docs/operating/alerts.md#hearthaddressdown
 
       - alert: HearthCertificatesRefused
         expr: sum by (authority) (outcome:hearth_home_certificates:increase6h{outcome="rate_limited"}) > 0
@@ -212,7 +335,7 @@ groups:
 
       - alert: HearthCheckFailing
         expr: |
-          hearth_health_check_ok{check!~"node_list|quorum|events|export|overload|clock|requests"} == 0
+          hearth_health_check_ok{check!~"node_list|quorum|events|export|overload|clock|requests|restarts"} == 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -287,8 +410,26 @@ groups:
           runbook: docs/operating/alerts.md#hearthdescriptorslow
 
       - alert: HearthRestarting
-        expr: changes(process_start_time_seconds[30m]) > 3 and on (instance) hearth_build_info
+        expr: |
+          changes(process_start_time_seconds[30m]) > 3
+          and on (instance) last_over_time(hearth_build_info[30m])
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps restarting."
           runbook: docs/operating/alerts.md#hearthrestarting
+
+      # Prometheus must scrape itself for this.
+      - alert: HearthRuleFailing
+        expr: increase(prometheus_rule_evaluation_failures_total{rule_group=~".*;hearth"}[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Prometheus cannot evaluate one of Hearth's rules, so an alert may stay silent."
+          runbook: docs/operating/alerts.md#hearthrulefailing
+
+      - alert: HearthInstanceNotUnique
+        expr: count by (instance) (hearth_build_info) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Several servers have the label instance={{ $labels.instance }}, which confuses the rules."
+          runbook: docs/operating/alerts.md#hearthinstancenotunique

@@ -1,5 +1,5 @@
 # `promtool test rules alerts_test.yml`. Each alert is silent at first, and then fires.
-rule_files: [alerts.yml]
+rule_files: [alerts.yml, heartbeat.rules]
 evaluation_interval: 30s
 tests:
   - interval: 1m
@@ -17,7 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, region: eu}
             exp_annotations:
-              summary: "No server of region eu answers."
+              summary: "Every server of region eu is down or keeps restarting: a."
               runbook: docs/operating/alerts.md#hearthregiondown
 
   - interval: 1m
@@ -129,9 +129,9 @@ tests:
       - alertname: HearthPhonesCannotConnect
         eval_time: 8m
         exp_alerts:
-          - exp_labels: {severity: critical, job: hearth-browser, instance: 192.0.2.1}
+          - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "192.0.2.1 does not answer a browser."
+              summary: "The probe fails at every address. Its own home, link or line may be down."
               runbook: docs/operating/alerts.md#hearthphonescannotconnect
       - {alertname: HearthCertificatesRefused, eval_time: 9m, exp_alerts: []}
       - alertname: HearthCertificatesRefused
@@ -454,7 +454,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "No directory answers, or no super-peer reaches one."
+              summary: "Every directory is down, keeps restarting, or is cut off from the super-peers."
               runbook: docs/operating/alerts.md#hearthnodirectory
 
   - interval: 15s
@@ -474,7 +474,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "Every super-peer is down, drained, cut off or slow."
+              summary: "Every super-peer is down, keeps restarting, is drained or slow, disagrees on the time, or hears late or nothing from the directories."
               runbook: docs/operating/alerts.md#hearthnosuperpeer
 
   - interval: 15s
@@ -492,7 +492,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "Every edge is down, or cannot bring phones to their homes."
+              summary: "Every edge is down, keeps restarting, or is cut off from the servers."
               runbook: docs/operating/alerts.md#hearthnoedge
 
   # The only server of a region leaves on purpose.
@@ -504,3 +504,257 @@ tests:
         values: "1x7 0 stale"
     alert_rule_test:
       - {alertname: HearthRegionDown, eval_time: 20m, exp_alerts: []}
+
+  # A drained server is excused for 30 minutes. The alert names its host.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="super-peer",region="eu",host="two.example.net"}
+        values: "1x8 stale"
+      - series: hearth_relay_draining{instance="a"}
+        values: "0x7 1 stale"
+    alert_rule_test:
+      - {alertname: HearthRegionDown, eval_time: 4m, exp_alerts: []}
+      - {alertname: HearthRegionDown, eval_time: 31m, exp_alerts: []}
+      - eval_time: 34m
+        alertname: HearthRegionDown
+        exp_alerts:
+          - exp_labels: {severity: critical, region: eu}
+            exp_annotations:
+              summary: "Every server of region eu is down or keeps restarting: two.example.net."
+              runbook: docs/operating/alerts.md#hearthregiondown
+
+  # It returns, and is undrained at once.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="super-peer",region="eu"}
+        values: "1x8 stale _x7 1x20"
+      - series: hearth_relay_draining{instance="a"}
+        values: "0x7 1 stale _x7 0x20"
+    alert_rule_test:
+      - {alertname: HearthRegionDown, eval_time: 4m30s, exp_alerts: []}
+      - {alertname: HearthRegionDown, eval_time: 5m, exp_alerts: []}
+
+  # One drained super-peer does not excuse its neighbour.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="super-peer",region="eu",host="two.example.net"}
+        values: "1x8 stale"
+      - series: hearth_build_info{instance="b",role="super-peer",region="eu"}
+        values: "1x8 stale"
+      - series: hearth_relay_draining{instance="a"}
+        values: "1x8 stale"
+      - series: hearth_relay_draining{instance="b"}
+        values: "0x8 stale"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: HearthRegionDown
+        exp_alerts:
+          - exp_labels: {severity: critical, region: eu}
+            exp_annotations:
+              summary: "Every server of region eu is down or keeps restarting: two.example.net."
+              runbook: docs/operating/alerts.md#hearthregiondown
+
+  # A lost server is missed until it is replaced, and not again when a directory restarts.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="directory",region="eu",host="two.example.net"}
+        values: "1x8 stale"
+      - series: hearth_region_servers_listed{instance="b",name="eu"}
+        values: "2x40 0x19 stale"
+      - series: hearth_region_servers_listed{instance="b",name="us"}
+        values: "2x120"
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: HearthRegionDown
+        exp_alerts:
+          - exp_labels: {severity: critical, region: eu}
+            exp_annotations:
+              summary: "Every server of region eu is down or keeps restarting: two.example.net."
+              runbook: docs/operating/alerts.md#hearthregiondown
+      - {alertname: HearthRegionDown, eval_time: 13m, exp_alerts: []}
+      - {alertname: HearthRegionDown, eval_time: 25m, exp_alerts: []}
+
+  # Every scrape finds the only edge running, but each finds another process.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="edge"}
+        values: "1x40"
+      - series: process_start_time_seconds{instance="a"}
+        values: "0x20 300+15x19"
+    alert_rule_test:
+      - {alertname: HearthNoEdge, eval_time: 5m, exp_alerts: []}
+      - eval_time: 7m
+        alertname: HearthNoEdge
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Every edge is down, keeps restarting, or is cut off from the servers."
+              runbook: docs/operating/alerts.md#hearthnoedge
+
+  # An edge that is only late warns of the lines.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="edge"}
+        values: "1x40"
+      - series: hearth_health_check_ok{instance="a",check="serving"}
+        values: "1x4 0x35"
+      - series: hearth_edge_late{instance="a"}
+        values: "0x4 1x35"
+    alert_rule_test:
+      - {alertname: HearthNoEdge, eval_time: 9m, exp_alerts: []}
+      - {alertname: HearthLinesSlow, eval_time: 2m, exp_alerts: []}
+      - alertname: HearthLinesSlow
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Most edges hear late from the servers: look at the lines between the regions."
+              runbook: docs/operating/alerts.md#hearthlinesslow
+
+  # Only in "firewall" do many homes time out. They return after an hour, and later leave in order.
+  - interval: 15s
+    input_series:
+      - series: hearth_relay_homes{instance="firewall",environment="firewall"}
+        values: "100x20 2x240 60x40 0x40"
+      - series: hearth_link_rejected_total{instance="firewall",environment="firewall",reason="silent"}
+        values: "0x20 98x322"
+      - series: hearth_relay_homes{instance="stress",environment="stress"}
+        values: "1000x20 0x322"
+      - series: hearth_link_rejected_total{instance="stress",environment="stress",reason="silent"}
+        values: "0x20 3x322"
+      - series: hearth_relay_homes{instance="household",environment="household"}
+        values: "5x20 0x322"
+      - series: hearth_link_rejected_total{instance="household",environment="household",reason="silent"}
+        values: "0x20 9x322"
+    alert_rule_test:
+      - {alertname: HearthHomesShutOut, eval_time: 5m, exp_alerts: []}
+      - alertname: HearthHomesShutOut
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, environment: firewall}
+            exp_annotations:
+              summary: "Nearly all homes have timed out at once, and do not reach the super-peers."
+              runbook: docs/operating/alerts.md#hearthhomesshutout
+      - eval_time: 60m
+        alertname: HearthHomesShutOut
+        exp_alerts:
+          - exp_labels: {severity: critical, environment: firewall}
+            exp_annotations:
+              summary: "Nearly all homes have timed out at once, and do not reach the super-peers."
+              runbook: docs/operating/alerts.md#hearthhomesshutout
+      - {alertname: HearthHomesShutOut, eval_time: 67m, exp_alerts: []}
+      - {alertname: HearthHomesShutOut, eval_time: 84m, exp_alerts: []}
+
+  # At night, a stranger floods an edge during the second in which it starts.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="edge"}
+        values: "1x100"
+      - series: hearth_request_duration_seconds_bucket{instance="a",le="1.5"}
+        values: "0x100"
+      - series: hearth_request_duration_seconds_count{instance="a"}
+        values: "0x100"
+      - series: hearth_request_failures_total{instance="a"}
+        values: "0x20 5000x79"
+    alert_rule_test:
+      - {alertname: HearthPeopleNotServed, eval_time: 6m30s, exp_alerts: []}
+      - {alertname: HearthPeopleNotServed, eval_time: 7m, exp_alerts: []}
+      - {alertname: HearthPeopleNotServed, eval_time: 9m, exp_alerts: []}
+
+  # One directory of twelve fails all its requests.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="directory"}
+        values: "1x100"
+      - series: hearth_request_duration_seconds_bucket{instance="a",le="1.5"}
+        values: "0+110x100"
+      - series: hearth_request_duration_seconds_count{instance="a"}
+        values: "0+110x100"
+      - series: hearth_request_failures_total{instance="a"}
+        values: "0+10x100"
+    alert_rule_test:
+      - {alertname: HearthPeopleNotServed, eval_time: 9m, exp_alerts: []}
+      - eval_time: 14m
+        alertname: HearthPeopleNotServed
+        exp_alerts:
+          - exp_labels: {severity: critical, role: directory}
+            exp_annotations:
+              summary: "Less than 95 % of the requests at the role directory are served in time."
+              runbook: docs/operating/alerts.md#hearthpeoplenotserved
+
+  # Agents on two servers scrape the same address, and write to one Prometheus.
+  - interval: 15s
+    input_series:
+      - series: hearth_build_info{instance="a",role="edge",host="one"}
+        values: "1x100"
+      - series: hearth_request_duration_seconds_bucket{instance="a",le="1.5",host="one"}
+        values: "0x100"
+      - series: hearth_request_duration_seconds_count{instance="a",host="one"}
+        values: "0x100"
+      - series: hearth_request_failures_total{instance="a",host="one"}
+        values: "0+10x100"
+      - series: hearth_build_info{instance="a",role="edge",host="two"}
+        values: "1x100"
+      - series: hearth_request_duration_seconds_bucket{instance="a",le="1.5",host="two"}
+        values: "0+10x100"
+      - series: hearth_request_duration_seconds_count{instance="a",host="two"}
+        values: "0+10x100"
+      - series: hearth_request_failures_total{instance="a",host="two"}
+        values: "0x100"
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: HearthPeopleNotServed
+        exp_alerts:
+          - exp_labels: {severity: critical, role: edge}
+            exp_annotations:
+              summary: "Less than 95 % of the requests at the role edge are served in time."
+              runbook: docs/operating/alerts.md#hearthpeoplenotserved
+      - {alertname: HearthInstanceNotUnique, eval_time: 9m, exp_alerts: []}
+      - alertname: HearthInstanceNotUnique
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "Several servers have the label instance=a, which confuses the rules."
+              runbook: docs/operating/alerts.md#hearthinstancenotunique
+
+  # One dead address only warns.
+  - interval: 15s
+    input_series:
+      - series: probe_success{job="hearth-browser",instance="a"}
+        values: "1x4 0x35"
+      - series: probe_success{job="hearth-browser",instance="b"}
+        values: "1x40"
+    alert_rule_test:
+      - {alertname: HearthPhonesCannotConnect, eval_time: 9m, exp_alerts: []}
+      - {alertname: HearthAddressDown, eval_time: 2m, exp_alerts: []}
+      - alertname: HearthAddressDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: hearth-browser, instance: a}
+            exp_annotations:
+              summary: "The probe fails at a, and works at another address."
+              runbook: docs/operating/alerts.md#hearthaddressdown
+
+  - interval: 15s
+    input_series:
+      - series: prometheus_rule_evaluation_failures_total{rule_group="/a/alerts.yml;hearth"}
+        values: "0x8 1+1x20"
+      - series: prometheus_rule_evaluation_failures_total{rule_group="/a/other.yml;node"}
+        values: "0+1x30"
+    alert_rule_test:
+      - {alertname: HearthRuleFailing, eval_time: 2m, exp_alerts: []}
+      - alertname: HearthRuleFailing
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, rule_group: "/a/alerts.yml;hearth"}
+            exp_annotations:
+              summary: "Prometheus cannot evaluate one of Hearth's rules, so an alert may stay silent."
+              runbook: docs/operating/alerts.md#hearthrulefailing
+      - alertname: HearthHeartbeat
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: none}
+            exp_annotations:
+              summary: "Prometheus and Alertmanager work. Only the absence of this alert is news."
+              runbook: docs/operating/alerts.md#hearthheartbeat

@@ -44,8 +44,9 @@ struct ServerLoad {
   bool is_leaving = false;   ///< It has a join token, and was asked to stop.
   bool fails_users = false;  ///< It has served users badly for a minute.
   std::string release = {};
-  std::string host = {};  ///< The name of an edge's machine.
-  bool exports = false;   ///< Of a directory: its newest export is not overdue.
+  std::string host = {};          ///< The name of an edge's machine.
+  bool exports = false;           ///< Of a directory: its newest export is not overdue.
+  bool keeps_restarting = false;  ///< Its check `restarts` fails. Since release 0.9.
   friend bool operator==(const ServerLoad&, const ServerLoad&) = default;
 };
 

@@ -64,6 +64,7 @@ struct ReportServer $Codec.message {
   release @8 :Text $Codec.max("fleet::server_label_bytes_max") $Codec.member("load.release");
   host @9 :Text $Codec.max("fleet::server_label_bytes_max") $Codec.member("load.host");
   exports @10 :Bool $Codec.member("load.exports");
+  keepsRestarting @11 :Bool $Codec.member("load.keeps_restarting");
 }
 
 struct ServerReported $Codec.message {

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 
 namespace hearth::sim {
 namespace {
@@ -72,6 +73,21 @@ std::string OperatorTools::why_silent(const SimNode& server) const {
                      hearth::name_of(last->why.code), detail.substr(0, detail.find(". ")));
 }
 
+HealthCheck OperatorTools::check_restarts(const SimNode& server) {
+  auto& starts = starts_[&server];
+  if (std::exchange(starts.lives, server.lives()) != server.lives() || starts.times.empty()) {
+    starts.times.push_back(scene_.now());
+  }
+  if (starts.times.size() > health::starts_judged) {
+    starts.times.erase(starts.times.begin());
+  }
+  std::vector<Millis> ages;
+  for (const auto time : starts.times) {
+    ages.push_back(std::chrono::duration_cast<Millis>(scene_.now() - time));
+  }
+  return health::restart_check(ages);
+}
+
 HealthChecks OperatorTools::role_checks(SimNode& server) {
   const auto now = scene_.now();
   if (auto* edge = server.edge()) {
@@ -87,8 +103,10 @@ HealthChecks OperatorTools::role_checks(SimNode& server) {
   const auto* service = relay == nullptr ? server.service() : nullptr;
   auto& load = life->second.checks;
   const auto& link = server.link_counters();
-  load.look({link.served, link.failed, *server.commits(), link.overloaded_until, link.peers,
-             world_.limits().link.sessions, service == nullptr ? 0 : service->homes_online()},
+  const auto& log = *server.log_door();
+  load.look({link.served, link.failed, log.commits, link.overloaded_until, link.peers,
+             world_.limits().link.sessions, service == nullptr ? 0 : service->homes_online(),
+             health::has_hanging_sync(log, now)},
             now);
   auto checks = load.checks();
   if (relay != nullptr) {
@@ -128,6 +146,7 @@ HealthChecks OperatorTools::check_server(SimNode& server) {
       health::link_checks({role, list, *connected, clock.now(), clock.ahead(), is_struck});
   std::ranges::move(role_checks(server), std::back_inserter(checks));
   std::ranges::move(storage_checks(server), std::back_inserter(checks));
+  checks.push_back(check_restarts(server));
   return checks;
 }
 
@@ -138,6 +157,8 @@ void OperatorTools::scrape(SimNode& server, const HealthChecks& checks, Scrapes&
   };
   add(metric::build_info, 1,
       fmt::format(R"(,role="{}",region="{}")", name_of(server.spec().role), server.spec().region));
+  add("process_start_time_seconds",
+      starts_.at(&server).times.back().time_since_epoch() / std::chrono::seconds(1));
   for (const auto& check : checks) {
     add(metric::check_ok, check.problems.empty(), fmt::format(R"(,check="{}")", check.name));
   }
@@ -150,8 +171,12 @@ void OperatorTools::scrape(SimNode& server, const HealthChecks& checks, Scrapes&
   }
   if (auto* edge = server.edge()) {
     scrape_requests(server.name(), edge->routed(), edge->facts.failed, scrapes);
+    add(metric::edge_late, edge->facts.is_late());
   } else if (const auto* relay = server.machine<relay::RelayMachine>()) {
     add(metric::draining, relay->is_draining());
+    add("hearth_clock_ahead_seconds", server.compared_clock().ahead() / std::chrono::seconds(1));
+    add(metric::relay_homes, relay->counts().homes);
+    add(metric::link_rejected, link.of(link::Rejection::silent), R"(,reason="silent")");
   } else if (server.spec().role == drill::Role::directory) {
     scrape_requests(server.name(), link.served, link.failed, scrapes);
     add(metric::groups, world_.groups());

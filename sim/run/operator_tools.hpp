@@ -24,7 +24,7 @@ class OperatorTools final {
   [[nodiscard]] std::string why_silent(const SimNode& server) const;
   /// All checks of a server that answers. Call it about once a second.
   [[nodiscard]] HealthChecks check_server(SimNode& server);
-  /// Adds those metrics of a server that the critical alerts read.
+  /// Adds those metrics of a server that the critical alerts read. Call `check_server` first.
   void scrape(SimNode& server, const HealthChecks& checks, Scrapes& scrapes) const;
   /// As run at the first directory that answers.
   [[nodiscard]] std::vector<health::Finding> check_cluster() const;
@@ -35,6 +35,13 @@ class OperatorTools final {
     health::LoadChecks checks;
   };
 
+  /// The last starts of a server. The simulator has no clean stop.
+  struct Starts {
+    std::uint64_t lives = 0;
+    std::vector<Instant> times;
+  };
+
+  [[nodiscard]] HealthCheck check_restarts(const SimNode& server);
   [[nodiscard]] HealthChecks role_checks(SimNode& server);
   [[nodiscard]] HealthChecks storage_checks(SimNode& server) const;
   [[nodiscard]] std::vector<replication::ClusterSurvey> survey_from(const SimNode& viewer) const;
@@ -43,6 +50,7 @@ class OperatorTools final {
   Scene& scene_;
   World& world_;
   std::map<const SimNode*, Life> lives_;
+  std::map<const SimNode*, Starts> starts_;
 };
 
 }  // namespace hearth::sim

@@ -103,8 +103,8 @@ const std::vector<caf::actor>& SimNode::running() const {
   return life_ ? life_->actors : none;
 }
 
-const Durations* SimNode::commits() const {
-  return life_ ? &life_->door.commits : nullptr;
+const LogDoor* SimNode::log_door() const {
+  return life_ ? &life_->door : nullptr;
 }
 
 const directory::ServiceView* SimNode::service() const {

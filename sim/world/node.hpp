@@ -139,8 +139,8 @@ class SimNode final {
   [[nodiscard]] std::optional<replication::ReplicaDescribed> describe(GroupId group) const;
   /// Null unless it runs as a directory.
   [[nodiscard]] const directory::ServiceView* service() const;
-  /// Of its log. Null while it is down.
-  [[nodiscard]] const Durations* commits() const;
+  /// Null while it is down.
+  [[nodiscard]] const LogDoor* log_door() const;
   [[nodiscard]] const ComparedClock& compared_clock() const { return compared_; }
   /// What the machine of that type knows, between two messages. Null: none runs here now.
   template <class M>

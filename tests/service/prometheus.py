@@ -6,6 +6,7 @@ import urllib.parse
 from pathlib import Path
 
 MONITORING = Path(__file__).resolve().parents[2] / "deploy/monitoring"
+POD_MONITOR = (MONITORING.parent / "helm/hearth/templates/pod-monitor.yaml").read_text()
 
 
 class Prometheus:
@@ -16,8 +17,9 @@ class Prometheus:
         self.folder.mkdir()
         self.scrape([])
 
-    def scrape(self, addresses):
-        targets = [{"targets": list(addresses), "labels": {"environment": "test"}}]
+    def scrape(self, addresses, labels_of=lambda address: {}):
+        targets = [{"targets": [each], "labels": {"environment": "test", **labels_of(each)}}
+                   for each in addresses]
         (self.folder / "targets.new").write_text(json.dumps(targets))
         (self.folder / "targets.new").replace(self.folder / "targets.json")
 
@@ -26,7 +28,8 @@ class Prometheus:
         (self.folder / "config.yml").write_text(json.dumps({
             "global": {"scrape_interval": "2s", "evaluation_interval": "2s"},
             "rule_files": [str(MONITORING / "alerts.yml")],
-            "scrape_configs": [{"job_name": "hearth", "file_sd_configs": [discovery]}]}))
+            "scrape_configs": [{"job_name": "hearth", "file_sd_configs": [discovery],
+                                "honor_labels": "honorLabels: true" in POD_MONITOR}]}))
         with (self.folder / "log").open("ab") as log:
             self.process = subprocess.Popen(
                 [*self.prefix, "prometheus", f"--config.file={self.folder}/config.yml",
@@ -49,6 +52,13 @@ class Prometheus:
         if answer["status"] != "success":
             raise RuntimeError(f"{expression}: {answer}")
         return answer["data"]["result"]
+
+    def rule_health(self):
+        """What the last evaluation of each rule came to: "ok", "err", or "unknown" before it."""
+        body = subprocess.check_output([*self.prefix, "curl", "-s", "--noproxy", "*",
+                                        f"http://{self.address}/api/v1/rules"])
+        return {rule["name"]: rule["health"] for group in json.loads(body)["data"]["groups"]
+                for rule in group["rules"]}
 
     def alerts(self, state="firing"):
         return [each["metric"] for each in self.query(f'ALERTS{{alertstate=~"{state}"}}')]

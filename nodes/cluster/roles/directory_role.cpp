@@ -74,6 +74,7 @@ HealthChecks operators_checks(const NodeProcess& process, const CertificateFile&
   all.push_back({"service", std::move(found.problems)});
   all.push_back({"roster", roster.findings()});
   all.push_back({"drained", std::move(drains.problems)});
+  all.push_back({"restarts", roster.restarting_servers()});
   all.push_back({"requests", roster.failing_servers()});
   return all;
 }

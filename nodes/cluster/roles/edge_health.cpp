@@ -56,6 +56,9 @@ void EdgeHealth::publish(Metrics& metrics) const {
                 facts_.status.directories);
   publish_gauge(metrics, "hearth_edge_servers_late", "Servers that this edge avoids as late.",
                 facts_.status.servers_late);
+  publish_gauge(metrics, health::metric::edge_late,
+                "1 while this edge hears late from most servers, but reaches them.",
+                facts_.is_late());
   publish_gauge(metrics, "hearth_edge_withdrawn",
                 "1 while this edge fails the check of DNS, because others do better.",
                 facts_.status.is_withdrawn);

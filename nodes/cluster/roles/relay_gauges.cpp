@@ -65,7 +65,8 @@ void RelayGauges::publish(Metrics& metrics) const {
     metrics.set_gauge("hearth_relay_homes_by_release", {{"release", name}},
                       static_cast<double>(homes));
   }
-  publish_gauge(metrics, "hearth_relay_homes", "Homes that are attached here.", counts_.homes);
+  publish_gauge(metrics, health::metric::relay_homes, "Homes that are attached here.",
+                counts_.homes);
   publish_gauge(metrics, "hearth_relay_homes_max", "The limit on homes.", limits_.homes);
   publish_gauge(metrics, health::metric::draining, "1 while this super-peer is drained.",
                 is_draining_ ? 1 : 0);

@@ -112,6 +112,8 @@ fleet::ServerLoad Roster::own_load() {
   auto load = load_ ? load_() : fleet::ServerLoad{};
   load.is_leaving = fails("member");
   load.fails_users = fails_users_;
+  keeps_restarting_ = fails("restarts");
+  load.keeps_restarting = keeps_restarting_;
   load.release = version;
   const auto last = view_ ? exports::read_last_export(process_.data()) : std::nullopt;
   load.exports = last && last->has_succeeded && !health::export_finding(last, wall_now());
@@ -182,18 +184,29 @@ std::vector<std::string> Roster::findings() const {
 }
 
 std::vector<std::string> Roster::failing_servers() const {
+  return servers_with(&fleet::ServerLoad::fails_users, fails_users_,
+                      " has served users badly for over a minute: unless another finding names "
+                      "the cause, run `hearth node status` there");
+}
+
+std::vector<std::string> Roster::restarting_servers() const {
+  return servers_with(&fleet::ServerLoad::keeps_restarting, keeps_restarting_,
+                      " keeps restarting: read the last lines of its log before each start");
+}
+
+/// Names each running server whose load has `flag`, followed by `problem`.
+std::vector<std::string> Roster::servers_with(bool fleet::ServerLoad::*flag, bool is_own_set,
+                                              const char* problem) const {
   auto loads = state().loads;
-  loads[process_.identity().id].fails_users = fails_users_;
+  loads[process_.identity().id].*flag = is_own_set;
   const auto service = view_->state();
   std::vector<std::string> found;
   for (const auto& [id, load] : loads) {
     // The last load of an edge outlasts its session.
     const bool runs = service.nodes.find(id) != nullptr ||
                       std::ranges::count(service.edges, id, &seal::EdgePermit::edge) > 0;
-    if (load.fails_users && runs) {
-      found.push_back(roster_label(id, service.nodes) +
-                      " has served users badly for over a minute: unless another finding names "
-                      "the cause, run `hearth node status` there");
+    if (load.*flag && runs) {
+      found.push_back(roster_label(id, service.nodes) + problem);
     }
   }
   return found;

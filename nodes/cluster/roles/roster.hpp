@@ -40,12 +40,16 @@ class Roster {
   [[nodiscard]] std::vector<std::string> findings() const;
   /// Likewise for each server that has served users badly for a minute.
   [[nodiscard]] std::vector<std::string> failing_servers() const;
+  /// Likewise for each server that keeps restarting.
+  [[nodiscard]] std::vector<std::string> restarting_servers() const;
   [[nodiscard]] health::DrainFindings drains() const;
   [[nodiscard]] fleet::RosterState state() const;  ///< Any thread.
 
  private:
   void look();
   [[nodiscard]] fleet::ServerLoad own_load();
+  [[nodiscard]] std::vector<std::string> servers_with(bool fleet::ServerLoad::*flag,
+                                                      bool is_own_set, const char* problem) const;
   void keep_edges(const fleet::RosterState& shown, fleet::RosterFacts& facts);
   void keep_permit(const fleet::RosterState& shown);
 
@@ -60,6 +64,7 @@ class Roster {
   std::uint64_t term_ = 0;
   Instant served_well_at_ = steady_now();
   std::atomic<bool> fails_users_ = false;
+  std::atomic<bool> keeps_restarting_ = false;
   ActorInput<fleet::RosterFacts> input_;
   mutable std::mutex mutex_;
   fleet::RosterState state_;

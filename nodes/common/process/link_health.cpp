@@ -57,6 +57,9 @@ void LinkHealth::publish(Metrics& metrics) const {
     metrics.set_gauge(health::metric::servers_connected, labels,
                       static_cast<double>(connected(role)));
   }
+  if (role_ == Role::directory) {
+    publish_regions(metrics, *list);
+  }
   if (role_ != Role::client) {
     publish_requests(metrics, link_.served, link_.failed);
   }
@@ -67,11 +70,27 @@ void LinkHealth::publish(Metrics& metrics) const {
     metrics.set_counter("hearth_link_calls_total", {{"stage", stage}},
                         static_cast<double>(link_.of(count)));
   }
-  metrics.describe("hearth_link_rejected_total", "Connections and frames turned away.");
+  metrics.describe(health::metric::link_rejected, "Connections and frames turned away.");
   for (std::size_t i = 0; i < link::rejection_count; ++i) {
     const auto reason = static_cast<link::Rejection>(i);
-    metrics.set_counter("hearth_link_rejected_total", {{"reason", std::string(name_of(reason))}},
+    metrics.set_counter(health::metric::link_rejected, {{"reason", std::string(name_of(reason))}},
                         static_cast<double>(link_.of(reason)));
+  }
+}
+
+/// A region stays with 0 after its retirement, because a series cannot be taken back.
+void LinkHealth::publish_regions(Metrics& metrics, const seal::NodeList& list) const {
+  constexpr const char* name = "hearth_region_servers_listed";
+  metrics.describe(name, "Directories and super-peers of a region that has had a directory.");
+  const std::lock_guard lock(mutex_);
+  for (const auto& node : list.nodes) {
+    if (node.role == Role::directory) {
+      regions_.insert(node.region);
+    }
+  }
+  for (const auto& region : regions_) {
+    const auto listed = std::ranges::count(list.nodes, region, &seal::ListedNode::region);
+    metrics.set_gauge(name, {{"name", region}}, static_cast<double>(listed));
   }
 }
 

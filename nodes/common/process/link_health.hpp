@@ -7,6 +7,9 @@
 
 #include <atomic>
 #include <memory>
+#include <mutex>
+#include <set>
+#include <string>
 
 namespace hearth::cli {
 
@@ -28,6 +31,7 @@ class LinkHealth final : public HealthSource {
 
  private:
   [[nodiscard]] std::size_t connected(Role role) const;
+  void publish_regions(Metrics& metrics, const seal::NodeList& list) const;
 
   Role role_;
   const link::LinkCounters& link_;
@@ -35,6 +39,8 @@ class LinkHealth final : public HealthSource {
   std::atomic<std::shared_ptr<const seal::NodeList>> list_;
   std::atomic<bool> is_struck_ = false;
   bool clock_is_off_ = false;  ///< As last logged.
+  mutable std::mutex mutex_;
+  mutable std::set<std::string> regions_;  ///< All that were published.
 };
 
 }  // namespace hearth::cli

@@ -15,6 +15,7 @@
 #include "nodes/common/process/log_options.hpp"
 #include "nodes/common/process/node_list_keeper.hpp"
 #include "nodes/common/process/outcome_metrics.hpp"
+#include "nodes/common/process/restart_health.hpp"
 #include "nodes/common/process/runtime_door.hpp"
 #include "nodes/common/process/server_room.hpp"
 #include "nodes/common/process/system_clock.hpp"
@@ -72,6 +73,7 @@ struct NodeProcess::State {
   std::shared_ptr<link::LinkCounters> counters = std::make_shared<link::LinkCounters>();
   ComparedClock clock{own_clock, counters->clocks, std::chrono::steady_clock::now};
   std::shared_ptr<LinkHealth> link_health;
+  std::shared_ptr<RestartHealth> restarts;  ///< Of a server.
   HealthMonitor health;
 
   // The engine outlives the log, the log outlives the actors.
@@ -280,15 +282,7 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
                       "Writes to the event log, with their sync.", door.commits);
   });
   if (options.store) {
-    state->metrics.describe("hearth_store_requests_total", "Calls to the object store.");
-    state->metrics.observe([store = options.store](Metrics& metrics) {
-      const auto counts = store->counts();
-      for (const auto& [result, count] :
-           {std::pair{"ok", counts.ok}, {"failed", counts.failed}, {"damaged", counts.damaged}}) {
-        metrics.set_counter("hearth_store_requests_total", {{"result", result}},
-                            static_cast<double>(count));
-      }
-    });
+    observe_store(state->metrics, options.store);
   }
   return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(state)));
 }
@@ -380,15 +374,18 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors,
     watch(std::make_shared<LoadHealth>(
         state.role, [&state, sessions, homes = std::move(homes_online)] {
           const auto& link = *state.counters;
+          const bool hangs = health::has_hanging_sync(state.door, std::chrono::steady_clock::now());
           return health::LoadChecks::Facts{link.served,           link.failed, state.door.commits,
                                            link.overloaded_until, link.peers,  sessions,
-                                           homes ? homes() : 0};
+                                           homes ? homes() : 0,   hangs};
         }));
   }
   if (state.is_server()) {
     watch(std::make_shared<ConnectionTracking>(state.room ? state.room->sessions : 0));
     const auto& store = state.options.store;
     watch(std::make_shared<DiskHealth>(data(), store ? store->location() : ""));
+    state.restarts = std::make_shared<RestartHealth>(data());
+    watch(state.restarts);
   }
   AdminOptions admin;
   admin.listen = state.options.admin;
@@ -474,6 +471,9 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more, const S
   }
   state.serving = false;
   logs::info("node.stopping", "stopping");
+  if (state.restarts && ended->ok()) {
+    state.restarts->note_clean_stop();
+  }
   return *ended;
 }
 

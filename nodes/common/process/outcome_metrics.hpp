@@ -5,9 +5,11 @@
 #include "actors/health/server_checks.hpp"
 #include "actors/runtime/durations.hpp"
 #include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/store/object_store.hpp"
 
 #include <chrono>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <utility>
 
@@ -26,6 +28,18 @@ inline void publish_requests(Metrics& metrics, const Durations& served, std::uin
                     served);
   metrics.describe(health::metric::request_failures, "Users' requests that the service failed.");
   metrics.set_counter(health::metric::request_failures, {}, static_cast<double>(failed));
+}
+
+inline void observe_store(Metrics& observed, std::shared_ptr<store::ObjectStore> objects) {
+  observed.describe("hearth_store_requests_total", "Calls to the object store.");
+  observed.observe([objects = std::move(objects)](Metrics& metrics) {
+    const auto counts = objects->counts();
+    for (const auto& [result, count] :
+         {std::pair{"ok", counts.ok}, {"failed", counts.failed}, {"damaged", counts.damaged}}) {
+      metrics.set_counter("hearth_store_requests_total", {{"result", result}},
+                          static_cast<double>(count));
+    }
+  });
 }
 
 /// LoadHealth gives `health::LoadChecks` the facts of this process. It looks whenever it is asked,

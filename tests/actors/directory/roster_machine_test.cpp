@@ -122,8 +122,11 @@ TEST_F(Roster, TellsHowManySuperPeersTakeHomes) {
   Server super_peer{relay, Role::super_peer};
   super_peer.report_to(one);
   EXPECT_EQ(edge.report_to(one).open_super_peers, 1U);
-  super_peer.facts.own.load = {
-      .is_draining = true, .fails_users = true, .release = "0.8.0", .host = "a"};
+  super_peer.facts.own.load = {.is_draining = true,
+                               .fails_users = true,
+                               .release = "0.8.0",
+                               .host = "a",
+                               .keeps_restarting = true};
   super_peer.report_to(one);
   EXPECT_EQ(one.state.loads.at(relay.id), super_peer.facts.own.load);
   EXPECT_EQ(edge.report_to(one).open_super_peers, 0U);

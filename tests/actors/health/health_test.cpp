@@ -7,12 +7,14 @@
 #include <gtest/gtest.h>
 
 #include "checkout_paths.hpp"
+#include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
 #include <fstream>
 #include <iterator>
 #include <regex>
 #include <string>
+#include <vector>
 
 namespace hearth::health {
 namespace {
@@ -26,12 +28,26 @@ std::string file_text(const std::string& path) {
   return {std::istreambuf_iterator<char>(stream), {}};
 }
 
-/// From the alert's name to its labels: its expression and its `for`.
+/// The rule that begins with `head`, followed by the recording rules that it reads.
+std::string rule_after(const std::string& rules, const std::string& head) {
+  const auto begin = rules.find(head);
+  if (begin == std::string::npos) {
+    return {};
+  }
+  const auto end = std::min(rules.find("labels:", begin), rules.find("\n\n", begin));
+  const auto own = rules.substr(begin, end - begin);
+  auto all = own;
+  const std::regex recorded(R"([a-z]+:hearth_[\w:]+)");
+  for (std::sregex_iterator at(own.begin(), own.end(), recorded), last; at != last; ++at) {
+    if (const auto other = fmt::format("- record: {}\n", at->str()); other != head) {
+      all += rule_after(rules, other);
+    }
+  }
+  return all;
+}
+
 std::string rule_of(std::string_view alert) {
-  const auto rules = file_text("deploy/monitoring/alerts.yml");
-  const auto begin = rules.find(fmt::format("- alert: {}\n", alert));
-  return begin == std::string::npos ? ""
-                                    : rules.substr(begin, rules.find("labels:", begin) - begin);
+  return rule_after(file_text("deploy/monitoring/alerts.yml"), fmt::format("- alert: {}\n", alert));
 }
 
 bool is_left_to_another_alert(std::string_view check) {
@@ -88,6 +104,50 @@ TEST(EdgeFacts, CountARefusalAsAFailureUnlessASuperPeerIsOpen) {
   facts.status.regions["us"].super_peers_open = 1;
   facts.on_refused(edge::Refusal::home_unreachable, {});
   EXPECT_EQ(facts.failed, 2U) << "the home is off, or a stranger has made its name up";
+}
+
+TEST(EdgeFacts, CountNoMadeUpNameAgainstAnEdgeThatIsOnlyLate) {
+  EdgeFacts facts;
+  facts.status.regions["eu"].super_peers_open = 1;
+  facts.status.trouble = edge::Trouble::late;
+  facts.on_refused(edge::Refusal::home_unreachable, {});
+  EXPECT_EQ(facts.failed, 0U);
+  facts.status.trouble = edge::Trouble::no_directory;
+  facts.on_refused(edge::Refusal::home_unreachable, {});
+  EXPECT_EQ(facts.failed, 1U);
+}
+
+TEST(RestartCheck, FailsThroughoutACrashLoopAndPassesSoonAfterIt) {
+  const auto fails = [](const std::vector<Millis>& ages) {
+    return !restart_check(ages).problems.empty();
+  };
+  for (Millis period = 1s; period <= 120s; period += 1s) {
+    const auto loop = [period](Millis age) {
+      return std::vector{age + 3 * period, age + 2 * period, age + period, age};
+    };
+    EXPECT_TRUE(fails(loop(0s)) && fails(loop(period))) << period.count();
+    EXPECT_FALSE(fails(loop(period + 10s))) << period.count();
+  }
+  EXPECT_FALSE(fails({20s, 10s, 0s})) << "two crashes";
+  EXPECT_FALSE(fails({1h, 20s, 10s, 0s})) << "the first ended a long run";
+  EXPECT_FALSE(fails({-3570s, -3580s, -3590s, -3600s})) << "the clock was set back since";
+}
+
+TEST(LoadChecks, NameTheDiskWhileASyncHangsAndBetweenTwoOfThem) {
+  LogDoor log;
+  LoadChecks load(Role::super_peer);
+  const auto fails_at = [&](Instant now) {
+    load.look({log.commits, 0, log.commits, {}, 0, 1, 0, has_hanging_sync(log, now)}, now);
+    const auto checks = load.checks();
+    return !std::ranges::find(checks, "syncs", &HealthCheck::name)->problems.empty();
+  };
+  const auto begin = Instant{} + 1h;
+  log.set(100, begin);
+  EXPECT_FALSE(fails_at(begin + 2s));
+  EXPECT_TRUE(fails_at(begin + 4s));
+  log.set(0, {});
+  EXPECT_TRUE(fails_at(begin + 10s));
+  EXPECT_FALSE(fails_at(begin + 20s));
 }
 
 TEST(DrainFindings, AreWarningsUntilEverySuperPeerIsDrained) {

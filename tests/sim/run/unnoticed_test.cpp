@@ -1,13 +1,9 @@
 // Users never suffer while the operator's tools show green. Every fault of the drill language
 // strikes all servers of one role, so that no healthy one takes their work or shows them up.
-// With --long, promtool also judges whether somebody is woken when most users fail.
 
-#include "sim/drill/control.hpp"
 #include "sim/drill/parser.hpp"
 #include "sim/drill/writer.hpp"
-#include "sim/program/promtool.hpp"
 #include "sim/run/drill_run.hpp"
-#include "tests/support/shipped_drills.hpp"
 #include "tests/support/sick_cells.hpp"
 #include "tests/support/suite.hpp"
 
@@ -87,69 +83,6 @@ TEST_P(WholeRole, IsNoticedWithinAMinute) {
 
 INSTANTIATE_TEST_SUITE_P(Sweep, WholeRole, ::testing::ValuesIn(disasters_to_play()),
                          [](const auto& each) { return each.param.name; });
-
-constexpr Millis woken_within = std::chrono::minutes(3);
-
-/// When most requests of one kind began to fail, if that went on for three minutes.
-std::optional<Millis> long_outage_of(const drill::RunOutcome& run) {
-  for (const auto& series : run.probes) {
-    std::optional<Millis> since;
-    for (const auto& [at, value] : series.samples) {
-      const bool do_most_fail = series.probe.ends_with(".success_ratio") && value < 0.5;
-      since = do_most_fail ? std::optional(since.value_or(at)) : std::nullopt;
-      // A probe's window needs up to 10 s to fill with failures.
-      if (since && at - *since >= woken_within - drill::SteadyState{}.window) {
-        return since;
-      }
-    }
-  }
-  return std::nullopt;
-}
-
-void expect_alert_if_most_fail(drill::Drill drill) {
-  drill.sim.alerts = true;
-  auto played = run_drill(drill, 1);
-  const auto since = long_outage_of(played.outcome);
-  if (!since) {
-    return;
-  }
-  const auto run = with_alerts(std::move(played)).outcome;
-  if (!run.alerts) {
-    GTEST_SKIP() << "promtool is missing";
-  }
-  const auto* first = drill::first_alert(run);
-  ASSERT_NE(first, nullptr) << "most users fail from " << since->count() << " ms on";
-  testing::Test::RecordProperty(
-      "alert", fmt::format("{} at {} ms", first->name, first->at.value_or(Millis{}).count()));
-  EXPECT_LE(first->at, *since + woken_within) << first->name;
-}
-
-class LongWholeRole : public WholeRole {};
-
-TEST_P(LongWholeRole, WakesSomebodyIfMostUsersFailForThreeMinutes) {
-  auto drill = GetParam().drill;
-  drill.sim.duration = woken_within + std::chrono::seconds(20);
-  expect_alert_if_most_fail(drill);
-}
-
-INSTANTIATE_TEST_SUITE_P(LongSweep, LongWholeRole, ::testing::ValuesIn(disasters_to_play()),
-                         [](const auto& each) { return each.param.name; });
-
-TEST(LongShippedDrills, WakeSomebodyIfMostUsersFailForThreeMinutes) {
-  for (const auto& name : suite::shipped_names()) {
-    const auto shipped = drill::load_drill(name, suite::shipped_folders()).value();
-    for (const auto& drill : {shipped, drill::control_of(shipped)}) {
-      SCOPED_TRACE(name + ": " + drill.says);
-      const auto is_unseen = [&drill](const drill::Fault& fault) {
-        return !drill::why_unseen(fault.action, drill.topology).empty();
-      };
-      if (drill::duration_of(drill) >= woken_within &&
-          std::ranges::none_of(drill.method, is_unseen)) {
-        expect_alert_if_most_fail(drill);
-      }
-    }
-  }
-}
 
 }  // namespace
 }  // namespace hearth::sim::sick

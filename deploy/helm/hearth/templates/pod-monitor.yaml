@@ -11,8 +11,12 @@ spec:
       app.kubernetes.io/instance: {{ quote .Release.Name }}
   podMetricsEndpoints:
     - port: admin
+      interval: 15s
+      # Some metrics have a label `role` of their own, which the alerting rules read.
+      honorLabels: true
       relabelings:
         - {targetLabel: job, replacement: hearth}
+        - {targetLabel: environment, replacement: {{ quote .Values.environment }}}
         - {targetLabel: region, replacement: {{ quote .Values.region }}}
         - {targetLabel: role, sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]}
 {{- end }}
