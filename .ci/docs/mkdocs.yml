@@ -45,6 +45,7 @@ nav:
   - Operators:
       - docs/operating/README.md
       - docs/operating/first_server.md
+      - docs/operating/three_servers.md
       - docs/operating/servers.md
       - docs/operating/edge.md
       - docs/operating/networks.md
@@ -55,6 +56,9 @@ nav:
       - docs/operating/quotas.md
       - docs/operating/store.md
       - docs/operating/founding.md
+      - docs/operating/directories.md
+      - docs/operating/join_tokens.md
+      - docs/operating/edge_permits.md
       - docs/operating/kubernetes.md
       - docs/operating/dns.md
       - docs/operating/certificates.md
@@ -63,6 +67,7 @@ nav:
       - docs/operating/node_lists.md
       - docs/operating/events.md
       - docs/operating/capacity.md
+      - docs/operating/server_reference.md
       - docs/operating/alerts.md
       - docs/operating/metrics.md
   - Drills:

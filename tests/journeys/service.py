@@ -18,6 +18,7 @@ from service_outcomes import run_outcomes
 from service_phones import run_phones
 from service_regions import run_regions
 from service_upgrade import run_upgrade
+from three_servers import run_three_servers
 
 
 def run_engine_tests(_work):
@@ -33,7 +34,7 @@ def run_engine_tests(_work):
 
 PARTS = {"engines": run_engine_tests, "regions": run_regions, "upgrade": run_upgrade,
          "phones": run_phones, "domain": mistyped_domain, "drill": run_drill, "router": run_router,
-         "outcomes": run_outcomes,
+         "outcomes": run_outcomes, "three_servers": run_three_servers,
          "nginx": functools.partial(run_beside, "nginx"),
          "haproxy": functools.partial(run_beside, "haproxy")}
 

@@ -10,9 +10,9 @@ ROOT = pathlib.Path(__file__).resolve().parents[3]
 MANUAL = ROOT / "docs/operating"
 # The emergencies come from the table in README.md.
 FURTHER_RUNBOOKS = ("servers.md#add-a-server", "servers.md#retire-a-server",
-                    "servers.md#move-a-server", "founding.md#add-a-machine",
-                    "founding.md#add-remove-or-replace-a-directory",
-                    "founding.md#a-root-key-was-stolen", "backup.md#restore-from-exports")
+                    "servers.md#move-a-server", "directories.md#add-a-machine",
+                    "directories.md#add-remove-or-replace-a-directory",
+                    "directories.md#a-root-key-was-stolen", "backup.md#restore-from-exports")
 REHEARSAL = re.compile(r"[^.\n]*\brehearses? (?:this|it)\b")
 
 
