@@ -32,7 +32,7 @@ NodeId drawn_id(std::mt19937_64& chance) {
 class LongLine : public ::testing::Test {
  public:
   LongLine() {
-    nodes.nodes.emplace_back().role = Role::directory;
+    nodes.nodes.edit().emplace_back().role = Role::directory;
     reporter.replace_nodes(nodes);
     for (int home = 0; home < 120'000; ++home) {
       reporter.arrived(drawn_id(chance));

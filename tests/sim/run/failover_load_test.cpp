@@ -65,7 +65,7 @@ TEST_P(FailoverLoad, HomesTakeOnlyWhatTheyNeedAndReturnGently) {
     EXPECT_THAT(drill::failures_of(drill, run), testing::IsEmpty());
     EXPECT_LE(run.servers.value().homes, 80'000U);
     EXPECT_LE(run.servers.value().standby_restored_after.value(), 45s);
-    for (const auto& finding : run.findings) {
+    for (const auto& finding : run.findings.value()) {
       const bool has_returned = finding.begin >= region_returns;
       EXPECT_FALSE(has_returned && finding.text.find("is overloaded") != std::string::npos)
           << finding.text;
