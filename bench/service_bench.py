@@ -8,7 +8,7 @@ After a fifth of the run, a directory is killed for five minutes, or for a quart
 Another one makes a full export meanwhile, and a second export at the end.
 
 A row is `metric  value`. samples.csv has the memory and the replicated writes over time. If a
-generator has run late, its clients take healthy servers for silent, so the run says that it is void.
+generator runs late, its clients take healthy servers for silent, so the run says that it is void.
 """
 
 import json

@@ -83,8 +83,8 @@ AttachmentIndex::Leaves::iterator AttachmentIndex::drop_if_empty(Leaves::iterato
 
 std::span<const Attachment> AttachmentIndex::of(const NodeId& home) const {
   const auto& rows = std::prev(leaves_.upper_bound(home))->second;
-  const auto own = std::ranges::equal_range(rows, home, Less(), &Attachment::home);
-  return {own.begin(), own.end()};
+  return {std::ranges::lower_bound(rows, home, Less(), &Attachment::home),
+          std::ranges::upper_bound(rows, home, Less(), &Attachment::home)};
 }
 
 std::size_t AttachmentIndex::homes_in(const Leaf& leaf) {

@@ -123,7 +123,7 @@ bool PresenceReporter::is_due(const Listener& listener, std::uint64_t epoch, Ins
 std::vector<PresenceReporter::Report> PresenceReporter::due(std::uint64_t epoch, Instant now) {
   std::vector<Report> reports;
   for (auto& [id, listener] : listeners_) {
-    while (is_due(listener, epoch, now)) {
+    if (is_due(listener, epoch, now)) {
       reports.push_back(
           {id, {.epoch = epoch, .complete = false, .arrivals = {}, .departures = {}}});
       auto& message = reports.back().message;

@@ -54,7 +54,8 @@ class PresenceReporter {
     NodeId to;
     directory::ReportPresence message;
   };
-  /// What is due now. Send them in this order, and call `answered` for each.
+  /// What is due now. It is one report for each directory, so call again until nothing is left.
+  /// Send them in this order, and call `answered` for each.
   [[nodiscard]] std::vector<Report> due(std::uint64_t epoch, Instant now);
 
   enum class Answer : std::uint8_t { taken, differs, failed };

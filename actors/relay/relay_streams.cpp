@@ -308,13 +308,15 @@ void RelayMachine::review_names(Effects& out) {
 }
 
 void RelayMachine::report_presence(Instant now, Effects& out) {
-  for (const auto& report : presence_.due(epoch_, now)) {
-    ask(PresenceReport{report.to, now},
-        {.to = report.to,
-         .budget = Millis{4000},
-         .traffic = link::TrafficClass::bulk,
-         .envelope = pack(header_to(report.to, "accounts"), report.message)},
-        out);
+  for (auto due = presence_.due(epoch_, now); !due.empty(); due = presence_.due(epoch_, now)) {
+    for (const auto& report : due) {
+      ask(PresenceReport{report.to, now},
+          {.to = report.to,
+           .budget = Millis{4000},
+           .traffic = link::TrafficClass::bulk,
+           .envelope = pack(header_to(report.to, "accounts"), report.message)},
+          out);
+    }
   }
 }
 

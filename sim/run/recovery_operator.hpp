@@ -25,9 +25,9 @@ class RecoveryOperator {
   void export_every(Millis period);
   /// Replaces all directories, and restores the first from the exports. That takes a while.
   /// `readmits` is the drill's key `readmit`.
-  void restore(bool readmits);
+  void restore(bool readmits = false);
   /// Replaces all other directories, and makes `survivor` the only voter. That takes a while.
-  void recover(SimNode& survivor, bool readmits);
+  void recover(SimNode& survivor, bool readmits = false);
 
   /// Call it once, at the end of the run.
   [[nodiscard]] std::vector<drill::LostEvent> lost() { return ledger_.finish(); }

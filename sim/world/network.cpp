@@ -351,12 +351,6 @@ bool Network::admit_syn(SocketId to, Pipe& pipe) {
   return !receiver.paused;
 }
 
-void Network::charge_accept(SocketId socket) {
-  auto& processor = processor_of(host_of(socket));
-  processor.charge_call(processor.cost_for(is_for_households(socket), processor.service.accept),
-                        timers_.now());
-}
-
 void Network::accept_from_backlog(SocketId socket, Millis waited) {
   if (auto* end = end_of(socket); end != nullptr && end->open) {
     end->is_in_backlog = false;

@@ -199,7 +199,11 @@ class Network final {
   void transmit(SocketId from, SocketEvent event);
   [[nodiscard]] bool is_blocked(Pipe& pipe, SocketId to);
   [[nodiscard]] bool admit_syn(SocketId to, Pipe& pipe);
-  void charge_accept(SocketId socket);
+  void charge_accept(SocketId socket) {
+    auto& processor = processor_of(host_of(socket));
+    processor.charge_call(processor.cost_for(is_for_households(socket), processor.service.accept),
+                          timers_.now());
+  }
   void accept_from_backlog(SocketId socket, Millis waited);
   void take(SocketId to, const SocketEvent& event);
   void hold(Pipe& pipe, SocketEvent event);

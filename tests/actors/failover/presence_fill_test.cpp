@@ -44,7 +44,10 @@ class LongLine : public ::testing::Test {
   Millis converge(const std::function<bool()>& is_lost = [] { return false; }) {
     const auto began = now;
     for (bool is_done = false; !is_done && now - began < 2min; now += 200ms) {
-      const auto reports = reporter.due(1, now);
+      std::vector<PresenceReporter::Report> reports;
+      for (auto due = reporter.due(1, now); !due.empty(); due = reporter.due(1, now)) {
+        reports.push_back(due.front());
+      }
       for (const auto& [to, message] : reports) {
         auto answer = PresenceReporter::Answer::failed;
         if (!is_lost()) {

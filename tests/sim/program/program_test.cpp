@@ -212,7 +212,7 @@ TEST(HearthDrill, ListsDrillsForPeopleAndPrograms) {
   const auto people = shell.run("hearth drill list");
   EXPECT_THAT(people.out, HasSubstr("region-loss-hard"));
   const auto programs = json::parse(shell.run("hearth drill list --json").out);
-  EXPECT_EQ(programs.at("drills").size(), 70U);
+  EXPECT_EQ(programs.at("drills").size(), 73U);
   const auto& first = programs.at("drills").at(0);
   for (const auto* key : {"name", "says", "tolerance", "runnable", "waitsFor"}) {
     EXPECT_TRUE(first.contains(key)) << key;

@@ -236,7 +236,7 @@ TEST_F(Recovery, FromExportsLosesExactlyTheChangesSinceTheLastOne) {
   export_twice();
   make_four_changes_without_witness();
   ASSERT_EQ(village.town.record().counters().at("exports"), 2U);
-  village.recovery.restore(false);
+  village.recovery.restore();
   village.world.run_for(5s);
   expect_the_four_changes_to_be_lost();
 }
@@ -244,7 +244,7 @@ TEST_F(Recovery, FromExportsLosesExactlyTheChangesSinceTheLastOne) {
 TEST_F(Recovery, OfAMajorityLosesExactlyTheChangesThatTheSurvivorMissed) {
   village.strike(drill::KillProcess{named("ap/directory/1")});
   make_four_changes_without_witness();
-  village.recovery.recover(village.node("ap/directory/1"), false);
+  village.recovery.recover(village.node("ap/directory/1"));
   village.world.run_for(5s);
   expect_the_four_changes_to_be_lost();
 }
@@ -252,7 +252,7 @@ TEST_F(Recovery, OfAMajorityLosesExactlyTheChangesThatTheSurvivorMissed) {
 TEST_F(Recovery, FromASurvivorThatMissedNothingLosesNothing) {
   make_four_changes_without_witness();
   village.world.run_for(2s);
-  village.recovery.recover(village.node("ap/directory/1"), false);
+  village.recovery.recover(village.node("ap/directory/1"));
   village.world.run_for(10s);
   EXPECT_THAT(village.lost(), IsEmpty());
 }
@@ -261,7 +261,7 @@ TEST_F(Recovery, LosesOnlyTheProfileWhenAHomeHandsTheChainBack) {
   village.recovery.export_every(1h);
   make_four_changes();
   village.world.run_for(35s);  // A home asks for its chain every 30 s at least.
-  village.recovery.restore(false);
+  village.recovery.restore();
   village.world.run_for(30s);
   EXPECT_THAT(village.lost(), ElementsAre(R"(profile_changed: the display name became "name 2")"));
 }
@@ -271,7 +271,7 @@ TEST_F(Recovery, DoesNotLockOutAManagerThatKnowsMoreThanAnyHome) {
   village.strike(drill::KillProcess{named("home/1")});
   make_four_changes();
   const auto names = village.device_names();
-  village.recovery.restore(false);
+  village.recovery.restore();
   village.world.run_for(15s);
   EXPECT_FALSE(village.command(client::ListDevices{})) << "it is told less than it has verified";
   village.world.run_for(5s);
