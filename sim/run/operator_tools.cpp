@@ -82,6 +82,7 @@ HealthCheck OperatorTools::check_restarts(const SimNode& server) {
     starts.times.erase(starts.times.begin());
   }
   std::vector<Millis> ages;
+  ages.reserve(starts.times.size());
   for (const auto time : starts.times) {
     ages.push_back(std::chrono::duration_cast<Millis>(scene_.now() - time));
   }

@@ -44,13 +44,15 @@ void ReplicaHealth::add(const replication::ClusterSurvey& survey) {
   current_.with_quorum += group.has_quorum() ? 1U : 0U;
   current_.may_fail =
       current_.surveyed == 0 ? group.may_fail() : std::min(current_.may_fail, group.may_fail());
+  bool is_judged = group.leader != nullptr;
   for (const auto& member : group.each) {
     current_.lag = std::max(current_.lag, member.lag.value_or(0));
     if (member.report->node == survey.self && member.member && member.member->votes) {
-      current_.leaderless += member.lag ? 0U : 1U;
+      is_judged = is_judged && member.lag;
       current_.behind += member.lag && !is_in_step(member, *group.leader->replica) ? 1U : 0U;
     }
   }
+  current_.judged += is_judged ? 1U : 0U;
   if (current_.findings.size() < findings_max) {
     current_.findings.insert(group.findings.begin(), group.findings.end());
     current_.findings.insert(group.wrong_clocks.begin(), group.wrong_clocks.end());
@@ -80,7 +82,7 @@ void ReplicaHealth::take(const replication::OperatorAnswer& answer) {
   is_surveying_ = false;
   had_quorum_ = had_quorum_ || finished_.with_quorum == groups_;
   is_catching_up_ =
-      is_catching_up_ && (finished_.behind > 0 || (finished_.leaderless > 0 && awaits_leaders_));
+      is_catching_up_ && (finished_.behind > 0 || (finished_.judged < groups_ && awaits_leaders_));
   leader_changes_ += finished_.new_leaders;
   if (emit_ && finished_.taken_over > 0) {
     emit_({"failover", {{"kind", "leader"}, {"count", std::int64_t{finished_.taken_over}}}});

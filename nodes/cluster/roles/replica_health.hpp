@@ -49,8 +49,8 @@ class ReplicaHealth final : public HealthSource {
     std::uint32_t surveyed = 0;
     std::uint32_t with_quorum = 0;
     std::uint32_t led_here = 0;
-    std::uint32_t behind = 0;      ///< Groups in which this voter lacks what is committed.
-    std::uint32_t leaderless = 0;  ///< Groups in which it cannot tell.
+    std::uint32_t behind = 0;  ///< Groups in which this voter lacks what is committed.
+    std::uint32_t judged = 0;  ///< Groups whose leader has told whether it does.
     std::uint32_t new_leaders = 0;
     std::uint32_t taken_over = 0;
     std::size_t may_fail = 0;  ///< Voters, in the weakest group.

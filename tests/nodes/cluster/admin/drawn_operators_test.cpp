@@ -19,10 +19,11 @@ namespace hearth::cli::modelled {
 namespace drawn_operators_test {
 
 class DrawnOperators : public ::testing::Test {
- protected:
+ public:
   /// The commands write thousands of files, and show every plan on stderr.
   DrawnOperators() {
     const UniqueFd nothing(::open("/dev/null", O_WRONLY | O_CLOEXEC));
+    HEARTH_CHECK(nothing.get() >= 0);
     ::dup2(nothing.get(), STDERR_FILENO);
     const auto base = ::access("/dev/shm", W_OK) == 0 ? "/dev/shm" : fs::temp_directory_path();
     auto name = (base / "hearth_test_XXXXXX").string();

@@ -115,10 +115,11 @@ TEST(LegoOutput, TellsOutagesFromRefusals) {
 TEST(LegoOutput, ARetriedNonceIsNotTheFailure) {
   const std::string nonce = "acme: error: 400 :: urn:ietf:params:acme:error:badNonce :: bad";
   for (const std::string retry : {"[INFO] retry due to: ", "level=WARN msg=Retry. error="}) {
-    const auto failure = explain_lego_output(retry + nonce + "\nacme:error:connection :: x\n");
+    const auto retried = retry + nonce + "\n";
+    const auto failure = explain_lego_output(retried + "acme:error:connection :: x\n");
     EXPECT_EQ(failure.kind, FailureKind::refused);
     EXPECT_NE(failure.problem.summary.find("edge"), std::string::npos);
-    EXPECT_EQ(explain_lego_output(retry + nonce + "\n" + nonce).kind, FailureKind::unreachable);
+    EXPECT_EQ(explain_lego_output(retried + nonce).kind, FailureKind::unreachable);
   }
 }
 
