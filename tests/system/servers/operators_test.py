@@ -291,6 +291,11 @@ class OperatorsTest(unittest.TestCase):
     def test_a_restarted_voter_is_ready_once_it_has_caught_up_or_has_waited_for_a_quorum(self):
         service = Service(self)
         first, second, _ = service.voters
+        # Before the first election a directory has no log, and so nothing to catch up with.
+        wait_for("its first entry", lambda: any(
+            each["id"] == first.id() and each.get("applied")
+            for group in service.json("status", "--data", first.data)["groups"]
+            for each in group["directories"]), pause=0.2)
         clocks = Clocks(service.site.work)
         service.site.environment.update(clocks.environment)
         for node in service.voters:
