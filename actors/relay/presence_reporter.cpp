@@ -157,7 +157,10 @@ void PresenceReporter::fill(Listener& listener, directory::ReportPresence& repor
   listener.told_until.reset();
   auto room = part_size_ - 1 - report.arrivals.size();
   for (; room > 0 && !listener.changes.empty(); --room) {
-    const auto change = listener.changes.extract(listener.changes.begin());
+    const auto next = listener.changes.upper_bound(listener.last_change);
+    const auto change =
+        listener.changes.extract(next == listener.changes.end() ? listener.changes.begin() : next);
+    listener.last_change = change.key();
     (change.mapped() ? report.arrivals : report.departures).push_back(change.key());
   }
   if (listener.changes.empty()) {

@@ -73,6 +73,7 @@ class PresenceReporter {
     State state = State::unsure;
     std::optional<NodeId> told_until;  ///< While `telling`: the last that was named.
     std::map<NodeId, bool> changes;    ///< True: arrived.
+    NodeId last_change;  ///< Reports go on from there, so that no id waits for ever in a rush.
     Instant last_report{};
     Instant not_before{};
   };

@@ -85,6 +85,24 @@ TEST_F(LongLine, AllItsHomesLeaveTheDirectoryInTime) {
   EXPECT_LT(converge(), 5s);
 }
 
+/// As at a survivor of a region's loss: every report is full, and leaves some changes behind.
+TEST_F(LongLine, NoHomeWaitsBehindThoseThatKeepArriving) {
+  converge();
+  NodeId highest;
+  highest.bytes.fill(0xFF);
+  reporter.arrived(highest);
+  for (const auto end = now + 3s; now < end; now += 500ms) {
+    for (int home = 0; home < 1400; ++home) {
+      reporter.arrived(drawn_id(chance));
+    }
+    for (const auto& [to, message] : reporter.due(1, now)) {
+      EXPECT_EQ(table.report(self, message, now), PresenceTable::Outcome::taken);
+      reporter.answered(to, PresenceReporter::Answer::taken, now);
+    }
+  }
+  EXPECT_FALSE(table.super_peers_of(highest).empty());
+}
+
 TEST_F(LongLine, ALostPartTakesNoHomeAwayThatStays) {
   for (const int lost_part : {1, 50, 99, 100}) {
     converge();
