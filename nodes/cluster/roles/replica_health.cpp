@@ -49,7 +49,7 @@ void ReplicaHealth::add(const replication::ClusterSurvey& survey) {
     current_.lag = std::max(current_.lag, member.lag.value_or(0));
     if (member.report->node == survey.self && member.member && member.member->votes) {
       is_judged = is_judged && member.lag;
-      current_.behind += member.lag && !is_in_step(member, *group.leader->replica) ? 1U : 0U;
+      current_.behind += is_judged && !is_in_step(member, *group.leader->replica) ? 1U : 0U;
     }
   }
   current_.judged += is_judged ? 1U : 0U;
