@@ -78,7 +78,9 @@ void PresenceReporter::changed(const NodeId& home, bool arrived) {
   for (auto& [id, listener] : listeners_) {
     const bool was_named = listener.told_until && home <= *listener.told_until;
     if (listener.state == State::told || (listener.state == State::telling && was_named)) {
-      listener.changes[home] = arrived;
+      if (listener.changes.insert_or_assign(home, arrived).second) {
+        listener.oldest_first.push_back(home);
+      }
     }
   }
 }
@@ -89,6 +91,7 @@ void PresenceReporter::be(State state, Listener& listener) {
   listener.state = state;
   listener.told_until.reset();
   listener.changes.clear();
+  listener.oldest_first.clear();
 }
 
 /// Whether more is to be told behind the next report.
@@ -157,10 +160,8 @@ void PresenceReporter::fill(Listener& listener, directory::ReportPresence& repor
   listener.told_until.reset();
   auto room = part_size_ - 1 - report.arrivals.size();
   for (; room > 0 && !listener.changes.empty(); --room) {
-    const auto next = listener.changes.upper_bound(listener.last_change);
-    const auto change =
-        listener.changes.extract(next == listener.changes.end() ? listener.changes.begin() : next);
-    listener.last_change = change.key();
+    const auto change = listener.changes.extract(listener.oldest_first.front());
+    listener.oldest_first.pop_front();
     (change.mapped() ? report.arrivals : report.departures).push_back(change.key());
   }
   if (listener.changes.empty()) {

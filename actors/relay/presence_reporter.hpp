@@ -13,6 +13,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -73,7 +74,7 @@ class PresenceReporter {
     State state = State::unsure;
     std::optional<NodeId> told_until;  ///< While `telling`: the last that was named.
     std::map<NodeId, bool> changes;    ///< True: arrived.
-    NodeId last_change;  ///< Reports go on from there, so that no id waits for ever in a rush.
+    std::deque<NodeId> oldest_first;   ///< The keys of `changes`, so that none starves in a rush.
     Instant last_report{};
     Instant not_before{};
   };

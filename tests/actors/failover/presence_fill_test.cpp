@@ -85,22 +85,25 @@ TEST_F(LongLine, AllItsHomesLeaveTheDirectoryInTime) {
   EXPECT_LT(converge(), 5s);
 }
 
-/// As at a survivor of a region's loss: every report is full, and leaves some changes behind.
-TEST_F(LongLine, NoHomeWaitsBehindThoseThatKeepArriving) {
+/// Every report is full, and leaves some changes behind. A drain sends homes away in the order of
+/// their ids, so neither the lowest nor the highest id may wait for that.
+TEST_F(LongLine, NoChangeWaitsBehindThoseThatKeepComing) {
   converge();
-  NodeId highest;
-  highest.bytes.fill(0xFF);
-  reporter.arrived(highest);
-  for (const auto end = now + 3s; now < end; now += 500ms) {
-    for (int home = 0; home < 1400; ++home) {
-      reporter.arrived(drawn_id(chance));
+  for (const int id_byte : {0x00, 0xFF, 0x01, 0xFE}) {
+    NodeId home;
+    home.bytes.fill(static_cast<std::uint8_t>(id_byte));
+    reporter.arrived(home);
+    for (const auto end = now + 2s; now < end; now += 500ms) {
+      for (int leaving = 0; leaving < 1200; ++leaving) {
+        reporter.departed(NodeId(*reporter.homes().upper_bound(NodeId{{2}})));
+      }
+      for (const auto& [to, message] : reporter.due(1, now)) {
+        EXPECT_EQ(table.report(self, message, now), PresenceTable::Outcome::taken);
+        reporter.answered(to, PresenceReporter::Answer::taken, now);
+      }
     }
-    for (const auto& [to, message] : reporter.due(1, now)) {
-      EXPECT_EQ(table.report(self, message, now), PresenceTable::Outcome::taken);
-      reporter.answered(to, PresenceReporter::Answer::taken, now);
-    }
+    EXPECT_FALSE(table.super_peers_of(home).empty()) << id_byte;
   }
-  EXPECT_FALSE(table.super_peers_of(highest).empty());
 }
 
 TEST_F(LongLine, ALostPartTakesNoHomeAwayThatStays) {
