@@ -13,6 +13,7 @@ hearth_layer(machines FOLDER actors
     client/manager_directories.cpp client/manager_machine.cpp client/manager_trials.cpp
     client/object_window.cpp client/path_choice.cpp client/relay_choice.cpp client/relay_health.cpp
     client/resume_policy.cpp client/stream_receiver_machine.cpp
+    client/direct_paths.cpp client/stream_fetcher.cpp
     directory/account_cache.cpp directory/account_group.cpp directory/account_rows.cpp
     directory/account_sessions.cpp directory/avatar_machine.cpp directory/chain_rows.cpp
     directory/claim_book.cpp directory/directory_failover.cpp directory/directory_logins.cpp
@@ -124,6 +125,7 @@ hearth_layer(machines FOLDER actors
     client/lan_search.hpp client/manager_machine.hpp client/manager_replies.hpp
     client/object_window.hpp client/path_choice.hpp client/relay_choice.hpp client/relay_health.hpp
     client/resume_policy.hpp client/stream_receiver_machine.hpp
+    client/direct_paths.hpp client/fetch_port.hpp client/media_stream.hpp client/stream_fetcher.hpp
     directory/account_cache.hpp directory/account_group.hpp directory/account_pages.hpp
     directory/account_rows.hpp directory/account_sessions.hpp directory/avatar_machine.hpp
     directory/avatar_port.hpp directory/chain_rows.hpp directory/claim_book.hpp
@@ -141,7 +143,7 @@ hearth_layer(machines FOLDER actors
     home/lan_admission.hpp home/neighbourhood.hpp home/object_requests.hpp home/reachability.hpp
     home/served_caller.hpp home/stream_sender_machine.hpp home/super_peer_choice.hpp
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
-    home/playlist_links.hpp
+    home/playlist_links.hpp home/stream_places.hpp
     library/library_machine.hpp library/library_ports.hpp
     library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
     library/catalogue/catalogue_machine.hpp library/catalogue/change_tally.hpp

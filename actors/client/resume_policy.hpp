@@ -22,9 +22,9 @@ struct Resume {
 };
 
 /// ResumePolicy makes every decision about one stream that outlives a connection: when to try
-/// again, to rest, to give up, and to leave a slow super-peer. The gateway and the simulated player
-/// both follow it. For each connection call `question`, `planned`, then `received` and `paced` as
-/// the receiver reports them, and `after_break`. It is pure.
+/// again, to rest, to give up, and to leave a slow super-peer. For each connection call `question`,
+/// `planned`, then `received` and `paced` as the receiver reports them, and `after_break`. It is
+/// pure.
 class ResumePolicy {
  public:
   /// A stream that has never begun has a client waiting that knows nothing yet. It is tried twice
@@ -60,6 +60,7 @@ class ResumePolicy {
   void received(std::uint64_t bytes, Instant now);
   [[nodiscard]] Taken taken(std::uint64_t bytes, Instant now);
   [[nodiscard]] std::uint64_t untaken() const { return old_untaken_ + new_untaken_; }
+  [[nodiscard]] bool is_resting() const { return resting_; }
 
   /// What playing the media takes on average. Without it a stream is never too slow.
   void set_needed_rate(std::uint64_t bytes_per_s) { needed_ = bytes_per_s; }

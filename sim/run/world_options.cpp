@@ -8,8 +8,6 @@
 namespace hearth::sim {
 namespace {
 
-constexpr double seconds_per_file = 40;  ///< That a track lasts at the drill's rate.
-
 /// The others of the link follow its backlog as they do in a deployed node.
 void set_backlog(std::size_t bytes, link::LinkLimits& link) {
   const link::LinkLimits deployed;
@@ -87,7 +85,7 @@ WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
     options.list_lease = drill.sim.node_list_lease;
   }
   options.bytes_per_file = static_cast<std::uint64_t>(std::max(drill.workload.rate_mbit, 0.1) *
-                                                      125'000 * seconds_per_file);
+                                                      125'000 * Media::seconds_per_file);
   options.folders = drill.sim.folders;
   options.households = drill.sim.households;
   options.dormant_homes = drill.sim.dormant_homes;

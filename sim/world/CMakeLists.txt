@@ -10,7 +10,7 @@ hearth_layer(sim_world FOLDER sim
     world/trace.cpp world/world.cpp
     world/sim_passwords.cpp world/sim_site.cpp world/sim_splicer.cpp world/folder_tree.cpp
     world/list_keeper.cpp world/paced_clock.cpp world/world_operator.cpp
-    world/sim_store.cpp world/sim_door.cpp world/sim_paths.cpp world/sim_pool.cpp
+    world/sim_store.cpp world/sim_door.cpp world/sim_fetch_port.cpp world/sim_pool.cpp
     world/timer_queue.cpp
   HEADERS
     world/clock.hpp world/engine.hpp world/entropy.hpp world/light_arithmetic.hpp
@@ -22,7 +22,7 @@ hearth_layer(sim_world FOLDER sim
     world/folder_tree.hpp world/list_keeper.hpp
     world/sim_store.hpp world/timer_queue.hpp world/accept_queue.hpp world/processor.hpp
     world/message_work.hpp
-    world/alarm.hpp world/sim_door.hpp world/sim_paths.hpp world/sim_pool.hpp
+    world/alarm.hpp world/sim_door.hpp world/sim_fetch_port.hpp world/sim_pool.hpp
   INTERNAL world/sim_passwords.hpp world/paced_clock.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill
     hearth::event_machines hearth::health

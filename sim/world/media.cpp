@@ -133,6 +133,7 @@ void Media::add(std::int64_t now_ns) {
                                 number / files_per_album, plaintext_marker, number);
   const auto inode = ++inode_last_;
   MediaFile file{path, bytes_each_ + mixed(inode) % (bytes_each_ / 4 + 1), now_ns, inode};
+  file.duration_ms = file.size * seconds_per_file * 1000 / bytes_each_;
   file.artist = fmt::format("{} Artist", plaintext_marker);
   if (!tree_.empty()) {
     place_in_tree(tree_, number, file);
@@ -202,7 +203,7 @@ home::FileProbed probed(const MediaFile& file) {
   item.kind = file.is_film ? home::ItemKind::video : home::ItemKind::audio;
   item.artist = file.artist;
   item.album = file.album;
-  item.duration_ms = 1000 + file.size / 16;
+  item.duration_ms = file.duration_ms;
   item.mime = file.is_film ? "video/x-matroska" : "audio/flac";
   item.art_extension = file.cover.empty() ? "" : "jpg";
   probed.art_path = file.cover;

@@ -29,6 +29,7 @@ struct MediaFile {
   std::string cover = {};  ///< The path of a picture in its folder or the one above. Empty: none.
   bool is_film = false;
   std::vector<std::string> playlist = {};  ///< The absolute paths that a playlist file lists.
+  std::uint64_t duration_ms = 0;
 };
 
 /// One household's folder. Changes are seen by the next scan.
@@ -38,6 +39,9 @@ class Media final {
 
   /// A second media folder, with copies of a few files under the same paths.
   static constexpr const char* backup_folder = "/media 2";
+
+  /// How long `bytes_each` of a file play. A fetcher derives the needed rate from it.
+  static constexpr std::uint64_t seconds_per_file = 40;
 
   /// `files` tracks of about `bytes_each`, in albums of ten. With a `tree` of folders they are
   /// spread over it, some are films, and there are covers, playlists and a backup folder.

@@ -3,6 +3,7 @@
 #include "messages/home/library_question.hpp"
 #include "sim/world/player.hpp"
 #include "sim/world/sim_door.hpp"
+#include "sim/world/sim_fetch_port.hpp"
 
 #include <utility>
 
@@ -20,7 +21,8 @@ SimClient::SimClient(Network& network, Timers& timers, HostId host, NodeId self,
       host_(host),
       self_(self),
       observer_(observer),
-      pool_(std::make_unique<SimPool>(network, timers, host, Role::client)) {}
+      pool_(std::make_unique<SimPool>(network, timers, host, Role::client)),
+      paths_(paths_context()) {}
 
 SimClient::~SimClient() {
   pool_.reset();  // Otherwise the end of each stream would make it dial.
@@ -51,7 +53,7 @@ void SimClient::on_answer(const client::AccountAnswer& answer) {
 void SimClient::ask(client::Question question, OnAnswer on_answer) {
   if (const auto* request = std::get_if<client::AskHome>(&question)) {
     asked_at_[request->home] = timers_.now();
-    paths_to(request->home).used();
+    paths_.of(request->home)->used();
   } else if (const auto* plan = std::get_if<client::PlanStream>(&question)) {
     asked_at_[plan->home] = timers_.now();
   }
@@ -60,14 +62,11 @@ void SimClient::ask(client::Question question, OnAnswer on_answer) {
   session({id, std::move(question)});
 }
 
-SimPaths& SimClient::paths_to(const NodeId& home) {
-  auto& paths = paths_[home];
-  if (!paths) {
-    paths = std::make_unique<SimPaths>(
-        timers_, *pool_, home, subnets_of(network_, host_),
-        [this](client::AskAddresses question, OnAnswer then) { ask(question, std::move(then)); });
-  }
-  return *paths;
+/// A client without an address in a LAN has direct paths turned off.
+client::HomePaths::Context SimClient::paths_context() {
+  const auto subnets = subnets_of(network_, host_);
+  return {sim_fetch_port(timers_, *pool_, subnets, std::bind_front(&SimClient::ask, this)),
+          !subnets.empty()};
 }
 
 void SimClient::browse(const NodeId& home) {
@@ -104,15 +103,8 @@ void SimClient::send(const client::AccountCommand& command, OnAccountAnswer on_a
 
 void SimClient::play(PlaybackId playback, const NodeId& home, const ItemId& item,
                      std::uint64_t offset, double rate) {
-  PlayerPorts ports;
-  ports.pool = pool_.get();
-  ports.paths = &paths_to(home);
-  ports.paths->used();
-  ports.timers = &timers_;
-  ports.observer = &observer_;
-  ports.plan = [this](client::PlanStream question, OnAnswer on_answer) {
-    ask(std::move(question), std::move(on_answer));
-  };
+  const auto paths = paths_.of(home);
+  paths->used();
   const auto ended = [this, playback] {
     timers_.after(std::chrono::nanoseconds(0), [this, alive = std::weak_ptr(alive_), playback] {
       if (!alive.expired()) {
@@ -121,7 +113,7 @@ void SimClient::play(PlaybackId playback, const NodeId& home, const ItemId& item
     });
   };
   players_.emplace(playback, std::make_unique<Player>(
-                                 std::move(ports),
+                                 paths, observer_,
                                  PlaybackStart{playback, self_, home, item, offset}, rate, ended));
 }
 

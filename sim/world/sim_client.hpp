@@ -3,6 +3,7 @@
 // household also manages its account. Questions go to the real client machine.
 
 #include "actors/client/client_ports.hpp"
+#include "actors/client/direct_paths.hpp"
 #include "actors/client/manager_machine.hpp"
 #include "sim/world/network.hpp"
 #include "sim/world/observer.hpp"
@@ -16,7 +17,6 @@
 namespace hearth::sim {
 
 class Player;
-class SimPaths;
 class SimPool;
 
 /// One life of the process.
@@ -57,10 +57,10 @@ class SimClient final {
   NodeId self_;
   Observer& observer_;
   void tell_page(const NodeId& home, const Result<client::Answer>& answer);
-  [[nodiscard]] SimPaths& paths_to(const NodeId& home);
+  [[nodiscard]] client::HomePaths::Context paths_context();
 
   std::unique_ptr<SimPool> pool_;
-  std::map<NodeId, std::unique_ptr<SimPaths>> paths_;
+  client::DirectPaths paths_;
   std::map<NodeId, Instant> asked_at_;
   std::map<std::uint64_t, OnAnswer> waiting_;
   std::map<std::uint64_t, OnAccountAnswer> unobserved_;

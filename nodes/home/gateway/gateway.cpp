@@ -88,7 +88,7 @@ void Gateway::on_answer(client::UiAnswer answer) {
 }
 void Gateway::show(Metrics& metrics) const {
   show_parking(metrics, impl_->pool().counts());
-  impl_->source().paths().show(metrics);
+  impl_->source().show_paths(metrics);
 }
 std::uint16_t Gateway::port() const {
   return impl_->server().port();

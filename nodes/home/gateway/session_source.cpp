@@ -1,9 +1,13 @@
 #include "nodes/home/gateway/session_source.hpp"
 
+#include "actors/client/stream_fetcher.hpp"
 #include "messages/home/library_question.hpp"
 #include "messages/home/list_messages.hpp"
-#include "nodes/home/gateway/stream_fetcher.hpp"
+#include "nodes/common/support/monitoring/metrics.hpp"
+#include "nodes/home/api/path_route.hpp"
+#include "nodes/home/media/encoding.hpp"
 
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -62,9 +66,31 @@ std::shared_ptr<media::MediaStream> SessionSource::open(const media::Fetch& fetc
 
 std::shared_ptr<media::MediaStream> SessionSource::open_stream(const media::Fetch& fetch,
                                                                media::StreamConsumer& consumer) {
-  auto fetcher = std::make_shared<StreamFetcher>(paths_.of(fetch.home), fetch, consumer);
+  client::FetchOrder order{media::request_of(fetch), fetch.version,
+                           media::is_transcoded(fetch.rendition.format)};
+  order.request.offers_gcm = seal::has_hardware_gcm();
+  auto fetcher =
+      std::make_shared<client::StreamFetcher>(paths_.of(fetch.home), std::move(order), consumer);
   fetcher->start();
   return fetcher;
+}
+
+void SessionSource::path(const NodeId& home, media::Reply<client::PathView> reply) {
+  paths_.of(home)->show([&loop = loop_, done = std::move(reply)](const auto& view) {
+    loop.post([done, view] { done(view); });
+  });
+}
+
+void SessionSource::show_paths(Metrics& metrics) const {
+  const auto& counts = paths_.counts();
+  for (std::size_t kind = 0; kind < client::PathCounts::kinds; ++kind) {
+    const Metrics::Labels labels{
+        {"path", std::string(path_name(static_cast<home::PathKind>(kind)))}};
+    metrics.set_counter("hearth_path_streams_total", labels,
+                        static_cast<double>(counts.streams.at(kind).load()));
+    metrics.set_counter("hearth_path_bytes_total", labels,
+                        static_cast<double>(counts.bytes.at(kind).load()));
+  }
 }
 
 }  // namespace hearth::gateway

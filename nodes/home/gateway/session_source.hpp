@@ -1,10 +1,11 @@
 #pragma once
 
+#include "actors/client/direct_paths.hpp"
 #include "nodes/common/link/data_pool.hpp"
-#include "nodes/home/gateway/direct_paths.hpp"
 #include "nodes/home/gateway/library_client.hpp"
 #include "nodes/home/gateway/recent_items.hpp"
 #include "nodes/home/gateway/small_objects.hpp"
+#include "nodes/home/gateway/socket_port.hpp"
 #include "nodes/home/media/media_source.hpp"
 
 #include <functional>
@@ -19,10 +20,7 @@ class SessionSource final : public media::MediaSource {
   /// All three must outlive the source and its streams. Without `is_direct` all are relayed.
   SessionSource(http::EventLoop& loop, DataPool& pool, LibraryClient& library,
                 bool is_direct = false)
-      : loop_(loop),
-        pool_(pool),
-        library_(library),
-        paths_({loop, pool, library, std::make_shared<PathCounts>(), is_direct}) {}
+      : loop_(loop), library_(library), paths_({socket_port(loop, pool, library), is_direct}) {}
 
   void homes(media::Reply<client::HomesView> reply) override;
   void ask(const NodeId& home, const home::LibraryQuestion& question,
@@ -39,20 +37,18 @@ class SessionSource final : public media::MediaSource {
                                    Millis age_max) override {
     return items_->recall(home, item, age_max, http::EventLoop::now());
   }
-  void path(const NodeId& home, media::Reply<client::PathView> reply) override {
-    paths_.of(home)->show(std::move(reply));
-  }
+  void path(const NodeId& home, media::Reply<client::PathView> reply) override;
 
-  [[nodiscard]] const DirectPaths& paths() const { return paths_; }
+  /// Sets the `hearth_path_*` metrics. From any thread.
+  void show_paths(Metrics& metrics) const;
 
  private:
   std::shared_ptr<media::MediaStream> open_stream(const media::Fetch& fetch,
                                                   media::StreamConsumer& consumer);
 
   http::EventLoop& loop_;
-  DataPool& pool_;
   LibraryClient& library_;
-  DirectPaths paths_;
+  client::DirectPaths paths_;
   /// Shared with questions under way, which may outlive the source.
   std::shared_ptr<RecentItems> items_ = std::make_shared<RecentItems>();
   SmallObjects objects_{library_, std::bind_front(&SessionSource::open_stream, this)};

@@ -1,40 +1,40 @@
-#include "nodes/home/gateway/stream_fetcher.hpp"
+#include "actors/client/stream_fetcher.hpp"
 
 #include "messages/home/library_question.hpp"
-#include "nodes/home/media/encoding.hpp"
 
 #include <utility>
 
-namespace hearth::gateway {
+namespace hearth::client {
 
 namespace {
 
 constexpr Millis plan_budget{5000};
 
-relay::StreamPurpose purpose_of(const media::Fetch& fetch, bool has_begun) {
-  const auto format = fetch.rendition.format;
-  const bool is_media = format == home::RenditionFormat::original || media::is_transcoded(format);
-  if (fetch.part != home::StreamPart::media || !is_media) {
-    return relay::StreamPurpose::extra;
-  }
-  if (has_begun) {
-    return relay::StreamPurpose::resume;
-  }
-  return fetch.offset == 0 && fetch.rendition.start_ms == 0 ? relay::StreamPurpose::play
-                                                            : relay::StreamPurpose::seek;
-}
-
 }  // namespace
 
-StreamFetcher::StreamFetcher(std::shared_ptr<HomePaths> paths, media::Fetch fetch,
-                             media::StreamConsumer& consumer)
+StreamFetcher::StreamFetcher(std::shared_ptr<HomePaths> paths, FetchOrder order,
+                             StreamConsumer& consumer)
     : paths_(std::move(paths)),
-      loop_(paths_->context().loop),
-      pool_(paths_->context().pool),
-      library_(paths_->context().library),
-      fetch_(std::move(fetch)),
+      port_(paths_->port()),
+      order_(std::move(order)),
       consumer_(&consumer),
-      policy_(http::EventLoop::now(), media::is_transcoded(fetch_.rendition.format)) {}
+      policy_(port_.now(), order_.is_transcode) {}
+
+bool StreamFetcher::is_media() const {
+  return order_.is_transcode || order_.request.rendition.format == home::RenditionFormat::original;
+}
+
+relay::StreamPurpose StreamFetcher::purpose() const {
+  const auto& request = order_.request;
+  if (request.part != home::StreamPart::media || !is_media()) {
+    return relay::StreamPurpose::extra;
+  }
+  if (header_told_) {
+    return relay::StreamPurpose::resume;
+  }
+  return request.offset == 0 && request.rendition.start_ms == 0 ? relay::StreamPurpose::play
+                                                                : relay::StreamPurpose::seek;
+}
 
 void StreamFetcher::start() {
   plan();
@@ -47,11 +47,9 @@ void StreamFetcher::cancel() {
 }
 
 void StreamFetcher::plan() {
-  auto request = media::request_of(fetch_);
-  request.offers_gcm = seal::has_hardware_gcm();
-  library_.ask(
-      policy_.question(fetch_.home, std::move(request)),
-      [weak = weak_from_this()](Result<client::Answer> answer) {
+  port_.ask(
+      policy_.question(paths_->home_id(), order_.request),
+      [weak = weak_from_this()](Result<Answer> answer) {
         if (const auto self = weak.lock(); self && self->consumer_ != nullptr) {
           self->on_plan(std::move(answer));
         }
@@ -59,39 +57,45 @@ void StreamFetcher::plan() {
       plan_budget);
 }
 
-void StreamFetcher::on_plan(Result<client::Answer> answer) {
+void StreamFetcher::on_plan(Result<Answer> answer) {
   if (!answer) {
-    on_broken({answer.error(), client::worth_retrying(answer.error().code)});
+    on_broken({answer.error(), worth_retrying(answer.error().code)});
     return;
   }
-  auto* plan = std::get_if<client::StreamPlan>(&answer.value());
+  auto* plan = std::get_if<StreamPlan>(&answer.value());
   if (plan == nullptr) {
     fail({ErrorCode::message_malformed, "the client session answered something else"});
     return;
   }
   paths_->route(*plan);
-  heard_at_ = http::EventLoop::now();
+  heard_at_ = port_.now();
   policy_.planned(plan->route, heard_at_);
-  retry_ = loop_.after(client::ResumePolicy::watch_after, [weak = weak_from_this()] {
+  retry_ = port_.after(ResumePolicy::watch_after, [weak = weak_from_this()] {
     if (const auto self = weak.lock()) {
-      self->watch(self->policy_.watch(self->fetch_.home));
+      self->watch(self->policy_.watch(self->paths_->home_id()));
     }
   });
-  connection_ = connect_stream(loop_, pool_, std::move(*plan), purpose_of(fetch_, header_told_),
-                               [weak = weak_from_this()](client::ReceiverEffects effects) {
-                                 if (const auto self = weak.lock()) {
-                                   self->on_effects(std::move(effects));
-                                 }
-                               });
+  relay::OpenStream open{plan->home, plan->ticket, plan->sealed_request};
+  open.purpose = purpose();
+  link::DataRequest request{{plan->data, plan->data_key},
+                            plan->home,
+                            std::move(open),
+                            plan->route.direct ? limits::stream_silence_max : stream_opening_max};
+  connection_ = port_.connect(std::move(request), std::move(*plan),
+                              [weak = weak_from_this()](ReceiverEffects effects) {
+                                if (const auto self = weak.lock()) {
+                                  self->on_effects(std::move(effects));
+                                }
+                              });
 }
 
-void StreamFetcher::watch(const std::optional<client::PlanStream>& question) {
+void StreamFetcher::watch(const std::optional<PlanStream>& question) {
   if (!question || !connection_) {
     return;
   }
-  library_.ask(
+  port_.ask(
       *question,
-      [weak = weak_from_this(), asked = *question](const Result<client::Answer>& answer) {
+      [weak = weak_from_this(), asked = *question](const Result<Answer>& answer) {
         const auto self = weak.lock();
         const auto lost =
             self && self->connection_ ? self->policy_.watched(asked, answer) : std::nullopt;
@@ -102,7 +106,7 @@ void StreamFetcher::watch(const std::optional<client::PlanStream>& question) {
       plan_budget);
 }
 
-void StreamFetcher::on_effects(client::ReceiverEffects effects) {
+void StreamFetcher::on_effects(ReceiverEffects effects) {
   if (effects.header && consumer_ != nullptr) {
     on_header(*effects.header);
   }
@@ -110,12 +114,12 @@ void StreamFetcher::on_effects(client::ReceiverEffects effects) {
     if (consumer_ == nullptr) {
       return;
     }
-    const auto now = http::EventLoop::now();
+    const auto now = port_.now();
     policy_.received(bytes.size(), now);
     if (const auto& route = policy_.route()) {
       paths_->received(*route, bytes.size(), now - std::exchange(heard_at_, now));
     }
-    fetch_.offset += bytes.size();
+    order_.request.offset += bytes.size();
     consumer_->on_media(std::move(bytes));
   }
   if (consumer_ == nullptr) {
@@ -134,19 +138,19 @@ void StreamFetcher::on_effects(client::ReceiverEffects effects) {
   } else {
     move_if_better();
   }
-  watch(policy_.follow_up(fetch_.home, http::EventLoop::now()));
+  watch(policy_.follow_up(paths_->home_id(), port_.now()));
 }
 
 /// Asks once, and only when the path limits the stream. An encoder, not the path, sets the pace of
 /// a transcode.
 void StreamFetcher::ask_needed_rate() {
-  if (std::exchange(rate_asked_, true) || fetch_.part != home::StreamPart::media ||
-      fetch_.rendition.format != home::RenditionFormat::original) {
+  if (std::exchange(rate_asked_, true) || order_.request.part != home::StreamPart::media ||
+      order_.request.rendition.format != home::RenditionFormat::original) {
     return;
   }
-  library_.ask(
-      client::AskHome{fetch_.home, home::ShowItem{fetch_.item}},
-      [weak = weak_from_this()](const Result<client::Answer>& answer) {
+  port_.ask(
+      AskHome{paths_->home_id(), home::ShowItem{order_.request.item}},
+      [weak = weak_from_this()](const Result<Answer>& answer) {
         if (const auto self = weak.lock(); self && self->consumer_ != nullptr) {
           self->on_item(answer);
         }
@@ -154,7 +158,7 @@ void StreamFetcher::ask_needed_rate() {
       plan_budget);
 }
 
-void StreamFetcher::on_item(const Result<client::Answer>& answer) {
+void StreamFetcher::on_item(const Result<Answer>& answer) {
   rate_asked_ = answer.ok();
   const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
   if (page != nullptr && !page->items.empty() && page->items.front().duration_ms > 0) {
@@ -165,7 +169,7 @@ void StreamFetcher::on_item(const Result<client::Answer>& answer) {
 }
 
 void StreamFetcher::leave_if_slow() {
-  const auto slow = policy_.too_slow(http::EventLoop::now());
+  const auto slow = policy_.too_slow(port_.now());
   if (const auto& route = policy_.route(); slow && route) {
     paths_->was_slow(*route, pace_);
     on_broken(*slow);
@@ -173,7 +177,7 @@ void StreamFetcher::leave_if_slow() {
 }
 
 void StreamFetcher::move_if_better() {
-  const auto now = http::EventLoop::now();
+  const auto now = port_.now();
   const auto& route = policy_.route();
   if (!route || !paths_->choice().is_better_than(*route, now)) {
     return;
@@ -184,37 +188,45 @@ void StreamFetcher::move_if_better() {
 }
 
 void StreamFetcher::on_header(const home::StreamHeader& header) {
-  if (!fetch_.version.is_zero() && fetch_.version != header.version) {
+  if (!order_.version.is_zero() && order_.version != header.version) {
     fail({ErrorCode::item_changed, ""});
     return;
   }
-  fetch_.version = header.version;
+  order_.version = header.version;
+  if (is_media()) {
+    order_.request.version = header.version;
+  }
   if (!std::exchange(header_told_, true)) {
     // A resume asks for the same bytes even if a cover has grown meanwhile.
-    fetch_.end = fetch_.end == 0 ? header.size : fetch_.end;
+    order_.request.end = order_.request.end == 0 ? header.size : order_.request.end;
     consumer_->on_header(header);
   }
 }
 
-void StreamFetcher::on_broken(const client::StreamBroken& broken) {
+void StreamFetcher::on_broken(const StreamBroken& broken) {
   connection_.reset();
   if (const auto& route = policy_.route()) {
     paths_->broke(*route, broken);
   }
-  const auto next = policy_.after_break(broken, http::EventLoop::now());
-  if (next.step == client::Resume::Step::give_up) {
+  const auto next = policy_.after_break(broken, port_.now());
+  if (next.step == Resume::Step::give_up) {
     fail(broken.error);
-  } else if (next.step == client::Resume::Step::retry) {
-    retry_ = loop_.after(next.delay, [weak = weak_from_this()] {
+    return;
+  }
+  if (next.step == Resume::Step::retry) {
+    retry_ = port_.after(next.delay, [weak = weak_from_this()] {
       if (const auto self = weak.lock()) {
         self->plan();
       }
     });
   }
+  if (consumer_ != nullptr) {
+    consumer_->on_interrupted(broken.error);
+  }
 }
 
 void StreamFetcher::taken(std::uint64_t bytes) {
-  const auto taken = policy_.taken(bytes, http::EventLoop::now());
+  const auto taken = policy_.taken(bytes, port_.now());
   if (connection_ && taken.of_connection > 0) {
     connection_->taken(taken.of_connection);
   }
@@ -230,4 +242,4 @@ void StreamFetcher::fail(const Error& error) {
   }
 }
 
-}  // namespace hearth::gateway
+}  // namespace hearth::client

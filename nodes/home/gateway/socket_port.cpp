@@ -1,6 +1,7 @@
-#include "nodes/home/gateway/data_connection.hpp"
+#include "nodes/home/gateway/socket_port.hpp"
 
 #include "nodes/common/link/data_socket.hpp"
+#include "nodes/common/link/local_subnets.hpp"
 #include "nodes/common/link/socket.hpp"
 
 #include <boost/asio/buffer.hpp>
@@ -14,21 +15,13 @@ namespace hearth::gateway {
 namespace {
 
 namespace asio = boost::asio;
+using client::DataConnection;
 using tcp = asio::ip::tcp;
 using ErrorCodeOf = boost::system::error_code;
 
 /// The buffer grows while reads fill it. Larger ones would leave the second-level cache.
 constexpr std::size_t input_bytes_min = 64U << 10U;
 constexpr std::size_t input_bytes_max = 256U << 10U;
-
-link::DataRequest request_of(const client::StreamPlan& plan, relay::StreamPurpose purpose) {
-  relay::OpenStream open{plan.home, plan.ticket, plan.sealed_request};
-  open.purpose = purpose;
-  return {{plan.data, plan.data_key},
-          plan.home,
-          std::move(open),
-          plan.route.direct ? limits::stream_silence_max : client::stream_opening_max};
-}
 
 /// The state of one connection. Kept alive by operations under way; `closed_` ends them.
 class Pipe final : public std::enable_shared_from_this<Pipe> {
@@ -71,9 +64,7 @@ class Pipe final : public std::enable_shared_from_this<Pipe> {
  private:
   void refused(const Error& why) {
     if (const auto tell = on_effects_) {
-      client::ReceiverEffects effects;
-      effects.broken = client::StreamBroken{why, client::worth_retrying(why.code)};
-      tell(std::move(effects));
+      tell(DataConnection::refusal(why));
     }
   }
 
@@ -130,9 +121,7 @@ class Pipe final : public std::enable_shared_from_this<Pipe> {
     effects.send.clear();
     finished_ = finished_ || effects.finished;
     write();
-    const bool tells = effects.header || !effects.media.empty() || effects.broken ||
-                       effects.finished || effects.pace;
-    if (tells) {
+    if (DataConnection::has_news(effects)) {
       // A copy: what it tells may end this connection, and with it the function.
       const auto tell = on_effects_;
       tell(std::move(effects));
@@ -177,17 +166,54 @@ class PipeHandle final : public DataConnection {
   std::shared_ptr<Pipe> pipe_;
 };
 
+class SocketPort final : public client::FetchPort {
+ public:
+  SocketPort(http::EventLoop& loop, DataPool& pool, LibraryClient& library)
+      : loop_(loop), pool_(pool), library_(library) {}
+
+  [[nodiscard]] Instant now() const override { return http::EventLoop::now(); }
+  Handle after(Millis delay, std::function<void()> task) override {
+    return loop_.after(delay, std::move(task));
+  }
+  void ask(client::Question question, OnAnswer on_answer, Millis budget) override {
+    library_.ask(std::move(question), std::move(on_answer), budget);
+  }
+  [[nodiscard]] std::vector<AddressRange> subnets() const override { return local_subnets(); }
+  void park(link::ParkingWish wish) override { pool_.want(std::move(wish)); }
+
+  Handle probe(link::DataRequest request, OnProbed on_probed) override {
+    auto reply = std::make_shared<OnProbed>(std::move(on_probed));
+    const auto job = pool_.open(std::move(request), [&loop = loop_, weak = std::weak_ptr(reply)](
+                                                        Result<OpenedData> opened) {
+      const auto round_trip = opened ? std::optional(opened.value().round_trip) : std::nullopt;
+      loop.post([weak, round_trip] {
+        if (const auto wanted = weak.lock()) {
+          (*wanted)(round_trip);
+        }
+      });
+    });
+    return {nullptr, [&pool = pool_, job, reply](void* /*nothing*/) { pool.forget(job); }};
+  }
+
+  std::unique_ptr<DataConnection> connect(link::DataRequest request, client::StreamPlan plan,
+                                          DataConnection::OnEffects on_effects) override {
+    auto pipe = std::make_shared<Pipe>(loop_, pool_, client::StreamReceiverMachine{std::move(plan)},
+                                       std::move(on_effects));
+    pipe->start(std::move(request));
+    return std::make_unique<PipeHandle>(std::move(pipe));
+  }
+
+ private:
+  http::EventLoop& loop_;
+  DataPool& pool_;
+  LibraryClient& library_;
+};
+
 }  // namespace
 
-std::unique_ptr<DataConnection> connect_stream(http::EventLoop& loop, DataPool& pool,
-                                               client::StreamPlan plan,
-                                               relay::StreamPurpose purpose,
-                                               DataConnection::OnEffects on_effects) {
-  auto request = request_of(plan, purpose);
-  auto pipe = std::make_shared<Pipe>(loop, pool, client::StreamReceiverMachine{std::move(plan)},
-                                     std::move(on_effects));
-  pipe->start(std::move(request));
-  return std::make_unique<PipeHandle>(std::move(pipe));
+std::shared_ptr<client::FetchPort> socket_port(http::EventLoop& loop, DataPool& pool,
+                                               LibraryClient& library) {
+  return std::make_shared<SocketPort>(loop, pool, library);
 }
 
 }  // namespace hearth::gateway

@@ -1,0 +1,90 @@
+#pragma once
+
+#include "actors/client/fetch_port.hpp"
+#include "actors/client/path_choice.hpp"
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <vector>
+
+namespace hearth::client {
+
+/// PathCounts has a client's connections and media bytes for each `home::PathKind`. Any thread may
+/// read them.
+struct PathCounts {
+  static constexpr std::size_t kinds = 4;
+  std::array<std::atomic<std::uint64_t>, kinds> streams{};
+  std::array<std::atomic<std::uint64_t>, kinds> bytes{};
+};
+
+/// HomePaths runs the `PathChoice` of one home on its port's thread, and measures the rate
+/// of its streams. Functions named as in `PathChoice` do what they do there.
+class HomePaths final : public std::enable_shared_from_this<HomePaths> {
+ public:
+  struct Context {
+    std::shared_ptr<FetchPort> port;
+    bool is_allowed = false;  ///< If false, all streams are relayed.
+    std::shared_ptr<PathCounts> counts = std::make_shared<PathCounts>();
+  };
+  using OnView = std::function<void(const Result<PathView>&)>;
+
+  HomePaths(Context context, const NodeId& home);
+
+  void used();
+  void route(StreamPlan& plan);
+  /// Media came, `gap` after the plan or after the media before it.
+  void received(const StreamRoute& route, std::uint64_t bytes, Instant::duration gap);
+  void broke(const StreamRoute& route, const StreamBroken& broken);
+  void was_slow(const StreamRoute& route, std::uint64_t bytes_per_s);
+  /// Measures the path, and replies when the race is decided, perhaps from inside this call.
+  void show(OnView reply);
+
+  [[nodiscard]] FetchPort& port() const { return *context_.port; }
+  [[nodiscard]] const NodeId& home_id() const { return home_; }
+  [[nodiscard]] const PathChoice& choice() const { return choice_; }
+  /// Whether the home has never answered and nobody waits for it.
+  [[nodiscard]] bool is_unknown() const;
+
+ private:
+  /// A moving average over the last seconds in which media flowed.
+  struct Rate {
+    double bytes = 0;
+    double seconds = 0;
+    Instant at{};
+  };
+
+  void advance();
+  void ask();
+  void on_listed(const Result<Answer>& answer);
+  void probe(PathProbe order);
+  void on_probed(std::uint64_t id, std::optional<std::chrono::microseconds> round_trip);
+  [[nodiscard]] std::optional<std::uint64_t> rate_on(home::PathKind path) const;
+
+  Context context_;
+  NodeId home_;
+  PathChoice choice_;
+  FetchPort::Handle timer_;
+  std::optional<Instant> timer_at_;
+  std::map<std::uint64_t, FetchPort::Handle> probes_;
+  std::vector<OnView> waiting_;
+  std::array<Rate, PathCounts::kinds> rates_{};
+};
+
+/// DirectPaths has a client's `HomePaths`.
+class DirectPaths final {
+ public:
+  explicit DirectPaths(HomePaths::Context context) : context_(std::move(context)) {}
+
+  [[nodiscard]] std::shared_ptr<HomePaths> of(const NodeId& home);
+  [[nodiscard]] const PathCounts& counts() const { return *context_.counts; }
+
+ private:
+  HomePaths::Context context_;
+  std::map<NodeId, std::shared_ptr<HomePaths>> homes_;
+};
+
+}  // namespace hearth::client
