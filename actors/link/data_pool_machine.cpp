@@ -217,7 +217,8 @@ DataId DataPoolMachine::dial(const PlaceId& place, DataJob job, Instant now, Poo
   ++site.connections;
   connections_.emplace(id, Connection{place, DataInitiator(site.place.key, config_.role),
                                       State::dialling, job, now});
-  set_deadline(id, now + config_.connect_patience);
+  set_deadline(id,
+               now + (config_.role == Role::home ? home_connect_timeout : client_connect_timeout));
   out.emplace_back(DialData{id, site.place.endpoints});
   return id;
 }

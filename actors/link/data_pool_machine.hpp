@@ -28,6 +28,9 @@ class DataPoolMachine {
   /// Whether the other end has acknowledged any byte of the last `SendData` of a connection.
   using IsDelivered = std::function<bool(DataId)>;
   static constexpr Millis ack_slack{100};
+  /// A client has another super-peer to turn to. A home has none, and may have a slow line.
+  static constexpr Millis client_connect_timeout{3000};
+  static constexpr Millis home_connect_timeout{10'000};
   static constexpr Millis handshake_patience{5000};
   /// A parked connection that the other end closes sooner counts as refused.
   static constexpr Millis refusal_window{10'000};
@@ -37,7 +40,6 @@ class DataPoolMachine {
   struct Config {
     Role role = Role::client;
     std::uint64_t seed = 0;
-    Millis connect_patience{3000};
   };
 
   DataPoolMachine(const Config& config, IsDelivered is_delivered);

@@ -1,5 +1,7 @@
 #include "sim/world/served_stream.hpp"
 
+#include "actors/home/stream_places.hpp"
+
 #include <utility>
 
 namespace hearth::sim {
@@ -8,7 +10,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::chrono::nanoseconds linger_max = 10s;
 constexpr std::size_t kernel_takes = std::size_t{128} << 10U;  ///< TCP_NOTSENT_LOWAT of a home.
 
 }  // namespace
@@ -24,11 +25,13 @@ ServedStream::~ServedStream() {
 }
 
 void ServedStream::dial(SimPool& pool) {
-  lease_ =
-      pool.open({{order_.data, order_.data_key}, order_.client, relay::AcceptStream{order_.pair}},
-                [this](Result<OpenedData> opened) {
-                  opened && !over_ ? begin(std::move(opened.value().socket)) : end();
-                });
+  lease_ = pool.open({{order_.data, order_.data_key},
+                      order_.client,
+                      relay::AcceptStream{order_.pair},
+                      home::stream_dial_timeout},
+                     [this](Result<OpenedData> opened) {
+                       opened && !over_ ? begin(std::move(opened.value().socket)) : end();
+                     });
 }
 
 void ServedStream::end() {
@@ -85,7 +88,7 @@ void ServedStream::perform(home::StreamEffects effects) {
       return end();
     }
     socket_->shut_down();
-    timers_.after(linger_max, [this, alive = std::weak_ptr(alive_)] {
+    timers_.after(home::stream_linger_max, [this, alive = std::weak_ptr(alive_)] {
       if (!alive.expired()) {
         end();
       }

@@ -18,7 +18,6 @@ using namespace std::chrono_literals;
 constexpr std::size_t batch_files = 50;
 constexpr std::chrono::nanoseconds look_time = 20us;  ///< At a file that did not change.
 constexpr std::chrono::nanoseconds probe_time = 2ms;
-constexpr std::size_t streams_max = 256;
 
 const home::KnownFile* find(const home::StartScan& order, const ItemId& id) {
   const auto at = std::lower_bound(
@@ -182,18 +181,24 @@ std::vector<SimHome::OpenStream> SimHome::open_streams() const {
 
 void SimHome::on(home::ServeStream order) {
   const auto direct = order.direct != 0 ? door_->take(order.direct) : nullptr;
-  if (streams_.size() >= streams_max || (order.direct != 0 && !direct)) {
+  if (order.direct != 0 && !direct) {
+    return;
+  }
+  const auto place = places_.take(order);
+  if (place == home::StreamPlaces::Place::none) {
     return;
   }
   const auto number = ++stream_last_;
-  auto stream = std::make_unique<ServedStream>(timers_, media_, std::move(order), [this, number] {
+  const auto ended = [this, number, place] {
+    places_.give_back(place);
     // Not at once: a stream ends in the middle of its own work.
     timers_.after(0ns, [this, alive = std::weak_ptr(alive_), number] {
       if (!alive.expired()) {
         streams_.erase(number);
       }
     });
-  });
+  };
+  auto stream = std::make_unique<ServedStream>(timers_, media_, std::move(order), ended);
   direct ? stream->begin(direct) : stream->dial(*pool_);
   streams_.emplace(number, std::move(stream));
 }

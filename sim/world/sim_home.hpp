@@ -3,6 +3,7 @@
 // same home machine and stream sender as a real one.
 
 #include "actors/home/home_ports.hpp"
+#include "actors/home/stream_places.hpp"
 #include "sim/world/media.hpp"
 #include "sim/world/network.hpp"
 #include "sim/world/post.hpp"
@@ -77,6 +78,7 @@ class SimHome final {
   std::map<std::string, std::unique_ptr<Scan>> scans_;  ///< By media folder.
   std::map<std::uint64_t, std::function<void(const home::HomeCommand&)>> asked_;
   std::uint64_t question_last_ = 0;
+  home::StreamPlaces places_;
   std::map<std::uint64_t, std::unique_ptr<ServedStream>> streams_;
   std::uint64_t stream_last_ = 0;
   std::shared_ptr<int> alive_ = std::make_shared<int>();

@@ -26,17 +26,12 @@ namespace {
 
 constexpr link::DataId wake_id = 0;
 
-link::DataPoolMachine::Config config_of(Role role) {
-  // A client has another super-peer to turn to. A home has none, and may have a slow line.
-  return {role, seal::random_u64(), Millis{role == Role::home ? 10'000 : 3000}};
-}
-
 }  // namespace
 
 class DataPool::Impl {
  public:
   Impl(Role role, const SocketAddress& source)
-      : machine_(config_of(role), [this](link::DataId id) { return is_delivered(id); }),
+      : machine_({role, seal::random_u64()}, [this](link::DataId id) { return is_delivered(id); }),
         connector_(look_up, source) {}
 
   void want(link::ParkingWish wish) {

@@ -1,5 +1,6 @@
 #include "nodes/home/local/served_stream.hpp"
 
+#include "actors/home/stream_places.hpp"
 #include "nodes/common/http/all_at_once.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
@@ -13,11 +14,6 @@
 namespace hearth::home {
 
 namespace {
-
-using namespace std::chrono_literals;
-
-/// After the last byte: for the peer to take it and close first, or a reset could overtake it.
-constexpr auto linger_max = 10s;
 
 /// What is read, sealed and written at once should stay within a processor's second-level cache.
 constexpr std::size_t frames_per_read = 4;
@@ -218,7 +214,7 @@ void ServedStream::flush() {
 void ServedStream::finish() {
   Failure ignored;
   socket_.shutdown(Tcp::socket::shutdown_send, ignored);
-  timer_.expires_after(linger_max);
+  timer_.expires_after(stream_linger_max);
   timer_.async_wait([self = shared_from_this()](const Failure& failure) {
     if (!failure) {
       self->end(true);

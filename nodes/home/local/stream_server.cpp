@@ -14,9 +14,6 @@ namespace hearth::home {
 
 namespace {
 
-/// Streams too many that are told so at a time; more are dropped.
-constexpr std::size_t refusals_max = 64;
-
 /// StreamThread runs its own streams. Threads that share a context wake each other at every event.
 class StreamThread {
  public:
@@ -60,22 +57,17 @@ class StreamServer::Engine final {
 
   void serve(ServeStream order, UniqueFd direct) {
     const std::lock_guard lock(mutex_);
-    const bool refused = streams_.size() - refusals_ >= options_.streams_max;
-    if (refused) {
-      ++stats_.streams_refused;
-      if (refusals_ >= refusals_max) {
-        return;
-      }
-      ++refusals_;
-      order.header.error = static_cast<std::uint16_t>(ErrorCode::limit_reached);
+    const auto place = places_.take(order);
+    stats_.streams_refused += place == StreamPlaces::Place::stream ? 0 : 1;
+    if (place == StreamPlaces::Place::none) {
+      return;
     }
     const auto number = ++last_number_;
     auto stream = std::make_shared<ServedStream>(
         ServedStream::Shop{threads_[number % threads_.size()].io(), content_, pool_,
                            options_.dial_timeout},
-        std::move(order), [this, number, refused](const ServedStream::Ended& ended) {
-          forget(number, ended, refused);
-        });
+        std::move(order),
+        [this, number, place](const ServedStream::Ended& ended) { forget(number, ended, place); });
     streams_.emplace(number, stream);
     stream->start(std::move(direct));
   }
@@ -92,7 +84,7 @@ class StreamServer::Engine final {
   [[nodiscard]] StreamServerStats stats() const {
     const std::lock_guard lock(mutex_);
     auto stats = stats_;
-    stats.streams_open = streams_.size() - refusals_;
+    stats.streams_open = places_.streams();
     return stats;
   }
 
@@ -107,11 +99,11 @@ class StreamServer::Engine final {
     }
   }
 
-  void forget(std::uint64_t number, const ServedStream::Ended& ended, bool refused) {
+  void forget(std::uint64_t number, const ServedStream::Ended& ended, StreamPlaces::Place place) {
     const std::lock_guard lock(mutex_);
     streams_.erase(number);
-    if (refused) {  // and counted already
-      --refusals_;
+    places_.give_back(place);
+    if (place == StreamPlaces::Place::refusal) {  // and counted already
       return;
     }
     stats_.media_bytes += ended.media_bytes;
@@ -123,7 +115,7 @@ class StreamServer::Engine final {
   const StreamServerOptions options_;
   mutable std::mutex mutex_;
   std::map<std::uint64_t, std::shared_ptr<ServedStream>> streams_;
-  std::size_t refusals_ = 0;  ///< Of `streams_`.
+  StreamPlaces places_{options_.streams_max};
   std::uint64_t last_number_ = 0;
   StreamServerStats stats_;
   ContentOpener content_;

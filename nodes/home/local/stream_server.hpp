@@ -3,6 +3,7 @@
 // and timers. Dials the data port of the super-peer that ordered the stream.
 
 #include "actors/home/home_ports.hpp"
+#include "actors/home/stream_places.hpp"
 #include "messages/base/types.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/local/content_opener.hpp"
@@ -19,8 +20,9 @@ namespace hearth::home {
 struct StreamServerOptions {
   ProbeOptions probe;  ///< For covers inside files, thumbnails and subtitles.
   std::size_t threads = 2;
-  std::size_t streams_max = 256;  ///< More are told `limit_reached`, and counted.
-  Millis dial_timeout{5'000};     ///< Connection and handshake together.
+  std::size_t streams_max =
+      StreamPlaces::streams_max;  ///< More are told `limit_reached`, and counted.
+  Millis dial_timeout = stream_dial_timeout;
   ContentOptions content = {};
 };
 

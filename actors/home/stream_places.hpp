@@ -1,0 +1,49 @@
+#pragma once
+
+#include "actors/home/home_ports.hpp"
+
+#include <cstddef>
+#include <cstdint>
+
+namespace hearth::home {
+
+/// For the connection to a super-peer and its handshake together.
+inline constexpr Millis stream_dial_timeout{5000};
+/// How long a stream waits after its last byte for the peer to close first. A reset could otherwise
+/// overtake that byte.
+inline constexpr Millis stream_linger_max{10'000};
+
+/// StreamPlaces limits the streams that a home serves at once. A stream beyond the limit is told
+/// `limit_reached`. That takes a connection too, so refusals have a limit of their own.
+class StreamPlaces {
+ public:
+  static constexpr std::size_t streams_max = 256;
+  static constexpr std::size_t refusals_max = 64;
+  enum class Place : std::uint8_t { stream, refusal, none };
+
+  explicit StreamPlaces(std::size_t streams = streams_max) : limit_(streams) {}
+
+  /// Puts a refusal into the header of `order`. An order that gets no place must be dropped.
+  [[nodiscard]] Place take(ServeStream& order) {
+    if (streams_ < limit_) {
+      ++streams_;
+      return Place::stream;
+    }
+    if (refusals_ >= refusals_max) {
+      return Place::none;
+    }
+    ++refusals_;
+    order.header.error = static_cast<std::uint16_t>(ErrorCode::limit_reached);
+    return Place::refusal;
+  }
+  /// Precondition: `take` has returned `place`, which is not `none`.
+  void give_back(Place place) { --(place == Place::stream ? streams_ : refusals_); }
+  [[nodiscard]] std::size_t streams() const { return streams_; }
+
+ private:
+  std::size_t limit_;
+  std::size_t streams_ = 0;
+  std::size_t refusals_ = 0;
+};
+
+}  // namespace hearth::home
