@@ -215,6 +215,7 @@ class Parser final {
     reader.flag("alerts", drill_.sim.alerts);
     reader.duration("offline_grace", drill_.sim.offline_grace, {1ms, 7 * day});
     reader.integer("quota_bytes", drill_.sim.quota_bytes, {0, 4e9});
+    reader.number("account_mbit", drill_.sim.account_mbit, {1, 1e6});
     reader.integer("folders", drill_.sim.folders, {0, 100});
     reader.integer("households", drill_.sim.households, {0, 100'000});
     reader.integer("lans", drill_.sim.lans, {0, 250});

@@ -148,6 +148,7 @@ struct SimSettings {
   std::uint32_t log_room = 0;        ///< Bytes that a super-peer can log on a full disk.
   Millis offline_grace{0};           ///< Of every home.
   std::uint32_t quota_bytes = 0;     ///< Of every account. The operator lifts it after the run.
+  double account_mbit = 0;           ///< That each super-peer lets one account use.
   std::uint32_t folders = 0;         ///< Of each home's drawn tree. 0: two flat albums.
   std::uint32_t households = 0;      ///< With drawn members. 0: as many as possible, all alike.
   std::uint32_t lans = 0;            ///< That homes and clients are drawn into. 0: no direct paths.

@@ -337,6 +337,9 @@ Pairs sim_of(const SimSettings& sim) {
       pairs.emplace_back(key, std::to_string(limit));
     }
   }
+  if (sim.account_mbit > 0) {
+    pairs.emplace_back("account_mbit", fmt::format("{}", sim.account_mbit));
+  }
   if (sim.scale > 1) {
     pairs.emplace_back("scale", std::to_string(sim.scale));
   }

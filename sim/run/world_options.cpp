@@ -70,6 +70,7 @@ void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
     limits.offline_grace = sim.offline_grace;
   }
   limits.quota_bytes = sim.quota_bytes;
+  limits.shares.per_account = static_cast<std::uint64_t>(sim.account_mbit * 125'000);
 }
 
 }  // namespace

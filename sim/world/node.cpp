@@ -297,8 +297,8 @@ std::vector<NodeActor> SimNode::actors(const std::shared_ptr<Life>& life) {
                               settings);
     }
     case drill::Role::super_peer: {
-      life->relay =
-          std::make_unique<SimRelayEngine>(network, timers, parts_.host, data_port, moved_);
+      life->relay = std::make_unique<SimRelayEngine>(network, timers, parts_.host, data_port,
+                                                     moved_, world_.limits.shares);
       return {super_peer_actor(member, compared_,
                                {[alive](const relay::RelayCommand& order) {
                                   if (auto* same = alive()) {

@@ -4,6 +4,7 @@
 
 #include "actors/link/link_counters.hpp"
 #include "actors/link/link_limits.hpp"
+#include "actors/relay/share_limits.hpp"
 #include "actors/roles/directory_roles.hpp"
 #include "actors/roles/home_role.hpp"
 #include "actors/roles/roles.hpp"
@@ -48,6 +49,7 @@ struct NodeLimits {
   DirectorySettings directory;
   relay::RelayLimits relay;
   home::LibraryLimits library = {};
+  relay::ShareLimits shares = {};
   Millis offline_grace = HomeSettings().offline_grace;
   std::uint64_t quota_bytes = 0;
   std::optional<Millis> edge_accept_lag = {};  ///< In place of that of `edge::EdgeLimits`.

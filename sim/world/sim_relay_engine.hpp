@@ -31,7 +31,7 @@ class SimRelayEngine final {
  public:
   /// Listens on `port`. `moved` outlives it.
   SimRelayEngine(Network& network, Timers& timers, HostId host, std::uint16_t port,
-                 MovedBytes& moved);
+                 MovedBytes& moved, relay::ShareLimits limits);
   SimRelayEngine(const SimRelayEngine&) = delete;
   SimRelayEngine& operator=(const SimRelayEngine&) = delete;
   ~SimRelayEngine();

@@ -15,8 +15,13 @@ constexpr std::size_t pair_holds = std::size_t{512} << 10U;
 }  // namespace
 
 SimSplicer::SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port,
-                       SpliceRules& engine)
-    : network_(network), timers_(timers), engine_(engine), host_(host) {
+                       SpliceRules& engine, relay::ShareLimits limits)
+    : network_(network),
+      timers_(timers),
+      engine_(engine),
+      host_(host),
+      shares_(limits),
+      next_turn_(timers, [this] { run_turns(); }) {
   network_.listen(host, port, task_sink(network, timers, alive_, [this](SocketEvent& event) {
                     on_event(event);
                   }));
@@ -134,24 +139,51 @@ void SimSplicer::pump(relay::ConnectionId id) {
     }
     return;
   }
-  auto* other = find(leg->other);
-  const bool full = network_.under_way(other->socket) >= pair_holds;
-  if (full != leg->paused) {
-    leg->paused = full;
-    full ? network_.pause(leg->socket) : network_.resume(leg->socket);
+  review(id, *leg);
+  run_turns();
+}
+
+/// Asks for a turn if the joined `leg` can move bytes, and stops reading it while too many wait.
+void SimSplicer::review(relay::ConnectionId id, Leg& leg) {
+  const bool has_room = network_.under_way(find(leg.other)->socket) < pair_holds;
+  const bool full = !has_room || leg.inbox.size() >= pair_holds;
+  if (full != leg.paused) {
+    leg.paused = full;
+    full ? network_.pause(leg.socket) : network_.resume(leg.socket);
   }
-  if (!full && !leg->inbox.empty()) {
-    auto chunk = std::exchange(leg->inbox, {});
-    engine_.moved(id, chunk.size());
-    if (passing) {
-      passing((leg->is_home ? other : leg)->host, (leg->is_home ? leg : other)->host, leg->is_home,
-              chunk);
-    }
-    network_.send(other->socket, std::move(chunk));
+  if (has_room && !leg.inbox.empty()) {
+    shares_.want(id);
   }
-  if (leg->finished && leg->inbox.empty() && !std::exchange(leg->drained, true)) {
+  if (leg.finished && leg.inbox.empty() && !std::exchange(leg.drained, true)) {
     apply(engine_.drained(id, timers_.now()));
   }
+}
+
+void SimSplicer::run_turns() {
+  while (const auto turn = shares_.next(timers_.now())) {
+    take_turn(*turn);
+  }
+  next_turn_.set(shares_.next_at());
+}
+
+void SimSplicer::take_turn(const relay::FairShares::Turn& turn) {
+  auto& leg = legs_.at(turn.connection);
+  auto* other = find(leg.other);
+  const auto count = other == nullptr ? 0 : std::min<std::size_t>(turn.bytes, leg.inbox.size());
+  shares_.used(turn, count, timers_.now());
+  if (count == 0) {
+    return;
+  }
+  auto chunk = std::exchange(leg.inbox, {});
+  leg.inbox.assign(chunk.begin() + static_cast<std::ptrdiff_t>(count), chunk.end());
+  chunk.resize(count);
+  engine_.moved(turn.connection, count);
+  if (passing) {
+    passing((leg.is_home ? *other : leg).host, (leg.is_home ? leg : *other).host, leg.is_home,
+            chunk);
+  }
+  network_.send(other->socket, std::move(chunk));
+  review(turn.connection, leg);
 }
 
 void SimSplicer::broken(relay::ConnectionId id) {
@@ -211,6 +243,8 @@ void SimSplicer::perform(const relay::Join& effect) {
   client->other = effect.home;
   home->other = effect.client;
   home->is_home = true;
+  shares_.open(effect.home, effect.payer);
+  shares_.open(effect.client, effect.payer);
   pump_later(effect.client);
   pump_later(effect.home);
 }
@@ -230,6 +264,7 @@ void SimSplicer::perform(const relay::Close& effect) {
     other->other = 0;
     other->wanted = 0;
   }
+  shares_.close(effect.connection, timers_.now());
   network_.close(leg->socket, effect.abort);
   by_socket_.erase(leg->socket);
   legs_.erase(effect.connection);

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "actors/relay/fair_shares.hpp"
 #include "actors/relay/splice_rules.hpp"
+#include "sim/world/alarm.hpp"
 #include "sim/world/network.hpp"
 
 #include <functional>
@@ -22,8 +24,8 @@ class SimSplicer final {
   using Adopted = std::function<SpliceEffects(relay::ConnectionId, Instant now)>;
 
   /// Listens on `port`. `engine` outlives it. The source of a connection is its peer's host.
-  SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port,
-             SpliceRules& engine);
+  SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port, SpliceRules& engine,
+             relay::ShareLimits limits = {});
   SimSplicer(const SimSplicer&) = delete;
   SimSplicer& operator=(const SimSplicer&) = delete;
   ~SimSplicer() = default;
@@ -66,6 +68,9 @@ class SimSplicer final {
   void perform(const relay::Close& effect);
   static void perform(const std::function<void()>& effect) { effect(); }
   void pump(relay::ConnectionId id);
+  void run_turns();
+  void take_turn(const relay::FairShares::Turn& turn);
+  void review(relay::ConnectionId id, Leg& leg);
   void pump_later(relay::ConnectionId id);
   relay::ConnectionId add_leg(SocketId socket);
   void broken(relay::ConnectionId id);
@@ -76,6 +81,8 @@ class SimSplicer final {
   Timers& timers_;
   SpliceRules& engine_;
   HostId host_;
+  relay::FairShares shares_;
+  Alarm next_turn_;
   std::map<relay::ConnectionId, Leg> legs_;
   std::map<SocketId, relay::ConnectionId> by_socket_;
   relay::ConnectionId last_ = 0;
