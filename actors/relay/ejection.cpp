@@ -6,7 +6,19 @@
 
 namespace hearth::relay {
 
+void Ejection::throttled(const AccountId& account, Instant now) {
+  if (now >= sweep_due_) {
+    sweep_due_ = now + throttle_memory;
+    std::erase_if(throttled_until_, [now](const auto& each) { return each.second <= now; });
+  }
+  throttled_until_[account] = now + throttle_memory;
+}
+
 bool Ejection::report(const NodeId& client, const AccountId& account, Instant now) {
+  if (const auto limited = throttled_until_.find(account);
+      limited != throttled_until_.end() && now < limited->second) {
+    return false;
+  }
   std::erase_if(reports_, [now](const auto& each) { return now - each.second.at >= report_life; });
   return !holds(now) && reports_.try_emplace(client, Report{account, now}).second;
 }

@@ -127,7 +127,7 @@ std::uint64_t FairShares::rate_of(const Account& account) const {
   return tighter(limits_.per_account, rates.empty() ? 0 : *rates.begin());
 }
 
-void FairShares::used(const Turn& turn, std::uint64_t bytes, Instant now) {
+std::optional<AccountId> FairShares::used(const Turn& turn, std::uint64_t bytes, Instant now) {
   auto& stream = streams_.at(turn.connection);
   auto& account = *stream.account;
   const bool has_rival = !(stream.is_new() ? account.old_streams : account.new_streams).empty();
@@ -137,10 +137,17 @@ void FairShares::used(const Turn& turn, std::uint64_t bytes, Instant now) {
   stream.moved += bytes;
   account.virtual_time += bytes;
   throttled_.by_capacity += budget_.spend(bytes, limits_.capacity, now);
-  throttled_.by_account += account.budget.spend(bytes, rate_of(account), now);
+  const auto waits = account.budget.spend(bytes, rate_of(account), now);
+  throttled_.by_account += waits;
+  account.throttled += waits;
   if (!account.new_streams.empty() || !account.old_streams.empty()) {
     make_ready(account);
   }
+  if (account.throttled < throttle_notice) {
+    return std::nullopt;
+  }
+  account.throttled = {};
+  return stream.payer.account;
 }
 
 std::optional<Instant> FairShares::next_at() const {

@@ -33,6 +33,8 @@ class FairShares {
   /// What is saved up while nothing is sent, as a time at the limit's rate.
   static constexpr Millis capacity_burst{50};
   static constexpr Millis account_burst{250};
+  /// A third of the time over which a client measures its pace, so a notice precedes its report.
+  static constexpr Millis throttle_notice{500};
 
   struct Turn {
     ConnectionId connection = 0;
@@ -57,7 +59,8 @@ class FairShares {
   void want(ConnectionId id);
 
   [[nodiscard]] std::optional<Turn> next(Instant now);
-  void used(const Turn& turn, std::uint64_t bytes, Instant now);
+  /// Returns the account whenever it has waited at its own limit for another `throttle_notice`.
+  std::optional<AccountId> used(const Turn& turn, std::uint64_t bytes, Instant now);
   /// When to call `next` again, which may be in the past. Nothing while no connection waits.
   [[nodiscard]] std::optional<Instant> next_at() const;
 
@@ -74,10 +77,11 @@ class FairShares {
     std::uint64_t virtual_time = 0;  ///< In bytes. The ready account with the lowest is next.
     Line new_streams;
     Line old_streams;
-    std::int64_t lead_of_new = 0;  ///< In bytes, while both lines wait.
-    bool is_queued = false;        ///< It is in `ready_` or `throttled_until_`.
-    bool is_expiring = false;      ///< It is in `expiring_`.
-    Instant closed_at{};           ///< When a connection of it was last closed.
+    std::int64_t lead_of_new = 0;           ///< In bytes, while both lines wait.
+    std::chrono::nanoseconds throttled{0};  ///< By its own limit, since the last notice.
+    bool is_queued = false;                 ///< It is in `ready_` or `throttled_until_`.
+    bool is_expiring = false;               ///< It is in `expiring_`.
+    Instant closed_at{};                    ///< When a connection of it was last closed.
   };
   struct Stream {
     Account* account = nullptr;

@@ -54,6 +54,10 @@ void RelayMachine::on(const DrainAsked& asked, Instant now, Effects& out) {
   out.commands.emplace_back(DrainShown{asked.id, draining_, counts()});
 }
 
+void RelayMachine::on(const AccountThrottled& notice, Instant now, Effects& /*out*/) {
+  ejection_.throttled(notice.account, now);
+}
+
 void RelayMachine::on_slow(const NodeId& client, const AccountId& account, Instant now,
                            Effects& out) {
   if (!ejection_.report(client, account, now)) {

@@ -139,6 +139,7 @@ class RelayMachine {
   void on(const PairsMetered& metered, Instant now, Effects& out);
   void on(const PairEnded& ended, Instant now, Effects& out);
   void on(const DrainAsked& asked, Instant now, Effects& out);
+  void on(const AccountThrottled& notice, Instant now, Effects& out);
 
   Result<void> admit(const OpenWanted& wanted, Instant now, Effects& out);
   Result<void> admit_browser(const OpenWanted& wanted, Effects& out);

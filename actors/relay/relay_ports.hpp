@@ -77,6 +77,11 @@ struct PairEnded {
   ErrorCode reason = ErrorCode::none;  ///< `none`: both sides finished.
 };
 
+/// The account has waited at its own limit of bandwidth for another `FairShares::throttle_notice`.
+struct AccountThrottled {
+  AccountId account;
+};
+
 // ---- operator to machine (external inputs), and back ----
 
 /// For metrics, and for who waits until a super-peer is empty.
@@ -112,7 +117,8 @@ struct DrainShown {
   RelayCounts counts;
 };
 
-using RelayExternal = std::variant<OpenWanted, PairsMetered, PairEnded, DrainAsked>;
+using RelayExternal =
+    std::variant<OpenWanted, PairsMetered, PairEnded, DrainAsked, AccountThrottled>;
 
 // ---- machine to engine (commands) ----
 

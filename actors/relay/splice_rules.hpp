@@ -35,6 +35,8 @@ class SpliceRules {
   virtual SpliceEffects drained(relay::ConnectionId id, Instant now) = 0;
   virtual SpliceEffects broken(relay::ConnectionId id, Instant now) = 0;
   virtual void moved(relay::ConnectionId /*id*/, std::uint64_t /*bytes*/) {}
+  /// Takes a notice of `relay::FairShares::used`.
+  virtual void throttled(const AccountId& /*account*/) {}
   virtual SpliceEffects tick(Instant now) = 0;
   virtual SpliceEffects stop() = 0;
   [[nodiscard]] virtual std::optional<Instant> next_tick() const = 0;
@@ -104,6 +106,7 @@ class RelayRules final : public MachineRules<RelayRules, relay::RelayEngineMachi
     return for_loop(machine().accepted(id, now));
   }
   void moved(relay::ConnectionId id, std::uint64_t bytes) override { machine().moved(id, bytes); }
+  void throttled(const AccountId& account) override { report_(relay::AccountThrottled{account}); }
   void carry_out(relay::RelayExternal event) const { report_(std::move(event)); }
 
  private:

@@ -170,7 +170,9 @@ void SimSplicer::take_turn(const relay::FairShares::Turn& turn) {
   auto& leg = legs_.at(turn.connection);
   auto* other = find(leg.other);
   const auto count = other == nullptr ? 0 : std::min<std::size_t>(turn.bytes, leg.inbox.size());
-  shares_.used(turn, count, timers_.now());
+  if (const auto account = shares_.used(turn, count, timers_.now())) {
+    engine_.throttled(*account);
+  }
   if (count == 0) {
     return;
   }

@@ -400,7 +400,9 @@ void SpliceLoop::run_turns() {
     }
     auto& from = *legs_.at(turn->connection);
     const auto result = pump_.run(from, turn->bytes);
-    shares_.used(*turn, result.read, now_);
+    if (const auto account = shares_.used(*turn, result.read, now_)) {
+      machine_.throttled(*account);
+    }
     moved += result.moved;
     if (from.other != nullptr) {
       after_turn(from, result);  // It may close both legs.
