@@ -58,6 +58,7 @@ def supervise(test: int, output: int) -> int | None:
 def main(command: list[str]) -> int:
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGCHLD])
+    os.environ.setdefault("HEARTH_INVARIANTS", "abort")  # For the programs that a test starts.
     output = os.memfd_create("output")
     # Several processes write, and only appending keeps them from overwriting each other.
     appending = (os.POSIX_SPAWN_OPEN, 1, f"/proc/self/fd/{output}", os.O_WRONLY | os.O_APPEND, 0)

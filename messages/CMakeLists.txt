@@ -32,7 +32,7 @@ hearth_find_modules(CRYPTO libcrypto)
 hearth_layer(messages FOLDER messages
   SOURCES
     base/check.cpp base/error.cpp base/fixed_bytes.cpp base/nearest_key.cpp base/probe.cpp
-    base/text.cpp
+    base/invariant.cpp base/text.cpp
     directory/chain_event.cpp
     directory/directory_codec.cpp directory/group_map.cpp directory/pairing_code.cpp
     directory/pairing_link.cpp directory/presence_codec.cpp
@@ -71,7 +71,7 @@ hearth_layer(messages FOLDER messages
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
     base/shared_vector.hpp base/split.hpp base/text.hpp
-    base/health_check.hpp base/time_text.hpp base/types.hpp
+    base/health_check.hpp base/invariant.hpp base/time_text.hpp base/types.hpp
     client/client_messages.hpp directory/chain_event.hpp directory/claim_messages.hpp
     directory/directory_messages.hpp directory/group_map.hpp directory/pairing_code.hpp
     directory/pairing_link.hpp directory/pairing_messages.hpp directory/presence_messages.hpp

@@ -24,7 +24,7 @@ target_compile_options(hearth_tests_warnings INTERFACE
 add_library(hearth_tests_main OBJECT support/test_main.cpp)
 target_compile_options(hearth_tests_main PRIVATE ${HEARTH_TEST_OPTIONS})
 target_include_directories(hearth_tests_main PRIVATE "${CMAKE_BINARY_DIR}/test_root")
-target_link_libraries(hearth_tests_main PRIVATE hearth_warnings GTest::gmock)
+target_link_libraries(hearth_tests_main PRIVATE hearth_warnings hearth::messages GTest::gmock)
 
 # Plain `./dev test` builds these two targets, and runs the labels `unit` and `smoke`. The smoke
 # tests are a few simulated drills, and one story each of a home, a cluster and a live drill.

@@ -418,6 +418,13 @@ groups:
           summary: "{{ $labels.instance }} keeps restarting."
           runbook: docs/operating/alerts.md#hearthrestarting
 
+      - alert: HearthInvariantBroken
+        expr: hearth_invariants_broken_total > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found its own state inconsistent."
+          runbook: docs/operating/alerts.md#hearthinvariantbroken
+
       # Prometheus must scrape itself for this.
       - alert: HearthRuleFailing
         expr: increase(prometheus_rule_evaluation_failures_total{rule_group=~".*;hearth"}[5m]) > 0

@@ -297,6 +297,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: hearth_invariants_broken_total{instance="a"}
+        values: "0x4 1x20"
+    alert_rule_test:
+      - {alertname: HearthInvariantBroken, eval_time: 3m, exp_alerts: []}
+      - alertname: HearthInvariantBroken
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a has found its own state inconsistent."
+              runbook: docs/operating/alerts.md#hearthinvariantbroken
+
+  - interval: 1m
+    input_series:
       - series: process_start_time_seconds{instance="a"}
         values: "0+60x30"
       - series: hearth_build_info{instance="a"}

@@ -1,6 +1,7 @@
 // hearth: one program for every role and every command. docs/commands.md has the exit
 // codes.
 
+#include "messages/base/invariant.hpp"
 #include "nodes/cli/access/commands.hpp"
 #include "nodes/cli/backup/commands.hpp"
 #include "nodes/cli/command.hpp"
@@ -16,8 +17,10 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <algorithm>
+#include <cstdlib>
 #include <exception>
 #include <string>
+#include <string_view>
 #include <sys/prctl.h>
 #include <utility>
 #include <vector>
@@ -144,6 +147,8 @@ int report_exception(const char* what) {
 int main(int argc, char** argv) {
   using namespace hearth;
   ::prctl(PR_SET_NAME, "hearth");  // A supervisor starts it as /proc/self/exe.
+  const char* invariants = std::getenv("HEARTH_INVARIANTS");  // Tests set it.
+  set_invariants_fatal(invariants != nullptr && std::string_view(invariants) == "abort");
   int exit_code = static_cast<int>(ExitCode::failed);
   try {
     exit_code = run(argc, argv);

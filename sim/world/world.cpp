@@ -2,6 +2,7 @@
 
 #include "actors/directory/directory_machine.hpp"
 #include "messages/base/check.hpp"
+#include "messages/base/invariant.hpp"
 #include "sim/disk/memory_node_disk.hpp"
 #include "sim/disk/rocks_node_disk.hpp"
 #include "sim/world/folder_tree.hpp"
@@ -108,6 +109,7 @@ World::World(const WorldOptions& options, Observer& observer)
               strike(goal.leaves);
             }
           }) {
+  set_invariant_seed(options.seed);
   if (!options.real_seal.value_or(random_.fork("seal").chance(real_seals))) {
     light_seal_.emplace();
   }

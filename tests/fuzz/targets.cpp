@@ -1,6 +1,8 @@
 
 #include "targets.hpp"
 
+#include "messages/base/invariant.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cstdlib>
@@ -35,6 +37,7 @@ const Target& chosen_target() {
 
 extern "C" int LLVMFuzzerInitialize(int* argc, char*** argv) {
   using namespace hearth::fuzz;
+  hearth::set_invariants_fatal();
   const std::string_view name = *argc > 1 ? (*argv)[1] : "";
   chosen = std::ranges::find(targets, name, &Target::name);
   if (chosen == targets.end()) {

@@ -1,7 +1,7 @@
 hearth_test(messages
   SOURCES
     messages/chain_event_test.cpp messages/codec_test.cpp messages/envelope_test.cpp
-    messages/frame_test.cpp messages/message_kind_test.cpp
+    messages/frame_test.cpp messages/invariant_test.cpp messages/message_kind_test.cpp
     messages/golden_test.cpp messages/group_map_test.cpp messages/malformed_test.cpp
     messages/pairing_link_test.cpp messages/replication_codec_test.cpp
     messages/seal_digest_test.cpp messages/seal_identity_test.cpp

@@ -1,5 +1,6 @@
 // The main function of every test program. `--files=A:B` runs only the cases of those sources.
 
+#include "messages/base/invariant.hpp"
 #include "tests/support/suite.hpp"
 
 #include <gmock/gmock.h>
@@ -38,6 +39,7 @@ void keep_cases_of(const std::string& files) {
 
 int main(int argc, char** argv) {
   testing::InitGoogleMock(&argc, argv);
+  hearth::set_invariants_fatal();
   constexpr std::string_view option = "--files=";
   if (argc > 1 && std::string_view(argv[1]).starts_with(option)) {
     keep_cases_of(':' + std::string(argv[1]).substr(option.size()) + ':');

@@ -1,5 +1,6 @@
 // hearth-drill: rehearses disasters on virtual time. docs/drills/README.md teaches it.
 
+#include "messages/base/invariant.hpp"
 #include "nodes/cli/drill/live.hpp"
 #include "nodes/common/support/program/version.hpp"
 #include "sim/program/check_command.hpp"
@@ -318,5 +319,6 @@ int run(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   std::signal(SIGPIPE, SIG_DFL);  // `| head` ends it, even where who started it had other ideas.
+  hearth::set_invariants_fatal();
   return hearth::sim::run(argc, argv);
 }

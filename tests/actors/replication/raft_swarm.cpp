@@ -1,6 +1,7 @@
 #include "tests/actors/replication/raft_swarm.hpp"
 
 #include "actors/raft/quorum.hpp"
+#include "messages/base/invariant.hpp"
 #include "sim/random.hpp"
 #include "tests/actors/replication/describe.hpp"
 #include "tests/actors/replication/raft_checker.hpp"
@@ -436,6 +437,7 @@ class Swarm {
 }  // namespace
 
 SwarmOutcome run_swarm(std::uint64_t seed, const SwarmTrace& trace) {
+  set_invariant_seed(seed);
   Swarm swarm(seed, trace);
   auto outcome = swarm.run();
   if (outcome.violation.empty() && !swarm.complaint().empty()) {

@@ -1,6 +1,7 @@
 // hearth-raft-swarm FIRST LAST: runs these seeds, says which violated what, and how often rare
 // branches were met. hearth-raft-swarm SEED: shows every step of one.
 
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 #include "tests/actors/replication/raft_swarm.hpp"
 
@@ -47,6 +48,7 @@ bool run(std::uint64_t first, std::uint64_t last) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  hearth::set_invariants_fatal();
   const auto number = [argv](int at) { return std::strtoull(argv[at], nullptr, 10); };
   if (argc == 2) {
     return show(number(1)) ? 0 : 1;

@@ -1,5 +1,6 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 
+#include "messages/base/invariant.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -120,6 +121,7 @@ Result<void> start(const Options& options) {
   logger->flush_on(spdlog::level::debug);
   spdlog::set_default_logger(std::move(logger));
   lines().is_started = true;
+  set_invariant_log([](const std::string& message) { error("invariant.broken", message); });
   return {};
 }
 

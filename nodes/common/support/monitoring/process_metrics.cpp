@@ -1,5 +1,6 @@
 #include "nodes/common/support/monitoring/process_metrics.hpp"
 
+#include "messages/base/invariant.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
 
 #include <ctime>
@@ -77,12 +78,16 @@ void observe_process(Metrics& metrics) {
   metrics.describe("process_max_fds", "Maximum number of open file descriptors.");
   metrics.describe("process_cpu_seconds_total", "User and system CPU time in seconds.");
   metrics.describe("process_start_time_seconds", "Start time of the process in Unix seconds.");
+  metrics.describe("hearth_invariants_broken_total",
+                   "Failed assertions that the process survived.");
   set_if_known(metrics, "process_start_time_seconds", start_unix_seconds());
   metrics.observe([](Metrics& refreshed) {
     set_if_known(refreshed, "process_resident_memory_bytes", resident_bytes());
     set_if_known(refreshed, "process_open_fds", open_descriptors());
     refreshed.set_gauge("process_max_fds", {}, static_cast<double>(descriptor_limit()));
     refreshed.set_counter("process_cpu_seconds_total", {}, clock_seconds(CLOCK_PROCESS_CPUTIME_ID));
+    refreshed.set_counter("hearth_invariants_broken_total", {},
+                          static_cast<double>(broken_invariants()));
   });
 }
 
