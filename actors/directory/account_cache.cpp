@@ -1,6 +1,7 @@
 #include "actors/directory/account_cache.hpp"
 
 #include "actors/directory/account_rows.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -203,6 +204,7 @@ void AccountCache::touch(const AccountId& id, HeldAccount& held) {
   accounts_by_use_.erase(held.used);
   held.used = ++use_last_;
   accounts_by_use_.emplace(held.used, id);
+  HEARTH_INVARIANT(accounts_by_use_.size() == accounts_.size());
 }
 
 void AccountCache::forget_durable() {

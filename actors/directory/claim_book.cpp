@@ -1,6 +1,7 @@
 #include "actors/directory/claim_book.hpp"
 
 #include "actors/directory/account_rows.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -87,6 +88,11 @@ void ClaimBook::end(const EndClaim& ended, std::vector<storage::Append>& appends
   const auto open = open_.find(ended.key);
   if (open == open_.end() || open->second.claim.number != ended.number) {
     HEARTH_PROBE(true, "directory: a claim is ended again");
+    return;
+  }
+  // A claim that is both open and held would take the name from its holder.
+  const auto held = row(held_claim_key(ended.key));
+  if (!HEARTH_INVARIANT(!held || !held.value()) && ended.holds) {
     return;
   }
   auto claim = std::move(open->second.claim);

@@ -1,5 +1,6 @@
 #include "actors/directory/presence_table.hpp"
 
+#include "messages/base/invariant.hpp"
 #include "messages/directory/directory_messages.hpp"
 
 #include <algorithm>
@@ -40,6 +41,7 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
   for (std::size_t i = 0; i < report.arrivals.size(); ++i) {
     arrive(entry, report.arrivals[i], i < report.takes_name.size() && report.takes_name[i]);
   }
+  HEARTH_INVARIANT(known.in_round <= known.digest.count);
   if (known.telling && report.arrivals.size() < part_size_) {
     end_round(entry);
   }
@@ -99,6 +101,19 @@ void PresenceTable::end_round(KnownSuperPeer& known) {
     }
     return is_gone;
   });
+  HEARTH_INVARIANT(super_peer.in_round == super_peer.digest.count);
+}
+
+bool PresenceTable::do_digests_match_rows() const {
+  std::map<const NodeId*, PresenceDigest> digests;
+  attached_.each_from({}, [&digests](const Attachment& row) {
+    digests[row.super_peer].add(row.home, row.takes_name);
+    return true;
+  });
+  const auto matches = [&digests](const auto& known) {
+    return digests[&known.first] == known.second.digest;
+  };
+  return std::ranges::all_of(super_peers_, matches) && digests.size() == super_peers_.size();
 }
 
 void PresenceTable::keep_listed(const seal::NodeList& nodes) {
@@ -113,6 +128,7 @@ void PresenceTable::keep_listed(const seal::NodeList& nodes) {
 }
 
 void PresenceTable::expire(Instant now) {
+  HEARTH_SLOW_INVARIANT(do_digests_match_rows());
   // One that has begun to report is awaited until it has finished, or its lease is over.
   std::erase_if(awaited_, [this, now](const NodeId& id) {
     const auto known = super_peers_.find(id);

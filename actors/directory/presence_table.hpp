@@ -92,6 +92,7 @@ class PresenceTable {
   void depart_all(KnownSuperPeer& known);
   static void begin_round(SuperPeer& super_peer);
   void end_round(KnownSuperPeer& known);
+  [[nodiscard]] bool do_digests_match_rows() const;
 
   std::size_t part_size_;
   std::map<NodeId, SuperPeer> super_peers_;

@@ -1,5 +1,6 @@
 #include "actors/link/data_pool_machine.hpp"
 
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -374,6 +375,8 @@ void DataPoolMachine::rebalance(Instant now, PoolEffects& out) {
     }
   }
   std::erase_if(sites_, [](const auto& each) { return each.second.connections == 0; });
+  HEARTH_INVARIANT(deadlines_.size() <= connections_.size() &&
+                   job_deadlines_.size() == jobs_.size());
   policy_changes_ = policy_.next_change(now);
 }
 

@@ -1,5 +1,6 @@
 #include "actors/link/inbound_table.hpp"
 
+#include "messages/base/invariant.hpp"
 #include "messages/base/limits.hpp"
 
 #include <algorithm>
@@ -43,6 +44,7 @@ std::optional<TrafficClass> InboundTable::finish(std::uint64_t correlation) {
   const auto traffic = found->second.traffic;
   bytes_ -= found->second.bytes;
   open_.erase(found);
+  HEARTH_INVARIANT(!open_.empty() || bytes_ == 0);
   return traffic;
 }
 

@@ -1,5 +1,7 @@
 #include "actors/link/session_table.hpp"
 
+#include "messages/base/invariant.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -64,6 +66,9 @@ std::optional<LinkSession> SessionTable::remove(std::uint64_t number) {
   } else if (!session.source.empty()) {
     uncount_source(proven_by_source_, session.source);
   }
+  HEARTH_INVARIANT(by_number_.size() == sessions_.size() &&
+                   strangers_.size() + expected_.size() <= sessions_.size());
+  HEARTH_INVARIANT(strangers_by_source_.size() <= strangers_.size());
   return std::move(session);
 }
 

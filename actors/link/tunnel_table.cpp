@@ -1,5 +1,7 @@
 #include "actors/link/tunnel_table.hpp"
 
+#include "messages/base/invariant.hpp"
+
 #include <algorithm>
 
 namespace hearth::link {
@@ -64,7 +66,8 @@ std::optional<TunnelTable::Route> TunnelTable::remove(const TunnelEnd& end) {
   auto route = found->second;
   routes_.erase(found);
   if (route.opposite) {
-    routes_.erase(*route.opposite);
+    const auto opposite_ends = routes_.erase(*route.opposite);
+    HEARTH_INVARIANT(opposite_ends == 1);
   }
   return route;
 }

@@ -1,6 +1,7 @@
 #include "actors/raft/raft_machine.hpp"
 
 #include "messages/base/check.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -110,6 +111,11 @@ void RaftMachine::write(Effects& effects, Instant now) {
   if (!must_write()) {
     return;
   }
+  // A term that falls, or a second vote in one term, could elect two leaders.
+  const auto& before = written_hard_state_;
+  HEARTH_INVARIANT(hard_state_.term > before.term ||
+                   (hard_state_.term == before.term &&
+                    (before.vote.is_zero() || hard_state_.vote == before.vote)));
   auto& write = effects.write.emplace();
   if (hard_state_ != written_hard_state_) {
     write.hard_state = hard_state_;
@@ -143,12 +149,14 @@ void RaftMachine::commit_up_to(Index index) {
   HEARTH_CHECK(index <= log_.last_index());
   for (; commit_ < index; ++commit_) {
     if (role_ == RaftRole::leader) {
+      HEARTH_INVARIANT(reign_.uncommitted_bytes >= log_.at(commit_ + 1).bytes());
       reign_.uncommitted_bytes -= log_.at(commit_ + 1).bytes();
     }
   }
 }
 
 void RaftMachine::applied(Index index) {
+  HEARTH_INVARIANT(index <= commit_);
   applied_ = std::max(applied_, std::min(index, commit_));
   freshness_.applied(applied_);
 }
@@ -215,6 +223,9 @@ Instant RaftMachine::wake_at() const {
 }
 
 void RaftMachine::deliver(Effects& effects) {
+  if (!HEARTH_INVARIANT(delivered_ <= commit_ && commit_ <= log_.last_index())) {
+    return;
+  }
   for (; delivered_ < commit_; ++delivered_) {
     effects.committed.push_back(log_.at(delivered_ + 1));
   }

@@ -1,5 +1,7 @@
 #include "actors/relay/fair_shares.hpp"
 
+#include "messages/base/invariant.hpp"
+
 #include <algorithm>
 
 namespace hearth::relay {
@@ -48,6 +50,23 @@ void FairShares::close(ConnectionId id, Instant now) {
     expiring_.emplace_back(now + account_memory, stream.payer.account);
   }
   forget_idle_accounts(now);
+  HEARTH_SLOW_INVARIANT(do_queues_match_accounts());
+}
+
+/// An account is queued exactly when one queue holds it, and whenever one of its streams waits.
+bool FairShares::do_queues_match_accounts() const {
+  std::map<const Account*, int> places;
+  for (const auto& [time, account] : ready_) {
+    ++places[account];
+  }
+  for (const auto& [time, account] : throttled_until_) {
+    ++places[account];
+  }
+  return std::ranges::all_of(accounts_, [&places](const auto& each) {
+    const auto& account = each.second;
+    const bool waits = !account.new_streams.empty() || !account.old_streams.empty();
+    return places[&account] == (account.is_queued ? 1 : 0) && (account.is_queued || !waits);
+  });
 }
 
 void FairShares::forget_idle_accounts(Instant now) {

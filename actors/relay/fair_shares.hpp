@@ -100,6 +100,7 @@ class FairShares {
   [[nodiscard]] std::uint64_t turn_bytes(const Account& account, std::size_t streams) const;
   [[nodiscard]] std::uint64_t rate_of(const Account& account) const;
   void forget_idle_accounts(Instant now);
+  [[nodiscard]] bool do_queues_match_accounts() const;
 
   ShareLimits limits_;
   SendBudget budget_{capacity_burst};

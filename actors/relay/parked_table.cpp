@@ -1,5 +1,7 @@
 #include "actors/relay/parked_table.hpp"
 
+#include "messages/base/invariant.hpp"
+
 namespace hearth::relay {
 
 bool ParkedTable::add(const NodeId& peer, ConnectionId id) {
@@ -29,6 +31,15 @@ void ParkedTable::remove(ConnectionId id) {
   if (peer.placed.empty() && peer.candidates.empty()) {
     peers_.erase(owner.mapped());
   }
+  HEARTH_SLOW_INVARIANT(size_ == count_placed());
+}
+
+std::size_t ParkedTable::count_placed() const {
+  std::size_t count = 0;
+  for (const auto& [id, peer] : peers_) {
+    count += peer.placed.size();
+  }
+  return count;
 }
 
 std::vector<ConnectionId> ParkedTable::allow(const NodeId& peer) {

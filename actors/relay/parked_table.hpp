@@ -34,6 +34,7 @@ class ParkedTable {
     std::set<ConnectionId> candidates;
   };
 
+  [[nodiscard]] std::size_t count_placed() const;
   bool place(Peer& peer, ConnectionId id);
 
   std::size_t per_peer_;

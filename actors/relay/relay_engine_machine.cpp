@@ -1,6 +1,7 @@
 #include "actors/relay/relay_engine_machine.hpp"
 
 #include "messages/base/check.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -385,7 +386,22 @@ std::optional<Instant> RelayEngineMachine::next_tick() const {
   return next;
 }
 
+bool RelayEngineMachine::do_indexes_match_connections() const {
+  decltype(connections_by_peer_) by_peer;
+  decltype(deadlines_) deadlines;
+  for (const auto& [id, connection] : connections_) {
+    if (!connection.peer.is_zero()) {
+      ++by_peer[connection.peer];
+    }
+    if (connection.deadline) {
+      deadlines.emplace(*connection.deadline, id);
+    }
+  }
+  return by_peer == connections_by_peer_ && deadlines == deadlines_;
+}
+
 EngineEffects RelayEngineMachine::tick(Instant now) {
+  HEARTH_SLOW_INVARIANT(do_indexes_match_connections());
   EngineEffects out;
   while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
     expire(deadlines_.begin()->second, out);

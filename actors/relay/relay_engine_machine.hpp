@@ -165,6 +165,7 @@ class RelayEngineMachine {
   void set_deadline(ConnectionId id, std::optional<Instant> deadline);
   void expire(ConnectionId id, EngineEffects& out);
   void meter(Instant now, EngineEffects& out);
+  [[nodiscard]] bool do_indexes_match_connections() const;
 
   EngineLimits limits_;
   std::uint64_t rejected_ = 0;

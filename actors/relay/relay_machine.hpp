@@ -158,6 +158,7 @@ class RelayMachine {
   void end_tunnels(const ClientAndHome& parties, Standing& standing, std::size_t keep,
                    Effects& out);
   void end_overdue(Instant now, Effects& out);
+  [[nodiscard]] bool do_counts_match_pairs() const;
   [[nodiscard]] bool may_park(const NodeId& id, const Peer& peer, Instant now) const;
   void review_parking(const NodeId& id, Instant now, Effects& out);
   void note_verdict(const ClientAndHome& parties, const Answered& answer, Instant now,

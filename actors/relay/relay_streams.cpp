@@ -1,6 +1,7 @@
 // The part of the relay machine that is about streams: admission and ends; and presence.
 
 #include "actors/relay/relay_machine.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
@@ -179,12 +180,24 @@ void RelayMachine::on(const PairEnded& ended, Instant now, Effects& out) {
   pairs_.erase(pair);
 }
 
+bool RelayMachine::do_counts_match_pairs() const {
+  decltype(streams_by_node_) counts;
+  for (const auto& [pair, each] : pairs_) {
+    if (!browsers_.has(pair)) {
+      ++counts[each.parties.client];
+      ++counts[each.parties.home];
+    }
+  }
+  return counts == streams_by_node_;
+}
+
 /// Looks at all of them, so not before the first may be overdue.
 void RelayMachine::end_overdue(Instant now, Effects& out) {
   if (now < overdue_at_) {
     return;
   }
   overdue_at_ = now + certificates_period;
+  HEARTH_SLOW_INVARIANT(do_counts_match_pairs());
   CutPairs cut;
   for (auto at = standings_.begin(); at != standings_.end();) {
     auto& [parties, standing] = *at;

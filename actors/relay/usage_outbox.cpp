@@ -1,5 +1,6 @@
 #include "actors/relay/usage_outbox.hpp"
 
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/relay/relay_events.hpp"
@@ -138,6 +139,11 @@ bool UsageOutbox::answered(const ReportUsage& told, ErrorCode answer) {
     return true;
   }
   auto& open = found->second;
+  // More counted bytes than the bill has would keep later ones from being billed.
+  if (!HEARTH_INVARIANT(told.bill.bytes.to_clients <= open.bill.bytes.to_clients &&
+                        told.bill.bytes.to_homes <= open.bill.bytes.to_homes)) {
+    return false;
+  }
   open.accepted = told.bill.bytes;
   open.is_used_up = answer == ErrorCode::quota_exceeded;
   if (!told.may_wait || answer != ErrorCode::none) {

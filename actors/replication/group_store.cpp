@@ -2,6 +2,7 @@
 
 #include "actors/replication/snapshot_chunk.hpp"
 #include "messages/base/check.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -308,6 +309,7 @@ GroupStore::Settled GroupStore::durable() {
   ++settled_;
   live_.durable(settled_);
   staging_.durable(settled_);
+  HEARTH_INVARIANT(!under_way_.empty() || live_.pending() == 0);
   if (done.shows) {
     reader_.show(*done.shows);
     clearing_.push_back(clear(rows_stream(group_, *done.shows - 1)));
