@@ -55,6 +55,16 @@ TEST(Ejection, ForgetsOldReports) {
   }
 }
 
+TEST(Ejection, IgnoresAnAccountOnlyWhileItsOwnLimitExplainsTheReport) {
+  Ejection ejection;
+  ejection.throttled(AccountId{{1}}, noon);
+  EXPECT_FALSE(ejection.report(NodeId{{1}}, AccountId{{1}}, noon + 4s));
+  EXPECT_TRUE(ejection.report(NodeId{{2}}, AccountId{{2}}, noon + 4s));
+  EXPECT_FALSE(ejection.judge({}, noon + 4s));
+  EXPECT_TRUE(ejection.report(NodeId{{1}}, AccountId{{1}}, noon + 5s));
+  EXPECT_TRUE(ejection.judge({}, noon + 5s));
+}
+
 TEST(Ejection, LastsLongerWhileItRecurs) {
   Ejection ejection;
   auto now = noon;

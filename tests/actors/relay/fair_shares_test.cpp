@@ -36,6 +36,8 @@ struct Uplink {
 
   explicit Uplink(ShareLimits limits) : shares(limits) {}
 
+  std::map<AccountId, int> notices;
+
   ConnectionId add(const Payer& who, std::uint64_t bytes_per_s, std::uint64_t waiting = 0) {
     shares.open(++last_id, who);
     sources[last_id] = {bytes_per_s, waiting, 0, now};
@@ -68,7 +70,9 @@ struct Uplink {
     }
     auto& source = sources.at(turn->connection);
     const auto bytes = std::min(turn->bytes, source.waiting);
-    shares.used(*turn, bytes, now);
+    if (const auto account = shares.used(*turn, bytes, now)) {
+      ++notices[*account];
+    }
     source.waiting -= bytes;
     source.sent += bytes;
     total += bytes;
@@ -265,6 +269,22 @@ TEST(FairShares, ForgetsAccountsThatHaveLeft) {
   EXPECT_FALSE(uplink.shares.next_at());
   uplink.remove(uplink.add(payer(255), 0));
   EXPECT_EQ(uplink.shares.accounts(), 1U);
+}
+
+TEST(FairShares, NamesAnAccountOnlyIfItsOwnLimitThrottlesIt) {
+  Uplink limited({.per_account = 2 * megabyte});
+  limited.add(payer(1), greedy);
+  limited.add(payer(2), megabyte);
+  limited.add(payer(3, megabyte), greedy);
+  limited.run(1500ms);
+  EXPECT_GE(limited.notices[payer(1).account], 2);
+  EXPECT_EQ(limited.notices[payer(2).account], 0);
+  EXPECT_GE(limited.notices[payer(3).account], 2) << "the rate of a ticket is its account's own";
+
+  Uplink full({.capacity = megabyte, .per_account = 2 * megabyte});
+  full.add(payer(1), greedy);
+  full.run(5s);
+  EXPECT_TRUE(full.notices.empty()) << "a full super-peer is slow";
 }
 
 }  // namespace

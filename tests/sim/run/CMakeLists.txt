@@ -27,6 +27,6 @@ target_include_directories(sim_run_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/drill_internal")
 
 hearth_test(scale IN sim_run
-  SOURCES sim/run/scale_test.cpp sim/run/failover_load_test.cpp
+  SOURCES sim/run/scale_test.cpp sim/run/failover_load_test.cpp sim/run/throttled_accounts_test.cpp
   LINKS hearth::sim_run fmt::fmt
   COST 30)

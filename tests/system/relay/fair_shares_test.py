@@ -106,6 +106,21 @@ class TwoHouseholdsTest(FleetCase):
         (alone,), seconds = measure(4 * RATE, downloads)
         measured("shares.unused_bandwidth_ratio", 1 - alone / (RATE * seconds), 0.4)
 
+    def test_accounts_at_their_own_limit_eject_no_super_peer(self):
+        self.found(["eu"])
+        relays = [self.join(name, "--account-bandwidth", RATE_TEXT) for name in ("one", "two")]
+        self.wait_listed(relays)
+        media = film_folder(self)
+        films = [self.household(name, media) for name in ("ann", "bob", "cleo")]
+        wait_for("standbys", lambda: all(each.metric("hearth_relay_homes") == 3 for each in relays))
+
+        # Two of the three accounts begin at one super-peer. Each stream then tries the other one.
+        downloads = [[Download(self, film)] for film in films]
+        measure(6 * RATE * len(films), *downloads)
+        for relay in relays:
+            self.assertGreater(relay.metric("hearth_splice_throttled_seconds_total"), 0)
+            self.assertEqual(relay.metric("hearth_relay_ejected"), 0)
+
 
 class AccountLimitTest(unittest.TestCase):
     def start(self, cluster):
