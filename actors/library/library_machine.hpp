@@ -71,6 +71,7 @@ class LibraryMachine {
   [[nodiscard]] std::vector<ItemId> moved_out_of(const LibraryScope& scope,
                                                  std::vector<ItemId> moved) const;
 
+  [[nodiscard]] const PersonalLibrary& personal() const { return personal_; }
   [[nodiscard]] bool is_disk_full() const { return is_disk_full_; }
   /// What the library knows of it: the account is another's.
   [[nodiscard]] HomeDescribed describe() const;

@@ -49,6 +49,9 @@ class PersonalLibrary {
   /// Deletes the imported playlists whose files have arrived since. See playlist_copies.hpp.
   void drop_copies_of_files(const LibraryCaller& caller, const PersonalStep& step);
 
+  /// What is in memory. Replaying the stored log must give the same.
+  [[nodiscard]] const PersonalLog& log() const { return log_; }
+
   /// Drops all that the account has stored, also from the log. Returns whether there was anything.
   bool erase(const AccountId& account, const PersonalStep& step);
 

@@ -59,6 +59,12 @@ class ChangingHome {
     ASSERT_TRUE(library_->recover(log_.log));
   }
 
+  void expect_replay_to_give_memory() {
+    PersonalLog replayed;
+    ASSERT_TRUE(replayed.recover(log_.log));
+    EXPECT_EQ(replayed.of({}).snapshot({}), library_->personal().log().of({}).snapshot({}));
+  }
+
   void lose_the_catalogue() {
     log_.write({CatalogueLog::stream, 0, {}, {}, {}, 0, true});
     restart();
@@ -242,6 +248,7 @@ void change_files_at_random(unsigned seed) {
     }
     change_a_file(home, attic, chance);
     home.scan();
+    home.expect_replay_to_give_memory();
     std::string expected;
     for (const auto& entry : entries) {
       const auto is_it = [&](const ModelFile& file) {
