@@ -1,6 +1,7 @@
 // hearth-mutants: makes one mistake on purpose, and plays a drill until its checker notices.
 // With a seed after the mutant's name, it prints the events of that one run instead.
 
+#include "messages/base/invariant.hpp"
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/outcome.hpp"
 #include "sim/program/drill_commands.hpp"
@@ -11,6 +12,7 @@
 #include "checkout_paths.hpp"
 #include <algorithm>
 #include <array>
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
@@ -64,8 +66,23 @@ bool hunt_in_model(std::string mutant) {
   return false;
 }
 
+/// Ends the process successfully at the first broken invariant, in place of the abort.
+void hunt_with_invariants() {
+  set_invariants_fatal();
+  set_invariant_log([](const std::string& message) {
+    const auto seed = std::stoull(message.substr(message.find("on seed ") + 8));
+    print_row(mutants::chosen, mutants::invariant, seed, message);
+    std::_Exit(std::fflush(stdout));
+  });
+}
+
 /// Other checkers may speak as well: only that of the mutant's promise counts.
 bool hunt(const Mutant& mutant) {
+  if (mutant.promise == mutants::invariant) {
+    hunt_with_invariants();
+  } else {
+    set_invariant_log([](const std::string& /*message*/) {});
+  }
   if (mutant.drill == mutants::raft_swarm) {
     return hunt_in_raft_swarm(mutant);
   }
@@ -128,6 +145,7 @@ bool hunt_nothing(std::string_view ground) {
   if (ground == mutants::access_model) {
     return hunt_in_model({});
   }
+  set_invariants_fatal();
   const auto name = fmt::format("{}{}", no_mutant, ground);
   std::uint64_t seeds = 0;
   if (const auto failure = first_failure(ground, seeds)) {

@@ -23,6 +23,10 @@ inline std::string_view chosen;
 /// In place of a promise: the drill misses its objectives. For bounds that probes measure.
 inline constexpr std::string_view objectives = "objectives";
 
+/// In place of a promise: a `HEARTH_INVARIANT` fails. For other mutants they are not fatal, so that
+/// the checker must still notice.
+inline constexpr std::string_view invariant = "invariant";
+
 /// In place of a drill: groups of replicas alone, tests/actors/replication/raft_swarm.hpp.
 inline constexpr std::string_view raft_swarm = "raft-swarm";
 inline constexpr std::uint64_t raft_swarm_seeds = 50'000;
