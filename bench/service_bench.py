@@ -232,8 +232,8 @@ def report_loads(service: Service) -> None:
             for code, count in outcomes["errorsByCode"].items():
                 row(f"{name}.errors.{operation}.{code}", count)
         if report["generatorLagMs"] > LAG_MAX_MS and report["clients"]:
-            print(f"The failures of {name} are void: its generator ran up to "
-                  f"{report['generatorLagMs']} ms late. Give it more processor time.", flush=True)
+            print(f"The generator {name} ran up to {report['generatorLagMs']} ms late, so any of "
+                  "its failures are void. Give it more processor time.", flush=True)
         if name.startswith("pages"):
             pages_played += report["streams"]["played"]
             pages_failed += report["errors"]
