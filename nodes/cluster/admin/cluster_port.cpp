@@ -56,7 +56,10 @@ bool ClusterPort::answers(const seal::ListedNode& node) const {
 std::vector<replication::ClusterSurvey> ClusterPort::survey(
     const std::filesystem::path& data) const {
   const auto client = ClusterClient::find(data);
-  auto surveys = client ? client.value().survey_all() : client.error();
+  if (!client) {
+    return {};
+  }
+  auto surveys = client.value().survey_all();
   return surveys ? std::move(surveys.value()) : std::vector<replication::ClusterSurvey>();
 }
 

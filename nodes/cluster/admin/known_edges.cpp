@@ -125,21 +125,19 @@ Result<void> sign_edges(const fs::path& directory, const seal::NodeList& staying
   if (edges.empty()) {
     return {};
   }
-  const auto signer = load_identity(directory / "identity");
-  if (signer && staying.find(signer.value().id) == nullptr) {
+  HEARTH_TRY_VALUE(signer, load_identity(directory / "identity"));
+  if (staying.find(signer.id) == nullptr) {
     return Error{ErrorCode::value_invalid,
                  "this directory's permits would end too: type this at a directory that stays"};
   }
-  auto done = signer ? make_folder(directory / waiting_permits_folder) : signer.error();
+  HEARTH_TRY(make_folder(directory / waiting_permits_folder));
   std::vector<fs::path> awaited;
   for (const auto& each : edges) {
     const auto file = waiting_permit(directory, each.edge);
     if (!is_there(file)) {
       awaited.push_back(file);
     }
-    if (done = done ? issue_edge_permit(directory, each.edge, each.service, file) : done; !done) {
-      return done;
-    }
+    HEARTH_TRY(issue_edge_permit(directory, each.edge, each.service, file));
     write_stderr(fmt::format("The edge {:.8} is signed anew.\n", to_text(each.edge)));
   }
   constexpr int look_pause_ms = 100;

@@ -60,25 +60,20 @@ Result<void> choose_nodes(const RootOrder& order, const SignedList& own, RootPla
 }  // namespace
 
 Result<RootPlan> plan_root_change(const RootOrder& order, WallTime now) {
-  const auto cluster = load_cluster(order.folder / cluster_file);
-  const auto own =
-      cluster ? load_node_list(order.folder / "node_list", cluster.value()) : cluster.error();
-  if (!own) {
-    return own.error();
-  }
+  HEARTH_TRY_VALUE(cluster, load_cluster(order.folder / cluster_file));
+  HEARTH_TRY_VALUE(own, load_node_list(order.folder / "node_list", cluster));
   RootPlan plan;
-  plan.cluster = cluster.value();
-  plan.newest =
-      refresh_node_list(newest_node_list(own.value(), order.folder / "directory", plan.cluster),
-                        plan.cluster, order.folder, Refresh::thorough);
+  plan.cluster = cluster;
+  plan.newest = refresh_node_list(newest_node_list(own, order.folder / "directory", plan.cluster),
+                                  plan.cluster, order.folder, Refresh::thorough);
   const auto generation = seal::generation_of(plan.newest.bytes);
   if (plan.cluster.roots.size() != seal::roots_per_generation ||
       generation == seal::root_changes_max) {
     return Error{ErrorCode::value_invalid,
                  "root keys can be replaced only if cluster.toml names two, and at most 64 times"};
   }
-  if (auto loaded = order.kept.empty() ? Result<void>() : load_present_keys(order, plan); !loaded) {
-    return loaded.error();
+  if (!order.kept.empty()) {
+    HEARTH_TRY(load_present_keys(order, plan));
   }
   // The delegation and the invitation of a list that the removed key may have signed are not taken.
   const bool is_of_kept_key =
@@ -86,17 +81,17 @@ Result<RootPlan> plan_root_change(const RootOrder& order, WallTime now) {
       seal::verify_node_list(seal::split_root_changes(plan.newest.bytes).list,
                              {plan.present.back().keys.signing}, WallTime{})
           .ok();
-  const bool is_doubted = !is_of_kept_key && seal::root_list_of(plan.newest.bytes) !=
-                                                 seal::root_list_of(own.value().bytes);
-  plan.next = is_doubted ? own.value().list : plan.newest.list;
+  const bool is_doubted =
+      !is_of_kept_key && seal::root_list_of(plan.newest.bytes) != seal::root_list_of(own.bytes);
+  plan.next = is_doubted ? own.list : plan.newest.list;
   if (is_server_folder(order.folder) && !plan.next.is_delegated()) {
     plan.next.lease = node_list_life;
   }
   plan.next.serial = seal::first_serial_of(generation + 1);
   plan.next.revision = 0;
   plan.next.not_after = next_expiry(plan.next, now);
-  const auto chosen = choose_nodes(order, own.value(), plan);
-  return chosen ? Result<RootPlan>(std::move(plan)) : chosen.error();
+  HEARTH_TRY(choose_nodes(order, own, plan));
+  return plan;
 }
 
 std::function<bool(const seal::ListedNode&)> running_directories(
@@ -114,20 +109,16 @@ std::function<bool(const seal::ListedNode&)> running_directories(
 
 Result<SignedList> sign_root_change(const RootOrder& order, const RootPlan& plan) {
   const bool is_lost = plan.present.empty();
-  if (auto made = is_lost ? make_folder(order.out) : Result<void>(); !made) {
-    return made.error();
+  if (is_lost) {
+    HEARTH_TRY(make_folder(order.out));
   }
   // The key that stays signs the list, because releases that cannot follow the change know it.
-  const auto signer =
-      is_lost ? create_identity(order.out / root_files.front()) : Result(plan.present.back());
-  const auto added =
-      signer ? create_identity(is_lost ? order.out / root_files.back() : order.out) : signer;
-  if (!added) {
-    return added.error();
-  }
-  const auto chain = seal::add_root_change(plan.newest.bytes, plan.cluster.roots, plan.present,
-                                           {signer.value(), added.value()});
-  const auto list = seal::sign_node_list(plan.next, signer.value().signing_seed);
+  HEARTH_TRY_VALUE(signer, is_lost ? create_identity(order.out / root_files.front())
+                                   : Result(plan.present.back()));
+  HEARTH_TRY_VALUE(added, create_identity(is_lost ? order.out / root_files.back() : order.out));
+  const auto chain =
+      seal::add_root_change(plan.newest.bytes, plan.cluster.roots, plan.present, {signer, added});
+  const auto list = seal::sign_node_list(plan.next, signer.signing_seed);
   return SignedList{seal::with_root_changes(list, chain), plan.next};
 }
 

@@ -139,18 +139,18 @@ struct Execution {
   }
 
   [[nodiscard]] Result<void> put_in_force(const trust::Nodes& nodes) {
-    auto newest = unchanged_list();
-    auto list = newest ? signer.sign(newest.value(), nodes) : newest.error();
+    HEARTH_TRY_VALUE(newest, unchanged_list());
+    auto list = signer.sign(newest, nodes);
     if (!list) {
       // A repeated command has used up the request's interim list.
-      const bool is_in_force = newest && !change.offline.empty() && nodes != plan.after &&
-                               trust::same_entries(nodes, expected);
+      const bool is_in_force =
+          !change.offline.empty() && nodes != plan.after && trust::same_entries(nodes, expected);
       return is_in_force ? Result<void>() : list.error();
     }
-    newest.value().list.nodes = trust::without(newest.value().list.nodes, plan.leaving);
+    newest.list.nodes = trust::without(newest.list.nodes, plan.leaving);
     expected = nodes;
     return directory.publish(std::move(list.value()),
-                             change.named.is_stolen ? std::nullopt : std::optional(newest.value()));
+                             change.named.is_stolen ? std::nullopt : std::optional(newest));
   }
 
   [[nodiscard]] Result<void> take(Step step) {
@@ -173,16 +173,12 @@ struct Execution {
   [[nodiscard]] Result<void> run() {
     HEARTH_TRY(trust::record_retired(directory.folder, plan.leaving));
     for (const auto step : plan.steps) {
-      auto done = take(step);
-      done = done ? trust::record_nodes(directory.folder, expected, facts.vouched,
-                                        change.named.joining)
-                  : done;
-      if (!done) {
-        return done;
-      }
+      HEARTH_TRY(take(step));
+      HEARTH_TRY(
+          trust::record_nodes(directory.folder, expected, facts.vouched, change.named.joining));
     }
-    const auto newest = unchanged_list();
-    return newest ? Result<void>() : newest.error();
+    HEARTH_TRY(unchanged_list());
+    return {};
   }
 };
 
@@ -190,24 +186,26 @@ struct Execution {
 
 Result<trust::Nodes> change_servers(const LocalDirectory& directory, const ServerChange& change) {
   const auto deadline = steady_now() + election_timeout;
-  auto facts = directory.facts();
-  auto planned = facts ? trust::plan_change(change.named, facts.value()) : facts.error();
+  ClusterFacts facts;
+  const auto plan_with_fresh_facts = [&]() -> Result<ChangePlan> {
+    HEARTH_TRY_VALUE(fresh, directory.facts());
+    facts = std::move(fresh);
+    return trust::plan_change(change.named, facts);
+  };
+  auto planned = plan_with_fresh_facts();
   while (!planned && kind_of(planned.error().code) == ErrorKind::transient &&
          directory.port->wait_to_retry(deadline)) {
-    facts = directory.facts();
-    planned = facts ? trust::plan_change(change.named, facts.value()) : facts.error();
+    planned = plan_with_fresh_facts();
   }
-  if (!planned) {
-    return planned.error();
-  }
+  HEARTH_TRY(planned);
   const auto& plan = planned.value();
-  const auto& newest = facts.value().newest;
+  const auto& newest = facts.newest;
   const bool signs = plan.has(Step::sign_final);
   if (signs) {
-    write_stderr(fmt::format("The node list of {} changes:\n{}{}", directory.cluster.name,
-                             trust::change_text(plan.before, plan.after, facts.value().vouched),
-                             consequences_text(plan, facts.value(), change.named.is_stolen,
-                                               directory.can_keep_members())));
+    write_stderr(fmt::format(
+        "The node list of {} changes:\n{}{}", directory.cluster.name,
+        trust::change_text(plan.before, plan.after, facts.vouched),
+        consequences_text(plan, facts, change.named.is_stolen, directory.can_keep_members())));
   }
   if (!signs) {
     write_stderr("The node list needs no change.\n");
@@ -224,23 +222,21 @@ Result<trust::Nodes> change_servers(const LocalDirectory& directory, const Serve
                  ? ChangeSigner::with_key(directory, change.root, newest)
                  : ChangeSigner::with_request(directory, change.offline, newest, plan);
   }
-  if (!signer) {
-    return signer.error();
+  HEARTH_TRY(signer);
+  HEARTH_TRY_VALUE(
+      edges, change.named.leaving.empty()
+                 ? std::vector<fleet::KnownEdge>()
+                 : choose_edges(known_edges(directory.data), {0, {}, plan.after}, change.edges));
+  if (change.is_dry_run) {
+    return plan.after;
   }
-  const auto edges = change.named.leaving.empty() ? std::vector<fleet::KnownEdge>()
-                                                  : choose_edges(known_edges(directory.data),
-                                                                 {0, {}, plan.after}, change.edges);
-  if (!edges || change.is_dry_run) {
-    return edges ? Result(plan.after) : edges.error();
-  }
-  const bool is_plain =
-      plan.leaving.empty() && trust::without(plan.before, facts.value().vouched).empty();
+  const bool is_plain = plan.leaving.empty() && trust::without(plan.before, facts.vouched).empty();
   if (signs && !is_plain && !change.confirm()) {
     return Error{ErrorCode::value_invalid, "nothing was changed"};
   }
-  auto done = keep_edges(directory, plan, edges.value(), change.named.is_stolen);
-  done = done ? Execution{directory, change, facts.value(), plan, signer.value()}.run() : done;
-  return done ? Result(plan.after) : done.error();
+  HEARTH_TRY(keep_edges(directory, plan, edges, change.named.is_stolen));
+  HEARTH_TRY(Execution{directory, change, facts, plan, signer.value()}.run());
+  return plan.after;
 }
 
 }  // namespace hearth::cli

@@ -59,24 +59,16 @@ Result<std::uint64_t> saved_quota(const ServerFiles& files) {
   if (saved == files.end()) {
     return std::uint64_t{0};
   }
-  auto file = ScratchFile::create();
-  const auto written =
-      file ? file.value().append(Bytes(saved->second.begin(), saved->second.end())) : file.error();
-  if (!written) {
-    return written.error();
-  }
-  const auto cluster = load_cluster(file.value().path());
+  HEARTH_TRY_VALUE(file, ScratchFile::create());
+  HEARTH_TRY(file.append(Bytes(saved->second.begin(), saved->second.end())));
+  const auto cluster = load_cluster(file.path());
   return cluster ? cluster.value().quota_bytes : 0;
 }
 
 Result<ServerEntry> successor_entry(const Successor& successor, const seal::NodeList& lost) {
-  const auto directory = init_node_folder(successor.folder / "directory", "directory");
-  const auto super_peer =
-      directory ? init_node_folder(successor.folder / "super-peer", "super-peer") : directory;
-  if (!super_peer) {
-    return super_peer.error();
-  }
-  ServerEntry entry{successor.address, {}, directory.value().keys, super_peer.value().keys};
+  HEARTH_TRY_VALUE(directory, init_node_folder(successor.folder / "directory", "directory"));
+  HEARTH_TRY_VALUE(super_peer, init_node_folder(successor.folder / "super-peer", "super-peer"));
+  ServerEntry entry{successor.address, {}, directory.keys, super_peer.keys};
   entry.region = entry.own_region();
   for (const auto& server : servers_of(lost)) {
     entry.region = server.address == entry.address ? server.region : entry.region;
@@ -180,12 +172,10 @@ Result<void> restore_server_files(const fs::path& server, const ServerFiles& fil
 Result<seal::NodeList> rebuild_server(const Successor& successor, Cluster cluster,
                                       const SignedList& lost, const ServerFiles& files,
                                       WallTime now) {
-  const auto quota = cluster.quota_bytes > 0 ? Result(cluster.quota_bytes) : saved_quota(files);
-  const auto entry = quota ? successor_entry(successor, lost.list) : quota.error();
-  if (!entry) {
-    return entry.error();
-  }
-  cluster.quota_bytes = quota.value();
+  HEARTH_TRY_VALUE(quota,
+                   cluster.quota_bytes > 0 ? Result(cluster.quota_bytes) : saved_quota(files));
+  HEARTH_TRY_VALUE(entry, successor_entry(successor, lost.list));
+  cluster.quota_bytes = quota;
   if (cluster.founders.empty()) {  // A household's copy. The successor must not become a founder.
     for (const auto& server : servers_of(lost.list)) {
       cluster.founders.push_back(server.id());
@@ -197,10 +187,12 @@ Result<seal::NodeList> rebuild_server(const Successor& successor, Cluster cluste
   // Households may follow a list that was signed after the last export, or by an earlier restore.
   order.serial_least = static_cast<std::uint64_t>(
       std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch()).count());
-  auto written = save_cluster(order.cluster, cluster);
-  written = written && !is_there(order.list) ? write_file(order.list, lost.bytes, 0644) : written;
-  auto done = written ? trust::sign_nodes(order, entry.value().nodes(), now) : written.error();
-  return done ? Result<seal::NodeList>(std::move(done.value().list)) : done.error();
+  HEARTH_TRY(save_cluster(order.cluster, cluster));
+  if (!is_there(order.list)) {
+    HEARTH_TRY(write_file(order.list, lost.bytes, 0644));
+  }
+  HEARTH_TRY_VALUE(renewed, trust::sign_nodes(order, entry.nodes(), now));
+  return std::move(renewed.list);
 }
 
 }  // namespace hearth::cli::exports

@@ -68,24 +68,20 @@ Result<void> ServerFolder::found(const fs::path& path, const ServerEntry& server
                              "restore that file from a backup",
                              path.string())};
   }
-  auto made = trust::make_trust_root(path, role, Cluster{}.groups);
-  if (!made) {
-    return made.error();
-  }
-  auto& cluster = made.value();
+  HEARTH_TRY_VALUE(cluster, trust::make_trust_root(path, role, Cluster{}.groups));
   const auto invitation =
       invitation_to({server}, cluster, {}, seal::random_id<seal::SignUpSecret>());
   cluster.name = cluster_name_of(invitation.roots);
-  auto saved = save_cluster(path / trust::cluster_file, cluster);
-  saved = saved ? save_invitation(path, invitation) : saved;
+  HEARTH_TRY(save_cluster(path / trust::cluster_file, cluster));
+  HEARTH_TRY(save_invitation(path, invitation));
   const trust::ListOrder order{path / trust::cluster_file,
                                path / trust::root_files.front(),
                                path / server_list_file,
                                trust::node_list_life,
                                true,
                                seal::sign_up_key_of(invitation.secret)};
-  const auto done = saved ? trust::sign_nodes(order, server.nodes(), now) : saved.error();
-  return done ? Result<void>() : done.error();
+  HEARTH_TRY(trust::sign_nodes(order, server.nodes(), now));
+  return {};
 }
 
 Result<void> ServerFolder::join(const fs::path& path, const Invitation& invitation) {
@@ -96,26 +92,21 @@ Result<void> ServerFolder::join(const fs::path& path, const Invitation& invitati
     kept.secret = known.value().invitation().value().secret;
     return account::join_cluster(kept, path);
   }
-  const auto joined = account::join_cluster(invitation, path);
-  auto folder = joined ? open(path) : joined.error();
-  if (!folder) {
-    return folder.error();
-  }
-  auto& cluster = folder.value().cluster_;
+  HEARTH_TRY(account::join_cluster(invitation, path));
+  HEARTH_TRY_VALUE(folder, open(path));
+  auto& cluster = folder.cluster_;
   if (!cluster.founders.empty()) {
     return {};
   }
   // All that a directory that joins must know of the founders is that it is not one of them.
-  for (const auto& server : servers_of(folder.value().list())) {
+  for (const auto& server : servers_of(folder.list())) {
     cluster.founders.push_back(server.id());
   }
   return save_cluster(path / trust::cluster_file, cluster);
 }
 
 Result<ServerFolder> ServerFolder::open(const fs::path& path) {
-  if (auto owned = check_owner(path); !owned) {
-    return owned.error();
-  }
+  HEARTH_TRY(check_owner(path));
   if (const auto found = role_of_folder(path); !found || found.value() != role) {
     return Error{
         ErrorCode::not_found,
@@ -123,21 +114,14 @@ Result<ServerFolder> ServerFolder::open(const fs::path& path) {
                     "with the same --data",
                     path.string())};
   }
-  auto cluster = load_cluster(path / trust::cluster_file);
-  const auto filed =
-      cluster ? load_node_list(path / server_list_file, cluster.value()) : cluster.error();
-  if (!filed) {
-    return filed.error();
+  HEARTH_TRY_VALUE(cluster, load_cluster(path / trust::cluster_file));
+  HEARTH_TRY_VALUE(filed, load_node_list(path / server_list_file, cluster));
+  auto nodes = refresh_node_list(newest_node_list(filed, path / "directory", cluster), cluster,
+                                 path, Refresh::thorough);
+  if (nodes.bytes != filed.bytes) {
+    HEARTH_TRY(write_file(path / server_list_file, nodes.bytes, 0644));
   }
-  auto nodes =
-      refresh_node_list(newest_node_list(filed.value(), path / "directory", cluster.value()),
-                        cluster.value(), path, Refresh::thorough);
-  if (nodes.bytes != filed.value().bytes) {
-    if (auto written = write_file(path / server_list_file, nodes.bytes, 0644); !written) {
-      return written.error();
-    }
-  }
-  return ServerFolder(path, std::move(cluster.value()), std::move(nodes));
+  return ServerFolder(path, std::move(cluster), std::move(nodes));
 }
 
 std::optional<ServerEntry> ServerFolder::find(const NodeId& directory) const {
@@ -160,27 +144,21 @@ Result<void> ServerFolder::sign_own_entry(const ServerEntry& self, const fs::pat
   const auto after = with_server(before, self);
   const auto vouched = trust::vouched_nodes(path_, nodes_);
   write_stderr("The node list changes:\n" + trust::change_text(before.nodes, after, vouched));
-  const auto key = trust::load_root(root, cluster_, nodes_.bytes);
-  auto next = key ? trust::sign_change(nodes_, after, key.value(), now) : key.error();
-  if (!next) {
-    return next.error();
-  }
+  HEARTH_TRY_VALUE(key, trust::load_root(root, cluster_, nodes_.bytes));
+  HEARTH_TRY_VALUE(next, trust::sign_change(nodes_, after, key, now));
   HEARTH_TRY_VALUE(directory, load_identity(path_ / "directory" / "identity"));
-  nodes_ = trust::keep_amended_keys(nodes_, std::move(next.value()), directory);
-  const auto written = write_file(path_ / server_list_file, nodes_.bytes, 0644);
-  return written ? trust::record_nodes(path_, after, vouched, self.nodes()) : written;
+  nodes_ = trust::keep_amended_keys(nodes_, std::move(next), directory);
+  HEARTH_TRY(write_file(path_ / server_list_file, nodes_.bytes, 0644));
+  return trust::record_nodes(path_, after, vouched, self.nodes());
 }
 
 Result<void> ServerFolder::amend(seal::NodeList amended) {
   ++amended.revision;
-  const auto directory = load_identity(path_ / "directory" / "identity");
-  auto bytes = directory ? seal::amend_node_list(nodes_.bytes, amended, directory.value())
-                         : directory.error();
-  auto written = bytes ? write_file(path_ / server_list_file, bytes.value(), 0644) : bytes.error();
-  if (written) {
-    nodes_ = {std::move(bytes.value()), std::move(amended)};
-  }
-  return written;
+  HEARTH_TRY_VALUE(directory, load_identity(path_ / "directory" / "identity"));
+  HEARTH_TRY_VALUE(bytes, seal::amend_node_list(nodes_.bytes, amended, directory));
+  HEARTH_TRY(write_file(path_ / server_list_file, bytes, 0644));
+  nodes_ = {std::move(bytes), std::move(amended)};
+  return {};
 }
 
 Result<void> ServerFolder::wait_until_followed(const SignedList& before) const {
@@ -218,11 +196,10 @@ Result<void> ServerFolder::replace_invitation() {
   const auto secret = seal::random_id<seal::SignUpSecret>();
   auto amended = list();
   amended.sign_up_key = seal::sign_up_key_of(secret);
-  auto done = amend(std::move(amended));
-  done = done ? save_invitation(path_,
-                                invitation_to(servers_of(list()), cluster_, nodes_.bytes, secret))
-              : done;
-  return done ? wait_until_followed(before) : done;
+  HEARTH_TRY(amend(std::move(amended)));
+  HEARTH_TRY(
+      save_invitation(path_, invitation_to(servers_of(list()), cluster_, nodes_.bytes, secret)));
+  return wait_until_followed(before);
 }
 
 }  // namespace hearth::cli

@@ -60,32 +60,26 @@ Result<fleet::Joined> run_request(const seal::Identity& client, fleet::JoinMachi
 }  // namespace
 
 Result<JoinClient> JoinClient::open(const NodeOptions& node, MemberOptions options, Role role) {
-  const auto token = first_token(options.tokens);
-  auto cluster = token ? load_cluster(node.cluster) : token.error();
-  auto configured = cluster ? load_node_list(node.node_list, cluster.value()) : cluster.error();
-  if (!configured) {
-    return configured.error();
-  }
+  HEARTH_TRY(first_token(options.tokens));
+  HEARTH_TRY_VALUE(cluster, load_cluster(node.cluster));
+  HEARTH_TRY_VALUE(configured, load_node_list(node.node_list, cluster));
   JoinClient client;
-  client.cluster_ = std::move(cluster.value());
-  client.known_ = newest_node_list(std::move(configured.value()), node.data, client.cluster_);
+  client.cluster_ = std::move(cluster);
+  client.known_ = newest_node_list(std::move(configured), node.data, client.cluster_);
   if (!client.known_.list.is_delegated()) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("{} is not delegated, so no directory can admit this node: sign it "
                              "with `hearth cluster sign --delegate`",
                              node.node_list.string())};
   }
-  auto self = init_node_folder(node.data, role == Role::super_peer ? "super-peer" : "edge");
-  const auto followed = self ? follow_node_list(node.data, client.cluster_, client.known_.list,
-                                                seal::generation_of(client.known_.bytes))
-                             : self.error();
-  if (!followed) {
-    return followed.error();
-  }
+  HEARTH_TRY_VALUE(self,
+                   init_node_folder(node.data, role == Role::super_peer ? "super-peer" : "edge"));
+  HEARTH_TRY(follow_node_list(node.data, client.cluster_, client.known_.list,
+                              seal::generation_of(client.known_.bytes)));
   if (auto permit = read_file(options.permit, limits::ticket_bytes_max)) {
     client.permit_ = std::move(permit.value());
   }
-  client.self_ = std::move(self.value());
+  client.self_ = std::move(self);
   client.options_ = std::move(options);
   client.role_ = role;
   client.region_ = node.region;

@@ -103,7 +103,9 @@ void FleetMember::leave() {
     return;
   }
   auto left = client_->leave();
-  left = left ? store_node_list(node_.data, client_->list()) : left;
+  if (left) {
+    left = store_node_list(node_.data, client_->list());
+  }
   if (left) {
     logs::info("fleet.left", "this super-peer is no longer listed");
   } else {

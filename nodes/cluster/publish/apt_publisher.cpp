@@ -69,16 +69,13 @@ class AptPublisher {
       : store_(store), order_(order), tools_(std::move(folder)) {}
 
   Result<Published> publish() {
-    auto done = choose_key();
-    done = done ? index_new_packages() : done;
-    const auto before = done ? published_before() : done.error();
-    const auto all = before ? merged_with(before.value()) : before.error();
-    done = all ? upload(all.value()) : all.error();
-    if (!done) {
-      return done.error();
-    }
-    remove_unlisted(all.value(), before.value());
-    result_.packages = all.value().size();
+    HEARTH_TRY(choose_key());
+    HEARTH_TRY(index_new_packages());
+    HEARTH_TRY_VALUE(before, published_before());
+    HEARTH_TRY_VALUE(all, merged_with(before));
+    HEARTH_TRY(upload(all));
+    remove_unlisted(all, before);
+    result_.packages = all.size();
     return result_;
   }
 
@@ -114,11 +111,8 @@ class AptPublisher {
 
   /// Each package lies in the pool under its hash, so an object never changes.
   Result<site::Package> index_package(const fs::path& file) const {
-    const auto bytes = read_file(file, site::package_bytes_max);
-    if (!bytes) {
-      return bytes.error();
-    }
-    const auto hash = store::sha256_hex(bytes.value());
+    HEARTH_TRY_VALUE(bytes, read_file(file, site::package_bytes_max));
+    const auto hash = store::sha256_hex(bytes);
     const auto folder = "pool/" + hash.substr(0, 16);
     auto name = file.filename().replace_extension(is_tarball(file) ? ".gz" : ".deb").string();
     const auto is_odd = [](unsigned char c) {
@@ -126,28 +120,32 @@ class AptPublisher {
     };
     std::replace_if(name.begin(), name.end(), is_odd, '_');
     const auto path = folder + "/" + name;
-    auto done = make_folder(tools_.path(folder));
-    done = done ? write_file(tools_.path(path), bytes.value(), 0644) : done;
-    if (done && is_tarball(file)) {
-      const auto intact = tools_.run({"gzip", "--test", path}, "gzip");
-      const auto listed =
-          intact ? site::parse_packages(tarball_stanza({path, bytes.value().size(), hash}))
-                 : intact.error();
-      return listed ? Result(listed.value().front())
-                    : Error{ErrorCode::value_invalid,
-                            file.string() + " is not a complete tarball: build or copy it again"};
+    const auto incomplete = [&file](std::string_view kind) {
+      return Error{
+          ErrorCode::value_invalid,
+          fmt::format("{} is not a complete {}: build or copy it again", file.string(), kind)};
+    };
+    auto copied = make_folder(tools_.path(folder));
+    if (copied) {
+      copied = write_file(tools_.path(path), bytes, 0644);
+    }
+    if (copied && is_tarball(file)) {
+      if (!tools_.run({"gzip", "--test", path}, "gzip")) {
+        return incomplete("tarball");
+      }
+      const auto listed = site::parse_packages(tarball_stanza({path, bytes.size(), hash}));
+      return listed ? Result(listed.value().front()) : incomplete("tarball");
     }
     const auto stanza =
-        done ? tools_.run({"apt-ftparchive", "packages", path}, "apt-utils") : done.error();
-    if (!stanza && stanza.error().code != ErrorCode::value_invalid) {
-      return stanza.error();
+        copied ? tools_.run({"apt-ftparchive", "packages", path}, "apt-utils") : copied.error();
+    if (!stanza) {
+      return stanza.error().code == ErrorCode::value_invalid ? incomplete("Debian package")
+                                                             : stanza.error();
     }
-    const auto parsed = stanza ? site::parse_packages(stanza.value()) : stanza.error();
-    const auto whole = parsed ? tools_.run({"dpkg-deb", "--contents", path}, "dpkg") : stanza;
-    if (!parsed || parsed.value().size() != 1 || !whole) {
-      return Error{ErrorCode::value_invalid,
-                   fmt::format("{} is not a complete Debian package: build or copy it again",
-                               file.string())};
+    const auto parsed = site::parse_packages(stanza.value());
+    if (!parsed || !tools_.run({"dpkg-deb", "--contents", path}, "dpkg") ||
+        parsed.value().size() != 1) {
+      return incomplete("Debian package");
     }
     return parsed.value().front();
   }
@@ -178,12 +176,7 @@ class AptPublisher {
     if (!fetched && fetched.error().code != ErrorCode::object_damaged) {
       return fetched.error().code == ErrorCode::not_found ? Result(Packages()) : fetched.error();
     }
-    const auto release = fetched ? tools_.run({"gpgv", "--keyring", tools_.path("signer.gpg"),
-                                               "--output", "-", signed_text},
-                                              "gpgv")
-                                 : fetched.error();
-    const auto indexes = release ? site::parse_release(release.value()) : release.error();
-    auto packages = indexes ? listed_packages(indexes.value()) : indexes.error();
+    auto packages = fetched ? listed_packages(signed_text) : fetched.error();
     const auto code = packages ? ErrorCode::none : packages.error().code;
     if (code == ErrorCode::value_invalid || code == ErrorCode::object_damaged) {
       return Error{ErrorCode::already_exists,
@@ -194,7 +187,11 @@ class AptPublisher {
     return packages;
   }
 
-  Result<Packages> listed_packages(const std::vector<site::IndexedFile>& indexes) const {
+  Result<Packages> listed_packages(const std::string& signed_text) const {
+    HEARTH_TRY_VALUE(release, tools_.run({"gpgv", "--keyring", tools_.path("signer.gpg"),
+                                          "--output", "-", signed_text},
+                                         "gpgv"));
+    HEARTH_TRY_VALUE(indexes, site::parse_release(release));
     std::string text;
     for (const auto& index : indexes) {
       if (!index.lists_packages()) {
@@ -239,50 +236,45 @@ class AptPublisher {
     for (const auto& package : packages) {
       (package.name == site::tarball_package ? tarballs : listing) += package.stanza + "\n\n";
     }
-    auto done = write_file(tools_.path("Packages"), listing, 0644);
-    done = done && !tarballs.empty() ? write_file(tools_.path(site::tarball_index), tarballs, 0644)
-                                     : done;
+    HEARTH_TRY(write_file(tools_.path("Packages"), listing, 0644));
+    if (!tarballs.empty()) {
+      HEARTH_TRY(write_file(tools_.path(site::tarball_index), tarballs, 0644));
+    }
     std::vector<std::string> command{"apt-ftparchive", "release", "."};
     for (const auto* field : {"Origin=Hearth", "Label=Hearth", "Acquire-By-Hash=yes", "MD5=false",
                               "SHA1=false", "SHA512=false", "Patterns::=Tarballs"}) {
       command.push_back(std::string("-oAPT::FTPArchive::Release::") + field);
     }
-    auto said = done ? tools_.run(command, "apt-utils") : done.error();
-    done = said ? write_file(tools_.path("Release"), said.value(), 0644) : said.error();
-    said = done ? tools_.run(
-                      {"gpg", "--batch", "--local-user", result_.fingerprint, "--digest-algo",
-                       "SHA512", "--output", site::signed_release_file, "--clearsign", "Release"},
-                      "gpg")
-                : done.error();
-    said = said ? tools_.run({"gpg", "--batch", "--armor", "--output", site::public_key_file,
-                              "--export", result_.fingerprint},
-                             "gpg")
-                : said;
-    return said ? Result<void>() : said.error();
+    HEARTH_TRY_VALUE(release, tools_.run(command, "apt-utils"));
+    HEARTH_TRY(write_file(tools_.path("Release"), release, 0644));
+    HEARTH_TRY(
+        tools_.run({"gpg", "--batch", "--local-user", result_.fingerprint, "--digest-algo",
+                    "SHA512", "--output", site::signed_release_file, "--clearsign", "Release"},
+                   "gpg"));
+    HEARTH_TRY(tools_.run({"gpg", "--batch", "--armor", "--output", site::public_key_file,
+                           "--export", result_.fingerprint},
+                          "gpg"));
+    return {};
   }
 
   Result<void> upload(const Packages& packages) const {
-    auto done = write_indexes(packages);
-    const auto listing =
-        done ? read_file(tools_.path("Packages"), site::index_bytes_max) : done.error();
-    if (!listing) {
-      return listing.error();
-    }
-    const auto put = [this, &done](const std::string& path, const std::string& file) {
-      done = done ? store_.put_file(object_of(path), tools_.path(file), upload_call) : done;
+    HEARTH_TRY(write_indexes(packages));
+    HEARTH_TRY_VALUE(listing, read_file(tools_.path("Packages"), site::index_bytes_max));
+    const auto put = [this](const std::string& path, const std::string& file) {
+      return store_.put_file(object_of(path), tools_.path(file), upload_call);
     };
     for (const auto& package : result_.added) {
-      put(package.file.path, package.file.path);
+      HEARTH_TRY(put(package.file.path, package.file.path));
     }
-    put(site::IndexedFile{{}, 0, store::sha256_hex(listing.value())}.by_hash(), "Packages");
+    HEARTH_TRY(put(site::IndexedFile{{}, 0, store::sha256_hex(listing)}.by_hash(), "Packages"));
     if (const auto tarballs = read_file(tools_.path(site::tarball_index), site::index_bytes_max)) {
-      put(site::IndexedFile{{}, 0, store::sha256_hex(tarballs.value())}.by_hash(),
-          site::tarball_index);
+      HEARTH_TRY(put(site::IndexedFile{{}, 0, store::sha256_hex(tarballs.value())}.by_hash(),
+                     site::tarball_index));
     }
     for (const auto* file : {"Packages", site::public_key_file, site::signed_release_file}) {
-      put(file, file);
+      HEARTH_TRY(put(file, file));
     }
-    return done;
+    return {};
   }
 
   /// What the previous index names stays until the next time, for edges that are copying it. A

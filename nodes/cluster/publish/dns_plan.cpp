@@ -98,13 +98,12 @@ Result<void> assign(std::vector<DnsRegion>& regions, const std::vector<std::stri
 
 /// A server of `hearth serve` has its edge at the address of its super-peer.
 Result<void> add_listed_hosts(DnsRegion& region, const seal::NodeList& nodes) {
-  Result<void> done;
   for (const auto& node : nodes.nodes) {
     if (node.role == Role::super_peer && node.region == region.name) {
-      done = done ? add_edge(region, node.control.front().host) : done;
+      HEARTH_TRY(add_edge(region, node.control.front().host));
     }
   }
-  return done;
+  return {};
 }
 
 Result<void> check_regions(const std::vector<DnsRegion>& regions, bool has_geoip) {
@@ -174,27 +173,23 @@ Result<void> add_servers(DnsPlan& plan, const DnsFlags& flags) {
 }  // namespace
 
 Result<DnsPlan> plan_dns(const seal::NodeList& nodes, const DnsFlags& flags) {
-  const auto service = parse_edge_domain(flags.domain);
-  if (!service) {
-    return service.error();
-  }
-  DnsPlan plan{service.value().domain, service.value().port, nodes.serial};
+  HEARTH_TRY_VALUE(service, parse_edge_domain(flags.domain));
+  DnsPlan plan{service.domain, service.port, nodes.serial};
   for (const auto& node : nodes.nodes) {
     if (node.role == Role::super_peer && region_named(plan.regions, node.region) == nullptr) {
       plan.regions.push_back({node.region});
     }
   }
-  auto done = assign(plan.regions, flags.edges, add_edge);
-  done = done ? assign(plan.regions, flags.networks, add_network) : done;
-  done = done ? assign(plan.regions, flags.locations, set_location) : done;
-  done = done ? check_regions(plan.regions, !flags.geoip.empty()) : done;
-  done = done ? check_geoip(flags.geoip) : done;
-  done = done ? add_servers(plan, flags) : done;
+  HEARTH_TRY(assign(plan.regions, flags.edges, add_edge));
+  HEARTH_TRY(assign(plan.regions, flags.networks, add_network));
+  HEARTH_TRY(assign(plan.regions, flags.locations, set_location));
+  HEARTH_TRY(check_regions(plan.regions, !flags.geoip.empty()));
+  HEARTH_TRY(check_geoip(flags.geoip));
+  HEARTH_TRY(add_servers(plan, flags));
   for (auto& region : plan.regions) {
-    done = done && region.addresses.empty() ? add_listed_hosts(region, nodes) : done;
-  }
-  if (!done) {
-    return done.error();
+    if (region.addresses.empty()) {
+      HEARTH_TRY(add_listed_hosts(region, nodes));
+    }
   }
   std::error_code ignored;
   plan.geoip = std::filesystem::absolute(flags.geoip, ignored);

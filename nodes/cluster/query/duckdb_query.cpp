@@ -199,19 +199,16 @@ Result<std::string> find_duckdb() {
 Result<ResultTable> query_table(const DuckDbQuery& query) {
   const auto columns_file = query.folder / "columns.json";
   const auto rows_file = query.folder / "rows.json";
-  const auto ran = run_duckdb(
+  HEARTH_TRY(run_duckdb(
       query,
       fmt::format("COPY (SELECT column_name, column_type FROM (DESCRIBE query_result)) TO {} "
                   "(FORMAT json);\nCOPY (SELECT COLUMNS(*)::VARCHAR FROM query_result) TO {} "
                   "(FORMAT json);\n",
-                  sql_string(columns_file.string()), sql_string(rows_file.string())));
-  const auto columns = ran ? read_rows(columns_file, 2) : ran.error();
-  auto rows = columns ? read_rows(rows_file, columns.value().size()) : columns.error();
-  if (!rows) {
-    return rows.error();
-  }
-  ResultTable table{{}, std::move(rows.value())};
-  for (const auto& column : columns.value()) {
+                  sql_string(columns_file.string()), sql_string(rows_file.string()))));
+  HEARTH_TRY_VALUE(columns, read_rows(columns_file, 2));
+  HEARTH_TRY_VALUE(rows, read_rows(rows_file, columns.size()));
+  ResultTable table{{}, std::move(rows)};
+  for (const auto& column : columns) {
     table.columns.push_back({column[0].value_or(""), is_number_type(column[1].value_or(""))});
   }
   return table;
@@ -219,13 +216,10 @@ Result<ResultTable> query_table(const DuckDbQuery& query) {
 
 Result<std::string> query_json(const DuckDbQuery& query) {
   const auto file = query.folder / "rows.json";
-  const auto ran = run_duckdb(
-      query, fmt::format("COPY query_result TO {} (FORMAT json);\n", sql_string(file.string())));
-  auto lines = ran ? read_output(file) : ran.error();
-  if (!lines) {
-    return lines;
-  }
-  auto rows = strict_json(lines.value());
+  HEARTH_TRY(run_duckdb(
+      query, fmt::format("COPY query_result TO {} (FORMAT json);\n", sql_string(file.string()))));
+  HEARTH_TRY_VALUE(lines, read_output(file));
+  auto rows = strict_json(lines);
   rows.erase(rows.find_last_not_of('\n') + 1);
   std::replace(rows.begin(), rows.end(), '\n', ',');
   return "[" + rows + "]";

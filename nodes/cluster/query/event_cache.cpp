@@ -135,13 +135,11 @@ Result<void> EventCache::fetch_one(const store::ObjectInfo& object, const fs::pa
   if (object.bytes > member_bytes_max) {
     return Error{ErrorCode::object_damaged, "it is larger than any that a server writes"};
   }
-  const auto member = store_.get(object.key, member_bytes_max, {});
-  auto kept = member ? verify_member(object.key, member.value()) : member.error();
-  kept = kept ? write_copy(link, member.value()) : kept;
-  if (kept) {
-    fs::create_hard_link(link, copy, error);  // Another query may have been faster.
-  }
-  return kept;
+  HEARTH_TRY_VALUE(member, store_.get(object.key, member_bytes_max, {}));
+  HEARTH_TRY(verify_member(object.key, member));
+  HEARTH_TRY(write_copy(link, member));
+  fs::create_hard_link(link, copy, error);  // Another query may have been faster.
+  return {};
 }
 
 void EventCache::prune(const std::vector<store::ObjectInfo>& listed) const {

@@ -73,26 +73,20 @@ Result<void> read_renewal(const std::filesystem::path& path, const toml::table& 
 
 Result<edge::CertificatePolicy> load_certificate_policy(const std::filesystem::path& path) {
   using Type = toml::node_type;
-  const auto table = read_toml_file(path, certificate_file_bytes_max);
+  HEARTH_TRY_VALUE(table, read_toml_file(path, certificate_file_bytes_max));
+  HEARTH_TRY(check_toml_keys(
+      path, table,
+      {{"authority", Type::array}, {"renew_before", Type::none}, {"renew_within", Type::string}}));
   edge::CertificatePolicy policy;
-  auto done = table ? check_toml_keys(path, table.value(),
-                                      {{"authority", Type::array},
-                                       {"renew_before", Type::none},
-                                       {"renew_within", Type::string}})
-                    : table.error();
-  if (done = done ? read_renewal(path, table.value(), policy) : done; !done) {
-    return done.error();
-  }
+  HEARTH_TRY(read_renewal(path, table, policy));
   const toml::array none;
-  const auto* listed = table.value()["authority"].as_array();
+  const auto* listed = table["authority"].as_array();
   for (const auto& node : listed != nullptr ? *listed : none) {
-    auto authority = policy.authorities.size() < edge::CertificatePolicy::authorities_max
-                         ? authority_in(path, node)
-                         : toml_error(path, node, "name at most 8 authorities");
-    if (!authority) {
-      return authority.error();
+    if (policy.authorities.size() >= edge::CertificatePolicy::authorities_max) {
+      return toml_error(path, node, "name at most 8 authorities");
     }
-    policy.authorities.push_back(std::move(authority.value()));
+    HEARTH_TRY_VALUE(authority, authority_in(path, node));
+    policy.authorities.push_back(std::move(authority));
   }
   return policy;
 }

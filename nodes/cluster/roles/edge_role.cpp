@@ -58,7 +58,7 @@ std::function<fleet::ServerLoad()> load_of_edge(const NodeProcess& process,
 
 Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOptions& options,
                         Bytes permit, const edge::EdgeService& service) {
-  auto listeners = listen_as_edge(options);
+  HEARTH_TRY_VALUE(listeners, listen_as_edge(options));
   ActorInput<edge::EdgeMachine::External> input;
   const auto is_ready = [&process] { return process.is_ready(); };
   const auto browsers = browsers_within(descriptor_limit(), memory_limit(), conntrack_limit());
@@ -66,18 +66,13 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
       browsers, [&input](edge::EdgeCrowded load) { input.post(load); });
   const auto is_overloaded = [health] { return health->is_overloaded(); };
   const auto name = founding_name(process.signed_list(), process.roots());
-  const auto tunnels = listeners
-                           ? TunnelServer::start(is_listed_server, is_ready, is_overloaded, name)
-                           : listeners.error();
+  HEARTH_TRY_VALUE(tunnels, TunnelServer::start(is_listed_server, is_ready, is_overloaded, name));
   const auto find = [&input](edge::NameWanted wanted) { input.post(std::move(wanted)); };
-  const auto site = tunnels ? start_edge_site(process, options, service, find) : tunnels.error();
-  const auto dump = site ? EventDump::open(process, options.node, "edge") : site.error();
-  if (!dump) {
-    return dump.error();
-  }
-  auto& events = *dump.value();
-  auto ports = site.value()->ports();
-  ports.tunnels = tunnels.value()->port();
+  HEARTH_TRY_VALUE(site, start_edge_site(process, options, service, find));
+  HEARTH_TRY_VALUE(dump, EventDump::open(process, options.node, "edge"));
+  auto& events = *dump;
+  auto ports = site->ports();
+  ports.tunnels = tunnels->port();
   const auto count_refusal = [&metrics = process.metrics(), &events, health](edge::Refusal why) {
     health->on_refused(why);
     const auto reason = edge::refusal_names.at(static_cast<std::size_t>(why));
@@ -85,13 +80,11 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
     events.tally({"refused", {{"kind", "browser"}, {"reason", std::string(reason)}}});
   };
   const auto started_engine = edge::EdgeEngine::start(
-      std::move(listeners.value().sockets), service.domain, descriptor_limit(), browsers,
+      std::move(listeners.sockets), service.domain, descriptor_limit(), browsers,
       {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal, ports,
        proxy_rule(options), [&input](edge::SuperPeerTried trial) { input.post(trial); },
        [&input](edge::CallsCounted calls) { input.post(calls); }});
-  if (!started_engine) {
-    return started_engine.error();
-  }
+  HEARTH_TRY(started_engine);
   auto& engine = *started_engine.value();
   health->watch(engine);
   process.watch(health);
@@ -99,11 +92,11 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
     if (auto* for_engine = std::get_if<edge::EdgeCommand>(&order)) {
       engine.order(std::move(*for_engine));
     } else if (const auto* found = std::get_if<edge::NameFound>(&order)) {
-      site.value()->take(*found);
+      site->take(*found);
     } else {
       engine.set_listening(!std::get<edge::EdgeStatus>(order).is_refused);
       health->take(std::get<edge::EdgeStatus>(order));
-      site.value()->show(std::get<edge::EdgeStatus>(order));
+      site->show(std::get<edge::EdgeStatus>(order));
     }
   };
   auto machine = std::make_shared<edge::EdgeMachine>(edge::EdgeMachine::Config{
@@ -113,10 +106,12 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   member.attach(process, {[&input] { input.post(edge::EdgeLeaving{}); }, is_idle, renew});
   Roster roster(process, {}, {options.permit, service, options.member.tokens.is_set(), renew},
                 load_of_edge(process, engine));
-  const auto started =
+  auto outcome =
       process.start({node_actor<edge::EdgeMachine>(std::move(machine), command, input.spawned()),
                      events.actor(), roster.actor()});
-  auto outcome = started ? process.serve(listeners.value().bound) : started;
+  if (outcome) {
+    outcome = process.serve(listeners.bound);
+  }
   member.detach();
   engine.stop();
   input.close();
@@ -152,29 +147,24 @@ Result<void> run_edge(const EdgeOptions& options, StopSignals& stop) {
   if (const auto joined = member.join(); !joined || !joined.value()) {
     return joined ? Result<void>() : joined.error();
   }
-  const auto opened = NodeProcess::open(member.node(), Role::client, "edge", {}, member);
-  auto permit = opened ? read_file(options.permit, limits::ticket_bytes_max) : opened.error();
-  if (!permit) {
-    return permit.error();
-  }
-  auto& process = *opened.value();
+  HEARTH_TRY_VALUE(opened, NodeProcess::open(member.node(), Role::client, "edge", {}, member));
+  HEARTH_TRY_VALUE(permit, read_file(options.permit, limits::ticket_bytes_max));
+  auto& process = *opened;
   const auto verify = [&process](const Bytes& bytes) {
     return seal::verify_edge_permit(bytes, process.identity().id, process.membership().nodes);
   };
   // The signer may have been replaced while this edge was off.
-  if (auto fetched = verify(permit.value()) ? Bytes() : fetch_permit(process); !fetched.empty()) {
-    if (auto written = write_file(options.permit, fetched, 0644); !written) {
-      return written;
-    }
+  if (auto fetched = verify(permit) ? Bytes() : fetch_permit(process); !fetched.empty()) {
+    HEARTH_TRY(write_file(options.permit, fetched, 0644));
     permit = std::move(fetched);
   }
-  const auto verified = verify(permit.value());
+  const auto verified = verify(permit);
   if (!verified) {
     return Error{verified.error().code,
                  fmt::format("{}: {}; {}", options.permit.string(), verified.error().detail,
                              health::permit_remedy)};
   }
-  return serve_edge(process, member, options, std::move(permit.value()), verified.value().service);
+  return serve_edge(process, member, options, std::move(permit), verified.value().service);
 }
 
 }  // namespace hearth::cli

@@ -124,45 +124,36 @@ Result<AdmissionOptions> admission_options(const Settings& settings) {
 Result<MemberOptions> super_peer_member_options(const Settings& settings,
                                                 std::uint16_t control_port,
                                                 std::uint16_t data_port) {
-  auto options = member_options(settings, "super-peer");
-  auto control =
-      options ? public_endpoints(settings, "super-peer.public", control_port) : options.error();
-  auto data = control ? public_endpoints(settings, "super-peer.public_data", data_port) : control;
-  const auto paired = data ? check_goes_with_token(settings, options.value(), "super-peer.public",
-                                                   !control.value().empty())
-                           : data.error();
-  if (!paired) {
-    return paired.error();
-  }
-  auto& member = options.value();
+  HEARTH_TRY_VALUE(member, member_options(settings, "super-peer"));
+  HEARTH_TRY_VALUE(control, public_endpoints(settings, "super-peer.public", control_port));
+  HEARTH_TRY_VALUE(data, public_endpoints(settings, "super-peer.public_data", data_port));
+  HEARTH_TRY(check_goes_with_token(settings, member, "super-peer.public", !control.empty()));
   if (member.tokens.is_set() && settings.text("node.region").empty()) {
     return setting_error(settings, "node.region", "a node that joins with a token needs --region");
   }
-  member.control = std::move(control.value());
-  member.data = std::move(data.value());
+  member.control = std::move(control);
+  member.data = std::move(data);
   if (member.data.empty()) {
     for (const auto& each : member.control) {
       member.data.push_back({each.host, data_port});
     }
   }
-  return options;
+  return std::move(member);
 }
 
 Result<MemberOptions> edge_member_options(const Settings& settings) {
-  auto options = member_options(settings, "edge");
+  HEARTH_TRY_VALUE(member, member_options(settings, "edge"));
   const auto domain = settings.text("edge.domain");
-  const auto paired =
-      options ? check_goes_with_token(settings, options.value(), "edge.domain", !domain.empty())
-              : options.error();
-  if (!paired || domain.empty()) {
-    return paired ? options : paired.error();
+  HEARTH_TRY(check_goes_with_token(settings, member, "edge.domain", !domain.empty()));
+  if (domain.empty()) {
+    return std::move(member);
   }
   const auto service = parse_edge_domain(domain);
   if (!service) {
     return setting_error(settings, "edge.domain", service.error().detail);
   }
-  options.value().service = service.value();
-  return options;
+  member.service = service.value();
+  return std::move(member);
 }
 
 }  // namespace hearth::cli

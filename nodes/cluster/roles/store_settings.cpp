@@ -37,13 +37,10 @@ Setting store_setting() {
 }
 
 Result<NodeOptions> server_node_options(const Settings& settings) {
-  auto options = node_options(settings);
-  auto opened = options ? open_configured_store(settings, options.value().data) : options.error();
-  if (!opened) {
-    return opened.error();
-  }
-  options.value().store = following_service(std::move(opened.value()), options.value().data);
-  return options;
+  HEARTH_TRY_VALUE(options, node_options(settings));
+  HEARTH_TRY_VALUE(opened, open_configured_store(settings, options.data));
+  options.store = following_service(std::move(opened), options.data);
+  return std::move(options);
 }
 
 Result<std::string> shared_store_location(const std::filesystem::path& data,
@@ -58,9 +55,9 @@ Result<std::string> shared_store_location(const std::filesystem::path& data,
   if (!is_there(sources.files.front())) {
     sources.files.clear();
   }
-  const auto settings = load_settings({store_setting()}, sources);
-  const auto opened = settings ? open_configured_store(settings.value(), data) : settings.error();
-  return opened ? Result<std::string>(opened.value()->location()) : opened.error();
+  HEARTH_TRY_VALUE(settings, load_settings({store_setting()}, sources));
+  HEARTH_TRY_VALUE(opened, open_configured_store(settings, data));
+  return opened->location();
 }
 
 std::string store_settings_text(const std::string& location) {

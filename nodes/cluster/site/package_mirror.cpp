@@ -38,27 +38,21 @@ Result<void> PackageMirror::refresh(const store::Call& call) {
   if (!release && release.error().code == ErrorCode::not_found && roots_.release.empty()) {
     return {};
   }
-  const auto key =
-      release ? store_->get(key_of(public_key_file), index_bytes_max, call) : release.error();
-  if (!key) {
-    return key.error();
-  }
-  const Roots roots{release.value(), key.value()};
+  HEARTH_TRY(release);
+  HEARTH_TRY_VALUE(key, store_->get(key_of(public_key_file), index_bytes_max, call));
+  const Roots roots{release.value(), key};
   return roots == roots_ ? Result<void>() : adopt(roots, call);
 }
 
 Result<void> PackageMirror::adopt(const Roots& roots, const store::Call& call) {
-  auto done = make_folder(folder_);
-  auto copied = done ? copy(roots, call) : done.error();
-  done = copied ? write_file(folder_ / public_key_file, roots.key, 0644) : copied.error();
-  done = done ? write_file(folder_ / signed_release_file, roots.release, 0644) : done;
-  if (!done) {
-    return done;
-  }
+  HEARTH_TRY(make_folder(folder_));
+  HEARTH_TRY_VALUE(copied, copy(roots, call));
+  HEARTH_TRY(write_file(folder_ / public_key_file, roots.key, 0644));
+  HEARTH_TRY(write_file(folder_ / signed_release_file, roots.release, 0644));
   // A client that has just read the previous index still finds what that names.
-  auto previous = std::exchange(newest_files_, copied.value().files);
-  copied.value().files.merge(previous);
-  served_ = std::make_shared<Repository>(std::move(copied.value()));
+  auto previous = std::exchange(newest_files_, copied.files);
+  copied.files.merge(previous);
+  served_ = std::make_shared<Repository>(std::move(copied));
   roots_ = roots;
   remove_unused();
   return {};
@@ -66,33 +60,21 @@ Result<void> PackageMirror::adopt(const Roots& roots, const store::Call& call) {
 
 Result<Repository> PackageMirror::copy(const Roots& roots, const store::Call& call) const {
   Repository repository{folder_, {}, {}};
-  const auto indexes = parse_release(text_in(roots.release));
-  if (!indexes) {
-    return indexes.error();
-  }
-  for (const auto& index : indexes.value()) {
-    const auto bytes = fetch(index.by_hash(), index, call);
-    auto packages = !bytes ? bytes.error()
-                           : parse_packages(index.lists_packages() ? text_in(bytes.value()) : "");
-    if (!packages) {
-      return packages.error();
-    }
-    repository.packages.insert(repository.packages.end(), packages.value().begin(),
-                               packages.value().end());
+  HEARTH_TRY_VALUE(indexes, parse_release(text_in(roots.release)));
+  for (const auto& index : indexes) {
+    HEARTH_TRY_VALUE(bytes, fetch(index.by_hash(), index, call));
+    HEARTH_TRY_VALUE(packages, parse_packages(index.lists_packages() ? text_in(bytes) : ""));
+    repository.packages.insert(repository.packages.end(), packages.begin(), packages.end());
     repository.files[index.path] = repository.files[index.by_hash()] = index;
   }
   for (const auto& package : repository.packages) {
-    if (const auto bytes = fetch(package.file.path, package.file, call); !bytes) {
-      return bytes.error();
-    }
+    HEARTH_TRY(fetch(package.file.path, package.file, call));
     repository.files[package.file.path] = package.file;
   }
   for (const auto& [path, bytes] :
        {std::pair(signed_release_file, &roots.release), std::pair(public_key_file, &roots.key)}) {
     const IndexedFile file{path, bytes->size(), store::sha256_hex(*bytes)};
-    if (const auto written = write_file(folder_ / file.sha256, *bytes, 0644); !written) {
-      return written.error();
-    }
+    HEARTH_TRY(write_file(folder_ / file.sha256, *bytes, 0644));
     repository.files[path] = file;
   }
   return repository;
@@ -109,13 +91,13 @@ Result<Bytes> PackageMirror::fetch(const std::string& path, const IndexedFile& f
     return bytes;
   }
   bytes = store_->get(key_of(path), file.bytes, call);
-  if (bytes && !is_right(bytes)) {
+  HEARTH_TRY(bytes);
+  if (!is_right(bytes)) {
     return Error{ErrorCode::object_damaged,
                  fmt::format("{} does not match the repository's index", key_of(path))};
   }
-  const auto written =
-      bytes ? write_file(folder_ / file.sha256, bytes.value(), 0644) : bytes.error();
-  return written ? std::move(bytes) : written.error();
+  HEARTH_TRY(write_file(folder_ / file.sha256, bytes.value(), 0644));
+  return bytes;
 }
 
 void PackageMirror::remove_unused() const {

@@ -66,18 +66,15 @@ class Site::Impl {
 
   Result<void> start() {
     const bool has_files = !options_.certificate.empty();
-    auto port = listen(plain_, /*is_tls=*/false);
-    ports_.plain = port ? port.value() : 0;
-    if (port && (has_files || options_.acme_policy)) {
-      port = listen(secure_, /*is_tls=*/true);
-      ports_.tls = port ? port.value() : 0;
+    HEARTH_TRY_VALUE(plain_port, listen(plain_, /*is_tls=*/false));
+    ports_.plain = plain_port;
+    if (has_files || options_.acme_policy) {
+      HEARTH_TRY_VALUE(tls_port, listen(secure_, /*is_tls=*/true));
+      ports_.tls = tls_port;
     }
-    if (port && !has_files && options_.acme_policy) {
-      port = start_acme();
-      ports_.acme = port ? port.value() : 0;
-    }
-    if (!port) {
-      return port.error();
+    if (!has_files && options_.acme_policy) {
+      HEARTH_TRY_VALUE(acme_port, start_acme());
+      ports_.acme = acme_port;
     }
     if (const auto first = has_files ? changed_certificate() : Certificate(); first) {
       use(first.value());
@@ -117,12 +114,9 @@ class Site::Impl {
  private:
   /// Returns the port for the CA's challenges.
   Result<std::uint16_t> start_acme() {
-    auto listener = listen_on("127.0.0.1", 0);
-    const auto bound = listener ? local_endpoint(listener.value().get()) : listener.error();
-    if (!bound) {
-      return bound.error();
-    }
-    acme_.emplace(loop_, std::move(listener.value()),
+    HEARTH_TRY_VALUE(listener, listen_on("127.0.0.1", 0));
+    HEARTH_TRY_VALUE(bound, local_endpoint(listener.get()));
+    acme_.emplace(loop_, std::move(listener),
                   SiteCertificate::Options{options_.service.domain, options_.acme_folder,
                                            options_.acme_policy,
                                            [this](const Certificate& issued) { use(issued); },
@@ -130,7 +124,7 @@ class Site::Impl {
                                              const std::lock_guard lock(mutex_);
                                              acme_problem_ = problem;
                                            }});
-    return bound.value().port;
+    return bound.port;
   }
 
   void use(const Certificate& certificate) {
@@ -164,14 +158,10 @@ class Site::Impl {
 
   /// Null if the files have the text that was taken last.
   Result<Certificate> changed_certificate() {
-    const auto chain = read_text_file(options_.certificate, pem_bytes_max);
-    const auto key = !chain                 ? chain
-                     : options_.key.empty() ? std::string()
-                                            : read_text_file(options_.key, pem_bytes_max);
-    if (!key) {
-      return key.error();
-    }
-    const auto pem = chain.value() + "\n" + key.value();
+    HEARTH_TRY_VALUE(chain, read_text_file(options_.certificate, pem_bytes_max));
+    HEARTH_TRY_VALUE(
+        key, options_.key.empty() ? std::string() : read_text_file(options_.key, pem_bytes_max));
+    const auto pem = chain + "\n" + key;
     auto parsed = pem == pem_ ? Certificate() : http::TlsCertificate::parse(pem);
     if (!parsed) {
       return Error{parsed.error().code,
