@@ -56,18 +56,15 @@ Result<void> join_cluster(const Invitation& invitation, const std::filesystem::p
                           const std::stop_token& stop) {
   const auto cluster_file = folder / "cluster.toml";
   if (is_there(cluster_file)) {
-    const auto same = check_same_cluster(invitation, cluster_file, folder);
-    return same ? save_invitation(folder, invitation) : same;
+    HEARTH_TRY(check_same_cluster(invitation, cluster_file, folder));
+    return save_invitation(folder, invitation);
   }
-  const auto fetched = fetch_cluster(invitation, stop);
-  if (!fetched) {
-    return fetched.error();
-  }
-  const auto& [cluster, nodes] = fetched.value();
-  auto done = follow_node_list(folder, cluster, nodes.list, seal::generation_of(nodes.bytes));
-  done = done ? write_file(folder / "node_list", nodes.bytes, 0644) : done;
-  done = done ? save_invitation(folder, invitation) : done;
-  return done ? save_cluster(cluster_file, cluster) : done;  // Last: it says that all is there.
+  HEARTH_TRY_VALUE(fetched, fetch_cluster(invitation, stop));
+  const auto& [cluster, nodes] = fetched;
+  HEARTH_TRY(follow_node_list(folder, cluster, nodes.list, seal::generation_of(nodes.bytes)));
+  HEARTH_TRY(write_file(folder / "node_list", nodes.bytes, 0644));
+  HEARTH_TRY(save_invitation(folder, invitation));
+  return save_cluster(cluster_file, cluster);  // Last: it says that all is there.
 }
 
 void forget_cluster(const std::filesystem::path& folder) {

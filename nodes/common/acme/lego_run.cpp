@@ -82,24 +82,19 @@ Result<std::vector<std::string>> LegoRun::environment() {
   }
   if (!options_.ca_file.empty()) {
     // lego gets a copy, because it reads neither a byte order mark nor UTF-16.
-    const auto roots = read_text_file(options_.ca_file, lego_file_bytes_max);
-    if (roots && roots.value().find("-----BEGIN CERTIFICATE-----") == std::string::npos) {
+    HEARTH_TRY_VALUE(roots, read_text_file(options_.ca_file, lego_file_bytes_max));
+    if (roots.find("-----BEGIN CERTIFICATE-----") == std::string::npos) {
       return Error{ErrorCode::value_invalid, options_.ca_file.string() + " has no PEM certificate"};
     }
     const auto copy = folder_ / "roots.pem";
-    if (auto done = roots ? write_file(copy, roots.value(), 0600) : roots.error(); !done) {
-      return done.error();
-    }
+    HEARTH_TRY(write_file(copy, roots, 0600));
     variables.push_back("LEGO_CA_CERTIFICATES=" + copy.string());
   }
   if (!authority_.eab_kid.empty()) {
-    const auto key = authority_.eab_key.empty()
-                         ? read_trimmed_file(options_.eab_key_file, output_bytes_max)
-                         : Result<std::string>(authority_.eab_key);
-    if (!key) {
-      return key.error();
-    }
-    authority_.eab_key = unpadded_base64url(key.value());
+    HEARTH_TRY_VALUE(key, authority_.eab_key.empty()
+                              ? read_trimmed_file(options_.eab_key_file, output_bytes_max)
+                              : Result<std::string>(authority_.eab_key));
+    authority_.eab_key = unpadded_base64url(key);
     // Other users can read a command line, but not the environment.
     variables.push_back("LEGO_EAB_KID=" + authority_.eab_kid);
     variables.push_back("LEGO_EAB_HMAC=" + authority_.eab_key);

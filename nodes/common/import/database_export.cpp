@@ -100,10 +100,8 @@ class DatabaseCopy {
     for (int attempt = 0; attempt < attempts; ++attempt) {
       copies_.resize(count);
       const auto before = generation_of(file);
-      auto done = copy(file);
-      if (done = done ? copy(file.native() + "-wal") : done; !done) {
-        return done;
-      }
+      HEARTH_TRY(copy(file));
+      HEARTH_TRY(copy(file.native() + "-wal"));
       if (generation_of(file) == before) {
         return {};
       }
@@ -233,21 +231,21 @@ Result<std::string> export_database(const fs::path& path, const fs::path& scratc
     return database_refusal(file, no_server_database);
   }
   DatabaseCopy copy(scratch);
-  auto copied = copy.add(file);
+  HEARTH_TRY(copy.add(file));
   // Up to 10.10, Jellyfin has its users in one file and their history in another.
-  if (const auto name = file.filename().native(); copied && name.starts_with("library.db")) {
-    copied = copy.add(file.parent_path() / "jellyfin.db");
-  } else if (copied && name == "jellyfin.db") {
-    copied = copy.add(file.parent_path() / "library.db");
+  if (const auto name = file.filename().native(); name.starts_with("library.db")) {
+    HEARTH_TRY(copy.add(file.parent_path() / "jellyfin.db"));
+  } else if (name == "jellyfin.db") {
+    HEARTH_TRY(copy.add(file.parent_path() / "library.db"));
   }
-  auto text = copied ? copy.read() : copied.error();
-  if (!text || (text.value().starts_with('{') && input::check_json(text.value()))) {
-    return text;
+  HEARTH_TRY_VALUE(text, copy.read());
+  if (text.starts_with('{') && input::check_json(text)) {
+    return std::move(text);
   }
   constexpr std::size_t refusal_bytes_max = 300;
-  const bool is_refusal = !text.value().empty() && !text.value().starts_with('{');
+  const bool is_refusal = !text.empty() && !text.starts_with('{');
   return database_refusal(file, is_refusal
-                                    ? shortened(text.value(), refusal_bytes_max)
+                                    ? shortened(text, refusal_bytes_max)
                                     : "could not be read within five minutes and 2 GiB of memory: "
                                       "choose one of that server's backups");
 }

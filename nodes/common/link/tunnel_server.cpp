@@ -50,16 +50,13 @@ class TunnelServer::Impl {
   }
 
   Result<void> start() {
-    auto listener = listen_on("127.0.0.1", 0);
-    const auto bound = listener ? local_endpoint(listener.value().get()) : listener.error();
-    if (!bound) {
-      return bound.error();
-    }
+    HEARTH_TRY_VALUE(listener, listen_on("127.0.0.1", 0));
+    HEARTH_TRY_VALUE(bound, local_endpoint(listener.get()));
     if (!use_throwaway_certificate(context_.native_handle())) {
       return Error{ErrorCode::value_invalid, "OpenSSL cannot make a certificate for tunnels"};
     }
-    port_ = bound.value().port;
-    acceptor_.assign(boost::asio::ip::tcp::v4(), listener.value().release());
+    port_ = bound.port;
+    acceptor_.assign(boost::asio::ip::tcp::v4(), listener.release());
     accept();
     loop_.start();
     return {};

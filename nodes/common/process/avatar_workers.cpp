@@ -98,11 +98,10 @@ Result<void> AvatarWorkers::carry_out(const Job& job, const std::stop_token& sto
     answer.image = std::move(image.value());
     return {};
   }
-  Result<void> removed;
   for (const auto& key : request.keys) {
-    removed = removed ? store_->remove(object_key(key), patient) : removed;
+    HEARTH_TRY(store_->remove(object_key(key), patient));
   }
-  return removed;
+  return {};
 }
 
 /// Writes one line when a kind of failure begins.

@@ -45,31 +45,29 @@ NodeListKeeper::NodeListKeeper(NodeOptions options, seal::Identity self, Role ro
       file_(options_.node_list) {}
 
 Result<void> NodeListKeeper::load() {
-  auto cluster = load_cluster(options_.cluster);
-  const auto configured =
-      cluster ? load_node_list(options_.node_list, cluster.value()) : cluster.error();
-  if (!configured) {
-    return configured.error();
-  }
-  cluster_ = std::move(cluster.value());
-  current_ = newest_node_list(configured.value(), options_.data, cluster_);
+  HEARTH_TRY_VALUE(cluster, load_cluster(options_.cluster));
+  HEARTH_TRY_VALUE(configured, load_node_list(options_.node_list, cluster));
+  cluster_ = std::move(cluster);
+  current_ = newest_node_list(configured, options_.data, cluster_);
   // A file that was refused while the process ran must not take effect at its next start.
   if (const auto stored = load_node_list(options_.data / "node_list_newest", cluster_);
-      stored && reuses_serial(configured.value(), stored.value())) {
+      stored && reuses_serial(configured, stored.value())) {
     current_ = stored.value();
   }
   auto done = link::is_listed(role_) ? check_server() : Result<void>();
   const auto may_follow = [this](const SignedList& list) {
     return check_may_follow(options_.data, cluster_, list.list, seal::generation_of(list.bytes));
   };
-  if (!may_follow(configured.value()) && may_follow(current_)) {
+  if (!may_follow(configured) && may_follow(current_)) {
     log_refused_list(options_.node_list.string() + " is older than the list in the data folder");
   } else if (done) {
     // Only the file's serial is followed, so that a release that knows only the file still starts.
-    done = follow_node_list(options_.data, cluster_, configured.value().list,
-                            seal::generation_of(configured.value().bytes));
+    done = follow_node_list(options_.data, cluster_, configured.list,
+                            seal::generation_of(configured.bytes));
   }
-  done = done ? store_node_list(options_.data, current_) : done;
+  if (done) {
+    done = store_node_list(options_.data, current_);
+  }
   const bool plays_on = !done && role_ == Role::home && done.error().code == ErrorCode::disk_full;
   return plays_on ? Result<void>() : done;
 }
@@ -81,17 +79,17 @@ Result<void> NodeListKeeper::check_server() {
     current_ =
         refresh_node_list(current_, cluster_, options_.cluster.parent_path(), Refresh::thorough);
   }
-  auto checked =
+  HEARTH_TRY(
       check_current("the newest of " + options_.node_list.string() + " and the lists received",
-                    current_.list, clock_.now());
-  checked = checked ? check_listed(current_.list) : checked;
-  checked = checked ? check_region(current_.list, self_.id, options_.region) : checked;
-  if (checked && role_ == Role::directory && cluster_.founders.empty()) {
+                    current_.list, clock_.now()));
+  HEARTH_TRY(check_listed(current_.list));
+  HEARTH_TRY(check_region(current_.list, self_.id, options_.region));
+  if (role_ == Role::directory && cluster_.founders.empty()) {
     return Error{ErrorCode::value_invalid, options_.cluster.string() +
                                                " names no founders: take the one that `hearth "
                                                "cluster sign` wrote them into"};
   }
-  return checked;
+  return {};
 }
 
 Result<void> NodeListKeeper::check_listed(const seal::NodeList& list) const {

@@ -23,14 +23,10 @@ Result<seal::Identity> init_node_folder(const std::filesystem::path& data, std::
 }
 
 Result<seal::Identity> begin_home_anew(const std::filesystem::path& data) {
-  const auto folder = DataFolder::open_existing(data, "home");
-  if (!folder) {
-    return folder.error();
-  }
-  auto known = folder.value()->identity();
-  const auto created =
-      known ? storage::RocksEventLog::create(log_options(data, "home")) : known.error();
-  return created ? known : created.error();
+  HEARTH_TRY_VALUE(folder, DataFolder::open_existing(data, "home"));
+  HEARTH_TRY_VALUE(identity, folder->identity());
+  HEARTH_TRY(storage::RocksEventLog::create(log_options(data, "home")));
+  return std::move(identity);
 }
 
 }  // namespace hearth::cli

@@ -3,6 +3,7 @@
 // At every moment, also after a crash, the hash file of an object lists the hash of its current
 // bytes. Writers take turns by a lock. Readers need none.
 
+#include "messages/base/result.hpp"
 #include "nodes/common/store/backend.hpp"
 #include "nodes/common/support/files/files.hpp"
 
@@ -79,43 +80,37 @@ class FolderBackend final : public Backend {
   Result<void> write(const std::string& key, const Source& source,
                      const Deadline& deadline) override {
     const auto path = root_ / key;
-    auto sink = keeps_hashes_ ? temporary_file() : part_file(path);
-    if (!sink) {
-      return sink.error();
-    }
-    auto& file = sink.value();
-    auto done = source.visit(deadline, [&file](BytesView bytes) { return file.write(bytes); });
-    done = done ? file.sync() : done;
-    if (!done || !keeps_hashes_) {
-      return done ? file.move_to(path) : done;
+    HEARTH_TRY_VALUE(file, keeps_hashes_ ? temporary_file() : part_file(path));
+    HEARTH_TRY(copy(source, file, deadline));
+    HEARTH_TRY(file.sync());
+    if (!keeps_hashes_) {
+      return file.move_to(path);
     }
     const auto lock = take_lock(deadline);
-    auto hashes = lock ? hashes_of(key) : lock.error();
-    if (!hashes) {
-      return hashes.error();
-    }
+    HEARTH_TRY(lock);
+    HEARTH_TRY_VALUE(hashes, hashes_of(key));
     if (!is_there(path)) {
-      hashes.value().clear();
+      hashes.clear();
     }
     const auto hash = file.hash();
-    std::erase(hashes.value(), hash);
-    hashes.value().push_back(hash);
-    done = make_durable_folder(path.parent_path());
-    done = done ? write_hashes(key, hashes.value()) : done;
-    done = done ? file.move_to(path) : done;
-    return done && hashes.value().size() > 1 ? write_hashes(key, {hash}) : done;
+    std::erase(hashes, hash);
+    hashes.push_back(hash);
+    HEARTH_TRY(make_durable_folder(path.parent_path()));
+    HEARTH_TRY(write_hashes(key, hashes));
+    HEARTH_TRY(file.move_to(path));
+    return hashes.size() > 1 ? write_hashes(key, {hash}) : Result<void>();
   }
 
   Result<std::vector<std::string>> read(const std::string& key, Sink& sink,
                                         const Deadline& deadline) override {
     while (true) {
-      const auto source = open(key, deadline);
-      auto hashes = source ? hashes_of(key) : source.error();
-      if (hashes && source.value().was_replaced()) {
+      HEARTH_TRY_VALUE(source, open(key, deadline));
+      HEARTH_TRY_VALUE(hashes, hashes_of(key));
+      if (source.was_replaced()) {
         continue;  // The hashes may be those of its successor.
       }
-      const auto copied = hashes ? copy(source.value(), sink, deadline) : hashes.error();
-      return copied ? std::move(hashes) : copied.error();
+      HEARTH_TRY(copy(source, sink, deadline));
+      return std::move(hashes);
     }
   }
 
@@ -145,8 +140,9 @@ class FolderBackend final : public Backend {
       return remove_and_prune(root_, key);
     }
     const auto lock = take_lock(deadline);
-    const auto removed = lock ? remove_and_prune(root_, key) : lock.error();
-    return removed ? remove_and_prune(hashes_, key) : removed;
+    HEARTH_TRY(lock);
+    HEARTH_TRY(remove_and_prune(root_, key));
+    return remove_and_prune(hashes_, key);
   }
 
   [[nodiscard]] std::string location() const override { return root_.string(); }
@@ -223,42 +219,35 @@ class FolderBackend final : public Backend {
   [[nodiscard]] Result<void> write_hashes(const std::string& key,
                                           const std::vector<std::string>& hashes) const {
     const auto path = hashes_ / key;
-    auto done = make_durable_folder(path.parent_path());
-    auto sink = done ? Sink::create(root_ / ".tmp" / unique_name()) : done.error();
-    if (!sink) {
-      return sink.error();
-    }
+    HEARTH_TRY(make_durable_folder(path.parent_path()));
+    HEARTH_TRY_VALUE(sink, Sink::create(root_ / ".tmp" / unique_name()));
     for (const auto& hash : hashes) {
-      done = done ? sink.value().write(bytes_in(hash + "\n")) : done;
+      HEARTH_TRY(sink.write(bytes_in(hash + "\n")));
     }
-    done = done ? sink.value().sync() : done;
-    return done ? sink.value().move_to(path) : done;
+    HEARTH_TRY(sink.sync());
+    return sink.move_to(path);
   }
 
   /// Adds the objects below `folder`, a key's beginning, until there is one more than the limit.
   Result<void> walk(const std::string& folder, const ListQuery& query, const Deadline& deadline,
                     std::vector<ObjectInfo>& found) const {
-    auto done = deadline.check();
-    const auto names = done ? sorted_entries(root_ / folder) : done.error();
-    if (!names) {
-      return names.error();
-    }
-    for (auto name = names.value().begin();
-         done && name != names.value().end() && found.size() <= query.limit; ++name) {
+    HEARTH_TRY(deadline.check());
+    HEARTH_TRY_VALUE(names, sorted_entries(root_ / folder));
+    for (auto name = names.begin(); name != names.end() && found.size() <= query.limit; ++name) {
       const auto key = folder + *name;
       const bool is_wanted = key.starts_with(query.prefix);
       struct stat status {};
       if (key.ends_with('/')) {
         const bool has_more = key > query.cursor || query.cursor.starts_with(key);
         if ((is_wanted || query.prefix.starts_with(key)) && has_more) {
-          done = walk(key, query, deadline, found);
+          HEARTH_TRY(walk(key, query, deadline, found));
         }
       } else if (is_wanted && key > query.cursor && ::lstat((root_ / key).c_str(), &status) == 0) {
         found.push_back({key, static_cast<std::uint64_t>(status.st_size),
                          WallTime(std::chrono::seconds(status.st_mtime))});
       }
     }
-    return done;
+    return {};
   }
 
   fs::path root_;

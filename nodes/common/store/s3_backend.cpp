@@ -3,6 +3,7 @@
 
 #include "nodes/common/store/s3_backend.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/store/container_credentials.hpp"
@@ -200,20 +201,16 @@ class S3Backend final : public Backend {
   }
 
   Result<S3Response> send_once(const S3Request& request, const Deadline& deadline) {
-    const auto credentials = find_credentials(deadline);
-    if (!credentials) {
-      return credentials.error();
+    HEARTH_TRY_VALUE(credentials, find_credentials(deadline));
+    if (request.sink != nullptr) {
+      HEARTH_TRY(request.sink->restart());
     }
-    const auto emptied = request.sink == nullptr ? Result<void>() : request.sink->restart();
-    auto response = emptied ? http_.send(request, credentials.value(), deadline) : emptied.error();
-    if (!response) {
-      return response;
-    }
+    HEARTH_TRY_VALUE(response, http_.send(request, credentials, deadline));
     // An answer with status 200 can still carry an error, and an empty object has no first byte.
-    const auto status = response.value().status;
-    const auto code = error_code_in(response.value());
+    const auto status = response.status;
+    const auto code = error_code_in(response);
     if ((status / 100 == 2 && code.empty()) || (status == 416 && request.first_bytes > 0)) {
-      return response;
+      return std::move(response);
     }
     auto refusal = refusal_of(status, code);
     if (refusal.code == ErrorCode::not_allowed) {

@@ -232,15 +232,9 @@ Section read_aws_section(std::string_view text, std::string_view section) {
 }
 
 Result<S3Place> find_s3_place(std::string_view location, const VariableLookup& variables) {
-  auto found = parse_s3_location(location);
-  auto profile = found ? load_profile(variables) : found.error();
-  auto services =
-      profile ? load_config(variables, "services " + profile.value()["services"]) : profile.error();
-  if (!services) {
-    return services.error();
-  }
-  auto& place = found.value();
-  auto& config = profile.value();
+  HEARTH_TRY_VALUE(place, parse_s3_location(location));
+  HEARTH_TRY_VALUE(config, load_profile(variables));
+  HEARTH_TRY_VALUE(services, load_config(variables, "services " + config["services"]));
   place.region = first_set(
       {variables("AWS_REGION"), variables("AWS_DEFAULT_REGION"), config["region"], "us-east-1"});
   if (place.region.size() > 63 || !consists_of(place.region, "-_")) {
@@ -248,10 +242,12 @@ Result<S3Place> find_s3_place(std::string_view location, const VariableLookup& v
   }
   place.ca_bundle = first_set({variables("AWS_CA_BUNDLE"), config["ca_bundle"]});
   const auto endpoint = first_set({variables("AWS_ENDPOINT_URL_S3"), variables("AWS_ENDPOINT_URL"),
-                                   services.value()["s3.endpoint_url"], config["endpoint_url"]});
+                                   services["s3.endpoint_url"], config["endpoint_url"]});
   place.url = aws_url(place);
-  const auto used = endpoint.empty() ? Result<void>() : use_endpoint(endpoint, place);
-  return used ? std::move(found) : used.error();
+  if (!endpoint.empty()) {
+    HEARTH_TRY(use_endpoint(endpoint, place));
+  }
+  return std::move(place);
 }
 
 /// In the order of botocore's `create_credential_resolver`. To skip a source would mean to act
@@ -267,13 +263,11 @@ Result<S3CredentialSource> find_s3_credentials(const VariableLookup& variables) 
     return unsupported_source("AWS_WEB_IDENTITY_TOKEN_FILE");
   }
   const auto name = profile_name(variables);
-  auto file = load_section(variables, "AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials", name);
-  auto config = file ? load_profile(variables) : file.error();
-  if (!config) {
-    return config.error();
-  }
-  auto profile = file.value();
-  profile.insert(config.value().begin(), config.value().end());
+  HEARTH_TRY_VALUE(
+      file, load_section(variables, "AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials", name));
+  HEARTH_TRY_VALUE(config, load_profile(variables));
+  auto profile = file;
+  profile.insert(config.begin(), config.end());
   if (profile.empty() && name != "default") {
     return bad_setting("neither of the shared AWS files has the profile that AWS_PROFILE names");
   }
@@ -283,16 +277,15 @@ Result<S3CredentialSource> find_s3_credentials(const VariableLookup& variables) 
       return unsupported_source(fmt::format("{} of the AWS profile", setting));
     }
   }
-  if (file.value().contains("aws_access_key_id")) {
-    return keys_in(file.value());
+  if (file.contains("aws_access_key_id")) {
+    return keys_in(file);
   }
   for (const auto* setting : {"login_session", "credential_process"}) {
     if (!profile[setting].empty()) {
       return unsupported_source(fmt::format("{} of the AWS profile", setting));
     }
   }
-  return config.value().contains("aws_access_key_id") ? keys_in(config.value())
-                                                      : find_agent(variables);
+  return config.contains("aws_access_key_id") ? keys_in(config) : find_agent(variables);
 }
 
 }  // namespace hearth::store

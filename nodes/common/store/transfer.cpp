@@ -87,17 +87,14 @@ Result<std::size_t> Source::read(std::uint64_t offset, std::span<std::uint8_t> t
 
 Result<void> Source::visit(const Deadline& deadline, const Visitor& visitor) const {
   Bytes buffer(std::min<std::uint64_t>(size_, 256U << 10U));
-  auto done = deadline.check();
-  for (std::uint64_t offset = 0; done && offset < size_;) {
-    const auto count = read(offset, buffer);
-    if (!count) {
-      return count.error();
-    }
-    offset += count.value();
-    done = visitor(BytesView(buffer).first(count.value()));
-    done = done ? deadline.check() : done;
+  HEARTH_TRY(deadline.check());
+  for (std::uint64_t offset = 0; offset < size_;) {
+    HEARTH_TRY_VALUE(count, read(offset, buffer));
+    offset += count;
+    HEARTH_TRY(visitor(BytesView(buffer).first(count)));
+    HEARTH_TRY(deadline.check());
   }
-  return done;
+  return {};
 }
 
 Result<std::string> Source::hash(const Deadline& deadline) const {

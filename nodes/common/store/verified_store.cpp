@@ -1,3 +1,4 @@
+#include "messages/base/result.hpp"
 #include "nodes/common/store/backend.hpp"
 
 #include <algorithm>
@@ -36,9 +37,9 @@ class VerifiedStore final : public ObjectStore {
       const auto& [code, detail] = sink.error();
       return Error{code == ErrorCode::not_found ? ErrorCode::not_readable : code, detail};
     }
-    auto done = counted(read(key, sink.value(), call));
-    done = done ? sink.value().sync() : done;
-    return done ? sink.value().move_to(file) : done;
+    HEARTH_TRY(counted(read(key, sink.value(), call)));
+    HEARTH_TRY(sink.value().sync());
+    return sink.value().move_to(file);
   }
 
   Result<Bytes> peek(const std::string& key, std::size_t bytes, const Call& call) override {
@@ -75,12 +76,8 @@ class VerifiedStore final : public ObjectStore {
   }
 
   Result<void> read(const std::string& key, Sink& sink, const Call& call) {
-    const auto valid = check_key(key);
-    const auto stored = valid ? backend_->read(key, sink, Deadline(call)) : valid.error();
-    if (!stored) {
-      return stored.error();
-    }
-    const auto& hashes = stored.value();
+    HEARTH_TRY(check_key(key));
+    HEARTH_TRY_VALUE(hashes, backend_->read(key, sink, Deadline(call)));
     if (std::find(hashes.begin(), hashes.end(), sink.hash()) != hashes.end() ||
         (hashes.empty() && accepts_unhashed_)) {
       return {};
