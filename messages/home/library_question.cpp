@@ -1,5 +1,6 @@
 #include "messages/home/library_question.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/access_wire.hpp"
 #include "messages/home/personal_wire.hpp"
@@ -26,9 +27,9 @@ Result<LibraryQuestion> unpack_personal(const Envelope& envelope) {
 }
 
 Result<LibraryQuestion> unpack_access(const Envelope& envelope) {
-  const auto wire = unpack<ManageAccess>(envelope);
-  auto question = wire ? from_wire(wire.value()) : wire.error();
-  return question ? Result<LibraryQuestion>(std::move(question.value())) : question.error();
+  HEARTH_TRY_VALUE(wire, unpack<ManageAccess>(envelope));
+  HEARTH_TRY_VALUE(question, from_wire(wire));
+  return LibraryQuestion(std::move(question));
 }
 
 /// Series, ratings and mixes came with `link::feature_films`.
