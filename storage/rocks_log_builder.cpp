@@ -1,5 +1,6 @@
 #include "storage/rocks_log_builder.hpp"
 
+#include "messages/base/result.hpp"
 #include "storage/key_codec.hpp"
 #include "storage/rocks_start.hpp"
 #include "storage/rocks_status.hpp"
@@ -26,13 +27,10 @@ LogBuilder::LogBuilder(std::unique_ptr<State> state) : state_(std::move(state)) 
 LogBuilder::~LogBuilder() = default;
 
 Result<std::unique_ptr<LogBuilder>> LogBuilder::create(const RocksOptions& options) {
-  const auto created = create_log(options);
-  auto opened = created ? open_log(options) : created.error();
-  if (!opened) {
-    return opened.error();
-  }
+  HEARTH_TRY(create_log(options));
+  HEARTH_TRY_VALUE(opened, open_log(options));
   return std::unique_ptr<LogBuilder>(
-      new LogBuilder(std::make_unique<State>(State{std::move(opened.value())})));
+      new LogBuilder(std::make_unique<State>(State{std::move(opened)})));
 }
 
 Result<void> LogBuilder::put(std::string_view key, BytesView value) {
@@ -50,9 +48,9 @@ Result<void> LogBuilder::finish(BatchNumber last) {
   const auto header = value_header(view(key), payload);
   std::string value(header.data(), header.size());
   value.append(view_of(slice(BytesView(payload))));
-  auto done = state_->write(view(key), value);
-  done = done ? to_result(state_->log.db->Flush({}), "cannot write a new log") : done;
-  return done ? state_->log.mark->set(last) : done;
+  HEARTH_TRY(state_->write(view(key), value));
+  HEARTH_TRY(to_result(state_->log.db->Flush({}), "cannot write a new log"));
+  return state_->log.mark->set(last);
 }
 
 }  // namespace hearth::storage
