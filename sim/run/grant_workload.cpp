@@ -126,8 +126,10 @@ void GrantWorkload::manage(SimNode* client, SimNode& home, AccessQuestion questi
                            const home::GrantId& login) {
   question.nonce = people_.draw_id<home::ChangeId>();
   const auto tell = [then = std::move(shown)](const auto& answer) {
-    then(answer ? Result<home::AccessShown>(std::get<home::AccessShown>(answer.value()))
-                : Result<home::AccessShown>(answer.error()));
+    if (!answer) {
+      return then(answer.error());
+    }
+    then(std::get<home::AccessShown>(answer.value()));
   };
   if (client == nullptr && home.up()) {
     home.home()->ask(std::move(question), login, tell);

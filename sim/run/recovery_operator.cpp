@@ -134,8 +134,10 @@ void RecoveryOperator::recover(SimNode& survivor, bool readmits) {
   std::vector<replication::Index> last;
   for (std::uint32_t number = 0; number < world_.groups(); ++number) {
     const auto remains = read_remains(*log.value(), GroupId{number});
-    const auto recovery =
-        remains ? replication::recovery_of(remains.value(), survivor.id()) : remains.error();
+    if (!remains) {
+      return give_up(survivor, remains.error());
+    }
+    const auto recovery = replication::recovery_of(remains.value(), survivor.id());
     if (!recovery) {
       return give_up(survivor, recovery.error());
     }

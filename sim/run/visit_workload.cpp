@@ -136,9 +136,10 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
     }
     if (++steps_ % steps_between_surveys == 0) {
       client_.client()->ask(client::ShowHomes{}, [self = shared_from_this()](const auto& answer) {
-        self->surveyed(answer
-                           ? Result<client::HomesView>(std::get<client::HomesView>(answer.value()))
-                           : Result<client::HomesView>(answer.error()));
+        if (!answer) {
+          return self->surveyed(answer.error());
+        }
+        self->surveyed(std::get<client::HomesView>(answer.value()));
       });
     }
   }
