@@ -66,42 +66,40 @@ Result<void> check_history(const ServerFolder& folder) {
 
 /// Makes the keys that are missing, founds or joins the cluster, and completes `self`.
 Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, ServerEntry& self) {
-  const auto directory = init_node_folder(data / "directory", "directory");
-  const auto super_peer =
-      directory ? init_node_folder(data / "super-peer", "super-peer") : directory;
-  if (!super_peer) {
-    return super_peer.error();
-  }
-  self.directory = directory.value().keys;
-  self.super_peer = super_peer.value().keys;
+  HEARTH_TRY_VALUE(directory, init_node_folder(data / "directory", "directory"));
+  HEARTH_TRY_VALUE(super_peer, init_node_folder(data / "super-peer", "super-peer"));
+  self.directory = directory.keys;
+  self.super_peer = super_peer.keys;
   self.region = flags.region.empty() ? self.own_region() : flags.region;
-  Result<void> done;
   if (flags.invitation) {
     const auto invitation = read_invitation(*flags.invitation);
     if (invitation) {
-      done = ServerFolder::join(data, invitation.value());
+      HEARTH_TRY(ServerFolder::join(data, invitation.value()));
     } else if (!ServerFolder::is_set_up(data)) {  // Afterwards its file may be deleted.
-      done = invitation.error();
+      return invitation.error();
     }
   } else if (!ServerFolder::is_set_up(data)) {
-    done = ServerFolder::found(data, self, SystemClock().now());
+    HEARTH_TRY(ServerFolder::found(data, self, SystemClock().now()));
   }
-  auto folder = done ? ServerFolder::open(data) : done.error();
-  const auto listed = folder ? folder.value().find(self.id()) : std::nullopt;
-  if (folder && !listed) {
-    HEARTH_TRY(check_history(folder.value()));
+  HEARTH_TRY_VALUE(folder, ServerFolder::open(data));
+  const auto listed = folder.find(self.id());
+  if (!listed) {
+    HEARTH_TRY(check_history(folder));
   }
   if (listed) {
     self.address = flags.address.empty() ? listed->address : self.address;
     self.region = flags.region.empty() ? listed->region : self.region;
-  } else if (folder && !flags.invitation) {
+  } else if (!flags.invitation) {
     return Error{ErrorCode::identity_unknown,
                  fmt::format("the directory in {} is not in the node list: it was retired, never "
                              "admitted, or has lost its data. Give --public and --join to ask "
                              "another server to admit it, or restore the accounts from an export",
                              data.string())};
   }
-  return folder && self.address.host.empty() ? needs_address() : std::move(folder);
+  if (self.address.host.empty()) {
+    return needs_address();
+  }
+  return std::move(folder);
 }
 
 /// Makes the changes to the list that this machine has the keys for.
@@ -306,29 +304,25 @@ Result<int> serve(const ServeFlags& flags) {
   // A founding that was interrupted has its root keys already.
   if (chosen && chosen.value().is_on() && !flags.invitation &&
       !is_there(fs::path(flags.data) / "cluster.toml")) {
-    if (const auto is_first = check_domain_is_free(chosen.value().service); !is_first) {
-      return is_first.error();
-    }
+    HEARTH_TRY(check_domain_is_free(chosen.value().service));
   }
   draw_on_disk_reserve(flags.data);
-  const auto lock = chosen ? DataFolder::open(flags.data, ServerFolder::role) : chosen.error();
-  if (const auto free = lock ? chosen.value().check_ports() : lock.error(); !free) {
-    return free.error();
-  }
-  const auto& edge = chosen.value();
+  HEARTH_TRY_VALUE(edge, chosen);
+  HEARTH_TRY_VALUE(lock, DataFolder::open(flags.data, ServerFolder::role));
+  HEARTH_TRY(edge.check_ports());
   warn_of_new_urls(flags, edge);
   auto& self = entry.value();
-  const auto& data = lock.value()->path();
-  auto folder = set_up(data, flags, self);
-  const auto updated = folder ? update_entry(folder.value(), self) : folder.error();
-  const auto admitted = updated ? wait_for_admission(folder.value(), self) : updated.error();
-  if (!admitted || !admitted.value()) {
-    return admitted ? Result(static_cast<int>(ExitCode::ok)) : admitted.error();
+  const auto& data = lock->path();
+  HEARTH_TRY_VALUE(folder, set_up(data, flags, self));
+  HEARTH_TRY(update_entry(folder, self));
+  HEARTH_TRY_VALUE(is_admitted, wait_for_admission(folder, self));
+  if (!is_admitted) {
+    return static_cast<int>(ExitCode::ok);
   }
-  auto prepared = flags.store.empty() ? Result<void>() : remember_store(data, store.value());
-  if (prepared = prepared ? edge.prepare(data) : prepared; !prepared) {
-    return prepared.error();
+  if (!flags.store.empty()) {
+    HEARTH_TRY(remember_store(data, store.value()));
   }
+  HEARTH_TRY(edge.prepare(data));
   refill_disk_reserve(data);
   if (const auto problem = disk_problem(data)) {
     write_stderr(fmt::format("Warning: {}.\n", *problem));
@@ -346,7 +340,7 @@ Result<int> serve(const ServeFlags& flags) {
     process.arguments.insert(process.arguments.end(), {"--store", store.value()});
   }
   options.all_ready = [&, is_first = true](const auto& /*running*/) mutable {
-    return std::exchange(is_first, false) ? announce_server(folder.value(), self, flags, edge)
+    return std::exchange(is_first, false) ? announce_server(folder, self, flags, edge)
                                           : Result<void>();
   };
   const auto ending = up::Supervisor(std::move(options)).run();

@@ -40,45 +40,39 @@ Result<std::optional<seal::Endpoint>> parse_edge_listen(const std::string& text)
 /// Takes the values of --site-listen and --trusted-proxy, or those that edge.toml remembers.
 Result<void> take_ways_in(ServerEdge& edge, const std::string& site_listen,
                           const std::vector<std::string>& proxies) {
-  const auto site = parse_edge_listen(site_listen == "off" ? "" : site_listen);
+  HEARTH_TRY_VALUE(site, parse_edge_listen(site_listen == "off" ? "" : site_listen));
   const bool has_no_proxy = proxies == std::vector<std::string>{"off"};
   const auto named = has_no_proxy ? std::vector<std::string>() : proxies;
-  if (const auto checked = site ? parse_trusted_proxies(named) : site.error(); !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(parse_trusted_proxies(named));
   if (!site_listen.empty()) {
-    edge.site_listen = site.value() ? to_text(*site.value()) : site_listen;
+    edge.site_listen = site ? to_text(*site) : site_listen;
   }
   edge.proxies = proxies.empty() ? edge.proxies : named;
   return {};
+}
+
+Result<ServerEdge> edge_of_settings(const toml::table& table) {
+  const auto text = [&table](const char* key) { return table[key].value_or(std::string()); };
+  HEARTH_TRY_VALUE(service, parse_edge_domain(text("domain")));
+  HEARTH_TRY_VALUE(listen, parse_edge_listen(text("listen")));
+  ServerEdge edge{service, listen};
+  HEARTH_TRY(take_ways_in(edge, text("site_listen"), split_at_any(text("trusted_proxies"), ", ")));
+  return edge;
 }
 
 Result<ServerEdge> remembered_edge(const fs::path& path) {
   if (!is_there(path)) {
     return ServerEdge{};
   }
-  const auto table = read_toml_file(path, edge_settings_bytes_max);
-  const auto checked = table ? check_toml_keys(path, table.value(),
-                                               {{"domain", toml::node_type::string},
-                                                {"listen", toml::node_type::string},
-                                                {"site_listen", toml::node_type::string},
-                                                {"trusted_proxies", toml::node_type::string}})
-                             : table.error();
-  if (!checked) {
-    return checked.error();
-  }
-  const auto service = parse_edge_domain(table.value()["domain"].value_or(std::string()));
-  const auto listen = service ? parse_edge_listen(table.value()["listen"].value_or(std::string()))
-                              : service.error();
-  auto edge = listen ? ServerEdge{service.value(), listen.value()} : ServerEdge{};
-  const auto text = [&table](const char* key) {
-    return table.value()[key].value_or(std::string());
-  };
-  const auto taken =
-      listen ? take_ways_in(edge, text("site_listen"), split_at_any(text("trusted_proxies"), ", "))
-             : listen.error();
-  if (!taken) {
-    return Error{taken.error().code, fmt::format("{}: {}", path.string(), taken.error().detail)};
+  HEARTH_TRY_VALUE(table, read_toml_file(path, edge_settings_bytes_max));
+  HEARTH_TRY(check_toml_keys(path, table,
+                             {{"domain", toml::node_type::string},
+                              {"listen", toml::node_type::string},
+                              {"site_listen", toml::node_type::string},
+                              {"trusted_proxies", toml::node_type::string}}));
+  auto edge = edge_of_settings(table);
+  if (!edge) {
+    return Error{edge.error().code, fmt::format("{}: {}", path.string(), edge.error().detail)};
   }
   return edge;
 }
@@ -118,29 +112,22 @@ Result<void> try_listening(const seal::Endpoint& endpoint, std::string_view flag
 }  // namespace
 
 Result<ServerEdge> ServerEdge::choose(const ServeFlags& flags) {
-  auto chosen = edge_named_by(flags);
-  if (chosen) {
-    chosen.value().is_http_port_taken = is_there(fs::path(flags.data) / http_port_taken_file);
+  HEARTH_TRY_VALUE(edge, edge_named_by(flags));
+  edge.is_http_port_taken = is_there(fs::path(flags.data) / http_port_taken_file);
+  if (flags.edge_port == 0 && flags.edge_listen.empty() && flags.site_listen.empty() &&
+      flags.proxies.empty()) {
+    return std::move(edge);
   }
-  if (!chosen || (flags.edge_port == 0 && flags.edge_listen.empty() && flags.site_listen.empty() &&
-                  flags.proxies.empty())) {
-    return chosen;
-  }
-  auto& edge = chosen.value();
   if (!edge.is_on()) {
     return Error{ErrorCode::value_invalid,
                  "--edge-port, --edge-listen, --site-listen and --trusted-proxy are for a server "
                  "with an edge: give --domain too"};
   }
-  const auto listen = parse_edge_listen(flags.edge_listen);
-  if (const auto taken =
-          listen ? take_ways_in(edge, flags.site_listen, flags.proxies) : listen.error();
-      !taken) {
-    return taken.error();
-  }
+  HEARTH_TRY_VALUE(listen, parse_edge_listen(flags.edge_listen));
+  HEARTH_TRY(take_ways_in(edge, flags.site_listen, flags.proxies));
   edge.service.port = flags.edge_port == 0 ? edge.service.port : flags.edge_port;
-  edge.listen = listen.value() ? listen.value() : edge.listen;
-  return chosen;
+  edge.listen = listen ? listen : edge.listen;
+  return std::move(edge);
 }
 
 seal::Endpoint ServerEdge::bound() const {

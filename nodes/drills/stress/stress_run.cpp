@@ -1,5 +1,6 @@
 #include "nodes/drills/stress/stress_run.hpp"
 
+#include "messages/base/result.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
 #include "nodes/drills/stress/load.hpp"
@@ -163,18 +164,15 @@ struct Prepared {
 
 Result<Prepared> prepare(const Plan& plan, const Target& target, ServerWatch& watch) {
   const auto& nodes = target.cluster.nodes.list;
-  const auto fits = check_plan(plan, nodes, descriptor_limit());
-  auto regions = fits ? choose_regions(plan, nodes) : fits.error();
-  auto sources = regions ? choose_sources(plan, nodes) : regions.error();
-  const auto watched = sources ? watch.read_baseline() : sources.error();
-  auto state = watched ? open_state(target.state) : watched.error();
-  const auto keys = state ? state.value()->load_or_create_identity() : state.error();
-  if (!keys) {
-    return keys.error();
-  }
-  return Prepared{std::move(sources.value()),
-                  std::move(state.value()),
-                  {plan, keys.value().signing_seed, target.invitation, std::move(regions.value())}};
+  HEARTH_TRY(check_plan(plan, nodes, descriptor_limit()));
+  HEARTH_TRY_VALUE(regions, choose_regions(plan, nodes));
+  HEARTH_TRY_VALUE(sources, choose_sources(plan, nodes));
+  HEARTH_TRY(watch.read_baseline());
+  HEARTH_TRY_VALUE(state, open_state(target.state));
+  HEARTH_TRY_VALUE(keys, state->load_or_create_identity());
+  return Prepared{std::move(sources),
+                  std::move(state),
+                  {plan, keys.signing_seed, target.invitation, std::move(regions)}};
 }
 
 }  // namespace
