@@ -1,3 +1,4 @@
+#include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/role_flags.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -31,30 +32,23 @@ const char* autostart_words(setup::Autostart state) {
 }
 
 Result<void> turn_autostart_on(const RoleFlags& flags) {
-  const auto settings = settings_of("home", flags);
-  const auto home = settings ? home_options_without_media(settings.value()) : settings.error();
-  if (!home) {
-    return home.error();
-  }
-  if (const auto& data = home.value().node.data; !is_there(data / "role")) {
+  HEARTH_TRY_VALUE(settings, settings_of("home", flags));
+  HEARTH_TRY_VALUE(home, home_options_without_media(settings));
+  if (const auto& data = home.node.data; !is_there(data / "role")) {
     return Error{ErrorCode::not_found,
                  fmt::format("there is no home in {}: start `hearth home` once, or name its "
                              "folder with --data",
                              data.string())};
   }
-  if (const auto whole = home_options(settings.value()); !whole) {
-    return whole.error();
+  HEARTH_TRY(home_options(settings));
+  const auto words = service_flags(flags, settings);
+  HEARTH_TRY(setup::enable_autostart(words));
+  fmt::print("The unit hearth-home.service runs: hearth home {}\n",
+             printable(fmt::format("{}", fmt::join(words, " "))));
+  if (const auto kept = setup::kept_variables(); !kept.empty()) {
+    fmt::print("It keeps the present values of {}.\n", fmt::join(kept, ", "));
   }
-  const auto words = service_flags(flags, settings.value());
-  auto done = setup::enable_autostart(words);
-  if (done) {
-    fmt::print("The unit hearth-home.service runs: hearth home {}\n",
-               printable(fmt::format("{}", fmt::join(words, " "))));
-    if (const auto kept = setup::kept_variables(); !kept.empty()) {
-      fmt::print("It keeps the present values of {}.\n", fmt::join(kept, ", "));
-    }
-  }
-  return done;
+  return {};
 }
 
 }  // namespace

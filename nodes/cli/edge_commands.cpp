@@ -1,5 +1,6 @@
 // cluster permit-edge|edges
 
+#include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
@@ -59,14 +60,10 @@ Result<void> permit_edge(const PermitFlags& flags) {
     return Error{ErrorCode::already_exists,
                  fmt::format("{} exists and is not a permit: give another --out", flags.out)};
   }
-  const auto service = parse_edge_domain(flags.domain);
-  const auto issuer = service ? issuer_folder(flags) : service.error();
-  auto issued = issuer ? issue_edge_permit(issuer.value(), *edge, service.value(), flags.out)
-                       : issuer.error();
-  if (!issued) {
-    return issued;
-  }
-  const auto& [domain, port] = service.value();
+  HEARTH_TRY_VALUE(service, parse_edge_domain(flags.domain));
+  HEARTH_TRY_VALUE(issuer, issuer_folder(flags));
+  HEARTH_TRY(issue_edge_permit(issuer, *edge, service, flags.out));
+  const auto& [domain, port] = service;
   fmt::print("{}\n",
              flags.json
                  ? json_object({{"permit", json_text(flags.out)},
@@ -121,37 +118,28 @@ void print_edges(const std::filesystem::path& directory, const seal::NodeList& l
 }
 
 Result<void> forget_edge(const std::filesystem::path& directory, const std::string& id) {
-  const auto edge = find_known_edge(known_edges(directory), id);
-  if (!edge) {
-    return edge.error();
-  }
-  const auto file = waiting_permit(directory, edge.value().edge);
-  auto done = make_folder(file.parent_path());
-  if (done = done ? write_file(file, std::string_view(), 0644) : done; done) {
-    write_stderr("The edge is forgotten. Its permit holds for as long as its signer is listed.\n");
-  }
-  return done;
+  HEARTH_TRY_VALUE(known, find_known_edge(known_edges(directory), id));
+  const auto file = waiting_permit(directory, known.edge);
+  HEARTH_TRY(make_folder(file.parent_path()));
+  HEARTH_TRY(write_file(file, std::string_view(), 0644));
+  write_stderr("The edge is forgotten. Its permit holds for as long as its signer is listed.\n");
+  return {};
 }
 
 Result<void> show_edges(const EdgesFlags& flags) {
-  const auto client = ClusterClient::find(flags.data);
-  if (!client) {
-    return client.error();
-  }
-  const auto directory = client.value().folders().front();
+  HEARTH_TRY_VALUE(client, ClusterClient::find(flags.data));
+  const auto directory = client.folders().front();
   if (const auto role = role_of_folder(directory); role && role.value() != "directory") {
     return Error{ErrorCode::wrong_role, "only a directory knows the edges: name one with --data"};
   }
-  const auto known = newest_list_at(directory.string(), "");
-  if (!known || !flags.forgotten.empty()) {
-    return known ? forget_edge(directory, flags.forgotten) : known.error();
+  HEARTH_TRY_VALUE(known, newest_list_at(directory.string(), ""));
+  if (!flags.forgotten.empty()) {
+    return forget_edge(directory, flags.forgotten);
   }
-  const auto& list = known.value().nodes.list;
+  const auto& list = known.nodes.list;
   if (!flags.kept.empty()) {
-    const auto chosen = choose_edges(known_edges(directory), list, {flags.kept});
-    if (auto done = chosen ? sign_edges(directory, list, chosen.value()) : chosen.error(); !done) {
-      return done;
-    }
+    HEARTH_TRY_VALUE(chosen, choose_edges(known_edges(directory), list, {flags.kept}));
+    HEARTH_TRY(sign_edges(directory, list, chosen));
   }
   print_edges(directory, list, flags.json);
   return {};

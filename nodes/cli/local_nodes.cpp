@@ -131,17 +131,13 @@ Result<std::vector<LocalNode>> find_local_nodes(const fs::path& data) {
 }
 
 Result<FetchedCluster> newest_list_of(const LocalNode& node) {
-  const auto cluster = load_cluster(node.cluster_file);
-  const auto loaded = cluster ? load_node_list(node.node_list, cluster.value()) : cluster.error();
-  if (!loaded) {
-    return loaded.error();
-  }
-  auto list = node.data.empty() ? loaded.value()
-                                : newest_node_list(loaded.value(), node.data, cluster.value());
+  HEARTH_TRY_VALUE(cluster, load_cluster(node.cluster_file));
+  HEARTH_TRY_VALUE(loaded, load_node_list(node.node_list, cluster));
+  auto list = node.data.empty() ? loaded : newest_node_list(loaded, node.data, cluster);
   if (!node.data.empty() || list.list.is_delegated()) {
-    list = refresh_node_list(list, cluster.value(), node.cluster_file.parent_path());
+    list = refresh_node_list(list, cluster, node.cluster_file.parent_path());
   }
-  return FetchedCluster{cluster.value(), std::move(list)};
+  return FetchedCluster{cluster, std::move(list)};
 }
 
 Result<FetchedCluster> newest_list_at(const std::string& place, const std::string& cluster_file) {

@@ -1,5 +1,6 @@
 #include "nodes/cli/role_joining.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/joining.hpp"
@@ -99,13 +100,10 @@ void warn_of_dropped_media(const JoiningNode& node) {
 }
 
 Result<void> pair_by_code(const JoiningNode& node) {
-  const auto nodes = account::load_cluster_nodes(
-      {node.options.data, node.options.cluster, node.options.node_list});
-  const auto joined = nodes ? account::join_account(node.device, nodes.value()) : nodes.error();
-  if (!joined) {
-    return joined.error();
-  }
-  write_stderr(account::to_text(joined.value()));
+  HEARTH_TRY_VALUE(nodes, account::load_cluster_nodes(
+                              {node.options.data, node.options.cluster, node.options.node_list}));
+  HEARTH_TRY_VALUE(joined, account::join_account(node.device, nodes));
+  write_stderr(account::to_text(joined));
   return {};
 }
 
@@ -148,13 +146,10 @@ Result<void> enrol_directly(const JoiningNode& node, const JoinFlags& flags,
     manager.cluster = node.options.cluster;
     manager.node_list = node.options.node_list;
   }
-  const auto created = ensure_account(manager, flags);
-  const auto own = created ? account::open_device(manager) : created.error();
-  if (!own) {
-    return own.error();
-  }
-  auto session = account::session_of(own.value());
-  return account::enrol_local_node(session, own.value(), node.device, node.options.data);
+  HEARTH_TRY(ensure_account(manager, flags));
+  HEARTH_TRY_VALUE(own, account::open_device(manager));
+  auto session = account::session_of(own);
+  return account::enrol_local_node(session, own, node.device, node.options.data);
 }
 
 Result<void> enter_account(const JoiningNode& node, const JoinFlags& flags,
@@ -188,18 +183,15 @@ Result<void> join_by_invitation(const std::string& role, const Settings& setting
     }
   }
   const auto& data = node.options.data;
-  const auto invitation = read_invitation(*flags.invitation);
-  const auto remembered = invitation ? remembered_flags(settings, node) : invitation.error();
-  const auto made = remembered ? make_keys(role, node) : remembered.error();
+  HEARTH_TRY_VALUE(invitation, read_invitation(*flags.invitation));
+  HEARTH_TRY_VALUE(remembered, remembered_flags(settings, node));
+  HEARTH_TRY(make_keys(role, node));
   node.options.cluster = data / "cluster.toml";
   node.options.node_list = data / "node_list";
   const auto enter = [&] {
-    return is_there(data / joined_file) ? Result<void>()
-                                        : enter_account(node, flags, invitation.value());
+    return is_there(data / joined_file) ? Result<void>() : enter_account(node, flags, invitation);
   };
-  return made ? join_home({data, invitation.value(), node.options.is_standalone, remembered.value(),
-                           enter})
-              : made;
+  return join_home({data, invitation, node.options.is_standalone, remembered, enter});
 }
 
 /// A home without folders leaves their choice to its page. Plain `hearth home` does so only for a

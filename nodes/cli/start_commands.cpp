@@ -1,5 +1,6 @@
 // `hearth start`, which the menu entry and hearth: links run, and `hearth stop`.
 
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/cli/command.hpp"
@@ -72,19 +73,16 @@ Result<std::filesystem::path> meant_home(const std::string& named) {
 
 /// It is also found by its announcement, because a home with a full disk writes no address.
 Result<Connection> answering_home(const std::string& named) {
-  const auto data = meant_home(named);
-  if (!data) {
-    return data.error();
-  }
+  HEARTH_TRY_VALUE(data, meant_home(named));
   ConnectionOptions options;
   const auto running = running_nodes("home");
   for (const auto& home : running ? running.value() : std::vector<RunningNode>()) {
-    options.to = home.data == data.value() ? home.url : options.to;
+    options.to = home.data == data ? home.url : options.to;
   }
-  options.data = options.to.empty() ? data.value().string() : "";
-  auto found = find_connection(options, process_variable);
-  const auto answer = found ? ApiClient(found.value()).get("/session") : found.error();
-  return answer ? found : answer.error();
+  options.data = options.to.empty() ? data.string() : "";
+  HEARTH_TRY_VALUE(connection, find_connection(options, process_variable));
+  HEARTH_TRY(ApiClient(connection).get("/session"));
+  return std::move(connection);
 }
 
 /// The unit has the owner's flags, and outlasts the desktop's session.
@@ -200,26 +198,23 @@ Result<void> start_and_open(const std::string& named, const std::string& link) {
 }
 
 Result<void> stop_and_wait(const std::string& named) {
-  const auto data = meant_home(named);
+  HEARTH_TRY_VALUE(data, meant_home(named));
   // A folder that this user cannot read may belong to a home that runs.
-  if (data && !is_in_use(data.value()) &&
-      (::access(data.value().c_str(), R_OK) == 0 || errno == ENOENT)) {
-    if (setup::is_unit_of(data.value())) {
+  if (!is_in_use(data) && (::access(data.c_str(), R_OK) == 0 || errno == ENOENT)) {
+    if (setup::is_unit_of(data)) {
       setup::stop_unit();  // It may be between two attempts.
     }
     return Error{ErrorCode::unreachable,
-                 "no home runs from " + data.value().string() + ", so there is nothing to stop"};
+                 "no home runs from " + data.string() + ", so there is nothing to stop"};
   }
-  const auto home = data ? answering_home(data.value()) : data.error();
-  const auto answer = home ? ApiClient(home.value()).post("/setup/stop") : home.error();
-  if (home && !answer && answer.error().code == ErrorCode::not_found) {
+  HEARTH_TRY_VALUE(home, answering_home(data));
+  const auto answer = ApiClient(home).post("/setup/stop");
+  if (!answer && answer.error().code == ErrorCode::not_found) {
     return Error{ErrorCode::not_found,
                  "this home is embedded, or older than 0.6: stop it where it was started"};
   }
-  if (!answer) {
-    return answer.error();
-  }
-  if (!comes_true([&] { return !is_in_use(data.value()); })) {
+  HEARTH_TRY(answer);
+  if (!comes_true([&] { return !is_in_use(data); })) {
     return Error{ErrorCode::timed_out, "the home is still stopping: check its disks"};
   }
   return {};

@@ -2,6 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cli/access/grant_text.hpp"
 #include "nodes/cli/https/commands.hpp"
@@ -138,15 +139,12 @@ Result<Json> create_grant(const GrantCall& call, const std::string& home, const 
 }
 
 Result<std::vector<std::string>> homes_to_ask(const GrantCall& call) {
-  const auto listed = call.api.get("/homes");
-  const auto homes = listed ? list_at(listed.value(), "homes") : Json();
-  const auto chosen = listed ? choose_home(homes, call.options.home) : listed.error();
-  if (!chosen) {
-    return chosen.error();
-  }
-  std::vector<std::string> ids{chosen.value()};
+  HEARTH_TRY_VALUE(listed, call.api.get("/homes"));
+  const auto homes = list_at(listed, "homes");
+  HEARTH_TRY_VALUE(chosen, choose_home(homes, call.options.home));
+  std::vector<std::string> ids{chosen};
   for (const auto& each : call.options.home.empty() ? homes : Json::array()) {
-    if (text_at(each, "id") == chosen.value()) {
+    if (text_at(each, "id") == chosen) {
       continue;
     }
     if (flag_at(each, "online")) {
@@ -231,31 +229,24 @@ Result<std::string> folder_id(const ApiClient& api, const Json& homes, const std
 
 Result<Json> set_person(const GrantCall& call, bool is_new) {
   const auto name = typed_words(call);
-  const auto home = choose_home(call.api, call.options.home);
-  const auto lookup = home ? find_person(call, home.value(), name) : home.error();
-  if (!lookup) {
-    return lookup.error();
-  }
-  if (lookup.value().is_known == is_new) {
+  HEARTH_TRY_VALUE(home, choose_home(call.api, call.options.home));
+  HEARTH_TRY_VALUE(lookup, find_person(call, home, name));
+  if (lookup.is_known == is_new) {
     return is_new ? Error{ErrorCode::name_taken,
                           fmt::format(
                               "there is a person \"{}\" already: see `hearth person limit --help`",
                               name)}
                   : Error{ErrorCode::not_found,
                           fmt::format("there is no person \"{}\"{}: see `hearth person ls`", name,
-                                      lookup.value().offer())};
+                                      lookup.offer())};
   }
-  if (is_new && call.flags.folders.empty() && !lookup.value().similar.empty() &&
-      can_ask_user(call)) {
-    if (const auto agreed = confirm_new_person(name, lookup.value()); !agreed) {
-      return agreed.error();
-    }
+  if (is_new && call.flags.folders.empty() && !lookup.similar.empty() && can_ask_user(call)) {
+    HEARTH_TRY(confirm_new_person(name, lookup));
   }
-  const auto folders = folder_ids(call.api, home.value(), call.flags.folders);
-  auto person = folders ? call.api.send("POST", grants_path(call, home.value()),
-                                        {{"name", name}, {"folders", folders.value()}})
-                        : folders;
-  return person ? with_folder_paths(call, home.value(), std::move(person.value())) : person;
+  HEARTH_TRY_VALUE(folders, folder_ids(call.api, home, call.flags.folders));
+  HEARTH_TRY_VALUE(person, call.api.send("POST", grants_path(call, home),
+                                         {{"name", name}, {"folders", folders}}));
+  return with_folder_paths(call, home, std::move(person));
 }
 
 /// The logins, links, app passwords and TVs that descend from a login.
@@ -310,12 +301,9 @@ Result<Json> folder_ids(const ApiClient& api, const std::string& home,
   const auto listed = api.get("/homes");
   auto ids = Json::array();
   for (const auto& each : typed) {
-    const auto found =
-        listed ? folder_id(api, list_at(listed.value(), "homes"), home, each) : listed.error();
-    if (!found) {
-      return found.error();
-    }
-    ids.push_back(found.value());
+    HEARTH_TRY(listed);  // A failure matters only if a folder is named.
+    HEARTH_TRY_VALUE(found, folder_id(api, list_at(listed.value(), "homes"), home, each));
+    ids.push_back(found);
   }
   return ids;
 }
@@ -329,12 +317,10 @@ Result<Json> limit_person(const GrantCall& call) {
 }
 
 Result<Json> erase_person(const GrantCall& call) {
-  const Json person{{"name", typed_words(call)}};
-  const auto home = choose_home(call.api, call.options.home);
-  const auto erased =
-      home ? call.api.send("POST", grants_path(call, home.value()) + "/erase", person)
-           : home.error();
-  return erased ? Result<Json>(person) : erased.error();
+  Json person{{"name", typed_words(call)}};
+  HEARTH_TRY_VALUE(home, choose_home(call.api, call.options.home));
+  HEARTH_TRY(call.api.send("POST", grants_path(call, home) + "/erase", person));
+  return person;
 }
 
 Result<Json> list_persons(const GrantCall& call) {
@@ -384,9 +370,9 @@ Result<Json> create_app_password(const GrantCall& call) {
     return Error{ErrorCode::value_invalid, "name is required: say which app or phone it is for"};
   }
   const auto name = call.flags.words.empty() ? "App" : typed_words(call);
-  const auto checked = check_new_name(name);
-  const auto home = checked ? choose_home(call.api, call.options.home) : checked.error();
-  return home ? create_grant(call, home.value(), {{"name", name}}) : home.error();
+  HEARTH_TRY(check_new_name(name));
+  HEARTH_TRY_VALUE(home, choose_home(call.api, call.options.home));
+  return create_grant(call, home, {{"name", name}});
 }
 
 Result<Json> invite_browser(const GrantCall& call) {

@@ -1,6 +1,7 @@
 #include "nodes/cli/backup/commands.hpp"
 
 #include "actors/library/entries/item_id.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/cli/role_flags.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -57,11 +58,8 @@ Result<void> create_home_backup(const BackupFlags& flags, const fs::path& data) 
 Result<void> point_to_media(const fs::path& data, const std::vector<fs::path>& media,
                             std::vector<std::string>& notes) {
   if (!media.empty()) {
-    auto saved = save_served_folders(data, media);
-    saved = saved ? end_first_run(data) : saved;
-    if (!saved) {
-      return saved;
-    }
+    HEARTH_TRY(save_served_folders(data, media));
+    HEARTH_TRY(end_first_run(data));
     HomeOptions options;
     options.node.data = data;
     options.media = media;

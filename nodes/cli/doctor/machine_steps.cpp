@@ -48,7 +48,10 @@ std::vector<NodeProblem> problems_of_server(const LocalNode& node, const NodeSta
     return status.problems;
   }
   const auto client = ClusterClient::find(node.data);
-  const auto lines = client ? client.value().problems() : client.error();
+  if (!client) {
+    return {};
+  }
+  const auto lines = client.value().problems();
   for (const auto& line : lines ? lines.value() : std::vector<health::Finding>()) {
     if (!line.text.starts_with(OperatorSocket::warning_prefix)) {
       return {{"service", line.text}};

@@ -1,5 +1,6 @@
 #include "nodes/cli/doctor/media_steps.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cli/doctor/browser_path.hpp"
 #include "nodes/cli/doctor/local_name.hpp"
@@ -52,19 +53,19 @@ Result<Connection> connection_to(const LocalNode& gateway) {
   });
 }
 
+Result<Json> get_from_node(const LocalNode& node, const std::string& path) {
+  HEARTH_TRY_VALUE(connection, connection_to(node));
+  return ApiClient(connection).get(path);
+}
+
 /// The name of the account that a gateway or the keys of commands belong to.
 Result<std::string> account_of(const LocalNode& player) {
   if (player.role == "gateway") {
-    const auto connection = connection_to(player);
-    const auto shown =
-        connection ? ApiClient(connection.value()).get("/account") : connection.error();
-    return shown ? Result(text_at(shown.value(), "name")) : shown.error();
+    HEARTH_TRY_VALUE(shown, get_from_node(player, "/account"));
+    return text_at(shown, "name");
   }
-  const auto own = account::open_device(places_of(player));
-  if (!own) {
-    return own.error();
-  }
-  auto session = account::session_of(own.value());
+  HEARTH_TRY_VALUE(own, account::open_device(places_of(player)));
+  auto session = account::session_of(own);
   const auto listed = account::own_account(session);
   return listed ? Result(listed.value().name) : listed.error();
 }
@@ -116,8 +117,7 @@ Verdict with_phones(Verdict verdict, const LocalNode* home) {
   if (verdict.status != Status::ok || home == nullptr || home->url.empty()) {
     return verdict;
   }
-  const auto connection = connection_to(*home);
-  const auto lan = connection ? ApiClient(connection.value()).get("/lan") : connection.error();
+  const auto lan = get_from_node(*home, "/lan");
   if (lan && lan.value().contains("problem")) {
     return verdict_on(Status::warning,
                       "phones cannot reach it, because " + text_at(lan.value(), "problem"));
@@ -147,9 +147,7 @@ Verdict with_phones(Verdict verdict, const LocalNode* home) {
 Verdict MediaSteps::browsers() const {
   std::optional<Verdict> path;
   if (const auto* home = machine_.find("home"); home != nullptr && !home->url.empty()) {
-    const auto connection = connection_to(*home);
-    const auto status =
-        connection ? ApiClient(connection.value()).get("/https") : connection.error();
+    const auto status = get_from_node(*home, "/https");
     path = status ? path_to_home(status.value(), home->data) : std::nullopt;
   }
   if (!path && machine_.find("directory") != nullptr) {
@@ -260,8 +258,7 @@ Json MediaSteps::ask_local_home(const std::string& path) const {
   if (local == nullptr || local->url.empty()) {
     return {};
   }
-  const auto connection = connection_to(*local);
-  const auto answer = connection ? ApiClient(connection.value()).get(path) : connection.error();
+  const auto answer = get_from_node(*local, path);
   return answer ? answer.value() : Json();
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/events/event_line.hpp"
 #include "messages/base/outside_text.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/cli/store_lookup.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/query/duckdb_query.hpp"
@@ -119,13 +120,10 @@ Result<ExitCode> query_store(store::ObjectStore& store, DuckDbQuery query, const
                  "no folder for the cache can be made: set XDG_CACHE_HOME to a writable one"};
   }
   query.folder = folder.value().path();
-  const auto fetched = cache->fetch(first_day, query.folder);
-  query.events = fetched ? fetched.value() : FetchedEvents();
-  const auto text = fetched ? result_of(query, flags) : fetched.error();
-  if (!text) {
-    return text.error();
-  }
-  fmt::print("{}", text.value());
+  HEARTH_TRY_VALUE(fetched, cache->fetch(first_day, query.folder));
+  query.events = fetched;
+  HEARTH_TRY_VALUE(text, result_of(query, flags));
+  fmt::print("{}", text);
   return report_losses(query.events) ? ExitCode::ok : ExitCode::degraded;
 }
 
@@ -134,22 +132,18 @@ Result<ExitCode> run_query(const QueryFlags& flags) {
     return Error{ErrorCode::value_invalid,
                  "the query is empty: try 'select type, count(*) from events group by all'"};
   }
-  const auto first_day = first_day_of(flags.since);
-  const auto program = first_day ? find_duckdb() : first_day.error();
-  const auto store = program ? find_store(flags.store, flags.data) : program.error();
-  if (!store) {
-    return store.error();
-  }
-  flush_local_servers(*store.value(), flags.data);
-  const auto location = store.value()->location();
+  HEARTH_TRY_VALUE(first_day, first_day_of(flags.since));
+  HEARTH_TRY_VALUE(program, find_duckdb());
+  HEARTH_TRY_VALUE(store, find_store(flags.store, flags.data));
+  flush_local_servers(*store, flags.data);
+  const auto location = store->location();
   if (std::error_code error; location.starts_with('/') && !fs::exists(location, error) && !error) {
     return Error{ErrorCode::not_found,
                  fmt::format("there is no store at {}: give the servers' `store.location` with "
                              "--store",
                              location)};
   }
-  return query_store(*store.value(), {program.value(), flags.sql, {}, {}}, flags,
-                     first_day.value());
+  return query_store(*store, {program, flags.sql, {}, {}}, flags, first_day);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "nodes/cli/export/exported_lists.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/common/support/program/exit_code.hpp"
 
@@ -29,11 +30,8 @@ Result<ExportedLists> exported_lists(store::ObjectStore& folder, const Cluster& 
   if (auto own = load_node_list(choice.own, cluster)) {
     found.newest = std::move(own.value());
   }
-  const auto stored = load_lists(folder, cluster);
-  if (!stored) {
-    return stored.error();
-  }
-  for (const auto& list : stored.value()) {
+  HEARTH_TRY_VALUE(stored, load_lists(folder, cluster));
+  for (const auto& list : stored) {
     found.newest = supersedes(list, found.newest) ? list : found.newest;
   }
   const auto history = seal::root_history(found.newest.bytes, cluster.roots);
@@ -49,8 +47,11 @@ Result<ExportedLists> exported_lists(store::ObjectStore& folder, const Cluster& 
     if (!lists && choice.named.empty()) {
       return lists.error();  // An outage must not let an older export take the newest's place.
     }
-    failure = lists ? failure : lists.error();
-    for (const auto& list : lists ? lists.value() : std::vector<SignedList>()) {
+    if (!lists) {
+      failure = lists.error();
+      continue;
+    }
+    for (const auto& list : lists.value()) {
       if (seal::generation_of(list.bytes) != generation && history.size() > 1) {
         continue;
       }

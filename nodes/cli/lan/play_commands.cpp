@@ -1,4 +1,5 @@
 #include "messages/base/outside_text.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
@@ -96,20 +97,17 @@ LanLines playback_lines(const Json& playback) {
 Result<Json> start_playing(const ApiClient& api, const std::string& home, const PlayFlags& flags) {
   // The search in the LAN and the look-up at the home may each take a second, so they overlap.
   auto search = std::async(std::launch::async, [&] { return api.get(flags.path()); });
-  const auto found = locate_item(api, home, flags.what());
-  if (found && found.value().item.empty() && !flags.resumes) {
+  HEARTH_TRY_VALUE(found, locate_item(api, home, flags.what()));
+  if (found.item.empty() && !flags.resumes) {
     return Error{ErrorCode::value_invalid,
                  "name what to play, or give --resume for the saved queue"};
   }
-  auto target = found ? search.get() : found.error();
-  if (!target) {
-    return target;
+  HEARTH_TRY_VALUE(target, search.get());
+  Json body{{"home", found.home}, {"resume", flags.resumes}};
+  if (!found.item.empty()) {
+    body["item"] = found.item;
   }
-  Json body{{"home", found.value().home}, {"resume", flags.resumes}};
-  if (!found.value().item.empty()) {
-    body["item"] = found.value().item;
-  }
-  const auto id = text_at(target.value()["renderer"], "id");
+  const auto id = text_at(target["renderer"], "id");
   return api.send("POST", "/renderers/" + percent_encoded(id) + "/play", flags.with_tracks(body));
 }
 

@@ -1,4 +1,5 @@
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/cli/access/grant_requests.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
@@ -33,18 +34,17 @@ using ScreenRequest = Result<Json> (*)(const ApiClient&, const ScreenFlags&);
 /// Screens belong to a home, also where other commands go through a gateway.
 Result<Json> ask_screens(ScreenFlags flags, ScreenRequest request) {
   flags.connection.prefers_home = true;
-  auto connection = find_connection(flags.connection, process_environment);
-  const auto known =
-      connection ? ApiClient(connection.value()).get("/screens") : connection.error();
-  if (known || !connection || known.error().code != ErrorCode::not_found) {
-    return known ? request(ApiClient(connection.value()), flags) : known;
+  HEARTH_TRY_VALUE(connection, find_connection(flags.connection, process_environment));
+  const auto known = ApiClient(connection).get("/screens");
+  if (known || known.error().code != ErrorCode::not_found) {
+    return known ? request(ApiClient(connection), flags) : known;
   }
-  connection = up::home_behind(connection.value().gateway);
-  if (!connection) {
+  const auto home = up::home_behind(connection.gateway);
+  if (!home) {
     return Error{ErrorCode::not_found,
                  "only a home has screens: run this on its computer, or name it with --to"};
   }
-  return request(ApiClient(connection.value()), flags);
+  return request(ApiClient(home.value()), flags);
 }
 
 LanLines screen_line(const Json& screen) {
@@ -72,12 +72,9 @@ Result<Json> approve_household_tv(const ApiClient& api, const ScreenFlags& flags
   Json body{
       {"code", flags.word}, {"name", flags.name}, {"household", true}, {"person", flags.person}};
   if (flags.has_all_folders || !flags.folders.empty()) {
-    const auto home = choose_home(api, "");
-    auto folders = home ? folder_ids(api, home.value(), flags.folders) : home.error();
-    if (!folders) {
-      return folders;
-    }
-    body["folders"] = folders.value();
+    HEARTH_TRY_VALUE(home, choose_home(api, ""));
+    HEARTH_TRY_VALUE(folders, folder_ids(api, home, flags.folders));
+    body["folders"] = folders;
   }
   auto added = api.send("POST", "/screens", body);
   if (!added && added.error().detail.ends_with("the folders that the TV sees")) {

@@ -96,21 +96,18 @@ Result<void> answer_browser(const std::string& response, const Environment& envi
       environment("BROWSER").empty()) {
     return Error{ErrorCode::not_found, "there is no display"};
   }
-  const auto listener = listen_on("127.0.0.1", 0);
-  const auto bound = listener ? local_endpoint(listener.value().get()) : listener.error();
-  if (!bound) {
-    return bound.error();
-  }
+  HEARTH_TRY_VALUE(listener, listen_on("127.0.0.1", 0));
+  HEARTH_TRY_VALUE(bound, local_endpoint(listener.get()));
   // Pages in the user's own browser cannot guess the path.
   const auto path = "/" + to_text(seal::random_id<NodeId>());
   const auto server = ::fork();
   if (server == 0) {
-    hand_over(listener.value().get(), bound.value().port, path, response, is_wsl);
+    hand_over(listener.get(), bound.port, path, response, is_wsl);
   }
   if (server < 0) {
     return Error{ErrorCode::overloaded, "no further process can be started"};
   }
-  const auto url = fmt::format("http://127.0.0.1:{}{}", bound.value().port, path);
+  const auto url = fmt::format("http://127.0.0.1:{}{}", bound.port, path);
   const auto opener =
       is_wsl ? start_windows_browser(url, environment) : start_detached({"xdg-open", url});
   if (opener && !has_failed(opener.value(), opener_patience)) {

@@ -2,6 +2,7 @@
 
 #include "actors/library/marks/smart_rules.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/item_details.hpp"
 #include "messages/home/personal_messages.hpp"
@@ -73,13 +74,10 @@ Result<void> check_name_is_free(const ApiClient& api, const std::string& base,
 /// Error: `item_changed` if the playlist changes meanwhile.
 Result<Json> write_without(const ApiClient& api, const std::string& base, const std::string& id,
                            const std::vector<std::string>& unwanted) {
-  const auto playlist = api.get(base + "/items/" + id);
-  const auto page = playlist ? all_pages(api, base + "/items", "parent=" + id) : playlist;
-  if (!page) {
-    return page.error();
-  }
+  HEARTH_TRY_VALUE(playlist, api.get(base + "/items/" + id));
+  HEARTH_TRY_VALUE(page, all_pages(api, base + "/items", "parent=" + id));
   std::vector<std::string> entries;
-  for (const auto& entry : list_at(page.value(), "items")) {
+  for (const auto& entry : list_at(page, "items")) {
     entries.push_back(text_at(entry, "id"));
   }
   auto kept = entries;
@@ -91,8 +89,8 @@ Result<Json> write_without(const ApiClient& api, const std::string& base, const 
     std::erase(kept, item);
   }
   Json body{{"items", kept}};
-  if (playlist.value().contains("revision")) {  // An earlier release has none.
-    body["revision"] = playlist.value()["revision"];
+  if (playlist.contains("revision")) {  // An earlier release has none.
+    body["revision"] = playlist["revision"];
   }
   return api.send("PUT", base + "/playlists/" + id + "/items", body);
 }

@@ -1,6 +1,7 @@
 #include "nodes/cli/library/transfer_commands.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cli/library/import_file.hpp"
 #include "nodes/cli/library/output_file.hpp"
@@ -39,16 +40,14 @@ Result<void> write_out(const LibraryOptions& options, const std::string& file,
                    file + " is there already and is not such an export: name another file"};
     }
   }
-  auto out = OutputFile::create(file);
-  auto done =
-      out ? out.value().write({reinterpret_cast<const std::uint8_t*>(text.data()), text.size()})
-          : out.error();
-  done = done ? out.value().finish() : done;
-  if (done && options.json) {
+  HEARTH_TRY_VALUE(out, OutputFile::create(file));
+  HEARTH_TRY(out.write({reinterpret_cast<const std::uint8_t*>(text.data()), text.size()}));
+  HEARTH_TRY(out.finish());
+  if (options.json) {
     const Json written{{"file", file}, {"bytes", text.size()}};
     fmt::print(options.out, "{}\n", escape_json_controls(input::dump_json(written)));
   }
-  return done;
+  return {};
 }
 
 Result<std::string> personal_path(const ApiClient& api, const LibraryOptions& options) {
@@ -255,17 +254,14 @@ Result<void> export_playlist(const ApiClient& api, const LibraryOptions& options
 
 Result<void> export_personal(const ApiClient& api, const LibraryOptions& options,
                              const std::string& file) {
-  const auto path = personal_path(api, options);
-  const auto data = path ? api.get(path.value()) : path.error();
-  auto written =
-      data ? write_out(options, file, escape_json_controls(input::dump_json(data.value())) + '\n')
-           : data.error();
-  if (written && file != "-") {
+  HEARTH_TRY_VALUE(path, personal_path(api, options));
+  HEARTH_TRY_VALUE(data, api.get(path));
+  HEARTH_TRY(write_out(options, file, escape_json_controls(input::dump_json(data)) + '\n'));
+  if (file != "-") {
     fmt::print(stderr, "Exported {}.\n",
-               summary_of(list_at(data.value(), "playlists").size(),
-                          list_at(data.value(), "marks").size()));
+               summary_of(list_at(data, "playlists").size(), list_at(data, "marks").size()));
   }
-  return written;
+  return {};
 }
 
 Error missing_import_source() {

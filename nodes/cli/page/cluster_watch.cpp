@@ -73,42 +73,40 @@ void ClusterWatch::run() {
       lock.unlock();
       auto checked = check();
       lock.lock();
-      checked_ = std::move(checked);
+      // After a failure, the next `look` turns to another directory, or says why it cannot.
+      checked_ = checked ? std::move(checked.value()) : Json::object();
       checked_at_ = steady_now();
     }
   }
 }
 
-Json ClusterWatch::check() {
-  const auto client = ClusterClient::find(directories_[asked_]);
-  const auto surveys = client ? client.value().survey_all() : client.error();
-  auto found = surveys ? ClusterCheck::ask_directory(client.value()) : surveys.error();
-  if (!found) {
-    return Json::object();  // The next `look` turns to another directory, or says why it cannot.
-  }
+Result<Json> ClusterWatch::check() {
+  HEARTH_TRY_VALUE(client, ClusterClient::find(directories_[asked_]));
+  HEARTH_TRY_VALUE(surveys, client.survey_all());
+  HEARTH_TRY_VALUE(found, ClusterCheck::ask_directory(client));
   health::ClusterHealth groups;
-  for (const auto& survey : surveys.value()) {
+  for (const auto& survey : surveys) {
     groups.push_back(replication::health_of(survey));
   }
   // A probe waits 4 s for a server that is down, so the news of that is published first.
-  const auto problems = found.value().problems.size();
+  const auto problems = found.problems.size();
   if (std::exchange(problems_at_probe_, problems) != problems) {
     probe_due_ = {};
   } else if (steady_now() >= probe_due_) {
-    probed_ = ClusterCheck::probe(client.value(), problems == 0);
+    probed_ = ClusterCheck::probe(client, problems == 0);
     probe_due_ = steady_now() + cluster_probe_period;
   }
-  found.value().add(probed_);
+  found.add(probed_);
   auto findings = Json::array();
-  for (const auto& part : {health::group_findings(groups), found.value().problems}) {
+  for (const auto& part : {health::group_findings(groups), found.problems}) {
     for (const auto& finding : part) {
       findings.push_back(finding_json(finding, probed_.nodes));
     }
   }
-  for (auto& warning : found.value().warnings) {
+  for (auto& warning : found.warnings) {
     warning = with_hosts(warning, probed_.nodes);
   }
-  return {{"findings", std::move(findings)}, {"warnings", found.value().warnings}};
+  return Json{{"findings", std::move(findings)}, {"warnings", found.warnings}};
 }
 
 }  // namespace hearth::cli

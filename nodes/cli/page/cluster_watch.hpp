@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/base/result.hpp"
 #include "nodes/cli/cluster_check.hpp"
 #include "nodes/common/client/api_client.hpp"
 
@@ -23,7 +24,7 @@ class ClusterWatch {
   [[noreturn]] void run();
 
  private:
-  [[nodiscard]] Json check();
+  [[nodiscard]] Result<Json> check();
 
   const std::vector<std::filesystem::path> directories_;
   /// The directory that is asked until it fails. One that has just returned sees nobody yet.

@@ -1,5 +1,6 @@
 #include "nodes/cli/page/demo_routes.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/http/problem.hpp"
@@ -59,17 +60,11 @@ Result<Json> order_server(const fs::path& data, const std::string& name, Json or
 
 /// The largest film, as the gateway serves it. Its stream therefore passes a super-peer.
 Result<Json> largest_film(const fs::path& data) {
-  const auto status = ask_supervisor(data, {{"order", "status"}});
-  if (!status) {
-    return status.error();
-  }
-  const ApiClient gateway({text_at(status.value(), "gateway"), text_at(status.value(), "token")});
-  const auto home = choose_home(gateway, "");
-  const auto page = home ? gateway.get("/homes/" + home.value() + "/views/films") : home.error();
-  if (!page) {
-    return page.error();
-  }
-  const auto films = list_at(page.value(), "items");
+  HEARTH_TRY_VALUE(status, ask_supervisor(data, {{"order", "status"}}));
+  const ApiClient gateway({text_at(status, "gateway"), text_at(status, "token")});
+  HEARTH_TRY_VALUE(home, choose_home(gateway, ""));
+  HEARTH_TRY_VALUE(page, gateway.get("/homes/" + home + "/views/films"));
+  const auto films = list_at(page, "items");
   const auto film = std::max_element(films.begin(), films.end(), [](const auto& a, const auto& b) {
     return number_at(a, "size") < number_at(b, "size");
   });

@@ -1,5 +1,6 @@
 // cluster admit|retire
 
+#include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/nodes_file.hpp"
@@ -32,25 +33,19 @@ struct ChangeFlags {
 };
 
 Result<LocalDirectory> find_directory(const std::string& data) {
-  auto nodes = find_local_nodes(data);
-  if (!nodes) {
-    return nodes.error();
-  }
-  std::erase_if(nodes.value(), [](const LocalNode& node) { return node.role != "directory"; });
-  if (nodes.value().size() != 1) {
-    return Error{nodes.value().empty() ? ErrorCode::not_found : ErrorCode::value_invalid,
+  HEARTH_TRY_VALUE(nodes, find_local_nodes(data));
+  std::erase_if(nodes, [](const LocalNode& node) { return node.role != "directory"; });
+  if (nodes.size() != 1) {
+    return Error{nodes.empty() ? ErrorCode::not_found : ErrorCode::value_invalid,
                  "type this on a server that stays, and name the data folder of its `hearth serve` "
                  "or its directory with --data"};
   }
-  const auto& node = nodes.value().front();
+  const auto& node = nodes.front();
   const auto folder = exports::server_above(node.data).value_or(node.data);
-  const auto owned = check_owner(folder);
-  auto cluster = owned ? load_cluster(node.cluster_file) : owned.error();
-  auto filed = cluster ? load_node_list(node.node_list, cluster.value()) : cluster.error();
-  if (!filed) {
-    return filed.error();
-  }
-  return LocalDirectory{folder, node.data, std::move(cluster.value()), std::move(filed.value())};
+  HEARTH_TRY(check_owner(folder));
+  HEARTH_TRY_VALUE(cluster, load_cluster(node.cluster_file));
+  HEARTH_TRY_VALUE(filed, load_node_list(node.node_list, cluster));
+  return LocalDirectory{folder, node.data, std::move(cluster), std::move(filed)};
 }
 
 Result<trust::Nodes> joining_nodes(const std::string& given) {

@@ -1,5 +1,6 @@
 // serve, invite
 
+#include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/common/http/public_url.hpp"
@@ -31,12 +32,11 @@ std::string usual_server_folder() {
 }
 
 Result<void> invite(ServerFolder& folder, const ServerFlags& flags) {
-  const auto replaced = flags.replace ? folder.replace_invitation() : Result<void>();
-  const auto invitation = replaced ? folder.invitation() : replaced.error();
-  if (!invitation) {
-    return invitation.error();
+  if (flags.replace) {
+    HEARTH_TRY(folder.replace_invitation());
   }
-  const auto line = invitation_text(invitation.value());
+  HEARTH_TRY_VALUE(invitation, folder.invitation());
+  const auto line = invitation_text(invitation);
   fmt::print("{}\n", flags.json ? json_object({{"invitation", json_text(line)}}) : line);
   ServeFlags remembered;
   remembered.data = flags.data.empty() ? usual_server_folder() : flags.data;

@@ -1,5 +1,6 @@
 #include "nodes/cli/service/commands.hpp"
 
+#include "messages/base/result.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/store_lookup.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
@@ -27,19 +28,16 @@ struct PublishFlags {
 };
 
 Result<void> run_publish(const PublishFlags& flags) {
-  const auto store = find_store(flags.store, flags.data);
-  if (store && !flags.store.empty() && !store::is_s3(flags.store) &&
-      !is_there(std::filesystem::path(store.value()->location()).parent_path())) {
+  HEARTH_TRY_VALUE(store, find_store(flags.store, flags.data));
+  if (!flags.store.empty() && !store::is_s3(flags.store) &&
+      !is_there(std::filesystem::path(store->location()).parent_path())) {
     return Error{ErrorCode::not_found,
                  fmt::format("{} is not there: check --store, or make the folder", flags.store)};
   }
-  const auto done = store ? publish_packages(*store.value(), flags.order) : store.error();
-  if (!done) {
-    return done.error();
-  }
+  HEARTH_TRY_VALUE(published, publish_packages(*store, flags.order));
   std::string lines;
   std::vector<std::string> entries;
-  for (const auto& package : done.value().added) {
+  for (const auto& package : published.added) {
     lines += fmt::format("  {} {} ({})\n", package.name, package.version, package.architecture);
     entries.push_back(json_object({{"name", json_text(package.name)},
                                    {"version", json_text(package.version)},
@@ -47,15 +45,15 @@ Result<void> run_publish(const PublishFlags& flags) {
                                    {"path", json_text("/apt/" + package.file.path)}}));
   }
   if (flags.json) {
-    fmt::print("{}\n", json_object({{"store", json_text(store.value()->location())},
-                                    {"fingerprint", json_text(done.value().fingerprint)},
+    fmt::print("{}\n", json_object({{"store", json_text(store->location())},
+                                    {"fingerprint", json_text(published.fingerprint)},
                                     {"published", json_array(entries)},
-                                    {"packages", std::to_string(done.value().packages)}}));
+                                    {"packages", std::to_string(published.packages)}}));
     return {};
   }
   fmt::print(
       "Published to {}, signed by {}:\n{}Edges with this store serve them within a few seconds.\n",
-      store.value()->location(), done.value().fingerprint, lines);
+      store->location(), published.fingerprint, lines);
   return {};
 }
 
@@ -68,25 +66,20 @@ constexpr const char* own_architecture = "amd64";
 /// A site without a certificate speaks plain HTTP on the same port. Only digits and dots are taken
 /// from the answer, so a forged one can cause no more than a false notice.
 Result<void> print_newest_release(const std::string& domain, bool json) {
-  const auto service = parse_edge_domain(domain);
-  if (!service) {
-    return service.error();
-  }
-  const auto authority = fmt::format("{}:{}", service.value().domain, service.value().port);
+  HEARTH_TRY_VALUE(service, parse_edge_domain(domain));
+  const auto authority = fmt::format("{}:{}", service.domain, service.port);
   auto origin = "https://" + authority;
   auto answer = ask_outside({.url = origin + "/apt/Packages"});
   if (!answer) {
     origin = "http://" + authority;
     answer = ask_outside({.url = origin + "/apt/Packages"});
   }
-  if (answer && answer.value().status != 200) {
+  HEARTH_TRY(answer);
+  if (answer.value().status != 200) {
     return Error{ErrorCode::not_found, origin + " lists no packages: ask its operator for them"};
   }
-  const auto packages = answer ? site::parse_packages(answer.value().body) : answer.error();
-  if (!packages) {
-    return packages.error();
-  }
-  const auto* newest = site::newest_hearth(packages.value(), own_architecture);
+  HEARTH_TRY_VALUE(packages, site::parse_packages(answer.value().body));
+  const auto* newest = site::newest_hearth(packages, own_architecture);
   const auto release = newest == nullptr ? ""
                                          : newest->version.substr(
                                                0, newest->version.find_first_not_of("0123456789."));
@@ -194,13 +187,11 @@ void print_dns_plan(const DnsPlan& plan, const GenerateFlags& flags) {
 }
 
 Result<void> run_generate(const GenerateFlags& flags) {
-  const auto known = newest_list_at(flags.nodes, flags.cluster);
-  const auto plan = known ? plan_dns(known.value().nodes.list, flags.dns) : known.error();
-  auto written = plan ? write_dns_files(flags.out, plan.value()) : plan.error();
-  if (written) {
-    print_dns_plan(plan.value(), flags);
-  }
-  return written;
+  HEARTH_TRY_VALUE(known, newest_list_at(flags.nodes, flags.cluster));
+  HEARTH_TRY_VALUE(plan, plan_dns(known.nodes.list, flags.dns));
+  HEARTH_TRY(write_dns_files(flags.out, plan));
+  print_dns_plan(plan, flags);
+  return {};
 }
 
 void add_dns_commands(CLI::App& app, Invocation& invocation) {

@@ -1,5 +1,6 @@
 #include "nodes/cli/stress/command.hpp"
 
+#include "messages/base/result.hpp"
 #include "nodes/cli/stress/find_target.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
 #include "nodes/common/support/text/quantity.hpp"
@@ -55,34 +56,36 @@ Result<stress::Plan> plan_of(const StressFlags& flags) {
   const bool has_pause = flags.pause != "0" && flags.pause != "0s";
   const auto rate_text = flags.stream_rate.substr(
       0, flags.stream_rate.size() - (flags.stream_rate.ends_with("/s") ? 2 : 0));
-  const auto pause = has_pause ? typed_span("--pause", flags.pause) : Millis{0};
-  const auto duration = pause ? typed_span("--for", flags.duration) : pause;
-  const auto size = duration ? typed_bytes("--stream-size", flags.stream_size) : duration.error();
-  const auto rate = size ? typed_bytes("--stream-rate", rate_text) : size;
-  if (!rate) {
-    return rate.error();
-  }
+  HEARTH_TRY_VALUE(pause, has_pause ? typed_span("--pause", flags.pause) : Millis{0});
+  HEARTH_TRY_VALUE(duration, typed_span("--for", flags.duration));
+  HEARTH_TRY_VALUE(size, typed_bytes("--stream-size", flags.stream_size));
+  HEARTH_TRY_VALUE(rate, typed_bytes("--stream-rate", rate_text));
   auto plan = flags.plan;
   plan.clients = flags.clients.value_or(std::min(plan.clients, plan.homes));
-  plan.duration = duration.value();
-  plan.pause = pause.value();
-  plan.stream_bytes = size.value();
-  plan.stream_bytes_per_second = rate.value();
+  plan.duration = duration;
+  plan.pause = pause;
+  plan.stream_bytes = size;
+  plan.stream_bytes_per_second = rate;
   plan.churn = flags.churn.value_or(std::max(plan.homes / 100, 1U));
-  const auto fits = stress::check_plan(plan, {}, descriptor_limit());
-  return fits ? Result<stress::Plan>(std::move(plan)) : fits.error();
+  HEARTH_TRY(stress::check_plan(plan, {}, descriptor_limit()));
+  return plan;
 }
 
 int run_stress_command(const StressFlags& flags) {
   StopSignals stop;
   raise_descriptor_limit();
   const auto plan = plan_of(flags);
-  const auto target = plan ? find_stress_target(flags.target) : plan.error();
+  if (!plan) {
+    return report_failure(plan.error());
+  }
+  const auto target = find_stress_target(flags.target);
+  if (!target) {
+    return report_failure(target.error());
+  }
   const auto progress = [](const std::string& line) {
     write_stderr(fmt::format("hearth stress: {}\n", printable(line)));
   };
-  const auto result =
-      target ? stress::run_stress(plan.value(), target.value(), stop, progress) : target.error();
+  const auto result = stress::run_stress(plan.value(), target.value(), stop, progress);
   if (!result) {
     return report_failure(result.error());
   }

@@ -1,5 +1,6 @@
 #include "nodes/cli/stress/find_target.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
@@ -56,42 +57,33 @@ Result<fs::path> find_up_folder(const std::string& data) {
 }
 
 Result<stress::Target> target_of_up(const std::string& data) {
-  const auto folder = find_up_folder(data);
-  const auto nodes = folder ? find_local_nodes(folder.value()) : folder.error();
-  if (!nodes) {
-    return nodes.error();
-  }
+  HEARTH_TRY_VALUE(folder, find_up_folder(data));
+  HEARTH_TRY_VALUE(nodes, find_local_nodes(folder));
   stress::Target target;
-  for (const auto& node : nodes.value()) {
+  for (const auto& node : nodes) {
     const auto is_server = is_server_role(node.role) || node.role == "edge";
     if (const auto status = is_server ? node_status(node.data) : NodeStatus();
         status && !status.value().admin.empty()) {
       target.metrics_urls.push_back("http://" + status.value().admin + "/metrics");
     }
   }
-  auto cluster = newest_list_of(
-      {"directory", {}, folder.value() / "cluster.toml", folder.value() / "node_list"});
-  if (!cluster) {
-    return cluster.error();
-  }
-  target.cluster = std::move(cluster.value());
+  HEARTH_TRY_VALUE(
+      cluster, newest_list_of({"directory", {}, folder / "cluster.toml", folder / "node_list"}));
+  target.cluster = std::move(cluster);
   return target;
 }
 
 Result<stress::Target> target_of_invitation(const std::string& join) {
-  const auto invitation = read_invitation(join);
-  auto cluster = invitation ? fetch_cluster(invitation.value()) : invitation.error();
-  if (!cluster) {
-    return cluster.error();
-  }
-  const auto& secret = invitation.value().secret;
-  const auto& key = cluster.value().nodes.list.sign_up_key;
+  HEARTH_TRY_VALUE(invitation, read_invitation(join));
+  HEARTH_TRY_VALUE(cluster, fetch_cluster(invitation));
+  const auto& secret = invitation.secret;
+  const auto& key = cluster.nodes.list.sign_up_key;
   if (!key.is_zero() && seal::sign_up_key_of(secret) != key) {
     return Error{ErrorCode::not_allowed,
                  "this invitation was replaced or is mistyped: `hearth invite` prints the current "
                  "one on the server"};
   }
-  return stress::Target{std::move(cluster.value()), secret, {}, {}};
+  return stress::Target{std::move(cluster), secret, {}, {}};
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include "nodes/cli/trust/root_commands.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
@@ -84,18 +85,15 @@ std::string fingerprint_in_force(BytesView signed_list, const Cluster& cluster) 
 /// Makes `node` trust `roots`, and forget the lists of the keys before. cluster.toml comes last, so
 /// an interrupted command can be repeated.
 Result<void> pin_roots(const LocalNode& node, const seal::RootKeys& roots, const Bytes& list) {
-  auto cluster = load_cluster(node.cluster_file);
-  auto done = cluster ? write_file(node.node_list, list, 0644) : cluster.error();
-  if (!done) {
-    return done;
-  }
+  HEARTH_TRY_VALUE(cluster, load_cluster(node.cluster_file));
+  HEARTH_TRY(write_file(node.node_list, list, 0644));
   for (const auto* file : {"node_list_followed", "node_list_newest"}) {
     if (std::error_code ignored; !node.data.empty()) {
       fs::remove(node.data / file, ignored);
     }
   }
-  cluster.value().roots = roots;
-  return save_cluster(node.cluster_file, cluster.value());
+  cluster.roots = roots;
+  return save_cluster(node.cluster_file, cluster);
 }
 
 // ---- cluster replace-root ----
@@ -133,16 +131,16 @@ void print_root_plan(const trust::RootOrder& order, const trust::RootPlan& plan)
 
 Result<void> publish_root_change(const trust::RootOrder& order, const SignedList& list) {
   const LocalNode files{{}, {}, order.folder / trust::cluster_file, order.folder / "node_list"};
-  auto done = trust::record_nodes(order.folder, list.list.nodes, list.list.nodes);
+  HEARTH_TRY(trust::record_nodes(order.folder, list.list.nodes, list.list.nodes));
   if (!order.kept.empty()) {
-    return done ? write_file(files.node_list, list.bytes, 0644) : done;
+    return write_file(files.node_list, list.bytes, 0644);
   }
   const auto roots = seal::root_history(list.bytes, {}).back();
-  done = done ? pin_roots(files, roots, list.bytes) : done;
+  HEARTH_TRY(pin_roots(files, roots, list.bytes));
   for (const auto& node : nodes_in(order.folder)) {
-    done = done ? pin_roots(node, roots, list.bytes) : done;
+    HEARTH_TRY(pin_roots(node, roots, list.bytes));
   }
-  return done;
+  return {};
 }
 
 Result<void> replace_root(const RootFlags& flags) {
@@ -153,27 +151,22 @@ Result<void> replace_root(const RootFlags& flags) {
                  "both root keys must sign the change: name the one to remove, and give the other "
                  "with --root. If you no longer have both, use --lost-keys"};
   }
-  const auto plan = trust::plan_root_change(order, wall_now());
-  if (!plan) {
-    return plan.error();
+  HEARTH_TRY_VALUE(plan, trust::plan_root_change(order, wall_now()));
+  if (!plan.undecided.empty()) {
+    return trust::undecided_error(plan.undecided);
   }
-  if (!plan.value().undecided.empty()) {
-    return trust::undecided_error(plan.value().undecided);
-  }
-  print_root_plan(order, plan.value());
+  print_root_plan(order, plan);
   if (!flags.yes && (::isatty(STDIN_FILENO) == 0 || !agrees("Go on? [y/N] "))) {
     return Error{ErrorCode::value_invalid, "nothing was changed: --yes confirms this plan"};
   }
-  const auto list = trust::sign_root_change(order, plan.value());
-  if (auto done = list ? publish_root_change(order, list.value()) : list.error(); !done) {
-    return done;
-  }
+  HEARTH_TRY_VALUE(list, trust::sign_root_change(order, plan));
+  HEARTH_TRY(publish_root_change(order, list));
   fmt::print(
       "\ndone: the root keys have the fingerprint {}\nnext: {}. Take {} offline, keep the new "
       "node_list and cluster.toml with each key,\ndestroy the removed key, make an export, and "
       "hand out the new invitation.\n"
       "`hearth cluster roots` shows who has followed.\n",
-      fingerprint_in_force(list.value().bytes, plan.value().cluster),
+      fingerprint_in_force(list.bytes, plan.cluster),
       flags.lost_keys ? "restart the servers of this folder"
                       : "if no server runs on this folder, publish its node_list",
       order.out.string());
@@ -235,21 +228,18 @@ Result<void> confirm_roots(const std::string& folders, const Invitation& invitat
 }
 
 Result<void> trust_invitation(const std::string& given, const std::string& data) {
-  const auto invitation = read_invitation(given);
-  auto nodes = invitation ? find_local_nodes(data) : invitation.error();
-  const auto fetched = nodes ? fetch_cluster(invitation.value()) : nodes.error();
-  if (!fetched) {
-    return fetched.error();
-  }
-  const auto& [offered, list] = fetched.value();
+  HEARTH_TRY_VALUE(invitation, read_invitation(given));
+  HEARTH_TRY_VALUE(nodes, find_local_nodes(data));
+  HEARTH_TRY_VALUE(fetched, fetch_cluster(invitation));
+  const auto& [offered, list] = fetched;
   std::vector<LocalNode> changing;
   std::string folders;
-  for (const auto& node : nodes.value()) {
+  for (const auto& node : nodes) {
     const auto own = load_cluster(node.cluster_file);
     if (own && account::claims_descent(list.bytes, offered.roots, own.value().roots)) {
       const auto known = newest_list_of(node);
       const auto held = known ? known.value().nodes.bytes : Bytes();
-      if (!is_pinned_in(invitation.value(), seal::root_history(held, own.value().roots))) {
+      if (!is_pinned_in(invitation, seal::root_history(held, own.value().roots))) {
         changing.push_back(node);
         folders += fmt::format("{} trusts the root keys {}\n", printable(node.data.string()),
                                fingerprint_in_force(held, own.value()));
@@ -261,16 +251,16 @@ Result<void> trust_invitation(const std::string& given, const std::string& data)
                  "no data folder here has earlier root keys of the invitation's cluster: if it is "
                  "elsewhere, name it with --data"};
   }
-  auto done = confirm_roots(folders, invitation.value());
+  HEARTH_TRY(confirm_roots(folders, invitation));
   for (const auto& node : changing) {
     const auto folder = node.cluster_file.parent_path();
-    done = done && load_invitation(folder) ? save_invitation(folder, invitation.value()) : done;
-    done = done ? pin_roots(node, offered.roots, list.bytes) : done;
+    if (load_invitation(folder)) {
+      HEARTH_TRY(save_invitation(folder, invitation));
+    }
+    HEARTH_TRY(pin_roots(node, offered.roots, list.bytes));
   }
-  if (done) {
-    fmt::print("done: all data is kept. Restart Hearth on this computer.\n");
-  }
-  return done;
+  fmt::print("done: all data is kept. Restart Hearth on this computer.\n");
+  return {};
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "nodes/cli/trust/sign_review.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/root_replacement.hpp"
 #include "nodes/cluster/admin/signing_record.hpp"
@@ -210,11 +211,11 @@ Result<ListSigned> SignReview::sign(const Nodes& nodes, bool match_the_file,
 
 Result<std::optional<ListSigned>> SignReview::sign_request(const std::filesystem::path& file,
                                                            bool is_confirmed) const {
-  auto read = read_signing_request(file, cluster_);
-  if (!read || !read.value()) {
-    return read ? Result(std::optional<ListSigned>()) : read.error();
+  HEARTH_TRY_VALUE(pending, read_signing_request(file, cluster_));
+  if (!pending) {
+    return std::optional<ListSigned>();
   }
-  auto& request = *read.value();
+  auto& request = *pending;
   const auto known = supersedes(newest_, request.base) ? newest_ : request.base;
   auto list = above_own_serials(known);
   const auto before = signed_nodes(request.base, false);
@@ -223,17 +224,16 @@ Result<std::optional<ListSigned>> SignReview::sign_request(const std::filesystem
   const auto vouched = has_signed ? vouched_nodes(folder(), filed_) : Nodes();
   // The request names its own change. Only a later list of this folder can be undone by it.
   const auto none_runs = [](const seal::ListedNode& /*node*/) { return false; };
-  const auto wanted = decided(reconcile_nodes(
-      request.wanted, {before, signed_nodes(list, false), before, none_runs}, decisions_));
-  if (wanted && wanted.value() != request.wanted) {
+  HEARTH_TRY_VALUE(
+      wanted,
+      decided(reconcile_nodes(request.wanted,
+                              {before, signed_nodes(list, false), before, none_runs}, decisions_)));
+  if (wanted != request.wanted) {
     return Error{ErrorCode::already_exists,
                  "this folder has signed a later change than the request knows: finish that one "
                  "first, and then write a new request"};
   }
-  const auto root = wanted ? load_root(order_.root, cluster_, list.bytes) : wanted.error();
-  if (!root) {
-    return root.error();
-  }
+  HEARTH_TRY_VALUE(root, load_root(order_.root, cluster_, list.bytes));
   warn_of_clock(request.base.list);
   write_stderr(fmt::format("The node list of {} changes:\n{}The other {} nodes stay.\n",
                            cluster_.name, change_text(before, request.wanted, vouched),
@@ -245,11 +245,8 @@ Result<std::optional<ListSigned>> SignReview::sign_request(const std::filesystem
   }
   request.lists.clear();
   for (auto& nodes : stages_of(before, request.wanted)) {
-    auto next = sign_change(list, std::move(nodes), root.value(), wall_now());
-    if (!next) {
-      return next.error();
-    }
-    list = request.lists.emplace_back(std::move(next.value()));
+    HEARTH_TRY_VALUE(next, sign_change(list, std::move(nodes), root, wall_now()));
+    list = request.lists.emplace_back(std::move(next));
   }
   auto named = request.wanted;
   std::erase_if(named, [&before](const auto& node) { return has_entry(before, node); });

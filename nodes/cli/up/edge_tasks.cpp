@@ -28,11 +28,10 @@ constexpr std::size_t small_file_bytes_max = 16U << 10U;
 /// root is tried first, so that a browser that trusts it keeps working.
 Result<void> verify_home(const TestCa& ca, const seal::Endpoint& edge, const std::string& url) {
   const auto authority = url.substr(url.rfind('/') + 1);
-  const auto answers_below = [&](const std::filesystem::path& root_file) {
-    auto root = read_trimmed_file(root_file, small_file_bytes_max);
-    const auto answer =
-        root ? fetch_https({edge, authority, root.value()}, "/api/v1/session") : root;
-    return answer ? root : answer;
+  const auto answers_below = [&](const std::filesystem::path& root_file) -> Result<std::string> {
+    HEARTH_TRY_VALUE(pem, read_trimmed_file(root_file, small_file_bytes_max));
+    HEARTH_TRY(fetch_https({edge, authority, pem}, "/api/v1/session"));
+    return std::move(pem);
   };
   if (answers_below(ca.trusted_root())) {
     return {};
@@ -47,22 +46,17 @@ Result<void> verify_home(const TestCa& ca, const seal::Endpoint& edge, const std
 }
 
 Result<void> look_at_home(const std::filesystem::path& data, const HttpsCheck& check) {
-  const auto edge = parse_endpoint(check.edge);
-  const auto token =
-      edge ? read_trimmed_file(data / "home" / "token", small_file_bytes_max) : edge.error();
-  const auto status =
-      token ? ApiClient({"http://" + check.home, token.value()}).get("/https") : token.error();
-  if (!status) {
-    return status.error();
-  }
-  const auto state = text_at(status.value(), "state");
+  HEARTH_TRY_VALUE(edge, parse_endpoint(check.edge));
+  HEARTH_TRY_VALUE(token, read_trimmed_file(data / "home" / "token", small_file_bytes_max));
+  HEARTH_TRY_VALUE(status, ApiClient({"http://" + check.home, token}).get("/https"));
+  const auto state = text_at(status, "state");
   if (state == "ready") {
-    return verify_home({data / "ca"}, edge.value(), text_at(status.value(), "url"));
+    return verify_home({data / "ca"}, edge, text_at(status, "url"));
   }
   if (state == "off") {
     return {};
   }
-  const auto problem = text_at(status.value(), "problem");
+  const auto problem = text_at(status, "problem");
   return Error{ErrorCode::unreachable, problem.empty() ? "its state is " + state : problem};
 }
 
@@ -78,13 +72,9 @@ bool runs_below(const std::filesystem::path& data, const char* role) {
 }
 
 Result<Connection> home_in(const std::filesystem::path& data, const std::string& gateway) {
-  const auto book = PortBook::load(data / "ports.toml");
-  const auto token =
-      book ? read_trimmed_file(data / "home" / "token", small_file_bytes_max) : book.error();
-  if (!token) {
-    return token.error();
-  }
-  const auto port = book.value().last_chosen("home", "http");
+  HEARTH_TRY_VALUE(book, PortBook::load(data / "ports.toml"));
+  HEARTH_TRY_VALUE(token, read_trimmed_file(data / "home" / "token", small_file_bytes_max));
+  const auto port = book.last_chosen("home", "http");
   if (port == 0 || !runs_below(data, "edge")) {
     return Error{ErrorCode::not_found,
                  "the home of `hearth up` has HTTPS only while its edge runs: start it as "
@@ -96,7 +86,7 @@ Result<Connection> home_in(const std::filesystem::path& data, const std::string&
                      " --token-file " + (data / "home" / "token").string() +
                      ", where HOST is that of its `admin` address in the ready file"};
   }
-  return Connection{"http://127.0.0.1:" + std::to_string(port), token.value()};
+  return Connection{"http://127.0.0.1:" + std::to_string(port), token};
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "nodes/cli/up/sample_library.hpp"
 
+#include "messages/base/result.hpp"
 #include "nodes/cli/embedded_files.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
@@ -67,23 +68,16 @@ Result<void> import_sample_history(const ApiClient& api, const std::filesystem::
   if (!is_there(file)) {
     return {};
   }
-  const auto history = read_text_file(file, sample_history_bytes_max);
-  const auto home = history ? choose_home(api, "") : history.error();
-  if (!home) {
-    return home.error();
-  }
-  const auto path = "/homes/" + home.value();
+  HEARTH_TRY_VALUE(history, read_text_file(file, sample_history_bytes_max));
+  HEARTH_TRY_VALUE(home, choose_home(api, ""));
+  const auto path = "/homes/" + home;
   auto answer = api.get(path + "/scan");
   while (answer && number_at(answer.value(), "finished") == 0) {
     ::poll(nullptr, 0, scan_look_pause_ms);
     answer = api.get(path + "/scan");
   }
-  if (answer) {
-    answer = api.send("POST", path + "/personal", input::json_or_null<Json>(history.value()));
-  }
-  if (!answer) {
-    return answer.error();
-  }
+  HEARTH_TRY(answer);
+  HEARTH_TRY(api.send("POST", path + "/personal", input::json_or_null<Json>(history)));
   std::error_code ignored;  // Importing it again adds nothing twice.
   std::filesystem::remove(file, ignored);
   return {};
