@@ -1,5 +1,6 @@
 // /api/v1/account/avatar and /api/v1/avatars/{account}: the pictures of accounts.
 
+#include "messages/base/result.hpp"
 #include "messages/directory/avatar_image.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/api/account_call.hpp"
@@ -82,13 +83,16 @@ http::Response show_other_avatar(const AccountCall& call) {
                                         : avatar_problem({ErrorCode::not_found, {}});
 }
 
+Result<directory::AvatarStored> store_avatar(const AccountCall& call) {
+  HEARTH_TRY(require_manager(call));
+  HEARTH_TRY_VALUE(image, reencode_avatar(call.request.body));
+  return client::answer_in<directory::AvatarStored>(
+      call.port.sign(directory::PutAvatar{std::move(image)}));
+}
+
 /// The picture is in the store before the profile names it.
 http::Response put_avatar(const AccountCall& call) {
-  const auto allowed = require_manager(call);
-  auto image = allowed ? reencode_avatar(call.request.body) : allowed.error();
-  const auto stored = image ? client::answer_in<directory::AvatarStored>(
-                                  call.port.sign(directory::PutAvatar{std::move(image.value())}))
-                            : image.error();
+  const auto stored = store_avatar(call);
   if (!stored) {
     return avatar_problem(stored.error());
   }

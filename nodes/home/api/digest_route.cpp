@@ -1,7 +1,7 @@
 #include "nodes/home/api/digest_route.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/seal/digest.hpp"
-#include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
@@ -105,17 +105,11 @@ class DigestWalk : public std::enable_shared_from_this<DigestWalk> {
 };
 
 Result<std::vector<ItemId>> items_to_digest(const http::Request& request) {
-  const auto body = json_body(request, {JsonMember{"items", JsonMember::Type::texts, true}});
-  if (!body) {
-    return body.error();
-  }
+  HEARTH_TRY_VALUE(body, json_body(request, {JsonMember{"items", JsonMember::Type::texts, true}}));
   std::vector<ItemId> items;
-  for (const auto& text : body.value().at("items")) {
-    const auto item = item_of(text.get<std::string>());
-    if (!item) {
-      return item.error();
-    }
-    items.push_back(item.value());
+  for (const auto& text : body.at("items")) {
+    HEARTH_TRY_VALUE(item, item_of(text.get<std::string>()));
+    items.push_back(item);
   }
   if (items.size() > digested_items_max) {
     return Error{ErrorCode::value_invalid, "items has more than 200 ids: send several requests"};
@@ -131,19 +125,17 @@ std::string short_digest(std::string_view text) {
 }
 
 http::RouteHandler digest_route(const ApiContext& context) {
-  return [context](const http::ExchangePtr& exchange, const http::PathValues& values) {
-    const auto home = home_of(values);
-    const auto items = home ? items_to_digest(exchange->request()) : home.error();
-    if (!items) {
-      exchange->respond(http::problem_of(items.error()));
-      return;
-    }
-    auto urls = urls_for(context, exchange->request(), home.value());
-    if (urls.capability.empty()) {
-      urls.capability = "local";  // The local token's URLs change every hour.
-    }
-    std::make_shared<DigestWalk>(context.library, urls, items.value(), exchange)->next_item();
-  };
+  return answering_errors(
+      [context](const http::ExchangePtr& exchange, const http::PathValues& values) -> Result<void> {
+        HEARTH_TRY_VALUE(home, home_of(values));
+        HEARTH_TRY_VALUE(items, items_to_digest(exchange->request()));
+        auto urls = urls_for(context, exchange->request(), home);
+        if (urls.capability.empty()) {
+          urls.capability = "local";  // The local token's URLs change every hour.
+        }
+        std::make_shared<DigestWalk>(context.library, urls, items, exchange)->next_item();
+        return {};
+      });
 }
 
 }  // namespace hearth::gateway

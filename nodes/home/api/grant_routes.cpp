@@ -3,6 +3,7 @@
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -102,60 +103,42 @@ Result<AccessQuestion> read_listing(const GrantRequest& asked) {
 }
 
 Result<AccessQuestion> read_link(const GrantRequest& asked) {
-  const auto body = json_body(asked.request, {{"item", JsonMember::Type::text, true},
-                                              {"expiresInS", JsonMember::Type::number},
-                                              {"originals", JsonMember::Type::flag}});
-  const auto item = body ? item_of(body.value().value("item", "")) : body.error();
-  const auto lifetime_s = item ? read_lifetime(body.value(), "a link") : item.error();
-  if (!lifetime_s) {
-    return lifetime_s.error();
-  }
-  return AccessQuestion{
-      home::CreateLink{item.value(), lifetime_s.value(), !body.value().value("originals", true)}};
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"item", JsonMember::Type::text, true},
+                                                   {"expiresInS", JsonMember::Type::number},
+                                                   {"originals", JsonMember::Type::flag}}));
+  HEARTH_TRY_VALUE(item, item_of(body.value("item", "")));
+  HEARTH_TRY_VALUE(lifetime_s, read_lifetime(body, "a link"));
+  return AccessQuestion{home::CreateLink{item, lifetime_s, !body.value("originals", true)}};
 }
 
 Result<AccessQuestion> read_code(const GrantRequest& asked) {
-  const auto body = json_body(asked.request, {{"code", JsonMember::Type::text, true},
-                                              {"person"},
-                                              {"expiresInS", JsonMember::Type::number}});
-  if (!body) {
-    return body.error();
-  }
-  const auto code = directory::read_pairing_code(body.value().value("code", "")).value_or("");
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"code", JsonMember::Type::text, true},
+                                                   {"person"},
+                                                   {"expiresInS", JsonMember::Type::number}}));
+  const auto code = directory::read_pairing_code(body.value("code", "")).value_or("");
   if (code.empty()) {
     return Error{ErrorCode::value_invalid,
                  "a code has six letters and digits, and never 0, 1, I or O: look at it again"};
   }
-  const auto lifetime_s = read_lifetime(body.value(), "an app password");
-  const auto person = lifetime_s ? read_person(body.value(), "person") : lifetime_s.error();
-  if (!person) {
-    return person.error();
-  }
-  return AccessQuestion{home::ApproveCode{code, {person.value()}, lifetime_s.value()}};
+  HEARTH_TRY_VALUE(lifetime_s, read_lifetime(body, "an app password"));
+  HEARTH_TRY_VALUE(person, read_person(body, "person"));
+  return AccessQuestion{home::ApproveCode{code, {person}, lifetime_s}};
 }
 
 Result<AccessQuestion> read_app_password(const GrantRequest& asked) {
-  const auto body = json_body(asked.request, {{"name", JsonMember::Type::text, true}, {"person"}});
-  if (!body) {
-    return body.error();
-  }
-  const auto name = trimmed_name(body.value().value("name", ""));
-  const auto named = check_new_name(name);
-  const auto person = named ? read_person(body.value(), "person") : named.error();
-  if (!person) {
-    return person.error();
-  }
-  return AccessQuestion{home::CreateAppPassword{name, {person.value()}}};
+  HEARTH_TRY_VALUE(body,
+                   json_body(asked.request, {{"name", JsonMember::Type::text, true}, {"person"}}));
+  const auto name = trimmed_name(body.value("name", ""));
+  HEARTH_TRY(check_new_name(name));
+  HEARTH_TRY_VALUE(person, read_person(body, "person"));
+  return AccessQuestion{home::CreateAppPassword{name, {person}}};
 }
 
 Result<AccessQuestion> read_invitation(const GrantRequest& asked) {
-  const auto body = json_body(asked.request, {{"lan", JsonMember::Type::flag}, {"person"}});
-  const auto person = body ? read_person(body.value(), "person") : body.error();
-  if (!person) {
-    return person.error();
-  }
-  return AccessQuestion{.command = home::CreateInvitation{{person.value()}},
-                        .in_lan = body.value().value("lan", false)};
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"lan", JsonMember::Type::flag}, {"person"}}));
+  HEARTH_TRY_VALUE(person, read_person(body, "person"));
+  return AccessQuestion{.command = home::CreateInvitation{{person}},
+                        .in_lan = body.value("lan", false)};
 }
 
 Result<AccessQuestion> read_limits(const GrantRequest& asked) {
@@ -184,12 +167,9 @@ Result<AccessQuestion> read_limits(const GrantRequest& asked) {
 }
 
 Result<AccessQuestion> read_erasure(const GrantRequest& asked) {
-  const auto body = json_body(asked.request, {{"name", JsonMember::Type::text, true}});
-  const auto name = body ? read_person(body.value(), "name") : body.error();
-  if (!name) {
-    return name.error();
-  }
-  return AccessQuestion{home::ErasePerson{name.value()}};
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"name", JsonMember::Type::text, true}}));
+  HEARTH_TRY_VALUE(name, read_person(body, "name"));
+  return AccessQuestion{home::ErasePerson{name}};
 }
 
 Result<AccessQuestion> read_revocation(const GrantRequest& asked) {
@@ -431,37 +411,34 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
                       const home::GrantId& current) {
   for (const auto& route : grant_routes) {
     const auto handle = [context, route, current](const http::ExchangePtr& exchange,
-                                                  const http::PathValues& values) {
-      const auto home = home_of(values);
-      const auto question = home ? question_of(route, exchange->request(), values) : home.error();
-      if (!question) {
-        exchange->respond(http::problem_of(question.error()));
-        return;
-      }
+                                                  const http::PathValues& values) -> Result<void> {
+      HEARTH_TRY_VALUE(home, home_of(values));
+      HEARTH_TRY_VALUE(question, question_of(route, exchange->request(), values));
       const auto& request = exchange->request();
       auto lan_url = context.lan_url ? context.lan_url() : "";
-      if (question.value().in_lan && lan_url.empty()) {
+      if (question.in_lan && lan_url.empty()) {
         exchange->respond(
             http::problem(409, "lan_off",
                           "the home has no address in its own network: start it with --lan auto, "
                           "check that it is connected, and ask it rather than a gateway"));
-        return;
+        return {};
       }
       // The caller knows best under which name its network reaches the home. But these URLs are
       // for other devices, and not all of them resolve multicast DNS.
       const bool is_mdns = request.host.find(".local:") != std::string::npos;
       lan_url = request.is_lan && !is_mdns && !lan_url.empty() ? origin_of(request) : lan_url;
       const auto query = http::Query::parse(request.query);
-      const GrantWriter writer{
-          route,   question.value(), urls_for(context, request, home.value()),
-          current, lan_url,          query ? query->find("like").value_or("") : ""};
+      const GrantWriter writer{route,   question, urls_for(context, request, home),
+                               current, lan_url,  query ? query->find("like").value_or("") : ""};
       if (route.kind == GrantKind::invitation && lan_url.empty()) {
-        invite_if_reachable(context.library, home.value(), writer, exchange);
+        invite_if_reachable(context.library, home, writer, exchange);
       } else {
-        ask_for_grants(context.library, home.value(), writer, exchange);
+        ask_for_grants(context.library, home, writer, exchange);
       }
+      return {};
     };
-    router.add({route.method, std::string("/api/v1/homes/{home}/") + route.path}, handle);
+    router.add({route.method, std::string("/api/v1/homes/{home}/") + route.path},
+               answering_errors(handle));
   }
 }
 

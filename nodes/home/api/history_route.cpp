@@ -1,5 +1,6 @@
 #include "nodes/home/api/history_route.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -48,19 +49,13 @@ nlohmann::ordered_json history_entry_json(const home::HistoryStep& step,
 }  // namespace
 
 Result<home::BrowseItems> history_question(const http::Request& request) {
-  const auto given = page_arguments(request);
-  if (!given) {
-    return given.error();
-  }
-  const auto text = given.value().query.find("item");
-  const auto item = text ? item_of(*text) : ItemId{};
-  if (!item) {
-    return item.error();
-  }
+  HEARTH_TRY_VALUE(given, page_arguments(request));
+  const auto text = given.query.find("item");
+  HEARTH_TRY_VALUE(item, text ? item_of(*text) : ItemId{});
   return home::BrowseItems{home::view_id(home::View::history),
-                           given.value().cursor,
-                           given.value().limit,
-                           {.lists_history = true, .history_of = item.value()}};
+                           given.cursor,
+                           given.limit,
+                           {.lists_history = true, .history_of = item}};
 }
 
 nlohmann::ordered_json history_json(const home::ItemsPage& page, const DescribeItem& describe) {
@@ -77,21 +72,19 @@ nlohmann::ordered_json history_json(const home::ItemsPage& page, const DescribeI
 }
 
 http::RouteHandler history_route(const ApiContext& context) {
-  return [context](const http::ExchangePtr& exchange, const http::PathValues& values) {
-    const auto home = home_of(values);
-    const auto question = home ? history_question(exchange->request()) : home.error();
-    if (!question) {
-      exchange->respond(http::problem_of(question.error()));
-      return;
-    }
-    const auto answer = [exchange, urls = urls_for(context, exchange->request(), home.value())](
-                            const Result<home::ItemsPage>& page) {
-      const auto describe = [&urls](const home::Item& item) { return item_json(item, urls); };
-      exchange->respond(page ? ok(history_json(page.value(), describe))
-                             : http::problem_of(page.error()));
-    };
-    context.library.browse(home.value(), question.value(), answer);
-  };
+  return answering_errors(
+      [context](const http::ExchangePtr& exchange, const http::PathValues& values) -> Result<void> {
+        HEARTH_TRY_VALUE(home, home_of(values));
+        HEARTH_TRY_VALUE(question, history_question(exchange->request()));
+        const auto answer = [exchange, urls = urls_for(context, exchange->request(), home)](
+                                const Result<home::ItemsPage>& page) {
+          const auto describe = [&urls](const home::Item& item) { return item_json(item, urls); };
+          exchange->respond(page ? ok(history_json(page.value(), describe))
+                                 : http::problem_of(page.error()));
+        };
+        context.library.browse(home, question, answer);
+        return {};
+      });
 }
 
 Result<home::ChangeId> undone_change_in(const nlohmann::json& body) {

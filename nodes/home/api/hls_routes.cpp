@@ -98,12 +98,14 @@ void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
   } else {
     const auto answer = [exchange, cut = rendition, is_json = file == "index.json",
                          film = item](const Result<std::vector<std::uint64_t>>& times) {
-      if (times && is_json) {
+      if (!times) {
+        exchange->respond(http::problem_of(times.error()));
+      } else if (is_json) {
         exchange->respond(segment_list(film, cut, times.value()));
-        return;
+      } else {
+        exchange->respond(
+            media::hls_response(media::hls_playlist(film, cut, times.value(), segment_url)));
       }
-      exchange->respond(media::hls_response(
-          times ? media::hls_playlist(film, cut, times.value(), segment_url) : times.error()));
     };
     media::fetch_key_frames(library, home, item, answer);
   }

@@ -3,6 +3,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
+#include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/api/page_arguments.hpp"
 
@@ -57,14 +58,11 @@ Result<ItemId> container_of(const http::Query& query, const http::PathValues& va
 
 /// Each of the flags is another way to write one value of `like`: see `home::like_of`.
 Result<ItemId> like_in(const http::Query& query) {
-  auto like = query.find("like") ? item_of(*query.find("like")) : ItemId{};
+  HEARTH_TRY_VALUE(like, query.find("like") ? item_of(*query.find("like")) : ItemId{});
   for (const auto& [name, view] :
        {std::pair("music", home::View::songs), {"folders", home::View::photos}}) {
-    const auto is_set = like ? flag_in(query, name) : like.error();
-    if (!is_set) {
-      return is_set.error();
-    }
-    if (is_set.value() && !std::exchange(like.value(), home::view_id(view)).is_zero()) {
+    HEARTH_TRY_VALUE(is_set, flag_in(query, name));
+    if (is_set && !std::exchange(like, home::view_id(view)).is_zero()) {
       return Error{ErrorCode::value_invalid, "give only one of like, music and folders"};
     }
   }
@@ -148,6 +146,16 @@ Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text) {
   return keys;
 }
 
+http::RouteHandler answering_errors(
+    std::function<Result<void>(const http::ExchangePtr&, const http::PathValues&)> handler) {
+  return [handle = std::move(handler)](const http::ExchangePtr& exchange,
+                                       const http::PathValues& values) {
+    if (const auto handled = handle(exchange, values); !handled) {
+      exchange->respond(http::problem_of(handled.error()));
+    }
+  };
+}
+
 Result<NodeId> home_of(const http::PathValues& values) {
   if (const auto home = NodeId::parse(values.at("home"))) {
     return *home;
@@ -187,19 +195,15 @@ Result<home::BrowseItems> browse_question(const http::Request& request,
 
 Result<home::SearchItems> search_question(const http::Request& request,
                                           const http::PathValues& values) {
-  const auto given = page_arguments(request);
-  const auto listing = given ? listing_of(given.value(), values) : given.error();
-  if (!listing) {
-    return listing.error();
-  }
-  auto words = given.value().query.find("q").value_or("");
+  HEARTH_TRY_VALUE(given, page_arguments(request));
+  HEARTH_TRY_VALUE(list, listing_of(given, values));
+  auto words = given.query.find("q").value_or("");
   if (words.find_first_not_of(" \t\r\n") == std::string::npos) {
     return Error{ErrorCode::value_invalid, "q is missing or has no words"};
   }
   if (words.size() > limits::query_bytes_max || !is_utf8(words)) {
     return Error{ErrorCode::value_invalid, "q is too long or not UTF-8"};
   }
-  auto list = listing.value();
   list.options.with_missing = false;
   list.options.ranks = true;
   return home::SearchItems{std::move(words), list.cursor, list.limit, list.parent, list.options};

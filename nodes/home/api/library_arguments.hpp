@@ -7,11 +7,16 @@
 #include "nodes/common/http/uri.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace hearth::gateway {
+
+/// Wraps a handler that either responds itself or returns an error, which is sent as a problem.
+[[nodiscard]] http::RouteHandler answering_errors(
+    std::function<Result<void>(const http::ExchangePtr&, const http::PathValues&)> handler);
 
 /// Error: `home_unknown`.
 [[nodiscard]] Result<NodeId> home_of(const http::PathValues& values);

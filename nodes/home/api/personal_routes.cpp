@@ -2,6 +2,7 @@
 
 #include "actors/library/marks/personal_checks.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "messages/home/personal_commands.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/history_route.hpp"
@@ -47,14 +48,11 @@ ReadCommand read_progress(const ItemId& item, const Body& body) {
   }
   home::RestoreProgress command{item};
   for (const auto& file : files) {
-    const auto checked = check_members(file, members);
-    const auto id = checked ? item_of(file.value("id", "")) : checked.error();
-    const auto played_at_ms = id ? time_member(file, "playedAt") : id.error();
-    if (!played_at_ms) {
-      return played_at_ms.error();
-    }
-    command.files.push_back({id.value(), file.value("playCount", 0U), played_at_ms.value(),
-                             file.value("positionMs", 0U)});
+    HEARTH_TRY(check_members(file, members));
+    HEARTH_TRY_VALUE(id, item_of(file.value("id", "")));
+    HEARTH_TRY_VALUE(played_at_ms, time_member(file, "playedAt"));
+    command.files.push_back(
+        {id, file.value("playCount", 0U), played_at_ms, file.value("positionMs", 0U)});
   }
   return {std::move(command)};
 }
@@ -151,12 +149,9 @@ ReadCommand read_playlist_edit(const ItemId& playlist, const Body& body) {
 }
 
 ReadCommand read_new_playlist(const ItemId& /*item*/, const Body& body) {
-  const auto head = playlist_edit_in({}, body);
-  const auto entries = head ? entries_in(body) : head.error();
-  if (!entries) {
-    return entries.error();
-  }
-  return {home::CreatePlaylist{head.value().name, entries.value(), head.value().edit}};
+  HEARTH_TRY_VALUE(head, playlist_edit_in({}, body));
+  HEARTH_TRY_VALUE(entries, entries_in(body));
+  return {home::CreatePlaylist{head.name, entries, head.edit}};
 }
 
 ReadCommand read_replacement(const ItemId& playlist, const Body& body) {
@@ -228,14 +223,10 @@ std::vector<PersonalRoute> personal_routes() {
 
 Result<home::PersonalChange> change_in(const http::Request& request, const PersonalRoute& route,
                                        const ItemId& item) {
-  const auto body = json_body(request, route.members);
-  const auto played_at_ms = body ? time_member(body.value(), "playedAt") : body.error();
-  auto command = played_at_ms ? route.read(item, body.value()) : played_at_ms.error();
-  if (!command) {
-    return command.error();
-  }
-  return home::PersonalChange{.command = std::move(command.value()),
-                              .made_at_ms = played_at_ms.value()};
+  HEARTH_TRY_VALUE(body, json_body(request, route.members));
+  HEARTH_TRY_VALUE(played_at_ms, time_member(body, "playedAt"));
+  HEARTH_TRY_VALUE(command, route.read(item, body));
+  return home::PersonalChange{.command = std::move(command), .made_at_ms = played_at_ms};
 }
 
 /// An app that sends a change again, or late, gives its id and age. An age needs no right clock.
@@ -291,24 +282,18 @@ http::Response change_response(const Result<home::ItemsPage>& page, bool creates
   return response;
 }
 
-void record_change(const ApiContext& context, const PersonalRoute& route,
-                   const http::ExchangePtr& exchange, const http::PathValues& values) {
-  const auto home = home_of(values);
-  const auto item = values.contains("item") ? item_of(values.at("item")) : ItemId{};
-  auto change = item ? change_in(exchange->request(), route, item.value()) : item.error();
-  if (change) {
-    change = with_query(std::move(change.value()), exchange->request(), context.now());
-  }
-  if (!home || !change) {
-    exchange->respond(http::problem_of(!home ? home.error() : change.error()));
-    return;
-  }
-  const bool creates = change.value().is<home::CreatePlaylist>();
-  const auto urls = urls_for(context, exchange->request(), home.value());
-  context.library.record(home.value(), std::move(change.value()),
-                         [exchange, urls, creates](const auto& page) {
-                           exchange->respond(change_response(page, creates, urls));
-                         });
+Result<void> record_change(const ApiContext& context, const PersonalRoute& route,
+                           const http::ExchangePtr& exchange, const http::PathValues& values) {
+  HEARTH_TRY_VALUE(home, home_of(values));
+  HEARTH_TRY_VALUE(item, values.contains("item") ? item_of(values.at("item")) : ItemId{});
+  HEARTH_TRY_VALUE(from_body, change_in(exchange->request(), route, item));
+  HEARTH_TRY_VALUE(change, with_query(std::move(from_body), exchange->request(), context.now()));
+  const bool creates = change.is<home::CreatePlaylist>();
+  const auto urls = urls_for(context, exchange->request(), home);
+  context.library.record(home, std::move(change), [exchange, urls, creates](const auto& page) {
+    exchange->respond(change_response(page, creates, urls));
+  });
+  return {};
 }
 
 }  // namespace
@@ -325,9 +310,9 @@ Error with_personal_limits(const Error& error) {
 void add_personal_routes(http::Router& router, const ApiContext& context) {
   for (const auto& route : personal_routes()) {
     router.add({route.method, "/api/v1/homes/{home}/" + route.path},
-               [context, route](const auto& exchange, const auto& values) {
-                 record_change(context, route, exchange, values);
-               });
+               answering_errors([context, route](const auto& exchange, const auto& values) {
+                 return record_change(context, route, exchange, values);
+               }));
   }
 }
 

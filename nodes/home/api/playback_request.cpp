@@ -125,32 +125,26 @@ Result<media::PlaybackChoices> choices_in(const nlohmann::json& body) {
 }  // namespace
 
 Result<PlaybackRequest> playback_request(const http::Request& request) {
-  const auto body = json_body(request, {{"mimes", MemberType::texts},
-                                        {"codecs", MemberType::objects},
-                                        {"hlsCodecs", MemberType::texts},
-                                        {"hdr", MemberType::flag},
-                                        {"needsClosedGops", MemberType::flag},
-                                        {"hlsSubtitles", MemberType::flag},
-                                        {"forReceiver", MemberType::flag},
-                                        {"version", MemberType::text},
-                                        {"sound", MemberType::number},
-                                        {"subtitle", MemberType::number},
-                                        {"forcedOnly", MemberType::flag},
-                                        {"maxBitrateKbps", MemberType::number},
-                                        {"maxHeight", MemberType::number},
-                                        {"atLeast", MemberType::text}});
-  const auto device = body ? device_in(body.value()) : body.error();
-  const auto choices = device ? choices_in(body.value()) : device.error();
-  if (!choices) {
-    return choices.error();
-  }
-  const auto named = body.value().value("version", "");
-  const auto version = named.empty() ? Result<ItemId>(ItemId{}) : item_of(named);
-  if (!version) {
-    return version.error();
-  }
-  return PlaybackRequest{device.value(), choices.value(), body.value().value("hlsSubtitles", false),
-                         body.value().value("forReceiver", false), version.value()};
+  HEARTH_TRY_VALUE(body, json_body(request, {{"mimes", MemberType::texts},
+                                             {"codecs", MemberType::objects},
+                                             {"hlsCodecs", MemberType::texts},
+                                             {"hdr", MemberType::flag},
+                                             {"needsClosedGops", MemberType::flag},
+                                             {"hlsSubtitles", MemberType::flag},
+                                             {"forReceiver", MemberType::flag},
+                                             {"version", MemberType::text},
+                                             {"sound", MemberType::number},
+                                             {"subtitle", MemberType::number},
+                                             {"forcedOnly", MemberType::flag},
+                                             {"maxBitrateKbps", MemberType::number},
+                                             {"maxHeight", MemberType::number},
+                                             {"atLeast", MemberType::text}}));
+  HEARTH_TRY_VALUE(device, device_in(body));
+  HEARTH_TRY_VALUE(choices, choices_in(body));
+  const auto named = body.value("version", "");
+  HEARTH_TRY_VALUE(version, named.empty() ? Result<ItemId>(ItemId{}) : item_of(named));
+  return PlaybackRequest{device, choices, body.value("hlsSubtitles", false),
+                         body.value("forReceiver", false), version};
 }
 
 }  // namespace hearth::gateway

@@ -1,6 +1,7 @@
 #include "nodes/home/api/playback_route.hpp"
 
 #include "messages/base/language.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -120,6 +121,13 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
   return json;
 }
 
+Result<home::Item> playable_version(const Result<home::Item>& shown, const PlaybackRequest& asked) {
+  HEARTH_TRY(shown);
+  HEARTH_TRY_VALUE(version, version_for(shown.value(), asked));
+  HEARTH_TRY(check_playback(version, asked.choices));
+  return std::move(version);
+}
+
 }  // namespace
 
 std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
@@ -142,47 +150,43 @@ std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
 }
 
 http::RouteHandler playback_route(const ApiContext& context) {
-  return [context](const http::ExchangePtr& exchange, const http::PathValues& values) {
-    const auto home = home_of(values);
-    const auto id = home ? item_of(values.at("item")) : home.error();
-    const auto request = id ? playback_request(exchange->request()) : id.error();
-    // These are in the query, because earlier releases refuse an unknown member of the body.
-    const auto query = http::Query::parse(exchange->request().query);
-    const auto media_playlist = query ? flag_in(*query, "mediaPlaylist") : false;
-    const auto same_origin =
-        query && media_playlist ? flag_in(*query, "sameOrigin") : media_playlist;
-    if (!request || !same_origin) {
-      exchange->respond(http::problem_of(request ? same_origin.error() : request.error()));
-      return;
-    }
-    auto urls = urls_for(context, exchange->request(), home.value());
-    const bool is_signed = request.value().is_for_receiver && !context.login.is_zero();
-    if (is_signed && !same_origin.value()) {
-      urls.origin = origin_for_receiver(context, exchange->request());
-    }
-    const auto answer = [exchange, asked = request.value(), urls, is_signed,
-                         takes_media_playlist = media_playlist.value(),
-                         login = context.login](const Result<home::Item>& shown) {
-      const auto item = shown ? version_for(shown.value(), asked) : shown;
-      const auto checked = item ? check_playback(item.value(), asked.choices) : item.error();
-      if (!checked) {
-        exchange->respond(http::problem_of(checked.error()));
-        return;
-      }
-      auto json = plan_json(item.value(), asked,
-                            is_signed ? for_receiver(urls, login, item.value().id) : urls,
-                            takes_media_playlist);
-      if (const auto speed = item.value().context.slow_percent;
-          speed != 0 && json["picture"]["action"] == "convert") {
-        json["conversionSpeedPercent"] = speed;
-      }
-      if (!shown.value().versions.empty()) {
-        json["version"] = to_text(item.value().id);
-      }
-      exchange->respond(ok(json));
-    };
-    context.library.show(home.value(), id.value(), answer);
-  };
+  return answering_errors(
+      [context](const http::ExchangePtr& exchange, const http::PathValues& values) -> Result<void> {
+        HEARTH_TRY_VALUE(home, home_of(values));
+        HEARTH_TRY_VALUE(id, item_of(values.at("item")));
+        HEARTH_TRY_VALUE(request, playback_request(exchange->request()));
+        // These are in the query, because earlier releases refuse an unknown member of the body.
+        const auto query = http::Query::parse(exchange->request().query).value_or(http::Query{});
+        HEARTH_TRY_VALUE(media_playlist, flag_in(query, "mediaPlaylist"));
+        HEARTH_TRY_VALUE(same_origin, flag_in(query, "sameOrigin"));
+        auto urls = urls_for(context, exchange->request(), home);
+        const bool is_signed = request.is_for_receiver && !context.login.is_zero();
+        if (is_signed && !same_origin) {
+          urls.origin = origin_for_receiver(context, exchange->request());
+        }
+        const auto answer = [exchange, asked = request, urls, is_signed,
+                             takes_media_playlist = media_playlist,
+                             login = context.login](const Result<home::Item>& shown) {
+          const auto item = playable_version(shown, asked);
+          if (!item) {
+            exchange->respond(http::problem_of(item.error()));
+            return;
+          }
+          auto json = plan_json(item.value(), asked,
+                                is_signed ? for_receiver(urls, login, item.value().id) : urls,
+                                takes_media_playlist);
+          if (const auto speed = item.value().context.slow_percent;
+              speed != 0 && json["picture"]["action"] == "convert") {
+            json["conversionSpeedPercent"] = speed;
+          }
+          if (!shown.value().versions.empty()) {
+            json["version"] = to_text(item.value().id);
+          }
+          exchange->respond(ok(json));
+        };
+        context.library.show(home, id, answer);
+        return {};
+      });
 }
 
 void add_tracks(nlohmann::ordered_json& json, const home::ItemDetails& details,

@@ -3,6 +3,7 @@
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
@@ -10,6 +11,7 @@
 #include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
+#include "nodes/home/api/library_arguments.hpp"
 
 #include <fmt/format.h>
 #include <memory>
@@ -81,24 +83,20 @@ void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& v
   }
 }
 
-void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
-             const DescribeLogin& describe) {
-  const auto body = json_body(exchange->request(), {{"invitation"}, {"request"}, {"name"}});
-  auto name = body ? browser_name(body.value()) : body.error();
-  if (name && body.value().contains("invitation") == body.value().contains("request")) {
-    name = Error{ErrorCode::value_invalid, R"(the body needs either "invitation" or "request")"};
+Result<void> sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
+                     const DescribeLogin& describe) {
+  HEARTH_TRY_VALUE(body, json_body(exchange->request(), {{"invitation"}, {"request"}, {"name"}}));
+  HEARTH_TRY_VALUE(name, browser_name(body));
+  if (body.contains("invitation") == body.contains("request")) {
+    return Error{ErrorCode::value_invalid, R"(the body needs either "invitation" or "request")"};
   }
-  if (!name) {
-    exchange->respond(http::problem_of(name.error()));
-    return;
-  }
-  const bool is_invited = body.value().contains("invitation");
+  const bool is_invited = body.contains("invitation");
   const auto token =
       home::question_for(is_invited ? home::GrantKind::invitation : home::GrantKind::request,
-                         body.value().value(is_invited ? "invitation" : "request", ""));
+                         body.value(is_invited ? "invitation" : "request", ""));
   std::optional<home::AccessCommand> question;
   if (token && is_invited) {
-    question = home::RedeemInvitation{token->grant, token->secret, name.value()};
+    question = home::RedeemInvitation{token->grant, token->secret, name};
   } else if (token) {
     question = home::CollectApproval{token->grant, token->secret};
   }
@@ -106,15 +104,12 @@ void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
             [exchange, describe](const Result<Verified>& verified) {
               finish_sign_in(exchange, verified, describe);
             });
+  return {};
 }
 
-void request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
-  const auto body = json_body(exchange->request(), {JsonMember{"name"}});
-  const auto name = body ? browser_name(body.value()) : body.error();
-  if (!name) {
-    exchange->respond(http::problem_of(name.error()));
-    return;
-  }
+Result<void> request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
+  HEARTH_TRY_VALUE(body, json_body(exchange->request(), {JsonMember{"name"}}));
+  HEARTH_TRY_VALUE(name, browser_name(body));
   const auto code = directory::draw_pairing_code();
   const auto answer = [exchange, code](const Result<Verified>& verified) {
     if (!verified) {
@@ -128,7 +123,8 @@ void request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
     response.status = 201;
     exchange->respond(std::move(response));
   };
-  check.ask(home::RequestApproval{code, name.value()}, exchange->request(), answer);
+  check.ask(home::RequestApproval{code, name}, exchange->request(), answer);
+  return {};
 }
 
 /// A browser erases what it has kept only on this word. It may have lost its cookie by now, so it
@@ -246,12 +242,13 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
                         const DescribeLogin& describe) {
   router.add({"POST", session_path},
-             [&check, describe](const auto& exchange, const auto& /*values*/) {
-               sign_in(check, exchange, describe);
-             });
-  router.add(
-      {"POST", "/api/v1/session/requests"},
-      [&check](const auto& exchange, const auto& /*values*/) { request_code(check, exchange); });
+             answering_errors([&check, describe](const auto& exchange, const auto& /*values*/) {
+               return sign_in(check, exchange, describe);
+             }));
+  router.add({"POST", "/api/v1/session/requests"},
+             answering_errors([&check](const auto& exchange, const auto& /*values*/) {
+               return request_code(check, exchange);
+             }));
   router.add(
       {"POST", "/api/v1/session/revocation"},
       [&check](const auto& exchange, const auto& /*values*/) { tell_revocation(check, exchange); });

@@ -1,6 +1,7 @@
 #include "nodes/home/api/transfer_routes.hpp"
 
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -363,16 +364,12 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
 using StartTransfer = Result<void> (*)(Transfer&, const http::Request&, const http::PathValues&);
 
 http::RouteHandler transfer_route(const ApiContext& context, StartTransfer start) {
-  return [context, start](const http::ExchangePtr& exchange, const http::PathValues& values) {
-    const auto home = home_of(values);
-    const auto started =
-        home ? start(*std::make_shared<Transfer>(context.library, home.value(), exchange),
-                     exchange->request(), values)
-             : home.error();
-    if (!started) {
-      exchange->respond(http::problem_of(started.error()));
-    }
-  };
+  return answering_errors([context, start](const http::ExchangePtr& exchange,
+                                           const http::PathValues& values) -> Result<void> {
+    HEARTH_TRY_VALUE(home, home_of(values));
+    return start(*std::make_shared<Transfer>(context.library, home, exchange), exchange->request(),
+                 values);
+  });
 }
 
 Result<void> start_export(Transfer& transfer, const http::Request& /*request*/,

@@ -39,8 +39,11 @@ Result<void> AppStore::put(const std::string& key, Json value) {
     return Error{ErrorCode::limit_reached,
                  "an app keeps at most 128 KiB of settings: sign it in again to start anew"};
   }
-  const auto made = make_folder(file_.parent_path());
-  if (const auto written = made ? write_file(file_, text, 0600) : made; !written) {
+  auto written = make_folder(file_.parent_path());
+  if (written) {
+    written = write_file(file_, text, 0600);
+  }
+  if (!written) {
     // The detail of the cause names a path, which no app is told.
     return Error{written.error().code, "the home cannot save this app's settings"};
   }

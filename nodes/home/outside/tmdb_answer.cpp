@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/kept_pictures.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -99,8 +100,9 @@ class AnswerWriter {
                     {"files", answer_.files},
                     {"episodes", answer_.episodes},
                     {"hasGaps", answer_.has_gaps}};
-    const auto saved = outcome_ ? save_versioned(folder_ / answer_file, json) : outcome_;
-    return saved ? Result<TmdbAnswer>(answer_) : saved.error();
+    HEARTH_TRY(outcome_);
+    HEARTH_TRY(save_versioned(folder_ / answer_file, json));
+    return answer_;
   }
 
   TmdbAnswer& answer() { return answer_; }

@@ -1,6 +1,7 @@
 #include "nodes/home/outside/tmdb_routes.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/list_messages.hpp"
 #include "nodes/common/http/problem.hpp"
@@ -121,10 +122,12 @@ void find_video(const TmdbContext& context, const NodeId& home_id, const Result<
   } else if (item.value().collection == home::Collection::series ||
              item.value().collection == home::Collection::season) {
     const auto take_first = [context, home_id, reply](const Result<home::ItemsPage>& page) {
-      if (page && !page.value().items.empty()) {
-        find_video(context, home_id, page.value().items.front(), reply);
+      if (!page) {
+        reply(page.error());
+      } else if (page.value().items.empty()) {
+        reply(Error{ErrorCode::item_gone, "it has no episodes"});
       } else {
-        reply(page ? Error{ErrorCode::item_gone, "it has no episodes"} : page.error());
+        find_video(context, home_id, page.value().items.front(), reply);
       }
     };
     context.library.browse(home_id, {item.value().id, "", 1}, take_first);
@@ -162,24 +165,21 @@ Result<home::FilmQuery> wanted_query(const TmdbContext& context, const MatchedVi
 
 Result<http::Response> change_match(const TmdbContext& context, const MatchedVideo& video,
                                     const http::Request& request) {
-  const auto body = gateway::json_body(request, {{"tmdbId", JsonMember::Type::number}});
-  const auto query = body ? wanted_query(context, video) : body.error();
-  if (!query) {
-    return query.error();
-  }
+  HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"tmdbId", JsonMember::Type::number}}));
+  HEARTH_TRY_VALUE(query, wanted_query(context, video));
   std::optional<std::uint32_t> id;
   if (request.method == "DELETE") {
     id = 0;
-  } else if (body.value().contains("tmdbId")) {
-    id = body.value().at("tmdbId").get<std::uint32_t>();
-    const auto tried = client_for_owner(context, context.service.access())
-                           .get(tmdb_path(query.value().is_series, *id));
+  } else if (body.contains("tmdbId")) {
+    id = body.at("tmdbId").get<std::uint32_t>();
+    const auto tried =
+        client_for_owner(context, context.service.access()).get(tmdb_path(query.is_series, *id));
     if (*id == 0 || (!tried && tried.error().code == ErrorCode::not_found)) {
       return Error{ErrorCode::value_invalid, "TMDB has nothing with this id: search for the title"};
     }
   }
-  const auto picked = context.service.pick(query.value(), id);
-  return picked ? Result<http::Response>(match_response(context, video)) : picked.error();
+  HEARTH_TRY(context.service.pick(query, id));
+  return match_response(context, video);
 }
 
 Result<http::Response> list_candidates(const TmdbContext& context, const MatchedVideo& video,
@@ -189,15 +189,11 @@ Result<http::Response> list_candidates(const TmdbContext& context, const Matched
   if (!parameters || !is_utf8(typed) || typed.size() > limits::title_bytes_max) {
     return Error{ErrorCode::value_invalid, "q is too long, or is not UTF-8"};
   }
-  const auto query = wanted_query(context, video);
+  HEARTH_TRY_VALUE(query, wanted_query(context, video));
   auto tmdb = client_for_owner(context, context.service.access());
-  const auto found =
-      query ? find_candidates(tmdb, query.value(), normalize_typed(typed)) : query.error();
-  if (!found) {
-    return found.error();
-  }
+  HEARTH_TRY_VALUE(found, find_candidates(tmdb, query, normalize_typed(typed)));
   auto candidates = ShownJson::array();
-  std::ranges::transform(found.value(), std::back_inserter(candidates), title_json);
+  std::ranges::transform(found, std::back_inserter(candidates), title_json);
   return setup::fresh_json({{"candidates", std::move(candidates)}});
 }
 

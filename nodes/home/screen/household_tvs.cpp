@@ -62,8 +62,10 @@ void add_household_tv(ScreenService& screens, const home::Grant& login, const Tv
   const auto on_stored = [&screens, key, reply](const ShownGrants& stored) {
     if (stored) {
       screens.sign_in(key.value(), stored.value().at(0), ScreenService::Token::is_new);
+      reply(stored.value().at(0));
+    } else {
+      reply(stored.error());
     }
-    reply(stored ? Result<home::Grant>(stored.value().at(0)) : stored.error());
   };
   // With the browser's key as the nonce, two approvals of one code make one grant.
   const home::AccessQuestion create{
@@ -72,9 +74,9 @@ void add_household_tv(ScreenService& screens, const home::Grant& login, const Tv
       .nonce = home::ChangeId{key.value().bytes}};
   manage_as(screens, login.id, {home::ListGrants{GrantKind::person}},
             [&screens, id = login.id, wish, create, on_stored](const ShownGrants& persons) {
-              const auto checked =
-                  persons ? check_tv_folders(wish, persons.value()) : persons.error();
-              if (checked) {
+              if (!persons) {
+                on_stored(persons);
+              } else if (const auto checked = check_tv_folders(wish, persons.value())) {
                 manage_as(screens, id, create, on_stored);
               } else {
                 on_stored(checked.error());
@@ -93,8 +95,10 @@ void remove_household_tv(ScreenService& screens, const home::Grant& login, const
             [&screens, id, reply](const ShownGrants& ended) {
               if (ended) {
                 screens.end(id);
+                reply(ended.value().at(0));
+              } else {
+                reply(ended.error());
               }
-              reply(ended ? Result<home::Grant>(ended.value().at(0)) : ended.error());
             });
 }
 

@@ -144,8 +144,10 @@ Result<home::Screen> approve_for_hours(ScreenService& screens, const home::Grant
 
 void approve(ScreenService& screens, const home::Grant& login, const http::ExchangePtr& exchange) {
   const auto body = read_approval(exchange->request());
-  if (!body || !body.value().value("household", false)) {
-    const auto screen = body ? approve_for_hours(screens, login, body.value()) : body.error();
+  if (!body) {
+    exchange->respond(http::problem_of(body.error()));
+  } else if (!body.value().value("household", false)) {
+    const auto screen = approve_for_hours(screens, login, body.value());
     exchange->respond(screen ? gateway::ok(screen_json(screens, screen.value()))
                              : http::problem_of(screen.error()));
   } else if (const auto wish = tv_wish_in(body.value())) {

@@ -1,6 +1,7 @@
 #include "nodes/home/screen/tv_library.hpp"
 
 #include "actors/library/entries/music_tags.hpp"
+#include "messages/base/result.hpp"
 #include "messages/home/library_question.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
@@ -93,17 +94,22 @@ void list_history_for_tv(media::MediaSource& library, const NodeId& home,
   }
 }
 
+Result<home::UndoChange> read_tv_undo(const http::Request& request) {
+  HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"item"}, {"change"}}));
+  HEARTH_TRY_VALUE(item, gateway::item_of(body.value("item", "")));
+  HEARTH_TRY_VALUE(change, gateway::undone_change_in(body));
+  return home::UndoChange{item, change};
+}
+
 void undo_for_tv(media::MediaSource& library, const NodeId& home,
                  const http::ExchangePtr& exchange) {
   const auto answer = [exchange](const Result<home::ItemsPage>& done) {
     exchange->respond(done ? gateway::json_response(200, "{}") : http::problem_of(done.error()));
   };
-  const auto body = gateway::json_body(exchange->request(), {{"item"}, {"change"}});
-  const auto item = body ? gateway::item_of(body.value().value("item", "")) : body.error();
-  if (const auto change = item ? gateway::undone_change_in(body.value()) : item.error()) {
-    library.record(home, {home::UndoChange{item.value(), change.value()}}, answer);
+  if (const auto undo = read_tv_undo(exchange->request())) {
+    library.record(home, {undo.value()}, answer);
   } else {
-    answer(change.error());
+    answer(undo.error());
   }
 }
 

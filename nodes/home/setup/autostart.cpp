@@ -344,13 +344,9 @@ Result<void> enable_autostart(const std::vector<std::string>& arguments) {
                      "away and try again"};
   }
   const auto link = enabling_link();
-  auto made = make_folder(link.parent_path());
-  made = made ? keep_environment() : made;
-  if (auto written =
-          made ? write_file(file, autostart_unit(command, is_system_wide()), 0644) : made;
-      !written) {
-    return written;
-  }
+  HEARTH_TRY(make_folder(link.parent_path()));
+  HEARTH_TRY(keep_environment());
+  HEARTH_TRY(write_file(file, autostart_unit(command, is_system_wide()), 0644));
   std::error_code failed;
   std::filesystem::remove(link, failed);
   std::filesystem::create_symlink(file, link, failed);
@@ -359,9 +355,7 @@ Result<void> enable_autostart(const std::vector<std::string>& arguments) {
   }
   reload_units();
   if (is_home_opened_at_login()) {
-    if (auto written = write_login_entry(); !written) {
-      return written;
-    }
+    HEARTH_TRY(write_login_entry());
   } else if (autostart_state() == Autostart::at_login) {
     tell_systemd({"loginctl", "--no-ask-password", "enable-linger"});
   }

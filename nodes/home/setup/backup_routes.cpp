@@ -59,12 +59,14 @@ bool refuses_setup_link(const http::ExchangePtr& exchange) {
 Result<fs::path> backup_to_restore(const std::string& typed, const SetupStatus& status,
                                    const NodeId& home) {
   auto file = typed_path(typed, user_places().home);
-  std::error_code ignored;
-  if (file && !fs::is_regular_file(file.value(), ignored)) {
+  if (!file) {
+    return Error{ErrorCode::value_invalid, file.error().detail};
+  }
+  if (std::error_code ignored; !fs::is_regular_file(file.value(), ignored)) {
     return Error{ErrorCode::value_invalid,
                  folder_text(file.value()) + " is no file: give the path of a backup"};
   }
-  const auto read = file ? backup::read_backup(file.value()) : file.error();
+  const auto read = backup::read_backup(file.value());
   if (!read) {
     return Error{ErrorCode::value_invalid, read.error().detail};
   }

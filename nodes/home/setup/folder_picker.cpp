@@ -311,8 +311,8 @@ std::string folder_text(const fs::path& folder) {
 }
 
 Result<FolderListing> list_folders(const std::string& typed, const fs::path& home) {
-  const auto folder = typed_folder(typed.empty() ? "~" : typed, home);
-  auto listing = folder ? subfolders_of(folder.value()) : folder.error();
+  HEARTH_TRY_VALUE(folder, typed_folder(typed.empty() ? "~" : typed, home));
+  auto listing = subfolders_of(folder);
   if (listing && typed.empty()) {
     listing.value().disks = mounted_disks();
   }
@@ -370,12 +370,11 @@ Result<FolderListing> list_below_roots(const std::string& typed, const Folders& 
     std::ranges::transform(roots, std::back_inserter(listing.names), folder_text);
     return listing;
   }
-  const auto folder = folder_below_roots(typed, roots);
-  if (folder && (is_within(folder.value(), real_path(own.data)) ||
-                 is_within(folder.value(), real_path(own.backups)))) {
-    return check_media_folder(folder.value(), own).error();
+  HEARTH_TRY_VALUE(folder, folder_below_roots(typed, roots));
+  if (is_within(folder, real_path(own.data)) || is_within(folder, real_path(own.backups))) {
+    return check_media_folder(folder, own).error();
   }
-  auto listing = folder ? subfolders_of(folder.value()) : folder.error();
+  auto listing = subfolders_of(folder);
   if (listing && !(listing.value().parent && is_below_real_roots(*listing.value().parent, roots))) {
     listing.value().parent = fs::path();
   }
@@ -384,18 +383,15 @@ Result<FolderListing> list_below_roots(const std::string& typed, const Folders& 
 
 Result<fs::path> folder_to_add(const std::string& typed, const Folders& roots,
                                const OwnFolders& own, const Folders& served) {
-  auto folder = folder_below_roots(typed, roots);
-  if (const auto fit = folder ? check_media_folder(folder.value(), own) : folder.error(); !fit) {
-    return fit.error();
-  }
-  const auto name = folder_text(folder.value());
-  if (is_within(real_path(own.data), folder.value()) ||
-      is_within(real_path(own.backups), folder.value())) {
+  HEARTH_TRY_VALUE(folder, folder_below_roots(typed, roots));
+  HEARTH_TRY(check_media_folder(folder, own));
+  const auto name = folder_text(folder);
+  if (is_within(real_path(own.data), folder) || is_within(real_path(own.backups), folder)) {
     return Error{ErrorCode::value_invalid,
                  name + " holds Hearth's own data or backups: choose a folder inside it"};
   }
   for (const auto& each : served) {
-    if (each != folder.value() && is_within(folder.value(), real_path(each))) {
+    if (each != folder && is_within(folder, real_path(each))) {
       return Error{
           ErrorCode::value_invalid,
           fmt::format("{} is in the library already, as part of {}", name, folder_text(each))};

@@ -55,9 +55,12 @@ void ImportRoute::read_server(const http::ExchangePtr& exchange) {
   const auto body = gateway::json_body(
       exchange->request(),
       {{"url", text, true}, {"user", text, true}, {"password", text, true}, {"cursor"}});
-  if (!body || !ask_) {
-    exchange->respond(http::problem_of(
-        body ? Error{ErrorCode::not_found, "this home asks no other server"} : body.error()));
+  if (!body) {
+    exchange->respond(http::problem_of(body.error()));
+    return;
+  }
+  if (!ask_) {
+    exchange->respond(http::problem_of({ErrorCode::not_found, "this home asks no other server"}));
     return;
   }
   if (!worker_) {

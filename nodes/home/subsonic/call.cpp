@@ -117,13 +117,20 @@ void Call::ask(const home::LibraryQuestion& question, OnPage on_page, IfMissing 
   auto& source = *caller_.source;
   if (const auto* change = std::get_if<home::PersonalChange>(&question)) {
     source.record(caller_.home, *change, [reply](const Result<home::ItemsPage>& page) {
-      reply(page ? &page.value() : nullptr, page ? Error{} : page.error());
+      if (page) {
+        reply(&page.value(), Error{});
+      } else {
+        reply(nullptr, page.error());
+      }
     });
     return;
   }
   source.ask(caller_.home, question, [reply](const Result<home::LibraryAnswer>& answer) {
-    reply(answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr,
-          answer ? Error{ErrorCode::message_malformed, ""} : answer.error());
+    if (answer) {
+      reply(std::get_if<home::ItemsPage>(&answer.value()), Error{ErrorCode::message_malformed, ""});
+    } else {
+      reply(nullptr, answer.error());
+    }
   });
 }
 

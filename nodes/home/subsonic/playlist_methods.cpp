@@ -120,8 +120,10 @@ void change_playlist(const CallPtr& call, const home::PersonalCommand& change,
   const auto on_changed = [call, name, done, again](const Result<home::ItemsPage>& page) {
     if (!page && page.error().code == ErrorCode::item_changed && again) {
       again();
-    } else if (!page || page.value().items.empty()) {
-      call->fail(page ? Error{ErrorCode::item_gone, ""} : page.error());
+    } else if (!page) {
+      call->fail(page.error());
+    } else if (page.value().items.empty()) {
+      call->fail(Error{ErrorCode::item_gone, ""});
     } else if (const auto& playlist = page.value().items.front();
                name.empty() || name == playlist.title) {
       done(playlist);

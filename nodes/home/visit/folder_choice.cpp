@@ -1,5 +1,6 @@
 #include "nodes/home/visit/folder_choice.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 
@@ -30,7 +31,7 @@ class FolderCheck : public std::enable_shared_from_this<FolderCheck> {
       : loop_(loop), source_(source), choice_{std::move(folders)}, reply_(std::move(reply)) {}
 
   void on_homes(const Result<client::HomesView>& view) {
-    if (const auto found = view ? find_homes(view.value().homes) : view.error(); !found) {
+    if (const auto found = find_homes(view); !found) {
       reply_(found.error());
       return;
     }
@@ -42,7 +43,9 @@ class FolderCheck : public std::enable_shared_from_this<FolderCheck> {
   }
 
  private:
-  Result<void> find_homes(const std::vector<client::HomeView>& homes) {
+  Result<void> find_homes(const Result<client::HomesView>& view) {
+    HEARTH_TRY(view);
+    const auto& homes = view.value().homes;
     if (choice_.folders.empty()) {
       choice_.folders = whole_homes(homes);
     }

@@ -1,6 +1,7 @@
 #include "nodes/home/visit/visit_routes.hpp"
 
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/api.hpp"
@@ -103,16 +104,14 @@ Result<VisitRequest> visit_request(const http::Request& request) {
   return wanted;
 }
 
-void make_m3u_url(VisitService& visits, const ExchangePtr& exchange, const PathValues& values) {
-  const auto home = gateway::home_of(values);
-  const auto item = home ? gateway::item_of(values.at("item")) : home.error();
-  if (!item) {
-    exchange->respond(http::problem_of(item.error()));
-    return;
-  }
-  visits.m3u_url(home.value(), item.value(), [exchange](const Result<std::string>& url) {
+Result<void> make_m3u_url(VisitService& visits, const ExchangePtr& exchange,
+                          const PathValues& values) {
+  HEARTH_TRY_VALUE(home, gateway::home_of(values));
+  HEARTH_TRY_VALUE(item, gateway::item_of(values.at("item")));
+  visits.m3u_url(home, item, [exchange](const Result<std::string>& url) {
     exchange->respond(url ? gateway::ok({{"url", url.value()}}) : http::problem_of(url.error()));
   });
+  return {};
 }
 
 }  // namespace
@@ -148,10 +147,11 @@ void add_visit_routes(http::Router& router, VisitService& visits) {
     devices.insert(devices.begin(), body.value().value("device", ""));
     done(visits.allow(devices));
   });
-  router.add({"POST", "/api/v1/homes/{home}/items/{item}/m3u"},
-             [&visits](const ExchangePtr& exchange, const PathValues& values) {
-               make_m3u_url(visits, exchange, values);
-             });
+  router.add(
+      {"POST", "/api/v1/homes/{home}/items/{item}/m3u"},
+      gateway::answering_errors([&visits](const ExchangePtr& exchange, const PathValues& values) {
+        return make_m3u_url(visits, exchange, values);
+      }));
 }
 
 }  // namespace hearth::visit

@@ -81,9 +81,13 @@ void VisitSource::ask_without_private_data(const NodeId& home,
                                            const home::LibraryQuestion& question,
                                            const media::Reply<home::ItemsPage>& reply) {
   whole_.ask(home, question, [this, reply](Result<home::LibraryAnswer> answer) {
-    auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
+    if (!answer) {
+      reply(answer.error());
+      return;
+    }
+    auto* page = std::get_if<home::ItemsPage>(&answer.value());
     if (page == nullptr) {
-      reply(answer ? Error{ErrorCode::message_malformed, {}} : answer.error());
+      reply(Error{ErrorCode::message_malformed, {}});
       return;
     }
     std::erase_if(page->items, [this](const home::Item& item) {
@@ -159,8 +163,10 @@ void VisitSource::list(const NodeId& home, const Query& query, const Answer& rep
 
 void VisitSource::look_up(const NodeId& home, const home::ShowItem& query, const Answer& reply) {
   const auto on_item = [this, home, query, reply](const Result<home::ItemsPage>& page) {
-    if (!page || page.value().items.empty()) {
-      reply(page ? outside_visit() : page.error());
+    if (!page) {
+      reply(page.error());
+    } else if (page.value().items.empty()) {
+      reply(outside_visit());
     } else if (query.item != home::view_id(home::View::playlists)) {
       reply(home::LibraryAnswer(page.value()));
     } else {
