@@ -2,6 +2,7 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
+#include "messages/base/result.hpp"
 #include "messages/seal/identity.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
@@ -243,10 +244,10 @@ class FrameReader {
       found = decode_header(entry);
       return {};
     };
-    const auto opened = open();
-    const auto read = opened ? next(header_frame_bytes_max, false, take) : opened.error();
-    if (!read || !found) {
-      return read ? damaged("it has no header") : read.error();
+    HEARTH_TRY(open());
+    HEARTH_TRY(next(header_frame_bytes_max, false, take));
+    if (!found) {
+      return damaged("it has no header");
     }
     return std::move(*found);
   }
@@ -296,22 +297,31 @@ Result<void> write_frames(const Backup& backup, int fd,
                           const std::function<Result<void>(const StoredVisitor&)>& streams,
                           const std::stop_token& stop) {
   FrameWriter frames(fd, backup.path);
-  auto done = frames.begin();
+  HEARTH_TRY(frames.begin());
   const auto header = encode_header(backup.header);
-  done = done ? frames.add({EntryKind::header, backup.header.data, header}) : done;
+  HEARTH_TRY(frames.add({EntryKind::header, backup.header.data, header}));
   for (const auto& [name, bytes] : backup.files) {
-    done = done ? frames.add({EntryKind::file, name, bytes}) : done;
+    HEARTH_TRY(frames.add({EntryKind::file, name, bytes}));
   }
   const auto add = [&](std::string_view key, BytesView value) {
     return stop.stop_requested() ? backup_cancelled() : frames.add({EntryKind::stored, key, value});
   };
-  done = done ? streams(add) : done;
-  done = done ? frames.finish() : done;
-  if (done && ::fsync(fd) != 0) {
+  HEARTH_TRY(streams(add));
+  return frames.finish();
+}
+
+/// Writes the backup to `fd`, which is open on `file`, and verifies it by reading it back.
+Result<void> write_verified(const Backup& backup, int fd, const fs::path& file,
+                            const std::function<Result<void>(const StoredVisitor&)>& streams,
+                            const std::stop_token& stop) {
+  const auto written = write_frames(backup, fd, streams, stop);
+  if (written && ::fsync(fd) != 0) {
     return file_error(errno, backup.path, "cannot write");
   }
   ::posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);  // It is to be read back from the disk.
-  return done;
+  HEARTH_TRY(written);
+  HEARTH_TRY(read_backup(file, {}, stop));
+  return {};
 }
 
 bool may_be_replaced(const fs::path& path) {
@@ -376,16 +386,16 @@ Result<void> write_backup(const Backup& backup,
   if (!fd) {
     return file_error(errno, path, "cannot write");
   }
-  const auto written = write_frames(backup, fd.get(), streams, stop);
-  const auto verified = written ? read_backup(temporary, {}, stop) : written.error();
+  auto done = write_verified(backup, fd.get(), temporary, streams, stop);
   // Some network file systems cannot sync a folder.
-  if (!verified || ::rename(temporary.c_str(), path.c_str()) != 0 ||
-      (!sync_folder_names(path.parent_path()) && errno != EINVAL)) {
-    auto error = verified ? file_error(errno, path, "cannot write") : verified.error();
-    ::unlink(temporary.c_str());
-    return error;
+  if (done && (::rename(temporary.c_str(), path.c_str()) != 0 ||
+               (!sync_folder_names(path.parent_path()) && errno != EINVAL))) {
+    done = file_error(errno, path, "cannot write");
   }
-  return {};
+  if (!done) {
+    ::unlink(temporary.c_str());
+  }
+  return done;
 }
 
 Result<Backup> read_backup(const fs::path& path, const StoredVisitor& visit,

@@ -1,5 +1,6 @@
 #include "nodes/home/backup/create_backup.hpp"
 
+#include "messages/base/result.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/backup/home_log.hpp"
@@ -15,14 +16,11 @@ namespace fs = std::filesystem;
 namespace {
 
 Result<std::unique_ptr<HomeLog>> open_whole_log(const fs::path& data) {
-  auto opened = HomeLog::open(data, storage::LogAccess::read);
+  HEARTH_TRY_VALUE(log, HomeLog::open(data, storage::LogAccess::read));
   for (const auto stream : {catalogue_stream, trust_stream, personal_stream, access_stream}) {
-    if (const auto whole = opened ? opened.value()->check_records(stream) : opened.error();
-        !whole) {
-      return whole.error();
-    }
+    HEARTH_TRY(log->check_records(stream));
   }
-  return opened;
+  return std::move(log);
 }
 
 }  // namespace
@@ -41,21 +39,17 @@ Result<BackupHeader> create_backup(const fs::path& data, const fs::path& file, W
   if (const auto damaged = damaged_files(data); !damaged.empty()) {
     return Error{ErrorCode::message_malformed, (data / damaged.front()).string() + " is damaged"};
   }
-  const auto identity = load_identity(data / "identity");
-  auto files = identity ? read_home_files(data) : identity.error();
-  const auto opened =
-      running == nullptr ? open_whole_log(data) : Result(std::unique_ptr<HomeLog>());
-  if (!files || !opened) {
-    return files ? opened.error() : files.error();
-  }
-  const auto& log = running != nullptr ? *running : opened.value()->log();
-  const Backup backup{
-      file,
-      {identity.value().id, now, log.last_batch(), folder_since(data), data.string()},
-      std::move(files.value())};
-  const auto written = write_backup(
-      backup, [&log](const StoredVisitor& visit) { return log.visit_stored({}, visit); }, stop);
-  return written ? Result(backup.header) : written.error();
+  HEARTH_TRY_VALUE(identity, load_identity(data / "identity"));
+  HEARTH_TRY_VALUE(files, read_home_files(data));
+  HEARTH_TRY_VALUE(opened,
+                   running == nullptr ? open_whole_log(data) : Result(std::unique_ptr<HomeLog>()));
+  const auto& log = running != nullptr ? *running : opened->log();
+  const Backup backup{file,
+                      {identity.id, now, log.last_batch(), folder_since(data), data.string()},
+                      std::move(files)};
+  HEARTH_TRY(write_backup(
+      backup, [&log](const StoredVisitor& visit) { return log.visit_stored({}, visit); }, stop));
+  return backup.header;
 }
 
 bool is_up_to_date(const fs::path& backup, const fs::path& data, storage::BatchNumber last_batch,

@@ -89,9 +89,8 @@ Error with_damage_remedy(Error error, const fs::path& data) {
 Result<void> prepare_start(const fs::path& data) {
   if (is_replacement_pending(data)) {
     const auto lock = DataFolder::open(data, "home");
-    if (const auto finished = lock ? finish_replacement(data) : lock.error(); !finished) {
-      return finished.error();
-    }
+    HEARTH_TRY(lock);
+    HEARTH_TRY(finish_replacement(data));
   }
   if (is_there(data / "mark") && !is_there(data / "identity")) {
     return Error{ErrorCode::not_found, "the home in " + data.string() + " has lost its keys"};

@@ -40,12 +40,10 @@ bool shows_damage(const Result<T>& read) {
   return !read && read.error().code != ErrorCode::not_readable;
 }
 
-bool are_cluster_files_damaged(const fs::path& data) {
-  const auto cluster = load_cluster(data / "cluster.toml");
-  const auto list = cluster ? load_node_list(data / "node_list", cluster.value()) : cluster.error();
-  return shows_damage(list ? check_may_follow(data, cluster.value(), list.value().list,
-                                              seal::generation_of(list.value().bytes))
-                           : list.error());
+Result<void> check_cluster_files(const fs::path& data) {
+  HEARTH_TRY_VALUE(cluster, load_cluster(data / "cluster.toml"));
+  HEARTH_TRY_VALUE(filed, load_node_list(data / "node_list", cluster));
+  return check_may_follow(data, cluster, filed.list, seal::generation_of(filed.bytes));
 }
 
 }  // namespace
@@ -119,7 +117,7 @@ std::vector<std::string> damaged_files(const fs::path& data) {
   note("token", token ? token.value().empty() : is_there(data / "token") && shows_damage(token));
   if (const auto joined = data / cli::joined_file; is_there(joined)) {
     note(cli::joined_file, shows_damage(read_toml_file(joined, home_file_bytes_max)));
-    if (are_cluster_files_damaged(data)) {  // Each vouches for the others.
+    if (shows_damage(check_cluster_files(data))) {  // Each vouches for the others.
       names.insert(names.end(), {"cluster.toml", "node_list", "node_list_followed"});
     }
   }

@@ -63,26 +63,18 @@ std::string lost_grant_text(const home::Grant& grant, std::size_t lost) {
 }  // namespace
 
 Result<std::vector<std::string>> lost_access(const std::filesystem::path& data) {
-  const auto self = load_identity(data / "identity");
-  const auto opened = self ? HomeLog::open(data, storage::LogAccess::read) : self.error();
-  if (!opened) {
-    return opened.error();
-  }
-  const auto& log = opened.value()->log();
-  const auto grants = grants_of_items(log);
-  const auto shares = grants ? shares_of_folders(log, self.value().id) : grants.error();
-  if (!shares) {
-    return shares.error();
-  }
+  HEARTH_TRY_VALUE(self, load_identity(data / "identity"));
+  HEARTH_TRY_VALUE(opened, HomeLog::open(data, storage::LogAccess::read));
+  const auto& log = opened->log();
+  HEARTH_TRY_VALUE(grants, grants_of_items(log));
+  HEARTH_TRY_VALUE(shares, shares_of_folders(log, self.id));
   std::vector<std::string> clauses;
-  if (grants.value().empty() && shares.value().empty()) {
+  if (grants.empty() && shares.empty()) {
     return clauses;  // A large library takes seconds to read.
   }
-  home::LibraryMachine library({}, {}, seal::folder_key(self.value().signing_seed));
-  if (const auto recovered = library.recover(log); !recovered) {
-    return recovered.error();
-  }
-  for (const auto& grant : grants.value()) {
+  home::LibraryMachine library({}, {}, seal::folder_key(self.signing_seed));
+  HEARTH_TRY(library.recover(log));
+  for (const auto& grant : grants) {
     if (const auto lost = library.lost_by(grant); !lost.empty()) {
       clauses.push_back(lost_grant_text(grant, lost.size()));
     } else if (library.doubts(grant) != home::LinkDoubts{}) {
@@ -90,7 +82,7 @@ Result<std::vector<std::string>> lost_access(const std::filesystem::path& data) 
                                     to_text(grant.id)));
     }
   }
-  for (const auto& share : shares.value()) {
+  for (const auto& share : shares) {
     if (!library.has_folder(share.granted.folder)) {
       clauses.push_back(fmt::format("share {} has lost its folder", share.number));
     }

@@ -79,9 +79,9 @@ void abandon_replacement(const fs::path& data) {
 
 Result<fs::path> commit_replacement(const fs::path& data, const std::vector<std::string>& names) {
   const auto work = data / uncommitted_folder;
-  auto done = write_file(work / "names", fmt::format("{}\n", fmt::join(names, "\n")), 0600);
-  done = done ? move_durably(work, data / committed_folder) : done;
-  return done ? finish_replacement(data) : done.error();
+  HEARTH_TRY(write_file(work / "names", fmt::format("{}\n", fmt::join(names, "\n")), 0600));
+  HEARTH_TRY(move_durably(work, data / committed_folder));
+  return finish_replacement(data);
 }
 
 bool is_replacement_pending(const fs::path& data) {
@@ -90,18 +90,15 @@ bool is_replacement_pending(const fs::path& data) {
 
 Result<fs::path> finish_replacement(const fs::path& data) {
   const auto work = data / committed_folder;
-  auto done = set_aside(data, work);
-  done = done ? move_contents(work / "new", data) : done;
+  HEARTH_TRY(set_aside(data, work));
+  HEARTH_TRY(move_contents(work / "new", data));
   fs::path aside;
-  if (done && is_there(work / "old")) {
+  if (is_there(work / "old")) {
     aside = data / ("replaced-" + time_for_name(wall_now()));
     while (is_there(aside)) {
       aside += "+";
     }
-    done = move_durably(work / "old", aside);
-  }
-  if (!done) {
-    return done.error();
+    HEARTH_TRY(move_durably(work / "old", aside));
   }
   std::error_code error;
   fs::remove(data / "cache/index", error);  // It was derived from the log that was replaced.

@@ -132,16 +132,9 @@ class Restoration {
     told_ = {fmt::format("The home in {} is restored {}: {}.", wish_.data.string(),
                          backup_ ? "with " + backup_->path.string() : "without a backup",
                          loss_text(plan_, backup_))};
-    const auto staged = begin_replacement(wish_.data);
-    auto done = staged ? build_log(staged.value(), folder_, plan_.kept, backup_) : staged.error();
-    done = done ? guard_access(staged.value()) : done;
-    if (done && !plan_.current.contains(catalogue_stream)) {
-      done = draw_id_salt(staged.value());
-    }
-    done = done ? stage_files(staged.value()) : done;
-    folder_.log.reset();
-    const auto aside = done ? commit_replacement(wish_.data, replaced_) : done.error();
+    const auto aside = stage_and_commit();
     if (!aside) {
+      folder_.log.reset();
       abandon_replacement(wish_.data);
       return aside.error();
     }
@@ -154,6 +147,19 @@ class Restoration {
   }
 
  private:
+  /// Returns the folder that holds what was replaced.
+  Result<fs::path> stage_and_commit() {
+    HEARTH_TRY_VALUE(staged, begin_replacement(wish_.data));
+    HEARTH_TRY(build_log(staged, folder_, plan_.kept, backup_));
+    HEARTH_TRY(guard_access(staged));
+    if (!plan_.current.contains(catalogue_stream)) {
+      HEARTH_TRY(draw_id_salt(staged));
+    }
+    HEARTH_TRY(stage_files(staged));
+    folder_.log.reset();
+    return commit_replacement(wish_.data, replaced_);
+  }
+
   /// The restore is committed by now, so it cannot fail here.
   void tell_lost_access() {
     const auto lost = lost_access(wish_.data);
@@ -173,17 +179,11 @@ class Restoration {
 
   /// Sees that nothing revoked comes back with a stream that may lack revocations.
   Result<void> guard_access(const fs::path& staged) {
-    const auto opened = HomeLog::open(staged, storage::LogAccess::write);
-    if (!opened) {
-      return opened.error();
-    }
-    auto& log = *opened.value();
+    HEARTH_TRY_VALUE(opened, HomeLog::open(staged, storage::LogAccess::write));
+    auto& log = *opened;
     home::GrantLog grants(access_stream);
-    const auto recovered = grants.recover(log.log());
-    const auto trusted = recovered ? log.log().last_sequence(trust_stream) : recovered.error();
-    if (!trusted) {
-      return trusted.error();
-    }
+    HEARTH_TRY(grants.recover(log.log()));
+    HEARTH_TRY_VALUE(trusted, log.log().last_sequence(trust_stream));
     const auto count = grants.credential_count();
     Result<void> done;
     if (plan_.current.contains(access_stream)) {
@@ -212,7 +212,7 @@ class Restoration {
             home::folders_given(person).is_everything ? "the whole library" : "only some folders"));
       }
     }
-    if (done && trusted.value() > 0 && !plan_.current.contains(trust_stream)) {
+    if (done && trusted > 0 && !plan_.current.contains(trust_stream)) {
       done = log.append(home::await_directory_after_restore());
       told_.emplace_back("Devices get in once the home has heard from its server.");
     }
@@ -233,15 +233,11 @@ class Restoration {
                                          "invitation", "node_list_followed", backup_folder_file});
     } else {
       std::erase_if(files, [this](const auto& file) { return !is_mended(file.first); });
-      if (auto mendable = note_damaged_files(files); !mendable) {
-        return mendable;
-      }
+      HEARTH_TRY(note_damaged_files(files));
     }
     for (const auto& [name, bytes] : files) {
-      const auto made = make_folder((staged / name).parent_path());
-      if (auto written = made ? write_file(staged / name, bytes, 0600) : made; !written) {
-        return written;
-      }
+      HEARTH_TRY(make_folder((staged / name).parent_path()));
+      HEARTH_TRY(write_file(staged / name, bytes, 0600));
       replaced_.push_back(name);
     }
     return {};
@@ -397,51 +393,49 @@ Result<void> draw_id_salt(const fs::path& data) {
 
 Result<Sentences> restore_home(const RestoreWish& wish) {
   const auto& data = wish.data;
-  if (const auto fit = check_folder(data); !fit) {
-    return fit.error();
-  }
+  HEARTH_TRY(check_folder(data));
   if (is_replacement_pending(data)) {
     const auto lock = DataFolder::open(data, "home");
-    const auto finished = lock ? finish_replacement(data) : lock.error();
-    return finished ? Result(Sentences{"The restore that was interrupted is finished now."})
-                    : finished.error();
+    HEARTH_TRY(lock);
+    HEARTH_TRY(finish_replacement(data));
+    return Sentences{"The restore that was interrupted is finished now."};
   }
   // The lock comes first where it changes nothing, so that no home starts during the survey.
   const auto role = role_of_folder(data);
   const bool can_lock = role && role.value() == "home";
   auto lock = can_lock ? lock_for_restore(data) : Result(std::unique_ptr<DataFolder>());
-  auto folder = lock ? survey_folder(data) : lock.error();
-  auto backup = folder ? backup_for(wish, folder.value()) : folder.error();
-  if (backup && !can_lock) {
+  HEARTH_TRY(lock);
+  HEARTH_TRY_VALUE(folder, survey_folder(data));
+  HEARTH_TRY_VALUE(backup, backup_for(wish, folder));
+  if (!can_lock) {
     lock = lock_for_restore(data);
+    HEARTH_TRY(lock);
   }
-  if (!backup || !lock) {
-    return backup ? lock.error() : backup.error();
-  }
-  return Restoration(wish, std::move(folder.value()), std::move(backup.value())).run();
+  return Restoration(wish, std::move(folder), std::move(backup)).run();
 }
 
 Result<std::string> salvage_log(const fs::path& data) {
   const auto lock = DataFolder::open_existing(data, "home");
-  auto surveyed = lock ? survey_folder(data) : lock.error();
-  if (!surveyed) {
-    return surveyed.error();
-  }
-  auto& folder = surveyed.value();
+  HEARTH_TRY(lock);
+  HEARTH_TRY_VALUE(folder, survey_folder(data));
   if (!folder.can_be_salvaged()) {
     return Error{ErrorCode::log_corrupt, "more than the catalogue is damaged"};
   }
   const bool has_catalogue = folder.intact.contains(catalogue_stream);
   const auto backup =
       has_catalogue ? std::nullopt : first_good_backup(backups_of(data), folder.home);
-  const auto staged = begin_replacement(data);
-  auto built = staged ? build_log(staged.value(), folder, folder.intact, backup) : staged.error();
-  if (built && !has_catalogue) {
-    built = draw_id_salt(staged.value());
-  }
-  folder.log.reset();
-  const auto aside = built ? commit_replacement(data, {"log"}) : built.error();
+  const auto replace_log = [&]() -> Result<fs::path> {
+    HEARTH_TRY_VALUE(staged, begin_replacement(data));
+    HEARTH_TRY(build_log(staged, folder, folder.intact, backup));
+    if (!has_catalogue) {
+      HEARTH_TRY(draw_id_salt(staged));
+    }
+    folder.log.reset();
+    return commit_replacement(data, {"log"});
+  };
+  const auto aside = replace_log();
   if (!aside) {
+    folder.log.reset();
     abandon_replacement(data);
     return aside.error();
   }

@@ -42,8 +42,10 @@ Result<FolderSurvey> survey_folder(const std::filesystem::path& data) {
   folder.log = std::move(opened.value());
   const auto ignore = [](std::string_view, BytesView) { return Result<void>(); };
   for (const auto stream : {catalogue_stream, trust_stream, personal_stream, access_stream}) {
-    const auto records = folder.log->check_records(stream);
-    const auto whole = records ? folder.log->log().visit_stored(stream, ignore) : records;
+    auto whole = folder.log->check_records(stream);
+    if (whole) {
+      whole = folder.log->log().visit_stored(stream, ignore);
+    }
     if (whole) {
       folder.intact.insert(stream);
     } else if (whole.error().code == ErrorCode::format_newer) {

@@ -1,6 +1,7 @@
 #include "nodes/home/embed/embedded_home.hpp"
 
 #include "actors/library/entries/item_id.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
@@ -262,21 +263,18 @@ Result<void> EmbeddedHome::join(const std::string& invitation,
                            ? "the home is already joining: wait for the result, or cancel that"
                            : "the home has already joined a server");
   }
-  const auto parsed = read_invitation(invitation);
-  const auto options = parsed ? options_.resolve() : parsed.error();
-  auto ready = options ? check_free_descriptors() : options.error();
-  if (ready && before.state != HEARTH_STATE_RUNNING) {
-    ready = run_masked([this] { return cli::init_standalone_home(data_); });
-  }
-  if (!ready) {
-    return ready;
+  HEARTH_TRY_VALUE(parsed, read_invitation(invitation));
+  HEARTH_TRY_VALUE(options, options_.resolve());
+  HEARTH_TRY(check_free_descriptors());
+  if (before.state != HEARTH_STATE_RUNNING) {
+    HEARTH_TRY(run_masked([this] { return cli::init_standalone_home(data_); }));
   }
   if (!cli::is_standalone_home(data_)) {
     return wrong_state("the home is already in a cluster: set node.cluster and node.node_list");
   }
-  const auto manager = cli::manager_folder(options.value());
-  const cli::JoinRequest request{data_,   options.value().name,        parsed.value(), new_account,
-                                 manager, manager / "recovery-key.txt"};
+  const auto manager = cli::manager_folder(options);
+  const cli::JoinRequest request{data_,       options.name, parsed,
+                                 new_account, manager,      manager / "recovery-key.txt"};
   join_ = {};
   const std::lock_guard lock(status_mutex_);
   join_ = start_masked([this, request](const std::stop_token& stop) { run_join(request, stop); });

@@ -30,10 +30,11 @@ const char* label_of(FailureKind kind) {
 AcmeCertificate::AcmeCertificate(const Context& context, std::string host)
     : context_(context), host_(std::move(host)) {
   context_.metrics.describe(orders_metric, "Requests for a certificate, by their outcome.");
-  const auto pem = read_text_file(context_.folder / certificate_file, 1U << 20U);
-  const auto stored = pem ? http::TlsCertificate::parse(pem.value()) : pem.error();
-  if (stored && stored.value()->covers(host_)) {
-    current_ = stored.value();
+  if (const auto pem = read_text_file(context_.folder / certificate_file, 1U << 20U)) {
+    const auto stored = http::TlsCertificate::parse(pem.value());
+    if (stored && stored.value()->covers(host_)) {
+      current_ = stored.value();
+    }
   }
 }
 

@@ -26,8 +26,12 @@ void OwnCertificate::load() {
   const bool is_one_file = key_path_ == chain_path_;
   const auto chain = read_text_file(chain_path_, file_bytes_max);
   const auto key = is_one_file ? Result(std::string()) : read_text_file(key_path_, file_bytes_max);
-  if (!chain || !key) {
-    error_ = chain ? key.error() : chain.error();
+  if (!chain) {
+    error_ = chain.error();
+    return;
+  }
+  if (!key) {
+    error_ = key.error();
     return;
   }
   const auto parsed = http::TlsCertificate::parse(key.value() + "\n" + chain.value());

@@ -84,11 +84,13 @@ http::Response AppSettings::change(const http::Request& request) {
   values[setting.name] = {{text}, app_origin};
   const Settings settings(std::move(values));
   const auto https = usable_https(settings, options_.https.own);
+  if (!https) {
+    return http::problem_of(https.error());
+  }
   const auto file = options_.node.data /
                     std::ranges::find(home_choices, setting.name, &HomeChoice::setting)->file;
   const nlohmann::ordered_json stored{{"version", 1}, {"value", text}};
-  if (const auto saved = https ? save_choice(file, input::dump_json(stored) + "\n") : https.error();
-      !saved) {
+  if (const auto saved = save_choice(file, input::dump_json(stored) + "\n"); !saved) {
     return http::problem_of(saved.error());
   }
   override_flag(file);

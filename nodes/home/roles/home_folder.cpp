@@ -141,17 +141,12 @@ Result<std::vector<fs::path>> recover_served_folders(const fs::path& data) {
     return served_folders(data);
   }
   const auto lock = DataFolder::open_existing(data, "home");
-  if (!lock) {
-    return lock.error();
-  }
+  HEARTH_TRY(lock);
   CommitThread commits;
-  const auto log = storage::RocksEventLog::open(
-      {.folder = (data / "log").string(), .has_own_threads = true}, commits);
+  HEARTH_TRY_VALUE(log, storage::RocksEventLog::open(
+                            {.folder = (data / "log").string(), .has_own_threads = true}, commits));
   home::CatalogueMachine catalogue({});
-  if (const auto read = log ? home::CatalogueLog(0).recover(*log.value(), catalogue) : log.error();
-      !read) {
-    return read.error();
-  }
+  HEARTH_TRY(home::CatalogueLog(0).recover(*log, catalogue));
   const auto& store = catalogue.store();
   std::set<std::string> folders;
   for (const auto slot : store.slots()) {

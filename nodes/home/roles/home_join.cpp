@@ -18,14 +18,9 @@ namespace fs = std::filesystem;
 
 Result<JoinedAccount> pair_home(const JoinRequest& request, const account::Joiner& home,
                                 const JoinObserver& observer, const std::stop_token& stop) {
-  const auto nodes = account::load_cluster_nodes({request.data, {}, {}, {}, stop});
-  const auto joined = nodes
-                          ? account::pair_with_account(home, nodes.value(), observer.pairing, stop)
-                          : nodes.error();
-  if (!joined) {
-    return joined.error();
-  }
-  return JoinedAccount{joined.value().account.name, joined.value().account.account};
+  HEARTH_TRY_VALUE(nodes, account::load_cluster_nodes({request.data, {}, {}, {}, stop}));
+  HEARTH_TRY_VALUE(joined, account::pair_with_account(home, nodes, observer.pairing, stop));
+  return JoinedAccount{joined.account.name, joined.account.account};
 }
 
 /// An interrupted attempt may have created an account with the key in the file, so that key is
@@ -114,13 +109,11 @@ Result<void> join_home(const JoinSteps& steps, const std::stop_token& stop) {
   if (steps.is_standalone) {
     account::forget_cluster(steps.data);  // An earlier attempt may have been at another server.
   }
-  auto done = account::join_cluster(steps.invitation, steps.data, stop);
-  done = done ? steps.enter_account() : done;
-  done = done ? write_file(steps.data / joined_file, steps.flags, 0600) : done;
-  if (done) {
-    end_standalone(steps.data);
-  }
-  return done;
+  HEARTH_TRY(account::join_cluster(steps.invitation, steps.data, stop));
+  HEARTH_TRY(steps.enter_account());
+  HEARTH_TRY(write_file(steps.data / joined_file, steps.flags, 0600));
+  end_standalone(steps.data);
+  return {};
 }
 
 Result<JoinedAccount> join_home(const JoinRequest& request, const JoinObserver& observer,

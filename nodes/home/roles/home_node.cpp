@@ -2,6 +2,7 @@
 
 #include "actors/access/credentials.hpp"
 #include "actors/roles/home_role.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/link/data_pool.hpp"
 #include "nodes/common/process/actor_input.hpp"
@@ -187,20 +188,15 @@ class HomeNode::Impl {
         ::access(prober.c_str(), X_OK) != 0) {
       return Error{ErrorCode::not_found, "cannot run " + prober + ", which opens media files"};
     }
-    if (auto fit = sandbox::check_kernel(); !fit) {
-      return fit;
+    HEARTH_TRY(sandbox::check_kernel());
+    if (options_.node.is_standalone) {
+      HEARTH_TRY(init_standalone_home(options_.node.data));
     }
-    const auto made =
-        options_.node.is_standalone ? init_standalone_home(options_.node.data) : Result<void>();
-    auto opened =
-        made ? NodeProcess::open(options_.node, Role::home, "home", {}, stop_) : made.error();
-    const auto token = opened ? load_or_create_token(options_.token_file) : opened.error();
-    if (!token) {
-      return token.error();
-    }
-    process_ = std::move(opened.value());
+    HEARTH_TRY_VALUE(opened, NodeProcess::open(options_.node, Role::home, "home", {}, stop_));
+    HEARTH_TRY_VALUE(token, load_or_create_token(options_.token_file));
+    process_ = std::move(opened);
     address_.id = process_->identity().id;
-    address_.token = token.value().text;
+    address_.token = token.text;
     static_cast<void>(
         remove_file(options_.node.data / "api"));  // A home that was killed leaves it.
     return {};

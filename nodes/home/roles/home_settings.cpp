@@ -2,6 +2,7 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/account/own_device.hpp"
@@ -80,14 +81,11 @@ Result<void> read_account_settings(const Settings& settings, HomeOptions& option
 }
 
 Result<void> read_http_settings(const Settings& settings, HomeOptions& options) {
-  const auto address = http_endpoint(settings, "home.http");
-  const auto hosts = address ? host_aliases(settings, "home.http_hosts") : address.error();
-  if (!hosts) {
-    return hosts.error();
-  }
-  options.http = address.value();
+  HEARTH_TRY_VALUE(address, http_endpoint(settings, "home.http"));
+  HEARTH_TRY_VALUE(hosts, host_aliases(settings, "home.http_hosts"));
+  options.http = address;
   options.http_may_move = settings.origin("home.http") == "default";
-  options.http_hosts = hosts.value();
+  options.http_hosts = hosts;
   const std::filesystem::path token_file = settings.text("home.token_file");
   options.token_file = token_file.empty() ? options.node.data / "token" : token_file;
   return {};

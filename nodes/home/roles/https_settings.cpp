@@ -1,6 +1,7 @@
 #include "nodes/home/roles/https_settings.hpp"
 
 #include "messages/base/address_range.hpp"
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/http/text.hpp"
@@ -135,11 +136,8 @@ Result<https::HttpsOptions> https_options(const Settings& settings) {
       choice != "0") {
     return setting_error(settings, "home.https", "give true or false");
   }
-  auto done = read_acme_settings(settings, options.acme);
-  done = done ? read_own_settings(settings, options.own) : done;
-  if (!done) {
-    return done.error();
-  }
+  HEARTH_TRY(read_acme_settings(settings, options.acme));
+  HEARTH_TRY(read_own_settings(settings, options.own));
   if (!options.own.url.empty() && settings.origin("home.https") == "default") {
     options.is_enabled = true;
   }

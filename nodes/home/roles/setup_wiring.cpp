@@ -1,5 +1,6 @@
 #include "nodes/home/roles/setup_wiring.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/seal/recovery_key.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/settings/node_settings.hpp"
@@ -173,18 +174,20 @@ setup::SetupPorts setup_ports(const HomeOptions& options, HomeRunner& runner) {
   const auto& data = options.node.data;
   setup::SetupPorts ports;
   // The folders in use are also in `media_folders`, so a crash between the steps loses nothing.
-  ports.set_folders = [data, &runner](const setup::Folders& folders) {
+  ports.set_folders = [data, &runner](const setup::Folders& folders) -> Result<void> {
     const bool drops_one = std::ranges::any_of(served_folders(data), [&](const fs::path& folder) {
       return std::ranges::count(folders, folder) == 0;
     });
-    auto done = forget_remembered_folders(data);
+    HEARTH_TRY(forget_remembered_folders(data));
     // The choice of the first run is what a later --media replaces.
-    done = done && !is_first_run(data) ? note_added_folders(data, folders) : done;
-    done = done ? runner.set_media(folders) : done;
-    if (done && drops_one) {  // Added folders stay beside those of the flag anyway.
+    if (!is_first_run(data)) {
+      HEARTH_TRY(note_added_folders(data, folders));
+    }
+    HEARTH_TRY(runner.set_media(folders));
+    if (drops_one) {  // Added folders stay beside those of the flag anyway.
       override_flag(data / "media_folders");
     }
-    return done;
+    return {};
   };
   ports.set_roots = [data](const setup::Folders& roots) {
     auto saved = save_media_roots(data, roots);
