@@ -122,8 +122,10 @@ void ContentDirectory::list(const DeviceRequest& request, const SoapCall& call) 
   }
   const auto began = http::EventLoop::now();
   library_.homes().get([this, job, target](const Result<Homes>& homes) {
-    const auto id = homes ? ObjectId::parse(target, homes.value()) : homes.error();
-    if (job->survives(id)) {
+    if (!job->survives(homes)) {
+      return;
+    }
+    if (const auto id = ObjectId::parse(target, homes.value()); job->survives(id)) {
       job->id = id.value();
       job->criteria ? search(job, homes.value()) : browse(job, homes.value());
     }
@@ -322,10 +324,13 @@ void ContentDirectory::record(const DeviceRequest& request, const SoapCall& call
                               const home::PersonalChange& wanted) {
   library_.homes().get(
       [this, exchange = request.exchange, call, wanted](const Result<Homes>& homes) {
+        if (!homes) {
+          exchange->respond(soap_fault(homes.error()));
+          return;
+        }
         // Kodi ends the id with a slash.
         const auto target = call.argument("ObjectID");
-        const auto id =
-            homes ? ObjectId::parse(split(target, '/').front(), homes.value()) : homes.error();
+        const auto id = ObjectId::parse(split(target, '/').front(), homes.value());
         if (!id) {
           exchange->respond(soap_fault(id.error()));
           return;

@@ -68,8 +68,10 @@ void HomeList::resolve(const std::string& tag, const media::Reply<NodeId>& reply
   get([this, tag, reply](const Result<Homes>& homes) {
     if (by_tag_.contains(tag)) {
       reply(by_tag_.at(tag));
+    } else if (!homes) {
+      reply(homes.error());
     } else {
-      reply(homes ? Error{ErrorCode::home_unknown, {}} : homes.error());
+      reply(Error{ErrorCode::home_unknown, {}});
     }
   });
 }

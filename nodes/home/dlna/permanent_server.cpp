@@ -48,7 +48,9 @@ Result<void> PermanentServer::turn(bool is_on) {
     options_.interface = "auto";
   }
   auto done = is_on ? open() : Result<void>();
-  done = done ? remember(is_on) : done;
+  if (done) {
+    done = remember(is_on);
+  }
   if (done) {
     is_on_ = is_on;
     override_flag(setting_.file);

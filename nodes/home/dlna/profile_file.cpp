@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/profile_file.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/support/config/toml_file.hpp"
 #include "nodes/home/dlna/embedded_files.hpp"
@@ -305,13 +306,10 @@ Result<std::deque<DeviceProfile>> read_profiles(const std::filesystem::path& fil
     return reader.finish();
   };
   constexpr auto built_in = "profiles.toml";
-  auto added = add(built_in, std::get<toml::table>(input::parse_toml(embedded_file(built_in))));
-  if (added && !file.empty()) {
-    const auto table = read_toml_file(file, profile_file_bytes_max);
-    added = table ? add(file, table.value()) : table.error();
-  }
-  if (!added) {
-    return added.error();
+  HEARTH_TRY(add(built_in, std::get<toml::table>(input::parse_toml(embedded_file(built_in)))));
+  if (!file.empty()) {
+    HEARTH_TRY_VALUE(table, read_toml_file(file, profile_file_bytes_max));
+    HEARTH_TRY(add(file, table));
   }
   return profiles;
 }

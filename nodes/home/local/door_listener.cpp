@@ -1,5 +1,6 @@
 #include "nodes/home/local/door_listener.hpp"
 
+#include "messages/base/result.hpp"
 #include "nodes/common/link/data_socket.hpp"
 #include "nodes/common/link/socket.hpp"
 
@@ -34,24 +35,21 @@ class DoorListener::Impl {
   }
 
   Result<std::uint16_t> listen(std::uint16_t port) {
-    auto socket = listen_on("::", port);
-    const auto bound = socket ? local_endpoint(socket.value().get()) : socket.error();
-    if (!bound) {
-      return bound.error();
-    }
+    HEARTH_TRY_VALUE(socket, listen_on("::", port));
+    HEARTH_TRY_VALUE(bound, local_endpoint(socket.get()));
     UniqueFd event(::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC));
-    if (!event || ::fcntl(socket.value().get(), F_SETFL, O_NONBLOCK) != 0) {
+    if (!event || ::fcntl(socket.get(), F_SETFL, O_NONBLOCK) != 0) {
       return Error{ErrorCode::limit_reached, "no descriptor is left for the direct port"};
     }
     const std::lock_guard lock(mutex_);
-    listener_ = std::move(socket.value());
+    listener_ = std::move(socket);
     wake_ = std::move(event);
     thread_ = std::jthread([this](const std::stop_token& stop) {
       while (!stop.stop_requested()) {
         turn();
       }
     });
-    return bound.value().port;
+    return bound.port;
   }
 
   void set(SetDoor door) {

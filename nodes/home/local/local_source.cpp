@@ -76,10 +76,12 @@ void LocalSource::set_public_url(const std::string& url) {
 void LocalSource::locate(const ItemId& item, media::Reply<StreamSource> reply) {
   const auto id =
       state_->locations.add([done = std::move(reply)](const Result<StreamLocated>& found) {
-        if (found && found.value().header.error == 0) {
+        if (!found) {
+          done(found.error());
+        } else if (found.value().header.error == 0) {
           done(found.value().source);
         } else {
-          done(found ? Error{error_code_from(found.value().header.error), ""} : found.error());
+          done(Error{error_code_from(found.value().header.error), ""});
         }
       });
   LocateStream question{id, {}};

@@ -88,10 +88,12 @@ void MediaSource::show_scan(const NodeId& home, Reply<home::ScanShown> reply) {
 void MediaSource::show(const NodeId& home, const ItemId& item, Reply<home::Item> reply,
                        bool follows_heirs) {
   const auto only_item = [done = std::move(reply)](const Result<home::ItemsPage>& page) {
-    if (page && page.value().items.size() == 1) {
+    if (!page) {
+      done(page.error());
+    } else if (page.value().items.size() == 1) {
       done(page.value().items.front());
     } else {
-      done(page ? Error{ErrorCode::item_unknown, "no item has this id"} : page.error());
+      done(Error{ErrorCode::item_unknown, "no item has this id"});
     }
   };
   ask(home, home::ShowItem{item, {}, follows_heirs}, expecting<home::ItemsPage>(only_item));

@@ -63,8 +63,10 @@ void OrderGuard::admit(const TrackList& list, bool starts, const Done& done,
       if (alive.expired()) {
         return;  // The player's screen has ended.
       }
-      if (!asked || !outcome) {
-        done(asked ? outcome : asked);
+      if (!asked) {
+        done(asked);
+      } else if (!outcome) {
+        done(outcome);
       } else if (starters.hidden == hidden) {
         go_on();
       } else {

@@ -1,5 +1,6 @@
 #include "nodes/home/renderer/play_request.hpp"
 
+#include "messages/base/result.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
@@ -83,42 +84,32 @@ Result<ListEdit> read_list_edit(const nlohmann::json& body) {
 
 Result<PlayRequest> read_play_request(const http::Request& request, const Listener& listener) {
   using Type = gateway::JsonMember::Type;
-  const auto parsed = gateway::json_body(request, {{"home"},
-                                                   {"item"},
-                                                   {"items", Type::texts},
-                                                   {"index", Type::number},
-                                                   {"positionMs", Type::number},
-                                                   {"revision", Type::number},
-                                                   {"from"},
-                                                   {"list"},
-                                                   {"day"},
-                                                   {"resume", Type::flag},
-                                                   {"paused", Type::flag},
-                                                   {"repeat"},
-                                                   {"shuffle", Type::flag},
-                                                   {"unshuffled", Type::texts},
-                                                   {"sound"},
-                                                   {"subtitles"}});
-  if (!parsed) {
-    return parsed.error();
-  }
-  const auto& body = parsed.value();
-  const auto wish = read_wish(body, listener.home);
-  const auto order = wish ? read_list_edit(body) : wish.error();
-  if (!order) {
-    return order.error();
-  }
-  if (const auto& ids = order.value().ids; ids && (order.value().index.value_or(0) >= ids->size() ||
-                                                   std::ranges::count(*ids, ItemId{}) != 0)) {
+  HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"home"},
+                                                      {"item"},
+                                                      {"items", Type::texts},
+                                                      {"index", Type::number},
+                                                      {"positionMs", Type::number},
+                                                      {"revision", Type::number},
+                                                      {"from"},
+                                                      {"list"},
+                                                      {"day"},
+                                                      {"resume", Type::flag},
+                                                      {"paused", Type::flag},
+                                                      {"repeat"},
+                                                      {"shuffle", Type::flag},
+                                                      {"unshuffled", Type::texts},
+                                                      {"sound"},
+                                                      {"subtitles"}}));
+  HEARTH_TRY_VALUE(wish, read_wish(body, listener.home));
+  HEARTH_TRY_VALUE(order, read_list_edit(body));
+  if (const auto& ids = order.ids;
+      ids && (order.index.value_or(0) >= ids->size() || std::ranges::count(*ids, ItemId{}) != 0)) {
     return Error{ErrorCode::value_invalid, "items needs at least one id, and index one of them"};
   }
-  const auto list =
-      body.contains("list") ? gateway::item_of(body.value("list", "")) : wish.value().item;
-  if (!list) {
-    return list.error();
-  }
-  PlayRequest play{listener, wish.value(), order.value()};
-  play.list = list.value();
+  HEARTH_TRY_VALUE(list,
+                   body.contains("list") ? gateway::item_of(body.value("list", "")) : wish.item);
+  PlayRequest play{listener, wish, order};
+  play.list = list;
   if (body.contains("positionMs")) {
     play.start = Millis(body.value("positionMs", 0U));
   }

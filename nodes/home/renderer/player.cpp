@@ -123,9 +123,11 @@ void Player::play_items(const PlayRequest& request, const Done& done) {
       replace_queue(pinned, {.tracks = {item.value()}, .is_last = true, .start = start}, done);
     } else if (item) {
       done(Error{ErrorCode::value_invalid, "items must be files: give a folder as item"});
+    } else if (is_outage(item)) {
+      done(item.error());
     } else {
       // The home's own words would name the id, which may be of a queue that somebody has stopped.
-      done(is_outage(item) ? item.error() : Error{item.error().code, {}});
+      done(Error{item.error().code, {}});
     }
   };
   incoming_source_->show(request.wish.home, ids.at(index),
@@ -146,8 +148,11 @@ void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& 
     }
   }
   const auto list = TrackList{}.edited(order, shuffle_seed());
-  const auto checked = list ? check_wishes(batch.tracks[first], request.wishes) : list.error();
-  if (!checked) {
+  if (!list) {
+    done(list.error());
+    return;
+  }
+  if (const auto checked = check_wishes(batch.tracks[first], request.wishes); !checked) {
     done(checked);
     return;
   }
@@ -266,9 +271,13 @@ void Player::take_list(const TrackList& list, bool starts, bool must_play, const
 void Player::change_track(const TrackList& list, bool must_play, const Done& done) {
   const auto on_item = [this, list, must_play, done,
                         revision = queue_.revision()](const Described& item) {
+    if (is_outage(item)) {
+      done(item.error());
+      return;
+    }
     // The collector may have added tracks meanwhile.
-    if (is_outage(item) || revision != queue_.revision()) {
-      done(is_outage(item) ? item.error() : stale_revision());
+    if (revision != queue_.revision()) {
+      done(stale_revision());
       return;
     }
     if (queue_.is_loaded()) {

@@ -41,13 +41,15 @@ void Player::poll(const Done& done) {
     if (is_bedtime && queue_.is_loaded() && queue_.state() != PlayState::paused) {
       pause([](const Result<void>& /*paused*/) {});
     }
-    if (!seen || !queue_.is_loaded()) {
-      done(seen ? Result<void>() : seen.error());
-      return;
+    if (!seen) {
+      done(seen.error());
+    } else if (!queue_.is_loaded()) {
+      done({});
+    } else {
+      seen.value().is_unfetched = !remote_.has_fetched(queue_.current().id);
+      // A failure of the reaction shows in the state. It is not that of the command.
+      react(seen.value(), [done](const Result<void>& /*reacted*/) { done({}); });
     }
-    seen.value().is_unfetched = !remote_.has_fetched(queue_.current().id);
-    // A failure of the reaction shows in the state. It is not that of the command.
-    react(seen.value(), [done](const Result<void>& /*reacted*/) { done({}); });
   });
 }
 
@@ -295,9 +297,10 @@ void Player::enter(std::size_t index, const Described& item, std::optional<Milli
   if (!start) {
     recorder_.begin_track();
   }
-  if (!item) {
-    // The home's own words would name the id.
-    skip(is_outage(item) ? item.error() : Error{item.error().code, {}}, done);
+  if (is_outage(item)) {
+    skip(item.error(), done);
+  } else if (!item) {
+    skip({item.error().code, {}}, done);  // The home's own words would name the id.
   } else if (track.context.is_unavailable) {
     skip({ErrorCode::item_unavailable, {}}, done);
   } else if (track.kind == home::ItemKind::container) {

@@ -82,8 +82,10 @@ void carry_out_edit(const Caller& caller, RendererService& renderers, const std:
   inspection->done = [&renderers, caller, output, revision, edit](const Inspection& seen,
                                                                   const Result<void>& outcome) {
     auto* still_there = renderers.known_player(caller.listener, output);
-    if (!outcome || still_there == nullptr) {
-      caller.refuse(outcome ? screen_has_ended() : outcome.error());
+    if (!outcome) {
+      caller.refuse(outcome.error());
+    } else if (still_there == nullptr) {
+      caller.refuse(screen_has_ended());
     } else if (!seen.hidden.empty()) {
       caller.refuse({ErrorCode::not_allowed,
                      "whoever started this queue does not see that folder: use Play instead"});
@@ -103,10 +105,14 @@ void carry_out_edit(const Caller& caller, RendererService& renderers, const std:
 void show_queue(Player& player, const Caller& caller) {
   const auto query = http::Query::parse(caller.exchange->request().query).value_or(http::Query{});
   const auto offset = gateway::number_in(query, "offset", 0, home::playlist_items_max);
+  if (!offset) {
+    caller.refuse(offset.error());
+    return;
+  }
   const auto limit =
       query.find("limit") ? gateway::number_in(query, "limit", 0, described_max) : described_usual;
-  if (!offset || !limit) {
-    caller.refuse(offset ? limit.error() : offset.error());
+  if (!limit) {
+    caller.refuse(limit.error());
     return;
   }
   const auto& list = player.queue().list();
@@ -161,7 +167,11 @@ void change_queue(Player& player, const Caller& caller, RendererService& rendere
                                                       {"repeat"},
                                                       {"shuffle", Type::flag},
                                                       {"unshuffled", Type::texts}});
-  const auto edit = body ? read_list_edit(body.value()) : body.error();
+  if (!body) {
+    caller.refuse(body.error());
+    return;
+  }
+  const auto edit = read_list_edit(body.value());
   if (!edit) {
     caller.refuse(edit.error());
     return;
@@ -187,8 +197,9 @@ void change_queue(Player& player, const Caller& caller, RendererService& rendere
   }
   inspection->done = [&renderers, caller, edit, old, revision, id = player.renderer().id](
                          const Inspection& seen, const Result<void>& outcome) {
-    const auto checked = outcome ? checked_edit(edit.value(), old, seen.hidden) : outcome.error();
-    if (checked) {
+    if (!outcome) {
+      caller.refuse(outcome.error());
+    } else if (const auto checked = checked_edit(edit.value(), old, seen.hidden)) {
       carry_out_edit(caller, renderers, id, revision, checked.value());
     } else {
       caller.refuse(checked.error());

@@ -225,8 +225,10 @@ void RemoteControl::stop(const Done& done) {
 /// A renderer answers Stop before it has stopped, and some drop a URI that arrives meanwhile.
 void RemoteControl::await_stop(Instant until, const Done& done) {
   poll([this, until, done](const Result<Observation>& seen) {
-    if (!seen || seen.value().transport == Transport::stopped || http::EventLoop::now() >= until) {
-      done(seen ? Result<void>() : seen.error());
+    if (!seen) {
+      done(seen.error());
+    } else if (seen.value().transport == Transport::stopped || http::EventLoop::now() >= until) {
+      done({});
     } else {
       retry_timer_ = loop_.after(repeat_interval, [this, until, done] { await_stop(until, done); });
     }

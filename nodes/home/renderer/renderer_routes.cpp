@@ -217,8 +217,11 @@ void list_renderers(RendererService& renderers, const Caller& caller) {
 
 void give_order(RendererService& renderers, const Caller& caller, const std::string& typed,
                 const ReadOrder& read) {
-  const auto chosen = take_interface(renderers.discovery(), caller);
-  const auto order = chosen ? read(caller) : chosen.error();
+  if (const auto chosen = take_interface(renderers.discovery(), caller); !chosen) {
+    caller.refuse(chosen.error());
+    return;
+  }
+  const auto order = read(caller);
   if (!order) {
     caller.refuse(order.error());
     return;

@@ -97,9 +97,13 @@ void RendererService::find_player(const Listener& listener, const std::string& t
 void RendererService::find_in_lan(const Listener& listener, const std::string& typed,
                                   const media::Reply<Player*>& reply) {
   discovery_.find(typed, [this, listener, reply](const Result<Renderer>& found) {
+    if (!found) {
+      reply(found.error());
+      return;
+    }
     // The owner may have said no during the search.
-    if (!found || !may_use_lan(listener.login)) {
-      reply(found ? screen_has_ended() : found.error());
+    if (!may_use_lan(listener.login)) {
+      reply(screen_has_ended());
       return;
     }
     last_ids_[listener.login.id] = found.value().id;

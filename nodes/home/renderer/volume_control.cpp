@@ -68,11 +68,12 @@ void VolumeControl::read_level(const media::Reply<unsigned>& reply) {
   auto action = action_to("Get");
   action.results = {"CurrentVolume"};
   control_.call(target_, action, [this, reply](const Result<Outputs>& answer) {
-    if (const auto level = answer ? volume_in(answer.value()[0]) : std::nullopt) {
+    if (!answer) {
+      reply(answer.error());
+    } else if (const auto level = volume_in(answer.value()[0])) {
       reply(*level);
     } else {
-      reply(answer ? Error{ErrorCode::not_convertible, target_.name + " reports no volume"}
-                   : answer.error());
+      reply(Error{ErrorCode::not_convertible, target_.name + " reports no volume"});
     }
   });
 }
