@@ -1,5 +1,5 @@
 #pragma once
-// What the library shows to the machine that it is part of, and to that machine's node.
+// The library's types that the enclosing `HomeMachine` and its node use.
 
 #include "actors/library/catalogue/scan_ports.hpp"
 #include "actors/library/lists/index_port.hpp"
@@ -11,18 +11,18 @@
 namespace hearth::home {
 
 struct LibraryLimits {
-  /// The log is trimmed after so many events.
+  /// The number of events after which the log is trimmed.
   std::uint64_t snapshot_after = 20'000;
   IndexPort index = {};
 };
 
-/// A change of personal data that services outside of the machine follow. It is durable.
+/// Reports a durable change of personal data to services outside the machine, such as scrobbling.
 struct PersonalNotice {
   enum class Kind : std::uint8_t { played, erased };
   Kind kind = Kind::played;
   AccountId account = {};  ///< Zero: the home's owner.
-  Item item = {};          ///< What was played. Imported history is not told.
-  std::int64_t at_ms = 0;  ///< When it was counted, or when it began.
+  Item item = {};          ///< What was played. Imported history causes no notice.
+  std::int64_t at_ms = 0;  ///< When the play was counted, or began if `is_beginning`.
   bool is_beginning = false;
 };
 

@@ -26,7 +26,7 @@ struct ArtistShare {
   std::size_t tracks = 0;
 };
 
-/// The album artist of those of `tracks` that have no such tag.
+/// Infers an album artist for the `tracks` without an album artist tag. Empty if there is none.
 std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks) {
   std::erase_if(tracks, [&](Slot slot) { return store.at(slot).album_artist != TextId::empty; });
   if (tracks.empty() || tracks.size() > album_tracks_max) {
@@ -56,8 +56,8 @@ std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks
         numbered.try_emplace({disc_of(store, track), track.track}, &share).first->second;
     numbers_clash = numbers_clash || (track.track != 0 && holder != &share);
   }
-  // Two artists with a track 1 each have an album each, unless there are so many artists that this
-  // is a compilation whose discs are not tagged.
+  // If two artists share a track number, each has a separate album, unless there are so many
+  // artists that this is a compilation whose discs are not tagged.
   if (shares.empty() || (numbers_clash && (shares.size() < 6 || shares.size() * 2 < credited))) {
     return {};
   }
@@ -66,7 +66,7 @@ std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks
   return std::string(leader == shares.end() ? various_artists : leader->second.name);
 }
 
-/// Whether no number is repeated, and the tracks are of one release or are numbered without a gap.
+/// Whether no track number repeats, and the tracks share a release id or are numbered without gaps.
 bool are_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks,
                    bool may_have_gaps) {
   std::set<std::pair<std::uint32_t, std::uint32_t>> numbers;
@@ -86,7 +86,7 @@ bool are_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks,
          (tracks.size() >= 3 && std::ranges::all_of(numbers, follows_another));
 }
 
-/// The album artist of an album on which that tag is missing here and there, or differs.
+/// Returns one album artist for an album whose album artist tags differ or are partly missing.
 std::string common_artist(const CatalogueStore& store, const std::vector<Slot>& tracks) {
   const auto has_first_tag = [&](Slot slot) {
     return store.at(slot).album_artist == store.at(tracks.front()).album_artist;

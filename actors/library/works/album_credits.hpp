@@ -12,21 +12,21 @@
 
 namespace hearth::home {
 
-/// More tracks than this are no album, and judging them after each change would be slow.
+/// Larger sets of tracks are not treated as albums: evaluating them on each change would be slow.
 inline constexpr std::size_t album_tracks_max = 2000;
 
-/// AlbumCredits decides whose album a track is on. Tracks are judged together, as a cluster: those
-/// with one album title in one folder or in its disc folders. Call `put` and `erase` for the
+/// AlbumCredits decides the album artist of each track. It evaluates tracks in clusters, which have
+/// one album title and lie in one folder or its disc folders. Call `put` and `erase` for the
 /// changed entries, then `settle`, then `credit`.
 class AlbumCredits {
  public:
   void put(const CatalogueStore& store, const std::vector<Slot>& files);
   void erase(Slot track) { move(track, no_slot); }
-  /// Returns the tracks of the clusters whose credit changed.
+  /// Evaluates the changed clusters, and returns the tracks of each whose album artist changed.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
-  /// The album artist, as a tag that may name several artists or none.
+  /// Returns the album artist as the text of a tag, which may name several artists or none.
   [[nodiscard]] std::string_view credit(const CatalogueStore& store, Slot track) const;
-  /// The same, but an album artist tag always counts, and counts for no other track.
+  /// Like `credit`, but an album artist tag always applies to its own track, and to no other.
   [[nodiscard]] std::string_view own_credit(const CatalogueStore& store, Slot track) const;
 
  private:
@@ -34,8 +34,8 @@ class AlbumCredits {
 
   struct Cluster {
     std::size_t name_hash = 0;
-    std::string artist;  ///< Of the tracks without an album artist tag. Empty: each has its own.
-    std::string common;  ///< Of all tracks, if they are one album although their tags differ.
+    std::string artist;  ///< For tracks without an album artist tag. If empty, each has its own.
+    std::string common;  ///< The artist of all tracks, if they are one album despite their tags.
   };
 
   void move(Slot track, Slot cluster);

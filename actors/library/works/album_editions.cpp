@@ -16,10 +16,10 @@ namespace hearth::home {
 
 namespace {
 
-/// More values than this in one folder are those of single tracks, and not of editions.
+/// If a trait has more values than this in one folder, it describes tracks rather than editions.
 constexpr std::size_t folder_editions_max = 4;
 
-/// What may tell editions apart, the best evidence first.
+/// The properties that can distinguish editions, with the strongest evidence first.
 enum EditionTrait : std::uint8_t { release_trait, version_trait, year_trait, format_trait };
 using EditionTraits = std::array<std::string, 4>;
 
@@ -41,7 +41,7 @@ bool repeats_a_number(const CatalogueStore& store, const std::vector<Slot>& trac
   return std::ranges::adjacent_find(numbers) != numbers.end();
 }
 
-/// The usual case, which is decided without reading a text.
+/// A fast path for the usual case, which compares no strings: one folder and no repeated number.
 bool is_plainly_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks) {
   std::vector<std::pair<std::uint32_t, std::uint32_t>> numbers;
   numbers.reserve(tracks.size());
@@ -59,7 +59,7 @@ bool is_plainly_one_album(const CatalogueStore& store, const std::vector<Slot>& 
   return std::ranges::adjacent_find(numbers) == numbers.end();
 }
 
-/// Divides the tracks of one folder only if numbers are repeated, and one trait explains that.
+/// Splits a folder's tracks into editions only if track numbers repeat and one trait explains that.
 std::vector<std::vector<Slot>> divide_folder(const CatalogueStore& store,
                                              const std::vector<Slot>& tracks) {
   const auto is_unsorted = [&store](const auto& part) { return repeats_a_number(store, part); };
@@ -113,7 +113,7 @@ struct EditionPart {
     return !traits.at(trait).empty() && !other.traits.at(trait).empty() && !agrees(other, trait);
   }
 
-  /// The discs of a set may have different years, and even different releases.
+  /// Whether both parts can be one edition. Different discs may differ in year and even in release.
   [[nodiscard]] bool goes_with(const EditionPart& other, bool is_compilation) const {
     const auto overlap = [](const auto& ours, const auto& theirs) {
       return std::ranges::any_of(ours, [&](const auto& each) { return theirs.contains(each); });
@@ -137,7 +137,7 @@ struct EditionPart {
 
 using JoinedParts = std::vector<const EditionPart*>;
 
-/// Each part joins the first edition that it goes with, preferably one of its release or year.
+/// Adds each part to the first compatible edition, preferring one with the same release or year.
 std::vector<JoinedParts> join_parts(const std::vector<EditionPart>& parts, bool is_compilation) {
   std::vector<JoinedParts> editions;
   for (const auto& part : parts) {
@@ -187,7 +187,7 @@ std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
     for (const auto& trait : first.traits) {
       label.append(trait).append("|");
     }
-    // Untagged folders are alike in all else, and their order must not decide on their ids.
+    // Only the folder distinguishes untagged editions, whose ids must not depend on their order.
     label += first.is_tagged ? "" : to_text(first.oldest->parent);
     for (const auto& id : {first.oldest->parent, first.oldest->id}) {
       label += labels.contains(label) ? to_text(id) : "";

@@ -9,13 +9,13 @@
 namespace hearth::home {
 
 struct AlbumEdition {
-  std::string label;  ///< It differs from those of the other editions, and is part of the id.
+  std::string label;  ///< Unique among the album's editions, and part of the edition's id.
   std::vector<Slot> tracks;
 };
 
 /// Divides the tracks of one album title and artist by the rules in docs/dev/formats/views.md. The
-/// edition that was added first comes first. The result is empty if they are all one album, and
-/// does not depend on the order of `tracks`. The years of a compilation's tracks decide nothing.
+/// edition that was added first comes first. The result is empty if the tracks are one album, and
+/// does not depend on their order. The years of a compilation's tracks are ignored.
 [[nodiscard]] std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
                                                        const std::vector<Slot>& tracks,
                                                        bool is_compilation);

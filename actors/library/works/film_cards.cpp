@@ -16,7 +16,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A series has its theme above its seasons, and a film above "BDMV/STREAM".
+/// How many folder levels videos may lie below their theme music, as in "BDMV/STREAM" or a season.
 constexpr int theme_depth_max = 2;
 
 bool is_in_theme_folder(const CatalogueStore& store, const StoredEntry& entry) {
@@ -59,7 +59,7 @@ std::vector<FilmVersion> versions_among(const CatalogueStore& store, std::vector
   return versions;
 }
 
-/// The usual cut leads, and of its versions the oldest, so that a new one leaves the card its id.
+/// Puts the oldest version of the standard cut first, so that a new version keeps the card's id.
 void put_lead_first(const CatalogueStore& store, std::vector<FilmVersion>& versions) {
   std::uint64_t longest_ms = 0;
   for (const auto& version : versions) {
@@ -76,7 +76,8 @@ void put_lead_first(const CatalogueStore& store, std::vector<FilmVersion>& versi
   });
 }
 
-/// "Song.mp3" beside the music video "Song.mp4" stays a song. `label` follows the video's name.
+/// Whether `sound` is an audio track of `video`. "Song.mp3" beside the music video "Song.mp4" is
+/// not. `label` is what the name of `sound` adds to the video's name.
 bool is_sound_for(const CatalogueStore& store, const StoredEntry& sound, const StoredEntry& video,
                   std::string_view label) {
   const auto& codec = store.text(sound.audio_codec);
@@ -87,7 +88,7 @@ bool is_sound_for(const CatalogueStore& store, const StoredEntry& sound, const S
           (!label.empty() || video.year != 0 || film_facts(video).role == VideoRole::episode));
 }
 
-/// Those of `videos`, by their lower-case stems, that have the longest name that `sound` extends.
+/// Returns the videos whose name is the longest prefix of `sound`'s. Map keys are lower-case stems.
 std::vector<Slot> videos_of_sound(const CatalogueStore& store, const StoredEntry& sound,
                                   const std::multimap<std::string, Slot>& videos) {
   const auto stem = ascii_lower(name_stem(sound.name()));
@@ -201,8 +202,8 @@ void FilmCards::erase(Slot slot, Stale& stale) {
   stale.folders.insert(video.folder);
 }
 
-/// Returns the videos that have the first of `keys`, or that share any key with one of those, and
-/// takes all their keys out of `keys`.
+/// Returns the videos that are connected to the first of `keys`, directly or through shared keys,
+/// and removes all their keys from `keys`.
 std::vector<Slot> FilmCards::take_lookalikes(std::set<Key>& keys) const {
   std::vector<Key> reached{*keys.begin()};
   std::set<Slot> videos;
@@ -222,7 +223,7 @@ std::vector<Slot> FilmCards::take_lookalikes(std::set<Key>& keys) const {
   return {videos.begin(), videos.end()};
 }
 
-/// Which of `cards` is of that work. Of several that fit, only a neighbour is beyond doubt.
+/// Returns the index of the one card that matches `work`. A match in the same folder is preferred.
 std::optional<std::size_t> FilmCards::card_for(const Work& work,
                                                const std::vector<FilmCard>& cards) const {
   std::vector<std::size_t> fitting;
@@ -250,13 +251,13 @@ void FilmCards::arrange(const CatalogueStore& store, const LibraryScope& scope, 
     return;
   }
   auto versions = versions_among(store, videos);
-  // Those with the most evidence found the cards, so that a doubtful one meets all that it fits.
+  // The best identified versions create the cards, so an ambiguous one sees all its matches.
   std::ranges::sort(versions, {}, [&](const FilmVersion& version) {
     const auto& work = work_at(version.front());
     return std::tuple(work.ids == WorkIds{}, work.length_ms == 0 || work.cut != 0, work.label == 0,
                       work.length_ms, store.at(version.front()).id);
   });
-  // A card stands in one series, and all its files have the same episodes.
+  // All files of a card belong to one series and hold the same episodes.
   std::map<std::pair<ItemId, std::uint32_t>, std::vector<FilmCard>> divided;
   for (auto& version : versions) {
     const auto& work = work_at(version.front());

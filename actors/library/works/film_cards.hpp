@@ -24,26 +24,26 @@ using FilmCard = std::vector<FilmVersion>;
 /// lists show as the film's card. No result depends on the order of the changes.
 class FilmCards {
  public:
-  /// Takes the entries that are new or changed, and those that left the scope. Afterwards `present`
-  /// has those that lists show, and `absent` the rest. Returns the other files whose card has
-  /// changed, which it has added to these two.
+  /// Takes the new or changed entries in `present`, and the entries that left the scope in
+  /// `absent`. Afterwards `present` has what lists show, and `absent` the rest. Returns the further
+  /// files whose card has changed, which are also added to `present` or `absent`.
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            std::vector<Slot>& present, std::vector<Slot>& absent);
 
-  /// Whether only its folder lists it: a video that is no lead, a sound file, or theme music.
+  /// Whether only its folder lists `file`: a secondary version or part, a sound file, or a theme.
   [[nodiscard]] bool hides(Slot file) const { return hidden_.get(file) != 0; }
-  /// `file` itself, unless another video stands for it.
+  /// Returns the video that represents the film of `file` in lists, which may be `file` itself.
   [[nodiscard]] Slot lead_of(Slot file) const;
   /// Empty unless the film of `file` has several videos.
   [[nodiscard]] const std::vector<FilmVersion>& versions(Slot file) const;
-  /// The cards of `work`, and those that have an episode in common with it, each with its versions
-  /// even if it has only one. There is at most one for the same episodes.
+  /// Returns the cards that match `work` or share an episode with it, at most one for each range of
+  /// episodes. Unlike with `versions`, a card with a single video includes that video.
   [[nodiscard]] std::vector<FilmCard> cards_of(const Work& work) const;
   /// Precondition: `video` is a film or an episode of the scope.
   [[nodiscard]] const Work& work_at(Slot video) const { return videos_.at(video).work; }
-  /// In the order of their names.
+  /// Returns the external audio files of `video`, sorted by name.
   [[nodiscard]] const std::vector<Slot>& sounds_of(Slot video) const;
-  /// The episodes by the ids of the series and seasons in which an earlier release listed them.
+  /// Maps the series and season ids that an earlier release of Hearth used to their episodes.
   [[nodiscard]] const std::map<ItemId, std::set<Slot>>& former_ids() const { return former_ids_; }
 
  private:
@@ -52,11 +52,11 @@ class FilmCards {
     ItemId folder;
     std::vector<ItemId> former_ids;
     std::vector<Slot> sounds = {};
-    std::shared_ptr<const FilmCard> card = {};  ///< Null if it is its card's only video.
+    std::shared_ptr<const FilmCard> card = {};  ///< Null if the film has only this video.
   };
-  /// One of the `lookup_keys` of a work, and its first episode.
+  /// One of the `lookup_keys` of a work, and the number of the work's first episode.
   using Key = std::pair<std::uint64_t, std::uint32_t>;
-  /// What one `update` has to look at again.
+  /// What one `update` has to recompute.
   struct Stale {
     std::set<Key> keys;
     std::set<ItemId> folders;
@@ -75,7 +75,7 @@ class FilmCards {
 
   std::unordered_map<Slot, Video> videos_;  ///< Films and episodes.
   std::set<std::pair<Key, Slot>> by_key_;
-  std::map<ItemId, std::uint32_t> folders_;  ///< How many of `videos_` each has.
+  std::map<ItemId, std::uint32_t> folders_;  ///< The number of `videos_` in each folder.
   std::map<Slot, ItemId> sounds_;            ///< The folder of each sound file.
   std::set<Slot> themes_;                    ///< The files that are named like theme music.
   std::map<ItemId, std::set<Slot>> former_ids_;

@@ -13,12 +13,12 @@ namespace hearth::home {
 
 namespace {
 
-// By how many percent of the longer one two lengths may differ. PAL is 4 % faster, broadcasts lose
-// their credits, and some cuts are twice as long as the film.
+// The tolerated difference of two lengths, in percent of the longer one. PAL is 4 % faster,
+// broadcasts lose their credits, and some cuts are twice as long as the film.
 constexpr std::uint64_t upgrade_gap_percent = 10;
 constexpr std::uint64_t version_gap_percent = 16;
 constexpr std::uint64_t cut_gap_percent = 66;
-/// A studio's logo takes so long, however short the film is.
+/// Two lengths may always differ by this much, because a studio's logo can take this long.
 constexpr std::uint64_t logo_ms = 10'000;
 
 bool differ_if_known(std::uint64_t one, std::uint64_t other) {
@@ -30,7 +30,7 @@ bool differ_in_length(const Work& one, const Work& other, std::uint64_t gap_perc
   return shorter != 0 && longer - shorter > std::max(longer / 100 * gap_percent, logo_ms);
 }
 
-/// The title of a double episode is not that of either half.
+/// Compares titles only for equal episode ranges, because a double episode has a title of its own.
 bool differ_in_label(const Work& one, const Work& other) {
   return one.first == other.first && one.last == other.last &&
          differ_if_known(one.label, other.label);
@@ -58,7 +58,7 @@ Work work_of(const CatalogueStore& store, const LibraryScope& scope, const Store
   if (facts.role == VideoRole::episode && keys.film != 0) {
     auto series = series_of(store, scope, entry);
     if (series.folder == nullptr && !scope.is_all() && read_season_name(series.title)) {
-      series = series_of(store, LibraryScope::all(), entry);  // Any series has a "Season 1".
+      series = series_of(store, LibraryScope::all(), entry);  // "Season 1" names no series.
     }
     work.season = stable_hash(keys.film, facts.season) | 1U;
     work.name = title_hash(series.title, stable_hash(work.season, series.year));
@@ -92,8 +92,8 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   }
   const bool lengths_differ =
       differ_in_length(one, other, one.cut == other.cut ? version_gap_percent : cut_gap_percent);
-  // An id or a common folder of their own outweighs one doubt, but not two. A day is no number of
-  // an episode, so there they name only the series.
+  // A shared id or dedicated folder outweighs a difference in length or in label, but not both. For
+  // episodes that have a date instead of a number, it identifies only the series.
   const bool is_vouched_for =
       (have_same_id || (one.own_folder != 0 && one.own_folder == other.own_folder)) &&
       (one.season == 0 || one.last != 0);
@@ -101,7 +101,7 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   if (is_vouched_for && one.season == 0) {
     differ = lengths_differ && one.label != other.label;
   } else if (is_vouched_for) {
-    // Two cartoons may share a number, and the name of a recording often lacks a title.
+    // Two cartoons may share an episode number, and a TV recording's name often lacks a title.
     differ = differ && differ_if_known(one.label, other.label);
   }
   return differ ? WorkVerdict::different : WorkVerdict::same;
@@ -122,7 +122,7 @@ CatalogueEntry with_complete_keys(CatalogueEntry video) {
       role > VideoRole::episode) {
     return video;
   }
-  // Its title and year tell what its folder and its NFO file had added to its name.
+  // The stored title and year stand in for what the folder's name and the NFO file contributed.
   const auto folder = display_name(split_path(split_path(video.path).first).second);
   VideoEvidence evidence{video.folder, video.path,
                          item.title.starts_with(read_film_name(folder).title)};

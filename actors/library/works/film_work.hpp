@@ -1,6 +1,6 @@
 #pragma once
-// The one rule for "the same film or episode". Cards, marks, playlists and links all go by it.
-// docs/dev/formats/films.md states it in words.
+// Decides whether two files are the same film or episode. Cards, marks, playlists and links all use
+// this one rule, which docs/dev/formats/films.md describes.
 
 #include "actors/library/entries/film_files.hpp"
 
@@ -9,28 +9,28 @@
 
 namespace hearth::home {
 
-/// Takes any entry. Its `name` is zero unless it is a film or an episode that may have versions.
-/// A scope that lacks the folder of a series goes by the episodes' own names.
+/// Accepts any entry. The result's `name` is zero unless it is a film or an episode that may have
+/// versions. If `scope` lacks the series' folder, the series is named by the episode's own name.
 [[nodiscard]] Work work_of(const CatalogueStore& store, const LibraryScope& scope,
                            const StoredEntry& entry);
 
-/// Two files that are one work share one of these. Zero stands for none.
+/// Two files of the same work share at least one of these keys. Zero means no key.
 [[nodiscard]] std::array<std::uint64_t, 4> lookup_keys(const Work& work);
 
-/// Of several, the greatest counts.
+/// The result of comparing two works. When several results are combined, the greatest wins.
 enum class WorkVerdict : std::uint8_t {
-  unrelated,  ///< Nothing connects the two.
-  same,       ///< They are one film, or have an episode in common.
-  different,  ///< There is evidence against that.
+  unrelated,  ///< Nothing connects the two works.
+  same,       ///< The works are one film, or have an episode in common.
+  different,  ///< An id, length or label shows that the works differ.
 };
 
 [[nodiscard]] WorkVerdict weigh(const Work& one, const Work& other);
 
-/// Whether `heir` is only another copy of `former` in its place. This is the stricter test by which
-/// a share link may follow.
+/// Whether `heir` is only another copy of `former` in the same folder. This test is stricter than
+/// `weigh`, and a share link may follow a file only if it passes.
 [[nodiscard]] bool is_upgrade(const Work& former, const Work& heir);
 
-/// Gives a video that an earlier release or an import described the keys that a scan would.
+/// Computes the `CardKeys` that a scan would, for a video from an import or an earlier release.
 [[nodiscard]] CatalogueEntry with_complete_keys(CatalogueEntry video);
 
 }  // namespace hearth::home

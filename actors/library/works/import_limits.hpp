@@ -4,8 +4,8 @@
 
 namespace hearth::home {
 
-/// Each file is compared with all that share a key with it, and an import can make any number
-/// alike. This is more than one part of an import holds.
+/// How many imported items with one lookup key are matched. Each file is compared with all of them,
+/// and an import could supply any number. The limit exceeds the size of one part of an import.
 inline constexpr std::size_t alike_imports_max = 256;
 
 }  // namespace hearth::home

@@ -4,8 +4,8 @@
 
 namespace hearth::home {
 
-/// Whether `find_recordings` takes `found` for `lost` only because it looks like it. That is always
-/// a guess, wherever the two files lie.
+/// Whether `find_recordings` matches `found` to `lost` only by similar metadata. Such a match
+/// always counts as a guess, wherever the two files lie.
 [[nodiscard]] bool is_mere_likeness(const Recording& lost, const Recording& found);
 
 }  // namespace hearth::home

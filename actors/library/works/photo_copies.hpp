@@ -8,16 +8,16 @@
 
 namespace hearth::home {
 
-/// PhotoCopies finds the photos and clips of one scope that have the name and the bytes of another
-/// one, as each photo in an album of Google Takeout has. One file stands for all its copies.
-/// Call `put` for each change, and then `settle`.
+/// PhotoCopies finds the photos and clips of one scope that duplicate another's name and bytes, as
+/// the photos in the albums of Google Takeout do. One file represents all its copies. Call `put`
+/// for each change, and then `settle`.
 class PhotoCopies {
  public:
   void put(const CatalogueStore& store, Slot slot, bool is_in_timeline);
   /// Returns the files for which `is_copy` has changed.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
 
-  /// Whether another file stands for this one.
+  /// Whether this file is a duplicate, so that another file is shown in its place.
   [[nodiscard]] bool is_copy(Slot slot) const { return states_.get(slot) == State::copy; }
 
  private:
@@ -27,7 +27,7 @@ class PhotoCopies {
 
   SparseSlots<State> states_;
   SlotIndex by_bytes_;
-  std::vector<std::uint32_t> unsettled_;  ///< Hashes of `by_bytes_`, with repeats.
+  std::vector<std::uint32_t> unsettled_;  ///< The hashes for `settle` to check, with repeats.
 };
 
 }  // namespace hearth::home

@@ -18,7 +18,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Why two files are taken for one recording, the weakest reason first.
+/// The reasons to treat two files as one recording, with the weakest first.
 enum class Evidence : std::uint8_t { none, likeness, place, tags, sound, id, file, bytes };
 
 /// Folds `text`, and drops its spaces and punctuation unless it has nothing else.
@@ -35,7 +35,7 @@ bool agree_if_known(std::uint64_t one, std::uint64_t other) {
   return one == other || one == 0 || other == 0;
 }
 
-/// Rips of a song differ by their gaps, and those of a film by up to 4 % in speed.
+/// Allows for rips of a song that differ in their silence, and of a film by up to 4 % in speed.
 bool have_like_lengths(const Recording& one, const Recording& other) {
   const auto longer = std::max(one.duration_ms, other.duration_ms);
   const auto slack =
@@ -44,7 +44,7 @@ bool have_like_lengths(const Recording& one, const Recording& other) {
          gap_between(one.duration_ms, other.duration_ms) <= slack + 100;
 }
 
-/// Taggers add and drop articles and guests.
+/// One name may contain the other, because taggers add and drop articles and guest artists.
 bool have_like_artists(const Recording& one, const Recording& other) {
   return one.artist.find(other.artist) != std::string::npos ||
          other.artist.find(one.artist) != std::string::npos;
@@ -59,7 +59,7 @@ bool have_same_bytes(const Recording& one, const Recording& other) {
          one.size != 0;
 }
 
-/// Silent and generated tracks share their sound, so two more things have to agree.
+/// Silent and generated tracks share an audio hash, so two of artist, title and album must agree.
 bool have_same_sound(const Recording& lost, const Recording& found) {
   const std::array agreements{
       have_like_artists(lost, found), lost.title == found.title || !lost.is_tagged(),
@@ -67,7 +67,7 @@ bool have_same_sound(const Recording& lost, const Recording& found) {
   return lost.sound != 0 && lost.sound == found.sound && std::ranges::count(agreements, true) >= 2;
 }
 
-/// A photo whose metadata was edited while it was moved, or the reissue of a song in its folder.
+/// Matches a photo that was moved and had its metadata edited, or a song's reissue in its folder.
 bool are_alike(const Recording& lost, const Recording& found) {
   constexpr std::uint64_t metadata_bytes_max = 8192;  // ExifTool pads new XMP data to about 3 KiB.
   if (lost.kind != found.kind || lost.folder.empty()) {
@@ -126,7 +126,7 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
 
 using Rank = std::tuple<bool, bool, Evidence, bool, std::ptrdiff_t, std::uint64_t, ItemId>;
 
-/// Among the copies of a recording, the one on the same album wins, and then the nearest.
+/// Ranks `found` as a replacement for `lost`. The same album wins, and then the nearest folder.
 std::optional<Rank> rank_of(const Recording& lost, const Recording& found,
                             const StoredEntry& entry) {
   const auto evidence = std::max(evidence_for(lost, found),
@@ -226,7 +226,7 @@ bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir) {
            (former.sound != 0 && former.sound == heir.sound &&
             former.item.title == heir.item.title && former.item.track == heir.item.track);
   }
-  // Even a true copy of a video would bring the subtitles and sound files of its own folder.
+  // Equal bytes are not enough: a video elsewhere would expose that folder's subtitles and audio.
   if (has_bytes && (is_neighbour || former.disk.key == heir.disk.key)) {
     return true;
   }

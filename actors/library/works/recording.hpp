@@ -15,7 +15,7 @@ namespace hearth::home {
 
 inline constexpr std::string_view recording_id_tag = "musicbrainz_recording_id";
 
-/// Recording is what tells one song, film or photo from another. Its texts are folded.
+/// Recording holds what identifies a song, film or photo. Its tags and stem are folded to letters.
 struct Recording {
   Recording(const CatalogueStore& store, Slot slot);
 
@@ -23,7 +23,7 @@ struct Recording {
   [[nodiscard]] bool is_tagged() const { return !artist.empty() || !album.empty(); }
 
   ItemKind kind;
-  bool has_card;  ///< It is a film or an episode that may have versions: see heirs.hpp.
+  bool has_card;  ///< The file is a film or an episode that may have versions: see heirs.hpp.
   std::uint64_t fingerprint;
   std::uint64_t disk_key;
   std::uint32_t sound;
@@ -39,21 +39,20 @@ struct Recording {
   std::string artist;
   std::string album;
   std::string stem;
-  std::string_view folder;  ///< This and the next point into the store.
+  std::string_view folder;  ///< `folder` and `directory` point into the store.
   std::string_view directory;
 };
 
 /// Whether an item that kept its id holds another recording now.
 [[nodiscard]] bool is_replaced(const Recording& before, const Recording& after);
 
-/// Whether the two have the same bytes or the same sound.
 [[nodiscard]] bool have_same_content(const Recording& one, const Recording& other);
 
-/// Whether a share link may follow from a file to the heir that has been found for it.
+/// Whether a share link to `former` may switch to `heir`, the file that was found to replace it.
 [[nodiscard]] bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir);
 
-/// What a link to a single file recognises a better copy by. It has no `name` if that is only the
-/// file's, without a year, a number or tags.
+/// Returns the `Work` by which a link to a single file recognises a better copy. Its `name` is zero
+/// if only the file's name identifies it, without a year, a number or tags.
 [[nodiscard]] Work linked_work(const CatalogueStore& store, Slot file);
 
 /// Returns for each of `wanted` the best file among those `candidates` that are in the scope, or
@@ -63,7 +62,7 @@ struct Recording {
                                                 const LibraryScope& scope,
                                                 const std::vector<Slot>& candidates);
 
-/// Files with any evidence for each other share one of these. Zero stands for none.
+/// Two files that can match as one recording share at least one of these keys. Zero means no key.
 [[nodiscard]] std::array<std::uint64_t, 7> lookup_keys(const Recording& file);
 
 }  // namespace hearth::home

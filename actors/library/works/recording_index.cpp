@@ -14,8 +14,8 @@ namespace {
 constexpr std::size_t files_per_bucket = 16;
 constexpr std::size_t recording_units = 8;
 
-/// Any number of silent or generated tracks have one sound. A tagged track is therefore sought by
-/// its sound together with what else has to agree.
+/// Any number of silent or generated tracks share one audio hash. A tagged track is therefore
+/// looked up by that hash combined with its title, or with its album and track number.
 std::vector<std::uint64_t> index_keys(const Recording& file, bool is_sought) {
   const auto own = lookup_keys(file);
   std::vector<std::uint64_t> keys(own.begin(), own.end());
@@ -30,7 +30,7 @@ std::vector<std::uint64_t> index_keys(const Recording& file, bool is_sought) {
   return keys;
 }
 
-/// The keys of the disk count up, so all are mixed.
+/// Mixes the bits of every key, because disk keys such as inode numbers are sequential.
 std::uint32_t index_hash(std::uint64_t key) {
   return static_cast<std::uint32_t>((key * 0x9E3779B97F4A7C15U) >> 32U);
 }

@@ -10,15 +10,15 @@
 namespace hearth::home {
 
 /// RecordingIndex finds the files that may hold a recording without a walk through the library. It
-/// is empty until the first `catch_up`, and valid whenever that has returned true. The keys of a
-/// changed file stay behind, until there are so many that the index starts anew.
+/// is empty until the first `catch_up`, and valid whenever that has returned true. The old keys of
+/// changed files remain until there are so many that the index is rebuilt.
 class RecordingIndex {
  public:
   void touch(const std::vector<Slot>& slots);
-  /// Does a step of reading the store, and returns whether nothing is left.
+  /// Indexes as many entries as `budget` allows, and returns whether the index is complete.
   [[nodiscard]] bool catch_up(const CatalogueStore& store, WorkBudget& budget);
 
-  /// All files that `find_recordings` could choose for `wanted`, and perhaps other slots.
+  /// Returns a superset of the files that `find_recordings` could choose for `wanted`.
   [[nodiscard]] std::vector<Slot> candidates(const std::vector<Recording>& wanted) const;
   /// Returns `no_slot` unless the scope has exactly one folder with this title.
   [[nodiscard]] Slot only_folder(std::string_view title, const CatalogueStore& store,
@@ -33,12 +33,12 @@ class RecordingIndex {
   };
 
   void add(std::uint64_t key, Slot slot);
-  /// Sorted, and without repeats.
+  /// Returns the slots that are indexed under any of `keys`, sorted and without repeats.
   [[nodiscard]] std::vector<Slot> having(std::vector<std::uint64_t> keys) const;
 
   std::vector<std::vector<Entry>> buckets_;
   std::vector<Slot> unread_;
-  std::size_t touches_left_ = 0;  ///< Before it starts anew.
+  std::size_t touches_left_ = 0;  ///< How many more changes are taken before a rebuild.
 };
 
 }  // namespace hearth::home

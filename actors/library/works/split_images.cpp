@@ -11,10 +11,10 @@ namespace hearth::home {
 
 namespace {
 
-/// A splitter may leave the gaps out, or put them before the next track.
+/// The tolerance in length: a splitter may drop the gaps or put them before the next track.
 constexpr std::uint64_t split_slack_ms = 5000;
 
-/// Both have one track number. A lossy copy of a lossless image is an edition of its own.
+/// The caller has matched the track numbers. A lossy copy of a lossless image is another edition.
 bool is_cut_from_image(const CatalogueStore& store, Slot cue_track, const StoredEntry& file) {
   const auto& track = store.at(cue_track);
   const auto [shorter, longer] = std::minmax(track.duration_ms, file.duration_ms);

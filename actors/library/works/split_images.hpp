@@ -8,19 +8,19 @@
 
 namespace hearth::home {
 
-/// SplitImages knows the tracks of disc images that also lie beside their image as files. Lists
-/// hold the file, so that each track plays once.
+/// SplitImages finds the cue tracks of disc images that also exist as separate files in the same
+/// folder. Lists show only the separate file, so that each track plays once.
 class SplitImages {
  public:
-  /// `changed` may hold any slots. Returns the other tracks whose verdict has changed.
+  /// `changed` may hold any slots. Returns the further tracks for which `is_listed` has changed.
   [[nodiscard]] std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                                          const std::vector<Slot>& changed);
-  /// False for a disc image, and for a track of it that is a file too.
+  /// False for a disc image, and for a cue track that also exists as a separate file.
   [[nodiscard]] bool is_listed(const CatalogueStore& store, Slot slot) const {
     const auto& entry = store.at(slot);
     return !entry.is_disc_image() && !(entry.is_cue_track() && files_.contains(slot));
   }
-  /// The file that lists hold in place of this track of an image, and any other slot itself.
+  /// Returns the separate file that lists show in place of a cue track, or else `slot` itself.
   [[nodiscard]] Slot listed_as(Slot slot) const {
     const auto file = files_.find(slot);
     return file == files_.end() ? slot : file->second;
@@ -30,8 +30,8 @@ class SplitImages {
   void judge(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder,
              std::vector<Slot>& reversed);
 
-  std::set<ItemId> folders_;    ///< Those that have an image.
-  std::map<Slot, Slot> files_;  ///< By the track of the image.
+  std::set<ItemId> folders_;    ///< The folders that have a disc image.
+  std::map<Slot, Slot> files_;  ///< Maps a cue track to its separate file.
 };
 
 }  // namespace hearth::home
