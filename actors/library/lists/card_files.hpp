@@ -1,5 +1,5 @@
 #pragma once
-// The lists of a view that does not know cards: see `LibraryView::knows_cards`.
+// Lists for gateways of earlier releases, which need each file of a film as a separate item.
 
 #include "actors/library/lists/library_lists.hpp"
 
@@ -7,8 +7,8 @@
 
 namespace hearth::home {
 
-/// The sorted members of `list`, with the files that its cards stand for. Nothing: the list needs
-/// no change.
+/// Returns the sorted members of `list` with each film's card expanded into its files, or nothing
+/// if the list needs no change.
 [[nodiscard]] std::optional<Refs> files_of_cards(const LibraryItems& items, Ref container,
                                                  const OpenList& list);
 

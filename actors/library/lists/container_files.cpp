@@ -67,7 +67,7 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
   std::vector<ItemId> files;
   ArtworkJudge artwork(store);
   std::size_t steps = 0;
-  // A list may be long to make and still be empty, as a playlist of missing items is.
+  // Each list is opened once: even an empty one, such as a playlist of missing items, can be slow.
   std::map<ItemId, Refs> opened;
   const auto push_members = [&](const PendingRef& next) {
     const auto* holder = holder_for_members(items, next);

@@ -6,7 +6,7 @@
 
 namespace hearth::home {
 
-/// Whether a song on one of the albums of an artist or a genre is itself by it or of it.
+/// Whether `track` itself, and not only its album, belongs to the artist or genre `holder`.
 [[nodiscard]] bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track);
 
 /// Replaces each container among `ids` by its files, recursively and in listing order. An artist or

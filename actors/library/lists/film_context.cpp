@@ -18,14 +18,14 @@ namespace hearth::home {
 
 namespace {
 
-/// What Kodi calls the pictures of a season in the folder of its series.
+/// Returns Kodi's file names for a season's poster in the folder of its series.
 std::vector<std::string> season_poster_names(std::uint32_t season) {
   const auto number = (season < 10 ? "season0" : "season") + std::to_string(season);
   const auto name = season == 0 ? std::string("season-specials") : number;
   return {name + "-poster", name};
 }
 
-/// A picture in the media folder wins.
+/// Uses a picture that the home has stored only if `picture`, from the media folder, is zero.
 void fall_back_on_kept(ItemId& picture, const CatalogueStore& store, Slot video, KeptPicture kind) {
   picture = picture.is_zero() ? kept_picture_id(store, video, kind) : picture;
 }
@@ -69,7 +69,7 @@ void FilmDescriber::describe_film(Slot slot, Item& item) const {
   context.next = seen_id(separate_next_part(items_, slot));
   const std::string stem(name_stem(film.name()));
   std::vector names{stem + "-fanart", stem + "-backdrop"};
-  // The folder's fan art goes with the folder's poster.
+  // A film that uses its folder's poster also uses the folder's fan art.
   if (!item.art_extension.empty() &&
       !split_path(store.text(film.art_path)).second.starts_with(stem)) {
     names.insert(names.end(), {"fanart", "backdrop", "background"});
@@ -87,13 +87,13 @@ void FilmDescriber::describe_photo(Slot slot, Item& item) {
   };
   context.motion = motion_id(photo);
   context.shot = seen_id(shots_.shown_for(photo));
-  // The files of a shot share their folder, and so their scope.
+  // The files of one shot share a folder, so they need no further check of the scope.
   for (const auto other : shots_.others(photo)) {
     context.other_files.push_back(store.at(other).id);
     if (auto& heart = item.context.marks.favourite_at_ms; heart == 0 && context.shot.is_zero()) {
       heart = items_.marks({Ref::Table::entries, other}).favourite_at_ms;
     }
-    if (context.motion.is_zero()) {  // An edit moves as its original does.
+    if (context.motion.is_zero()) {  // An edited photo uses the motion video of its original.
       context.motion = motion_id(store.at(other));
     }
   }
@@ -162,7 +162,7 @@ const FilmDescriber::Pictures& FilmDescriber::pictures_of(Slot group) {
     if (own.is_zero() && first.lists->film->series.title != TextId::empty) {
       own = image(first.directory, posters);
     }
-    if (store.find(found.poster) == no_slot) {  // A poster of the series' folder wins too.
+    if (store.find(found.poster) == no_slot) {  // A poster file of the series beats a stored one.
       fall_back_on_kept(own, store, groups.at(group).picture, KeptPicture::season_poster);
     }
     found.poster = own.is_zero() ? found.poster : own;
@@ -170,7 +170,7 @@ const FilmDescriber::Pictures& FilmDescriber::pictures_of(Slot group) {
     found = {image(folder->path, posters),
              image(folder->path, {"fanart", "backdrop", "background"})};
   } else if (first.lists->film->series.title != TextId::empty) {
-    found.poster = image(first.directory, posters);  // Only the season's folder is shared.
+    found.poster = image(first.directory, posters);  // The scope has only the season's folder.
   }
   fall_back_on_kept(found.poster, store, groups.at(group).picture, KeptPicture::series_poster);
   fall_back_on_kept(found.backdrop, store, groups.at(group).picture, KeptPicture::backdrop);

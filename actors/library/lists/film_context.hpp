@@ -7,12 +7,12 @@
 
 namespace hearth::home {
 
-/// FilmDescriber adds to the videos, photos, series and seasons of one answer what belongs to them.
+/// FilmDescriber fills in the `FilmContext` of the videos, photos, series and seasons of an answer.
 class FilmDescriber {
  public:
   explicit FilmDescriber(const LibraryItems& items) : items_(items), shots_(items.store()) {}
 
-  /// Leaves any other item as it is.
+  /// Does nothing for an item that has no `FilmContext` to fill in.
   void describe(Ref ref, Item& item);
   /// Whether `item` is an episode or a picture of the series or season `root`, or of its seasons.
   [[nodiscard]] bool belongs_to(const ItemId& root, const ItemId& item);
@@ -28,12 +28,12 @@ class FilmDescriber {
   void describe_episode(Slot slot, Item& item);
   void describe_group(Slot slot, Item& item);
   const Pictures& pictures_of(Slot group);
-  /// Zero for `no_slot` and for a file outside of the scope.
+  /// Returns the id of `file`, or zero for `no_slot` and for a file outside the scope.
   [[nodiscard]] ItemId seen_id(Slot file) const;
 
   const LibraryItems& items_;
   PhotoShots shots_;
-  std::map<Slot, Pictures> pictures_;  ///< Of series and seasons.
+  std::map<Slot, Pictures> pictures_;  ///< A cache, by the slot of a series or season.
 };
 
 }  // namespace hearth::home

@@ -63,7 +63,7 @@ bool has_wanted_name(const LibraryItems& items, Ref ref, const FilmFilter& wante
          (wanted.name_below.empty() || name < wanted.name_below);
 }
 
-/// The album that `ref` is or lies on, or `no_slot`.
+/// Returns the album that `ref` is or belongs to, or `no_slot`.
 Slot album_at(const LibraryItems& items, Ref ref) {
   if (items.is_media(ref) && items.store().at(ref.slot()).kind == ItemKind::audio) {
     return items.groups().group_of(ref.slot());
@@ -78,7 +78,7 @@ class Conditions {
   Conditions(const LibraryItems& items, const ListChoice& choice) : items_(items) {
     if (choice.selection) {
       want(*choice.selection);
-      // The albums of a genre or an artist may have songs of others too.
+      // The albums of a genre or an artist may also hold songs of other genres or artists.
       const auto parent = collection_of(items, choice.container);
       const std::set id{items.id(choice.container)};
       want_genres(parent == Collection::genre ? id : std::set<ItemId>());
@@ -198,7 +198,7 @@ class Conditions {
     }
   }
 
-  /// `on_own_album` says whether the artist must or must not be that of the album.
+  /// If `on_own_album` is set, it says whether the artist must or must not be the album artist.
   void want_artists(const std::set<ItemId>& ids, std::optional<bool> on_own_album) {
     const auto is_by = [this, on_own_album](Ref ref, const ItemId& id) {
       const auto slot = items_.groups().find(id);
@@ -248,7 +248,7 @@ class FacetTally {
       return;
     }
     auto& facet = facets_[caseless(name)];
-    // The spelling must not depend on the order of slots.
+    // The smallest spelling is kept, so that the result does not depend on the order of slots.
     if (++facet.count == 1 || name < facet.name) {
       facet.name = name;
     }
@@ -358,7 +358,7 @@ OpenList open_filtered_list(const LibraryItems& items, const ListChoice& choice)
     keep_wanted(items, choice, refs);
     return refs;
   };
-  // A change of the caller's marks drops the lists whose names begin with the account.
+  // A change of the caller's marks invalidates the cached lists whose names begin with the account.
   list.name = wanted.is_unwatched ? to_text(items.view().account()) + " unwatched " : "";
   for (const auto& part :
        {whole.name, wanted.genre, wanted.collection, std::to_string(wanted.person),
@@ -383,7 +383,7 @@ OpenList open_shuffled_list(const LibraryItems& items, const ListChoice& choice)
     return refs;
   };
   const auto prepare = [whole](WorkBudget& budget) { return whole.advance(budget); };
-  // A seed is used once, so this list would only push others out of the cache.
+  // A seed is used only once, so the list is not cached, where it would evict useful ones.
   return {.source = {shuffled, {}, {}, {}, prepare},
           .cached = std::make_shared<SortedList>(),
           .name = whole.name + " shuffled " + std::to_string(choice.seed) + " ",

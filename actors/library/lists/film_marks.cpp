@@ -15,7 +15,7 @@ namespace hearth::home {
 
 namespace {
 
-/// An id with shared marks, and where the positions that it stores lie in the film.
+/// An id that shares marks, and the span of the whole film that its stored positions refer to.
 struct MarkHolder {
   ItemId id;
   std::uint64_t start_ms = 0;
@@ -55,7 +55,8 @@ std::vector<MarkHolder> holders_of_group(const LibraryItems& items, Slot group) 
   return holders;
 }
 
-/// Empty, or with `ref` among them. A part that plays by itself has marks of its own.
+/// Returns all ids that share marks with `ref`, including its own. The result is empty if there is
+/// no other, as for a part that plays by itself.
 std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   std::vector<MarkHolder> holders;
   if (ref.is_entry()) {
@@ -69,7 +70,7 @@ std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   return holders;
 }
 
-/// The position is the latest one, on the timeline of the whole film.
+/// Merges the holders' marks. The position is the most recent one, on the whole film's timeline.
 PersonalMarks merged_marks(const PersonalData& data, const std::vector<MarkHolder>& holders) {
   PersonalMarks sum;
   for (const auto& holder : holders) {
@@ -98,7 +99,7 @@ PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
   return marks;
 }
 
-/// Turns a change of one item into the marks that it leaves.
+/// Replaces the change in `event` by the marks that result from applying it to `before`.
 void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   const auto& change = event.change;
   const auto id = change.target();
@@ -108,7 +109,7 @@ void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   event.change = neutral_change(change.id);
 }
 
-/// A shot is shown with the heart of any of its files, so removing that heart removes all.
+/// A photo is a favourite if any file of the same shot is, so removing the mark clears all of them.
 void unfavourite_shot(PersonalChanged& event, const LibraryItems& items) {
   const auto photo = items.store().find(event.change.target());
   if (!event.change.is<RemoveFavourite>() || photo == no_slot) {
@@ -173,7 +174,7 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
     return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
   };
   unfavourite_shot(event, items);
-  // A position is saved every few seconds, and the latest one counts wherever it is.
+  // Positions are not copied: they are saved every few seconds, and readers take the latest.
   if (const auto& change = event.change; event.replaced.empty() &&
                                          change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
                                          !holders_of(change.target()).empty()) {

@@ -19,7 +19,7 @@ const std::vector<std::string>& locations_in(const StoredEntry& playlist) {
   return playlist.lists ? playlist.lists->playlist : none;
 }
 
-/// What is stored for the file, whichever version of it that describes.
+/// Returns the stored playlist for the file, or null. It may describe an older version of the file.
 const Playlist* stored_for(const LibraryView& view, const StoredEntry& playlist) {
   const auto& all = view.followed_files().playlists();
   const auto found = all.find(playlist.id);
@@ -32,8 +32,8 @@ bool describes_version(const Playlist* stored, const StoredEntry& playlist) {
          stored->locations.size() == stored->items.size();
 }
 
-/// The entries of an edited file keep their items, unless their path now names a file. An entry
-/// that has never had an item has the hash of its location in place of one.
+/// Resolves an edited playlist file. Its entries keep their items, unless their path now names a
+/// file. An entry that has never had an item gets the hash of its location as its id.
 Playlist read_anew(const CatalogueStore& store, Slot slot, const Playlist* before) {
   const auto& file = store.at(slot);
   std::map<ItemId, std::pair<ItemId, EntryOrigin>> meant;
@@ -52,7 +52,7 @@ Playlist read_anew(const CatalogueStore& store, Slot slot, const Playlist* befor
   return playlist;
 }
 
-/// It has only the file's name, because the rest of the path may tell what a caller may not know.
+/// Makes a placeholder with only the file's name, because the rest of the path may be confidential.
 CatalogueEntry entry_of_location(const ItemId& id, std::string_view location) {
   CatalogueEntry entry;
   entry.path = split_path(location).second;
@@ -71,7 +71,7 @@ FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* s
   for (std::size_t i = 0; i < locations.size(); ++i) {
     auto& id = followed.playlist.items[i];
     const auto origin = origin_at(followed.playlist, i);
-    // A guess ends as soon as the line names a file again.
+    // A guessed replacement is dropped as soon as the line's exact path names a file again.
     if (const auto exact = origin.guessed_at == 0 && store.find(id) != no_slot
                                ? no_slot
                                : PlaylistFiles::locate_exactly(store, slot, locations[i]);
@@ -85,7 +85,7 @@ FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* s
     const auto file =
         items.index().playlist_files().locate(store, items.view().scope(), slot, locations[i]);
     if (file != no_slot) {
-      // Only the first reading of a line may go by a likeness of paths without being a guess.
+      // A similar path counts as a guess, unless it is the line's first match or an upgrade.
       if (const auto former = items.find_missing(id);
           former && !is_upgrade(items.view().known()->entry(former->slot()), store.entry(file))) {
         set_origin(followed.playlist, i,
@@ -128,7 +128,7 @@ std::vector<FollowedFile> changed_playlist_files(const LibraryItems& items) {
   for (const auto slot : files) {
     const auto* stored = stored_for(items.view(), store.at(slot));
     const auto size = locations_in(store.at(slot)).size();
-    // The files beyond an account's limits are read by their paths alone.
+    // Playlist files beyond an account's limits are not stored, and are resolved by path alone.
     if (stored == nullptr && (count == playlists_max || entries + size > personal_items_max)) {
       continue;
     }
@@ -157,7 +157,7 @@ Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing
     if (file != no_slot && !items.index().has({Ref::Table::entries, file})) {
       file = no_slot;
     }
-    // A smaller scope may hold a copy of what the entry means in the whole library.
+    // A narrower scope may hold a copy of the file that the entry names in the whole library.
     if (file == no_slot && (!is_followed || !scope.is_all())) {
       file = items.index().playlist_files().locate(store, scope, playlist, locations[i]);
     }

@@ -1,7 +1,7 @@
 #pragma once
-// How a playlist file follows its songs. The home stores which item each location meant when it
-// was first found, as a playlist of `playlist_files_account`. From then on the entry follows its
-// recording like that of any other playlist.
+// Lets a playlist file follow songs that move. The home stores which item each location meant when
+// it was first found, as a playlist of `playlist_files_account`. From then on the entry is relinked
+// like that of any other playlist.
 
 #include "actors/library/lists/library_items.hpp"
 
@@ -10,12 +10,12 @@
 namespace hearth::home {
 
 struct FollowedFile {
-  Playlist playlist;  ///< Without items: the file is gone, or is no playlist any more.
+  Playlist playlist;  ///< It has no items if the file is gone or no longer a playlist.
   /// Describes the locations that have never matched a file, so that they are listed as missing.
   std::vector<CatalogueEntry> unknown = {};
 };
 
-/// Returns what is to be stored anew. `items` are those of the whole library.
+/// Returns the playlist files whose stored playlists are outdated. `items` is the whole library.
 [[nodiscard]] std::vector<FollowedFile> changed_playlist_files(const LibraryItems& items);
 
 /// The files of an M3U or PLS file that the caller sees, in order and with repeats.

@@ -19,7 +19,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A few megabytes. What a scan finds beyond so many waits for the owner.
+/// Bounds the memory to a few megabytes. Further files of a scan need the owner's approval.
 constexpr std::size_t arrivals_max = 100'000;
 constexpr std::uint32_t episodes_in_file_max = 8;
 
@@ -34,7 +34,7 @@ std::vector<std::uint64_t> identities_of(const StoredEntry& entry, const Work& w
     identities.push_back(stable_hash(work.name, std::max(entry.disc, 1U)));
   } else if (work.season == 0) {
     const auto keys = lookup_keys(work);
-    identities.assign(keys.begin() + 1, keys.end());  // The first is made of title and year.
+    identities.assign(keys.begin() + 1, keys.end());  // Skips the key of title and year.
     std::erase(identities, 0);
   } else if (work.last != 0) {
     for (std::uint32_t at = 0; at <= std::min(work.last - work.first, episodes_in_file_max); ++at) {
@@ -44,7 +44,7 @@ std::vector<std::uint64_t> identities_of(const StoredEntry& entry, const Work& w
   return identities;
 }
 
-/// The lengths must pass the check for an upgrade.
+/// Applies only the length check of `is_upgrade`.
 bool have_upgrade_lengths(std::uint32_t former_ms, std::uint32_t heir_ms) {
   return is_upgrade(Work{.name = 1, .length_ms = former_ms}, Work{.name = 1, .length_ms = heir_ms});
 }
@@ -56,8 +56,8 @@ bool is_rival(const LinkReach& reach, const GivenFile& content) {
   });
 }
 
-/// Whether the content of `given` has become another episode, or lies only in other folders now.
-/// Its row may be out of date, because only the files that a link shows are described anew.
+/// Whether the content of `given` is now another episode, or lies only in other folders. The row
+/// may be out of date, because only the rows of files that a link shows are refreshed.
 bool has_left_its_key(const GivenFile& given, const CatalogueStore& store, std::uint64_t salt) {
   std::vector<Slot> copies;
   for (const auto slot : store.slots()) {
@@ -112,7 +112,7 @@ bool holds(const std::vector<GivenFile>& rows, const GivenFile& content) {
         rows, std::pair(sound, content.fingerprint), {},
         [](const GivenFile& each) { return std::pair(each.sound, each.fingerprint); });
   };
-  // Earlier releases stored no sound, and the first one no fingerprint either.
+  // Earlier releases stored no audio hash, and the first release stored no fingerprint either.
   if (content.fingerprint != 0 && (has_bytes(content.sound) || has_bytes(0))) {
     return true;
   }
@@ -283,7 +283,7 @@ void Arrivals::note(const CatalogueEvent& event, const CatalogueStore& store) {
   }
 }
 
-/// It is left to the first link, because most homes have none when they scan all their files.
+/// Runs only when the first link needs it, because most homes have no links during a full scan.
 void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
   for (auto arrival : std::exchange(noted_, {})) {
     arrival.slot = store.find(arrival.id);
@@ -298,10 +298,10 @@ void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
       }
     }
   }
-  by_key_.erase(0);  // It stands for no key.
+  by_key_.erase(0);  // Zero means that a key is unknown.
 }
 
-/// A copy of a file that the home knows, or has known, is not seen for the first time.
+/// Whether exactly one file has the hash `content`, and no deleted or replaced file had it.
 bool Arrivals::is_first_of(std::uint64_t content, const CatalogueStore& store) {
   if (!counts_) {
     counts_.emplace();
@@ -331,10 +331,10 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
   const auto consider = [&](const GivenFile& given, const Arrival& arrival, bool has_its_key) {
     const auto found = content_of(store, arrival.slot);
     const bool is_retagged = given.sound != 0 && have_same_data(given, found);
-    // Both may end in silence, and then only the proof tells whether the recording is new.
+    // Two files that end in silence share `sound`, so only `proof` shows a new recording.
     const auto recording =
         found.sound == given.sound && found.sound != 0 ? found.proof : found.sound;
-    // An edit of a file that was not given is still that file.
+    // A file that was changed in place is admitted only if its old content was given.
     if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
         have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
         !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&
@@ -367,7 +367,7 @@ std::vector<Slot> Arrivals::with_content(const ContentMark& mark) const {
       found.push_back(at->second.slot);
     }
   }
-  std::ranges::sort(found);  // The order of a hash table must decide nothing.
+  std::ranges::sort(found);  // The result must not depend on the hash table's order.
   return found;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// The content that a link may give, and the one way in which that grows without its owner.
-// docs/dev/formats/access.md has the rules.
+// Tracks which content a share link may serve. Only better copies are added without the owner's
+// approval. docs/dev/formats/access.md has the rules.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/access_messages.hpp"
@@ -13,58 +13,57 @@
 
 namespace hearth::home {
 
-// A restore or repair changes `salt`, so that what the home then finds again replaces nothing.
+// A restore or repair changes the parameter `salt`, so that files found again are no better copies.
 
-/// Without a key. A track of a disc image has the content of the image.
+/// Describes the content of `file`, or of a cue track's disc image, without a `successor_key`.
 [[nodiscard]] GivenFile content_of(const CatalogueStore& store, Slot file);
-/// The rows that give `files`, sorted.
+/// Returns the sorted rows that allow a link to serve `files`.
 [[nodiscard]] std::vector<GivenFile> rows_of(const CatalogueStore& store,
                                              const std::vector<Slot>& files, std::uint64_t salt);
 [[nodiscard]] std::uint32_t item_hash(const ItemId& id);
 
-/// Whether two `GivenFile`s or `ContentMark`s differ at most in their metadata. Without a proof, as
-/// releases before 0.8 stored them, the sound stands in. It equals the proof unless it is silence.
+/// Whether two `GivenFile`s or `ContentMark`s differ at most in their metadata. Releases before 0.8
+/// stored no `proof` hash, so `sound` stands in. The two are equal unless `sound` hashes silence.
 [[nodiscard]] bool have_same_data(const auto& one, const auto& other) {
   const auto proof_of = [](const auto& each) { return each.proof != 0 ? each.proof : each.sound; };
   return one.sound == other.sound && proof_of(one) != 0 && proof_of(one) == proof_of(other);
 }
 
-/// Whether `rows` have the bytes of `content`, or the data of a file that has kept its id.
+/// Whether a row has the fingerprint of `content`, or has its id and differs only in metadata.
 [[nodiscard]] bool holds(const std::vector<GivenFile>& rows, const GivenFile& content);
-/// Replaces those with the same content. If there is no room, the older ones give way.
+/// Adds `rows` to `reach`, replacing rows of equal content. At the limit, old rows are dropped.
 void add_rows(const std::vector<GivenFile>& rows, LinkReach& reach);
-/// Adds `files`, and notes the rivals of those that are in a new place, or of all.
+/// Adds `files` to `reach`, and records the unchosen copies beside them as rivals. Without
+/// `notes_all_rivals`, it does so only for files whose `successor_key` is new to the link.
 void give_files(const CatalogueStore& store, const std::vector<Slot>& files, std::uint64_t salt,
                 bool notes_all_rivals, LinkReach& reach);
 
-/// Whether a link to `ref` gives only the content in its rows. Folders, albums, series and smart
-/// playlists grow by themselves.
+/// Whether a link to `ref` serves only the content in `LinkReach::files`. Links to folders, albums,
+/// series and smart playlists also serve what is added later.
 [[nodiscard]] bool is_closed(Ref ref, const LibraryItems& items);
 [[nodiscard]] bool is_given(const Grant& link, const CatalogueStore& store, Slot file);
-/// What a view leaves out for the link. It is valid while the store of `items` is.
+/// Returns the filter that limits a view to what `link` may serve. It refers to `items.store()`.
 [[nodiscard]] LinkApproval approval_of(const Grant& link, const LibraryItems& items);
 
-// These three are sorted.
-
-/// With all versions of episodes. A playlist file counts together with its entries, so that it can
-/// be edited.
+/// Returns the files below `root`, sorted, with all versions of episodes. A playlist file is
+/// returned together with its entries, so that a link still recognises it after an edit.
 [[nodiscard]] std::vector<Slot> files_below(Ref root, const LibraryItems& items);
-/// The media among `files`, with the videos of Live Photos, later parts and sound files.
+/// Returns the media among `files`, sorted, with Live Photo videos, later parts and sound files.
 [[nodiscard]] std::vector<Slot> with_companions(const std::vector<Slot>& files, const Grant& link,
                                                 const LibraryItems& items, bool with_covers = true);
-/// What the holder of a link to `root` gets, if that is no album, series or season.
+/// Returns the sorted files that a link to `root` serves. `root` is no album, series or season.
 [[nodiscard]] std::vector<Slot> files_shown(Ref root, const Grant& link, const LibraryItems& items);
 
-/// Arrivals are the files whose content one scan has found under a new id, or in place of other
-/// content. Call `note` while the scan runs, and the rest after its end, with an unchanging store.
+/// Arrivals collects the files whose content one scan has found under a new id, or in place of
+/// other content. Call `note` during the scan, and the other methods after it, on a fixed store.
 class Arrivals {
  public:
-  /// Takes each event before it is applied.
+  /// Must be called with each event before that is applied to `store`.
   void note(const CatalogueEvent& event, const CatalogueStore& store);
 
-  /// Adds the better copies of the link's files, and songs that were moved and retagged at once.
+  /// Adds to `reach` the better copies of its files, and songs that were both moved and retagged.
   void admit(const CatalogueStore& store, std::uint64_t salt, LinkReach& reach);
-  /// Those with this fingerprint or sound. Call `admit` first.
+  /// Returns the arrived files with the fingerprint or audio hash of `mark`. Call `admit` first.
   [[nodiscard]] std::vector<Slot> with_content(const ContentMark& mark) const;
   [[nodiscard]] bool has_departed(std::uint64_t fingerprint) const {
     return departed_.contains(fingerprint);
@@ -82,10 +81,10 @@ class Arrivals {
   [[nodiscard]] bool is_first_of(std::uint64_t content, const CatalogueStore& store);
 
   std::vector<Arrival> noted_;
-  std::unordered_set<std::uint64_t> departed_;  ///< Fingerprints and sounds.
-  /// By fingerprint, by sound and by each `GivenFile::successor_key`.
+  std::unordered_set<std::uint64_t> departed_;  ///< Hashes of removed or replaced content.
+  /// The arrivals by fingerprint, by audio hash and by each `GivenFile::successor_key`.
   std::unordered_multimap<std::uint64_t, Arrival> by_key_;
-  /// How many files the catalogue knows with each of those fingerprints and sounds.
+  /// How many files the catalogue knows with each fingerprint or audio hash in `by_key_`.
   std::optional<std::unordered_map<std::uint64_t, std::size_t>> counts_;
 };
 

@@ -26,8 +26,8 @@ struct FormerFile {
   [[nodiscard]] const StoredEntry& entry() const { return store.at(slot); }
 };
 
-/// What a scan would make of a missing video today. Its series may have been renamed since, and the
-/// episodes that are there know what the folder's NFO file or a lookup calls it.
+/// Describes a missing video as a scan would today. Its series may have been renamed since, so the
+/// name from the NFO file or a lookup is taken from an episode that still exists.
 CatalogueEntry described_anew(const FormerFile& former, const LibraryItems& items) {
   auto entry = with_complete_keys(former.store.entry(former.slot));
   const bool sees_series =
@@ -40,7 +40,7 @@ CatalogueEntry described_anew(const FormerFile& former, const LibraryItems& item
   return entry;
 }
 
-/// The other parts may be unknown. They are about as long as this one, and the last ends the film.
+/// Estimates where `part` starts, assuming parts of similar length and that the last ends the film.
 std::uint64_t start_of_part(const StoredEntry& part, std::uint64_t film_ms) {
   const std::uint64_t number = film_facts(part).part;
   if (number <= 1) {
@@ -50,8 +50,8 @@ std::uint64_t start_of_part(const StoredEntry& part, std::uint64_t film_ms) {
   return is_last ? film_ms - std::min(film_ms, part.duration_ms) : (number - 1) * part.duration_ms;
 }
 
-/// The heir among the versions of one card, and the length of its version. The first that can is
-/// taken. What is left of the former file's own version does not stand in for a part.
+/// Returns the heir in the first of `versions` that can replace `former`, and that version's
+/// length. The remaining parts of `former`'s own version cannot replace a lost part.
 std::optional<std::pair<Heir, std::uint64_t>> heir_among(const CatalogueStore& store,
                                                          const FilmCard& versions,
                                                          const StoredEntry& former) {
@@ -85,8 +85,8 @@ std::uint64_t episode_count(const Work& work) {
   return std::uint64_t{work.last} - work.first + 1;
 }
 
-/// Says where the episodes `held`, which last `length_ms`, lie beside those of the former file.
-/// The episodes in a file are taken to be equally long.
+/// Sets the offset and the flags of `heir`, which holds the episodes `held` and lasts `length_ms`,
+/// relative to the `former` file. The episodes in a file are assumed to be equally long.
 Heir placed_heir(Heir heir, const Work& held, std::uint64_t length_ms, const Work& former,
                  std::uint64_t former_ms) {
   const auto lead = std::int64_t{former.first} - held.first;
@@ -101,7 +101,7 @@ Heir placed_heir(Heir heir, const Work& held, std::uint64_t length_ms, const Wor
   return heir;
 }
 
-/// The episodes `rest` of the former file as a missing item, which finds its own heirs later.
+/// Makes a missing item for the episodes `rest` of the former file, which finds its heirs later.
 CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, const Work& rest) {
   auto entry = former.store.entry(former.slot);
   auto& item = entry.item;
@@ -114,7 +114,7 @@ CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, con
   return entry;
 }
 
-/// The card of the file that has the former one's path, if that may be another cut of `work`.
+/// Returns the card of the file that is now at the former path, if it may be another cut of `work`.
 std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile& former,
                                      Work work) {
   const auto& index = items.index().cards();
@@ -131,7 +131,7 @@ std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile
 
 std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
                                                   const FormerFile& former) {
-  // The caller's scope says how its own cards are named, but nothing about a file outside of it.
+  // Cards are named within the caller's scope, but a file outside it needs the whole library.
   const auto& own = items.view().scope();
   const auto work =
       work_of(former.store, former.store.is_in(own, former.slot) ? own : LibraryScope::all(),
@@ -145,7 +145,7 @@ std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
   if (is_recut) {
     cards = recut_in_place(items, former, work);
   }
-  // A file that is still to be read again may turn out to be another work.
+  // A file that still has to be probed again may turn out to be another work.
   std::erase_if(cards, [&](const FilmCard& card) {
     return !film_facts(items.store().at(card.front().front())).keys.is_complete;
   });
@@ -207,13 +207,13 @@ std::optional<FoundSuccession> succession_of_video(const LibraryItems& items,
   return succession_of_work(items, {anew, anew.put(described_anew(former, items))});
 }
 
-/// Encoders pad each file, so the sum of many differs by more than one file does.
+/// Allows 2 %, because encoders pad each file, and the padding adds up over a book's files.
 bool is_like_book_length(std::uint64_t one_ms, std::uint64_t other_ms) {
   const auto [shorter, longer] = std::minmax(one_ms, other_ms);
   return shorter != 0 && longer - shorter <= longer / 50;
 }
 
-/// The chapter of a book in one file that was the former file: by its title, or else its number.
+/// Finds the chapter of a single-file `book` that matches `former` by title, or else by number.
 std::optional<Heir> heir_with_chapter(const StoredEntry& book, const StoredEntry& former) {
   if (!book.lists) {
     return std::nullopt;
@@ -250,7 +250,7 @@ std::optional<FoundSuccession> succession_of_book(const LibraryItems& items,
   if (files.size() == 1) {
     const auto heir = heir_with_chapter(items.store().at(files.front().slot()), entry);
     succession.heirs = {heir.value_or(Heir{})};
-    succession.is_guess = true;  // The whole book is more than a link was given.
+    succession.is_guess = true;  // A link to one chapter must not get the whole book.
     return heir ? std::optional(std::move(succession)) : std::nullopt;
   }
   std::uint64_t start_ms = 0;
@@ -277,7 +277,7 @@ std::optional<FoundSuccession> find_succession(const LibraryItems& items,
   if (slot == no_slot) {
     return std::nullopt;
   }
-  // An import does not tell the role of a video.
+  // An imported video has no role, so `VideoRole::none` is accepted too.
   if (store.at(slot).kind == ItemKind::video &&
       film_facts(store.at(slot)).role <= VideoRole::episode) {
     return succession_of_video(items, {store, slot}, is_thorough);
@@ -305,7 +305,7 @@ Succession present_heirs(const LibraryItems& items, const ItemId& former) {
   auto joined = *first;
   joined.heirs.clear();
   std::set<ItemId> reached;
-  // Each heir waits with the revision at which it inherited.
+  // Each pending heir is paired with the revision at which it inherited.
   for (std::vector<std::pair<Heir, std::uint64_t>> waiting{{{former}, 0}}; !waiting.empty();) {
     const auto [heir, since] = waiting.back();
     waiting.pop_back();

@@ -1,6 +1,6 @@
 #pragma once
-// Which files hold a film, an episode or an audiobook when a caller no longer sees the one that
-// their data names. The new files may be cut differently: one into several, or several into one.
+// Finds the heirs (replacement files) of a film, episode or audiobook that a caller's data names
+// but the caller no longer sees. One file may have been split into several, or several merged.
 
 #include "actors/library/lists/library_items.hpp"
 
@@ -14,17 +14,17 @@ namespace hearth::home {
 
 /// A succession that is not recorded yet. At least one of its heirs is a file.
 struct FoundSuccession : Succession {
-  /// Describes the heirs that are no files: episodes that have yet to arrive.
+  /// Placeholders for the heirs that have no file yet: episodes that are still to arrive.
   std::vector<CatalogueEntry> awaited = {};
 };
 
-/// By the id of the former file.
+/// The keys are the ids of the replaced files.
 using Successions = std::map<ItemId, Succession>;
 
-/// Looks in the caller's scope for the heirs of a file outside of it. `known` describes the file
-/// if it is gone. Nothing: there are none, or it is neither a film, an episode nor a book.
-/// `is_thorough` also completes the description of a missing video, which is too slow for an
-/// answer.
+/// Searches the caller's scope for the heirs of the file `former`, which is outside it. `known`
+/// describes the file if it is gone. Returns nothing if there are no heirs, or if it is no film,
+/// episode or book. `is_thorough` also identifies a missing video anew, which is too slow while
+/// answering a request.
 [[nodiscard]] std::optional<FoundSuccession> find_succession(const LibraryItems& items,
                                                              const CatalogueStore* known,
                                                              const ItemId& former,
@@ -32,12 +32,12 @@ using Successions = std::map<ItemId, Succession>;
 /// A quick test: whether a change of the entry `changed` may have given the video `former` an heir.
 [[nodiscard]] bool may_succeed(const StoredEntry& former, const StoredEntry& changed);
 
-/// Joins the caller's recorded successions from `former` to the items that they see now. The result
-/// has no heirs if there are none, or if they see `former` itself.
+/// Follows the caller's chain of recorded successions from `former` to the items that they see now.
+/// The result has no heirs if there are none, or if the caller sees `former` itself.
 [[nodiscard]] Succession present_heirs(const LibraryItems& items, const ItemId& former);
 
-/// The entries of a list, with heirs in place of their former files, and each with its former
-/// place. Neighbours that were merged into one file become one entry.
+/// Returns `entries` with each replaced file exchanged for its heirs, and each with its index in
+/// `entries`. Adjacent entries that were merged into one file become one entry.
 [[nodiscard]] std::vector<std::pair<ItemId, std::size_t>> with_heirs(
     const std::vector<ItemId>& entries, const Successions& successions);
 

@@ -22,10 +22,10 @@ namespace hearth::home {
 
 namespace {
 
-/// More than a step takes in an envelope.
+/// An upper bound on the encoded size of one `HistoryStep`.
 constexpr std::size_t history_step_bytes = 256;
 
-/// When each item was last used.
+/// The time in milliseconds at which each item was last used.
 using Uses = std::map<Ref, std::int64_t>;
 
 bool is_song(const LibraryItems& items, Ref ref) {
@@ -33,7 +33,7 @@ bool is_song(const LibraryItems& items, Ref ref) {
          !items.store().at(ref.slot()).is_audiobook;
 }
 
-/// What keeps a place of its own is offered by itself.
+/// Whether the queue stopped in a song without a resume position. Other items are listed directly.
 bool is_queue_left_in_song(const LibraryItems& items) {
   const auto& queue = items.view().personal().queue();
   const auto song = queue.index < queue.items.size() && (queue.index != 0 || queue.position_ms != 0)
@@ -51,8 +51,8 @@ OpenList played_book_files(const LibraryItems& items) {
   return kept_list(items, "played book files", std::move(source));
 }
 
-/// Offers the file after the one that was played last, if that has ended and no file has a place.
-/// A book that was marked as finished has one date on all its files, so the last of them counts.
+/// Adds the file after the last played one to `uses`, if that was finished and no file has a resume
+/// position. All files of a book that was marked as finished have one date, so the last one counts.
 void add_next_file(const LibraryItems& items, Ref book, Uses& uses) {
   const auto list = open_list(items, {book});
   const auto& files = list.sorted();

@@ -37,7 +37,7 @@ Result<void> IndexFile::recover(const storage::LogReader& disk, CatalogueLog& lo
       index.sort_searched_lists(catalogue);
       return {};
     }
-    static_cast<void>(port_.write());  // It must not come to fit another history of the log.
+    static_cast<void>(port_.write());  // Discards the file, which could later match a diverged log.
   }
   saved_ = {};
   index = {};
@@ -66,7 +66,7 @@ bool IndexFile::load(ImageStream& image, CatalogueMachine& catalogue, CatalogueI
 void IndexFile::save(const CatalogueLog& log, const CatalogueMachine& catalogue,
                      CatalogueIndex& index, const PersonalPart& personal) {
   const bool is_current = log.position() == saved_ && personal.stamp == saved_stamp_;
-  // The log does not know of a missing drive, so the index of such a time is not that of the log.
+  // The log does not record a missing drive, so an index built without one would not match the log.
   if (port_.program.empty() || is_current || log.position().sequence == 0 ||
       catalogue.store().has_unavailable()) {
     return;
@@ -78,7 +78,7 @@ void IndexFile::save(const CatalogueLog& log, const CatalogueMachine& catalogue,
     saved_stamp_ = personal.stamp;
     transfer_position(image, saved_);
     transfer_stamp(image, saved_stamp_);
-    transfer(image, const_cast<CatalogueStore&>(catalogue.store()));  // Writing changes nothing.
+    transfer(image, const_cast<CatalogueStore&>(catalogue.store()));  // Only read here.
     index.save(catalogue, image);
     if (personal.stamp) {
       personal.transfer(image);

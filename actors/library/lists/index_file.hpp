@@ -14,22 +14,22 @@
 
 namespace hearth::home {
 
-/// The end of the file, which is derived from personal data as well.
+/// The last section of the index file, which also depends on personal data.
 struct PersonalPart {
-  std::optional<std::uint64_t> stamp = {};  ///< Of that data. Nothing: there is no such part.
-  /// Writes or reads it. What it reads counts only if the image is good afterwards.
+  std::optional<std::uint64_t> stamp = {};  ///< The personal data's version. Unset: no section.
+  /// Writes or reads the section. What was read is valid only if the stream `is_good` afterwards.
   std::function<void(ImageStream&)> transfer = {};
 };
 
-/// IndexFile saves a start from decoding and indexing the whole catalogue. The file is a cache: it
-/// counts only if it is whole, if this very program wrote it, and if the log leads from it to the
-/// log's rows. See docs/dev/formats/catalogue_rows.md.
+/// IndexFile spares the home from decoding and indexing the whole catalogue at startup. The file is
+/// a cache: it is used only if it is complete, the same build wrote it, and the log can be replayed
+/// from its position. See docs/dev/formats/catalogue_rows.md.
 class IndexFile {
  public:
   explicit IndexFile(IndexPort port) : port_(std::move(port)) {}
 
-  /// Fills the empty `catalogue` and `index`, and renews a file that was of no use.
-  /// Errors: those of `CatalogueLog::recover`.
+  /// Fills the empty `catalogue` and `index` from the file, or else from the log, and then rewrites
+  /// the file. Errors: those of `CatalogueLog::recover`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& disk, CatalogueLog& log,
                                      CatalogueMachine& catalogue, CatalogueIndex& index,
                                      const PersonalPart& personal = {});

@@ -7,11 +7,11 @@
 
 namespace hearth::home {
 
-/// Where a home keeps its index between two starts. Without a port, each start builds it.
+/// The file that keeps a home's index across restarts. Without it, each start rebuilds the index.
 struct IndexPort {
-  std::string program = {};  ///< Differs for any two builds. Empty: there is no port.
+  std::string program = {};  ///< Identifies the build. If it is empty, no file is used.
   std::function<std::unique_ptr<std::istream>()> read = {};
-  /// Discards what was there. Null: there is no room.
+  /// Discards the old file and opens a new one. Returns null if there is no room.
   std::function<std::unique_ptr<std::ostream>()> write = {};
 };
 

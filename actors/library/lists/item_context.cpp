@@ -36,8 +36,8 @@ void describe_queue(const LibraryItems& items, ItemContext& context) {
   context.marks.position_ms = items.find(queue.items[queue.index]) ? queue.position_ms : 0;
 }
 
-/// It changes with the library and with the caller's favourites and ratings among the artists.
-/// Unlike a page's revision it outlasts a play, so a gateway can keep what it made of the list.
+/// The version changes with the library and with the caller's favourites and ratings of artists.
+/// Unlike a page's revision it survives a play, so a gateway can cache what it made of the list.
 ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
   std::uint64_t taste = 0;
   for (const auto artist : artists) {
@@ -49,7 +49,7 @@ ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
   return item_version_of(view_id(View::artists), items.index().revision(), 0, taste);
 }
 
-/// A cover or poster beside a file is an item too, with a version of its own.
+/// Hashes the picture's version. A cover or poster beside a file is an item with its own version.
 std::uint16_t picture_stamp_of(const LibraryView& view, const ItemId& picture) {
   const auto& store = view.store();
   const auto file = picture.is_zero() ? no_slot : store.find(picture);
@@ -99,7 +99,7 @@ Item ItemDescriber::describe(Ref ref) {
   return item;
 }
 
-/// Only the owner learns where a media folder is, and nobody what lies above their scope.
+/// Only the owner gets absolute paths, and no caller gets the part of a path above their scope.
 std::string ItemDescriber::name_of(const CatalogueStore& store, Slot file) const {
   if (!with_paths_) {
     return display_name(store.at(file).name());
@@ -126,7 +126,7 @@ void ItemDescriber::describe_file(Slot slot, Item& item) {
     music_.describe_track(slot, with_paths_, item);
   }
   item.details.film.keys = {};
-  if (!with_paths_) {  // An export describes files, by which an import finds them again.
+  if (!with_paths_) {  // An export describes single files, so that an import can match them.
     describe_whole_film(items_, slot, item);
   }
 }
@@ -138,7 +138,7 @@ void ItemDescriber::describe_group(Slot slot, Item& item) {
   item.context.picture = id_or_zero(group.picture);
   if (group.collection == Collection::album) {
     music_.describe_album(slot, item);
-    if (!with_paths_) {  // An export has each play once, with its track.
+    if (!with_paths_) {  // An export lists each play only once, on its track.
       add_plays_of_tracks(items_, slot, item.context.marks);
     }
   } else if (group.collection == Collection::artist) {

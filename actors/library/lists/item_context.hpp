@@ -11,7 +11,7 @@ namespace hearth::home {
 /// ItemDescriber makes the items of one answer, each with its `ItemContext`.
 class ItemDescriber {
  public:
-  /// With `with_paths`, the name of a file is its path.
+  /// With `with_paths`, as for an export, `ItemContext::file_name` is the file's path.
   explicit ItemDescriber(const LibraryItems& items, bool with_paths = false)
       : items_(items), with_paths_(with_paths), films_(items) {}
 

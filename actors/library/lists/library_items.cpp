@@ -42,7 +42,8 @@ Item group_item(const CatalogueStore& store, const LibraryGroup& group) {
   return item;
 }
 
-/// The caller's own data is relinked in time, but a list of the family's is not theirs to change.
+/// Finds visible versions of the videos among `ids` that the caller cannot see. The caller's own
+/// data is relinked eventually, but a family member's playlist is not theirs to change.
 Successions seen_versions(const LibraryItems& items, const std::vector<ItemId>& ids,
                           bool with_missing) {
   const auto* known = with_missing ? nullptr : items.view().known();

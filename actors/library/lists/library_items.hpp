@@ -20,14 +20,14 @@ class LibraryItems {
   [[nodiscard]] ScopeIndex& index() const { return index_; }
   [[nodiscard]] const LibraryGroups& groups() const { return index_.groups(store()); }
 
-  /// Any file or container that the caller may see, except the root.
+  /// Finds any file or container that the caller may see, except the root.
   [[nodiscard]] std::optional<Ref> find(const ItemId& id) const;
   /// Errors: as `LibraryView::look_up`.
   [[nodiscard]] Result<Ref> look_up(const ItemId& id) const;
-  /// An item that personal data remembers, that is gone, and that the caller could see last.
+  /// Finds a deleted item that personal data still names, if it was last in the caller's scope.
   [[nodiscard]] std::optional<Ref> find_missing(const ItemId& id) const;
-  /// The media files among `ids` that the caller may see, in order and with repeats. A film that
-  /// the caller does not see stands for its version that they do, unless it is listed as missing.
+  /// Returns the media files among `ids` that the caller may see, in order and with repeats. A film
+  /// that they cannot see is replaced by a version that they can, unless it is listed as missing.
   [[nodiscard]] Refs files_among(const std::vector<ItemId>& ids, bool with_missing = false) const;
 
   [[nodiscard]] bool is_media(Ref ref) const {
@@ -40,9 +40,9 @@ class LibraryItems {
   /// The item without its context. Precondition: `ref` is not the root.
   [[nodiscard]] Item item(Ref ref) const;
   [[nodiscard]] PersonalMarks marks(Ref ref) const;
-  /// Precondition of both: `ref` is in the table `playlists`.
+  /// Precondition: `ref` is in `Ref::Table::playlists`.
   [[nodiscard]] const Playlist& playlist(Ref ref) const;
-  /// Null for one of the caller's own.
+  /// Returns null if the caller owns the playlist. Precondition: `ref` is in the table `playlists`.
   [[nodiscard]] const ForeignPlaylist* foreign(Ref ref) const;
 
  private:

@@ -28,8 +28,8 @@ namespace hearth::home {
 
 namespace {
 
-/// LastCollated remembers the key of one text. Collation is the main cost of a sort, and
-/// neighbouring files mostly share their album, artist and genre.
+/// LastCollated caches the collation key of the last text. Collation is the main cost of a sort,
+/// and neighbouring files mostly share their album, artist and genre.
 class LastCollated {
  public:
   [[nodiscard]] ListKey key_of(std::string_view text) {
@@ -67,7 +67,7 @@ ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool b
   auto source = items.index().entries(store, [&store, folder](Slot slot) {
     return store.at(slot).parent == folder && !store.at(slot).is_playlist();
   });
-  // A folder lists all its files, also those for which a film's card stands elsewhere.
+  // A folder lists all its files, including the versions and parts that other lists hide.
   source.contains = [&store, &index = items.index(), folder, listed = source.contains](Ref ref) {
     return listed(ref) || (index.has(ref) && index.cards().hides(ref.slot()) &&
                            store.at(ref.slot()).parent == folder);
@@ -102,7 +102,7 @@ ListSource subtree_source(const LibraryItems& items, Slot folder) {
   auto source = items.index().entries(store, [&store, below, folder](Slot slot) {
     return slot != folder && !store.at(slot).is_playlist() && store.is_in(below, slot);
   });
-  // A film whose card lies in another folder is still found in this one.
+  // A version of a film is listed here if the file that represents the film lies outside `folder`.
   source.contains = [&store, &index = items.index(), below, listed = source.contains](Ref ref) {
     return listed(ref) ||
            (index.has(ref) && index.cards().hides(ref.slot()) && store.is_in(below, ref.slot()) &&
@@ -127,7 +127,7 @@ ListSource kind_source(const LibraryItems& items, ItemKind kind) {
   return source;
 }
 
-/// The folders that have photos, the one with the newest first.
+/// The folders that have photos, ordered by their newest photo, latest first.
 ListSource photo_folders_source(const LibraryItems& items, Ref photos_view) {
   return derived_source(open_list(items, {photos_view}), [&items](const Refs& photos) {
     Refs folders;
@@ -171,7 +171,7 @@ ListSource groups_source(const LibraryItems& items, Collection collection) {
           key_of};
 }
 
-/// A genre's albums are in order of their titles.
+/// The albums of a genre, sorted by title.
 ListSource albums_source(const LibraryGroups& groups, const LibraryGroup& holder) {
   const auto candidates = [&holder] {
     Refs albums;
@@ -212,7 +212,7 @@ ListSource group_source(const LibraryItems& items, Slot group) {
     const auto& entry = store.at(ref.slot());
     ListKey key;
     if (zones == nullptr) {
-      // The tracks of one image stay together, whatever the images are called.
+      // The tracks of one disc image stay together, whatever the image files are called.
       const auto image = image_of(store, ref.slot());
       key.number(disc_of(store, entry)).ordinal(store.at(first_cue_track(store, image)).track);
       key.file_name(store.at(image).name()).number(entry.track);
@@ -338,7 +338,7 @@ class FieldKeys {
   LastCollated genres_;
 };
 
-/// The list's own order breaks ties.
+/// Sorts `source` by `sort`. The list's default order breaks ties.
 void sort_by(const LibraryItems& items, const std::vector<SortKey>& sort, ListSource& source) {
   source.leading_key = field_keys(items, sort.front());
   source.key = [fields = FieldKeys(items, sort), own = source.key](Ref ref) mutable {
@@ -356,7 +356,7 @@ bool is_personal(Ref container) {
            (view >= View::mix && view != View::episodes)));
 }
 
-/// Lists that differ in nothing else share a cache entry, so this is `hidden` where it can be.
+/// Returns `hidden` wherever `choice.missing` has no effect, so that equal lists are cached once.
 Missing missing_in(const LibraryItems& items, const ListChoice& choice) {
   const auto container = choice.container;
   const bool shows_none = container.table() == Ref::Table::views &&
@@ -367,7 +367,7 @@ Missing missing_in(const LibraryItems& items, const ListChoice& choice) {
 
 ListCache& cache_for(const LibraryItems& items, const ListChoice& choice) {
   auto& lists = items.index().lists();
-  // A folder of artists is as dear to sort as a view, and browsing albums must not evict it.
+  // A folder of artists is as costly to sort as a view, and browsing albums must not evict it.
   constexpr std::uint32_t short_folder_max = 1000;
   if (items.is_folder(choice.container) &&
       items.index().folders().child_count(items.store(), items.view().scope(),

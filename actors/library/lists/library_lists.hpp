@@ -13,18 +13,18 @@
 
 namespace hearth::home {
 
-/// Which personal lists have their missing items, as `ListOptions` says.
+/// Whether personal lists include their deleted items. See `ListOptions`.
 enum class Missing : std::uint8_t { hidden, shown, exported };
 
 /// Selects a list and its order.
 struct ListChoice {
   Ref container;
   std::vector<SortKey> sort = {};
-  bool is_recursive = false;  ///< For a folder or the root: everything below it.
-  /// For a folder: whether it is in track order. Without a value, its content decides.
+  bool is_recursive = false;  ///< Lists everything below a folder or the root.
+  /// Whether a folder is sorted by track number. Without a value, the folder's content decides.
   std::optional<bool> by_track = {};
   Missing missing = Missing::hidden;
-  // The rest is as in `ListOptions`.
+  // The remaining fields are copied from `ListOptions`.
   ItemId subject = {};
   bool only_music = false;
   bool only_photo_folders = false;
@@ -41,7 +41,7 @@ struct ListChoice {
 struct OpenList {
   ListSource source;
   std::shared_ptr<SortedList> cached;
-  std::string name;  ///< Unique in the scope. That of a personal list starts with the account.
+  std::string name;  ///< The cache key in the scope. A personal list's starts with the account.
   bool is_sequence = false;  ///< It may have repeats, so a key does not identify a position.
   bool by_track = false;
 
@@ -53,10 +53,10 @@ struct OpenList {
 /// Precondition: `choice.container` is no media file.
 [[nodiscard]] OpenList open_list(const LibraryItems& items, const ListChoice& choice);
 
-/// Makes the keys by which any items are sorted by one field.
+/// Returns a function that makes the sort key of any item for the field and direction in `sort`.
 [[nodiscard]] std::function<std::string(Ref)> field_keys(const LibraryItems& items, SortKey sort);
 
-/// Distinct for each sort order.
+/// Returns a text that identifies the sort order, for use in the names of cached lists.
 [[nodiscard]] std::string sort_name(const std::vector<SortKey>& sort);
 
 }  // namespace hearth::home

@@ -15,12 +15,12 @@ namespace hearth::home {
 
 namespace {
 
-/// The ids of folders and of an account's playlists are never given again.
+/// Whether the id alone identifies `ref`: ids of folders and stored playlists are never reused.
 bool is_known_by_id(Ref ref, const LibraryItems& items) {
   return items.is_folder(ref) || (!ref.is_entry() && !ref.is_group());
 }
 
-/// The folder that a link needs for this file. A scan may not have listed it yet.
+/// Returns the folder that a link must cover to serve `file`, or `file` until that is scanned.
 const StoredFields& folder_for_link(const CatalogueStore& store, Slot file) {
   const auto& entry = store.at(file);
   const auto folder = store.find(store.text(entry.folder), filing_folder(store, entry));
@@ -35,7 +35,7 @@ bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file) {
          });
 }
 
-/// A link without contents is new, or an earlier version has stored it.
+/// Whether a file matches the link's content sample. A new or very old link has none, and passes.
 bool fits_link(const std::vector<Slot>& files, const Grant& link, const CatalogueStore& store) {
   return link.contents.empty() ||
          std::ranges::any_of(files, [&](Slot file) { return is_sampled(link, store, file); });
@@ -63,7 +63,7 @@ void give_folders(const std::vector<Slot>& files, const CatalogueStore& store, G
   link.reach.more_folders.assign(cut, folders.end());
 }
 
-/// The lowest fingerprints are a fair sample, and one that seldom changes.
+/// Stores the lowest fingerprints in `link.contents`: an unbiased sample that seldom changes.
 void sample_contents(const std::vector<Slot>& files, const CatalogueStore& store, Grant& link) {
   std::set<ContentMark> marks;
   for (const auto file : files) {
@@ -75,8 +75,8 @@ void sample_contents(const std::vector<Slot>& files, const CatalogueStore& store
   link.contents.resize(std::min(marks.size(), link_contents_max));
 }
 
-/// Releases before 0.6 did not store what a link was given. An album or a series gets the folders
-/// that held its files when the link was made.
+/// Releases before 0.6 did not store what a link may serve. For an album or a series, this infers
+/// the folders that held its files when the link was made.
 Grant with_known_reach(Grant link, const LibraryItems& items) {
   const auto& store = items.store();
   const auto ref = std::exchange(link.reach.is_known, true) ? std::nullopt : items.find(link.item);
@@ -86,7 +86,7 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
   }
   link.reach.is_series = items.groups().at(ref->slot()).collection == Collection::series;
   std::erase_if(files, [&](Slot file) {
-    // An episode has taken the date of its namesake, so only its folder tells.
+    // An episode may have inherited the date of one with its name, so its folder's date counts too.
     const auto& entry = store.at(file);
     const bool is_in_new_folder = entry.kind == ItemKind::video &&
                                   folder_for_link(store, file).added_at_ms > link.created_at_ms;
@@ -98,7 +98,6 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
   return link;
 }
 
-/// The media files in the link's folders.
 std::vector<Slot> files_in_reach(const Grant& link, const CatalogueStore& store) {
   std::vector<Slot> files;
   for (const auto& id : folders_of(link)) {
@@ -124,7 +123,7 @@ void point_at_file(Slot file, const CatalogueStore& store, Grant& link) {
   link.contents.clear();
 }
 
-/// The files that pass the checks for an upgrade of the link's file. That alone opens none.
+/// Returns the files that qualify as upgrades of the link's file. That alone grants no access.
 std::vector<Slot> upgrades_of(const Grant& link, const LibraryItems& items) {
   const auto& work = link.reach.work;
   if (work.name == 0) {
@@ -149,7 +148,7 @@ bool is_lost(const Grant& link, const LibraryItems& items) {
   return !items.find(link.item) || files_of_link(link, items).is_another_item;
 }
 
-/// Points a link whose file is lost at the one that its owner is asked about, if there is any.
+/// If the link's file is lost, points the link at the replacement to offer to its owner, if any.
 Grant with_offered_file(Grant link, const LibraryItems& items) {
   const auto ref = items.find(link.item);
   if (is_lost(link, items)) {
@@ -162,8 +161,8 @@ Grant with_offered_file(Grant link, const LibraryItems& items) {
   return link;
 }
 
-/// Points a link whose file is lost at a given copy in its place, or at the file itself if that has
-/// another id after a move or a restore.
+/// Points a link whose file is lost at an upgrade that it may already serve, or at the same file if
+/// that has another id after a move or a restore.
 void follow_linked_file(Grant& link, const LibraryItems& items, const Arrivals& arrivals) {
   const auto& store = items.store();
   auto candidates = upgrades_of(link, items);
@@ -179,7 +178,7 @@ void follow_linked_file(Grant& link, const LibraryItems& items, const Arrivals& 
   }
 }
 
-/// Points a link whose album, series or season is gone at the one that has just the same files.
+/// Points a link whose album, series or season is gone at one whose files it may all serve already.
 void follow_renaming(Grant& link, const LibraryItems& items) {
   std::map<ItemId, std::vector<Slot>> by_group;
   for (const auto file : files_in_reach(link, items.store())) {
@@ -192,8 +191,8 @@ void follow_renaming(Grant& link, const LibraryItems& items) {
   }
 }
 
-/// An album or a series that has left all the link's folders takes the link along, but only into
-/// folders that hold nothing else of it.
+/// If an album or a series has left all the link's folders, the link gains its new folders, but
+/// only those in which the link may already serve every file of it.
 void follow_move(Grant& link, const std::vector<Slot>& files, const CatalogueStore& store) {
   std::map<ItemId, std::vector<Slot>> by_folder;
   for (const auto file : files) {
@@ -209,7 +208,7 @@ void follow_move(Grant& link, const std::vector<Slot>& files, const CatalogueSto
   }
 }
 
-/// Stores what the link recognises its item by.
+/// Stores in `link` the fingerprints and other evidence by which it recognises its item later.
 void describe_item(Ref ref, const LinkedFiles& files, const LibraryItems& items, Grant& link) {
   const auto& store = items.store();
   sample_contents(ref.is_group() ? files.given : files_below(ref, items), store, link);
@@ -229,8 +228,8 @@ void describe_item(Ref ref, const LinkedFiles& files, const LibraryItems& items,
   }
 }
 
-/// Gives a link that is new, or that an earlier release has stored, what it shows now and the
-/// missing files of its playlist. It marks the heirs to which such a release had followed.
+/// Fills `reach.files` of a new link, or one from an earlier release, with what it shows now and
+/// its playlist's missing files. Sets `has_earlier_heirs` if such a release had replaced an entry.
 void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
   const auto& store = with.items.store();
   const auto& view = with.items.view();
@@ -263,7 +262,7 @@ void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
     if (std::ranges::any_of(rows_of(with.known, {former}, with.salt), is_copy)) {
       continue;
     }
-    // A film may well have been upgraded, but another picture never is a better copy.
+    // A film may well have been upgraded, but a different picture is never a better copy.
     if (store.at(heir).kind == ItemKind::image) {
       std::erase(files, heir);
     } else {
@@ -274,7 +273,7 @@ void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
   give_files(store, files, with.salt, true, link.reach);
 }
 
-/// Releases before 0.7 stored only a sample of a link's content.
+/// Fills `reach.files` if needed: releases before 0.7 stored only a sample of a link's content.
 Grant with_known_files(Grant link, const LinkUpdates& with) {
   if (link.reach.has_files) {
     return link;
@@ -399,13 +398,13 @@ Grant LinkUpdates::edited(Grant link, const std::vector<ItemId>& before) const {
 Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
   const auto& store = items.store();
   link = with_known_reach(std::move(link), items);
-  // After a restore, revisions that the owner has approved come a second time.
+  // A restore lowers the revisions, so numbers that the owner had approved would be used again.
   link.reach.personal_revision =
       std::min(link.reach.personal_revision, items.view().personal().revision());
   link.reach.files_revision =
       std::min(link.reach.files_revision, items.view().followed_files().revision());
   if (!items.find(link.item) && link.contents.empty()) {
-    // A deleted file has left its fingerprint. Otherwise nothing will ever match.
+    // Use the fingerprint that is recorded for a deleted file. Without one, zero matches nothing.
     const auto gone = store.gone().find(link.item);
     link.contents = {{gone == store.gone().end() ? 0 : gone->second.trace.content, 0}};
   }
@@ -432,7 +431,7 @@ Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
     describe_item(*ref, files, items, link);
   }
   if (arrivals != nullptr && is_closed(*ref, items)) {
-    // The files may have been moved or retagged. Nothing is known yet of those on a missing drive.
+    // Refresh the rows of moved or retagged files. Files on a missing drive cannot be checked yet.
     auto shown = files_shown(*ref, link, items);
     std::erase_if(shown, [&store](Slot file) { return store.is_unavailable(file); });
     std::erase_if(link.reach.files, [&store](const GivenFile& each) {
@@ -450,7 +449,7 @@ LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
   auto files = files_of_link(link, items);
   LinkDoubts doubts;
   if (ref && ref->is_group()) {
-    // The folders of an album's discs are neighbours.
+    // The disc folders of an album share one parent, so several parents are suspicious.
     std::set<ItemId> places;
     for (const auto file : files.given) {
       places.insert(folder_for_link(store, file).parent);
@@ -465,7 +464,7 @@ LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
       std::erase_if(all, [&shown](Slot file) { return std::ranges::binary_search(shown, file); });
       return all;
     };
-    // A new cover alone is not worth a question, but a confirmation allows it too.
+    // A new cover alone is not worth asking the owner, but is approved together with other files.
     files.withheld = withheld(!withheld(false).empty());
     const auto& data = ref->is_entry() ? items.view().followed_files() : items.view().personal();
     doubts.is_untraced =

@@ -1,6 +1,6 @@
 #pragma once
-// The id of a file follows its path, and that of an album or a series follows its tags, so either
-// can come to name something else, or more. A link therefore stores what it was given.
+// The id of a file follows its path, and that of an album or a series follows its tags, so an id
+// can come to name other or more content. A share link therefore stores what its owner shared.
 // docs/dev/formats/access.md has the rules.
 
 #include "actors/library/lists/given_files.hpp"
@@ -13,32 +13,32 @@ namespace hearth::home {
 
 /// The files of a linked album, series or season. Both lists are empty for any other item.
 struct LinkedFiles {
-  bool is_another_item = false;  ///< The id names something of which the link was given nothing.
+  bool is_another_item = false;  ///< The link's id now names content that was never shared.
   std::vector<Slot> given = {};
   std::vector<Slot> withheld = {};
 };
 
-// `items` are the owner's in all of these.
+// In all functions of this header, `items` is the library as the link's owner sees it.
 
 [[nodiscard]] LinkedFiles files_of_link(const Grant& link, const LibraryItems& items);
-/// A scope with the given files and their pictures, and without the withheld ones.
+/// Returns a scope that has `files.given` and their covers, but not `files.withheld`.
 [[nodiscard]] LibraryScope scope_of_given(const LinkedFiles& files, const CatalogueStore& store);
-/// The album, series or season that the link means by one of its files.
+/// Returns the album or season of `file`, or its series if the link is to a series. Zero if none.
 [[nodiscard]] ItemId linked_group(const Grant& link, Slot file, const LibraryItems& items);
 [[nodiscard]] LinkDoubts doubts_about(const Grant& link, const LibraryItems& items);
 
-/// LinkUpdates returns links as they should be stored.
+/// LinkUpdates computes the new stored state of a share link after an approval, an edit or a scan.
 struct LinkUpdates {
   const LibraryItems& items;
-  const CatalogueStore& known;  ///< See `KnownItems`.
-  std::uint64_t salt = 0;       ///< See given_files.hpp.
+  const CatalogueStore& known;  ///< Describes deleted items. See `KnownItems`.
+  std::uint64_t salt = 0;       ///< Is hashed into each `GivenFile::successor_key`.
 
-  /// With all that its item has now, as its owner gives it.
+  /// Returns `link` after its owner has approved everything that its item holds now.
   [[nodiscard]] Grant approved(Grant link) const;
-  /// After its owner has edited its playlist, which had the entries `before`.
+  /// Returns `link` after its owner has edited its playlist, which had the entries `before`.
   [[nodiscard]] Grant edited(Grant link, const std::vector<ItemId>& before) const;
-  /// After a scan, or without `arrivals` before one. It follows an item that changes step by step,
-  /// is renamed or gets a better copy, and stays as it is while that is gone.
+  /// Returns `link` after a scan, or before one if `arrivals` is null. The link follows an item
+  /// that changes gradually, is renamed or gets a better copy, and is kept while the item is gone.
   [[nodiscard]] Grant followed(Grant link, Arrivals* arrivals) const;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// Which proofs a link keeps and lacks. A proof lets it follow a file whose metadata has changed.
+// A proof is a hash of a file's data, by which a link follows the file when its metadata changes.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/access_messages.hpp"
@@ -8,12 +8,12 @@
 
 namespace hearth::home {
 
-/// A link that gives originals must ask about a photo's new metadata, which could hold a place or
-/// names. So it keeps only the proofs of songs.
+/// Keeps only the proofs of songs if the link serves originals. The owner must then approve a
+/// photo's new metadata, which could hold a location or names.
 void forget_unusable_proofs(Grant& link);
 
-/// The link's songs that an earlier release has read, and the photos of a link that hides
-/// originals.
+/// Returns the link's files that need their `proof` hash computed: songs that an earlier release
+/// has probed, and the photos of a link that hides originals.
 [[nodiscard]] std::vector<Slot> files_lacking_proof(const Grant& link, const LibraryItems& items);
 
 }  // namespace hearth::home

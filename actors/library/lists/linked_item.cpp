@@ -54,7 +54,7 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (item == root_ || index_.lists(root_, item, view_)) {
     return true;
   }
-  // The video of a Live Photo goes with its photo, and a series has all that it shows.
+  // A link contains the video of its Live Photo, and the episodes and pictures of its series.
   const auto still = slot == no_slot ? no_slot : still_of(store, store.at(slot));
   if (still != no_slot) {
     return contains(store.at(still).id);
@@ -72,7 +72,7 @@ Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
     const auto& item = show->item == alias_ ? root_ : show->item;
     auto page = contains(item) ? index_.show({item}, view_) : outside_the_link();
     if (page) {
-      page.value().items.front().id = show->item;  // An album may have several.
+      page.value().items.front().id = show->item;  // An album may have several ids.
     }
     return redacted(std::move(page));
   }

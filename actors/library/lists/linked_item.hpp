@@ -10,8 +10,8 @@ namespace hearth::home {
 /// what that contains, read-only, without its parents and without personal data.
 class LinkedItem {
  public:
-  /// `owner` is the owner's whole view. `index` must outlive this object. Its holder may
-  /// know `root` as `alias`, if the view is narrower.
+  /// `owner` is the owner's whole view. `index` must outlive this object. `alias` is the id by
+  /// which the link's holder knows `root`, which can differ if the view is narrower.
   LinkedItem(const CatalogueIndex& index, const LibraryView& owner, const ItemId& root,
              bool has_all_parts = false, const ItemId& alias = {});
 
@@ -32,7 +32,7 @@ class LinkedItem {
   ItemId alias_;
   bool is_folder_;
   bool has_all_parts_;  ///< See `Grant::has_all_parts`.
-  LibraryView view_;    ///< For a folder it is narrowed to that folder.
+  LibraryView view_;    ///< The owner's view, narrowed to `root_` if that is a folder.
 };
 
 }  // namespace hearth::home

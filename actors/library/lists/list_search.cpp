@@ -9,9 +9,9 @@ namespace hearth::home {
 
 namespace {
 
-/// So few matches are sorted by themselves, instead of the list that they are in.
+/// Up to this many matches are sorted directly, which avoids sorting the whole list.
 constexpr std::size_t few_matches = 2000;
-/// Of more matches than this, only those whose title is the query come first.
+/// With more matches than this, ranking only moves exact title matches to the front.
 constexpr std::size_t ranked_matches_max = 10'000;
 
 SearchText playlist_text(const LibraryItems& items, Ref playlist) {
@@ -22,7 +22,7 @@ SearchText playlist_text(const LibraryItems& items, Ref playlist) {
 
 }  // namespace
 
-/// The texts are read in the order of their slots, which is much faster.
+/// `forgives` selects fuzzy matching. The texts are read in slot order, which is much faster.
 Refs ListSearch::ordered(bool forgives) const {
   const auto& members = list_.members();
   if (members.empty()) {
@@ -68,7 +68,7 @@ Refs ListSearch::ordered(bool forgives) const {
   return found;
 }
 
-/// It is asked when the list's own members have none.
+/// Whether an entry outside the list matches. It is called only if no member of the list does.
 bool ListSearch::scope_has_match() const {
   std::vector<std::uint8_t> hits(texts_.entries.slot_count(), 1);
   for (const auto ref : list_.members()) {
@@ -101,7 +101,7 @@ std::uint8_t ListSearch::place(Ref ref, std::size_t count) const {
   return std::ranges::binary_search(*titled, ref.slot()) ? 0 : UINT8_MAX;
 }
 
-/// This is a counting sort, which keeps the order of equals.
+/// This is a counting sort, which is stable.
 Refs ListSearch::ranked() const {
   auto found = ordered(false);
   if (found.empty() && !list_.members().empty() && !scope_has_match()) {

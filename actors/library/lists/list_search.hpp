@@ -11,7 +11,7 @@
 
 namespace hearth::home {
 
-/// ListSearch finds the members of one list that match one query. It refers to its arguments.
+/// ListSearch finds the members of one list that match one query. Its arguments must outlive it.
 class ListSearch {
  public:
   struct Texts {
@@ -23,12 +23,12 @@ class ListSearch {
              const SearchQuery& query)
       : items_(items), list_(list), texts_(texts), query_(query) {}
 
-  /// In the order of the list.
+  /// Returns the matches in the order of the list.
   [[nodiscard]] Refs matches() const { return ordered(false); }
-  /// The best first, and equals in the order of the list. If nothing in the whole scope matches,
-  /// these are the members that resemble the query.
+  /// Returns the best matches first, and ties in the order of the list. If nothing in the whole
+  /// scope matches, it returns the members that resemble the query.
   [[nodiscard]] Refs ranked() const;
-  /// The first byte of the sort key of one of the `count` results of `ranked`.
+  /// Returns the first sort key byte of `ref`, which is among the `count` results of `ranked`.
   [[nodiscard]] std::uint8_t place(Ref ref, std::size_t count) const;
 
  private:

@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The highest rank comes first. Zero: the item is not in the view.
+/// Returns the item's sort value in `view`, where the highest comes first, or zero if it is absent.
 std::int64_t mark_rank(View view, const PersonalMarks& marks) {
   switch (view) {
     case View::favourites:
@@ -43,7 +43,7 @@ bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing)
     case Ref::Table::entries: return items.index().has(ref) && listed_for_marks(items, ref) == ref;
     case Ref::Table::groups: return items.groups().at(ref.slot()).collection != Collection::folder;
     case Ref::Table::playlists:
-      return true;  // A change of playlists drops the lists that have one.
+      return true;  // A change of playlists invalidates the lists that hold one.
     case Ref::Table::missing:
       return missing != Missing::hidden && items.view().known() != nullptr &&
              items.view().known()->is_used(ref.slot()) &&
@@ -54,7 +54,7 @@ bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing)
 }
 
 ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
-  const auto& groups = items.groups();  // Summarising touches lists, so it comes before them.
+  const auto& groups = items.groups();  // This call updates cached lists, so it comes first.
   const auto candidates = [&items, &groups, view, missing] {
     Refs refs;
     for (const auto& [id, marks] : items.view().personal().marks()) {

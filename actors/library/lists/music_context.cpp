@@ -17,7 +17,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A disc folder, the album's folder and that of the artist.
+/// A portrait is sought in up to three folders: the disc's, the album's and the artist's.
 constexpr int portrait_levels = 3;
 
 }  // namespace
@@ -61,7 +61,7 @@ void MusicDescriber::describe_album(Slot album, Item& item) {
     last = &entry;
     auto& title = discs[disc_of(store, entry)];
     title = std::max(title, store.tag(track, "discsubtitle"));
-    advisory = std::max(advisory, store.tag(track, "explicit"));  // "explicit" follows "clean".
+    advisory = std::max(advisory, store.tag(track, "explicit"));  // "explicit" beats "clean".
     for (const auto mood : split_tag(store.tag(track, "mood"), {";"})) {
       moods.insert(mood);
     }
@@ -114,8 +114,8 @@ void MusicDescriber::describe_artist(Slot artist, Item& item) {
       look_near(slot, !album.is_compilation && album.artist.starts_with(link.spelling));
     }
   }
-  // Most albums only credit the artist. They can add no more than a picture in a folder with its
-  // name, which its own albums have usually found.
+  // Albums that only credit the artist can add a picture only from a folder with the artist's name,
+  // which the search of the artist's own albums has usually found already.
   for (const auto image : items_.index().folders().portraits_named(store, item)) {
     const auto& folder = store.text(store.at(image).directory);
     for (auto at = group.albums.begin(); at != group.albums.end() && is_better(image); ++at) {
@@ -130,8 +130,8 @@ void MusicDescriber::describe_artist(Slot artist, Item& item) {
   }
 }
 
-/// A folder with the artist's name holds its picture. So does another that has "artist.jpg" and is
-/// above one of its own albums, unless that folder has the name of another artist.
+/// Finds the artist's picture in a folder above `album` that has the artist's name. For the
+/// artist's own album, "artist.jpg" also counts in any folder not named after another artist.
 Slot MusicDescriber::portrait_near(const LibraryGroup& album, const Item& artist, bool is_its_own) {
   const auto& store = items_.store();
   auto folder = store.find(store.at(album.witness).parent);

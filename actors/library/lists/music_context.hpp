@@ -8,13 +8,13 @@
 
 namespace hearth::home {
 
-/// MusicDescriber adds to the tracks, albums and artists of one answer what follows from their
-/// neighbours in the caller's scope.
+/// MusicDescriber adds to the tracks, albums and artists of one answer the facts that depend on
+/// other files in the caller's scope, such as album ids, discs and portraits.
 class MusicDescriber {
  public:
   explicit MusicDescriber(const LibraryItems& items) : items_(items) {}
 
-  /// With `as_tagged`, the disc number stays that of the tag.
+  /// With `as_tagged`, the disc number is not inferred from the album's title or folder.
   void describe_track(Slot track, bool as_tagged, Item& item);
   void describe_album(Slot album, Item& item);
   void describe_artist(Slot artist, Item& item);
@@ -25,10 +25,10 @@ class MusicDescriber {
   [[nodiscard]] Slot portrait_near(const LibraryGroup& album, const Item& artist, bool is_its_own);
 
   const LibraryItems& items_;
-  std::map<std::string, ItemId> artist_ids_;  ///< By tags. A page has few distinct artists.
+  std::map<std::string, ItemId> artist_ids_;  ///< A cache by tags, as a page has few artists.
 };
 
-/// Gives the albums in `page`, which lists what `narrow` sees, their ids in `wide`.
+/// Replaces the album ids in `page`, which was listed for `narrow`, by their ids in `wide`.
 void widen_album_ids(const LibraryItems& narrow, const LibraryItems& wide, ItemsPage& page);
 
 }  // namespace hearth::home

@@ -35,7 +35,7 @@ bool is_photo_album(const LibraryItems& items, Ref ref) {
   if (ref.table() != Ref::Table::playlists) {
     return false;
   }
-  // Entries outside the caller's scope count too, or the album would be an empty list of music.
+  // Entries outside the caller's scope count too, or a photo album would look like empty music.
   const auto& store = items.store();
   bool has_slide = false;
   for (const auto& id : items.playlist(ref).items) {

@@ -1,5 +1,5 @@
 #pragma once
-// Tells music from what shares its lists: audiobooks, their authors, videos and photo albums.
+// Separates music from what shares its lists: audiobooks, their authors, videos and photo albums.
 
 #include "actors/library/lists/library_lists.hpp"
 
@@ -8,7 +8,7 @@ namespace hearth::home {
 /// Whether `ref` is a person's playlist that has photos or clips, and nothing else.
 [[nodiscard]] bool is_photo_album(const LibraryItems& items, Ref ref);
 
-/// Whether `only_music` is set, and narrows this list. Mixes and top songs have nothing else.
+/// Whether `only_music` is set and affects this list. Mixes and top songs hold only music anyway.
 [[nodiscard]] bool asks_for_music(const ListChoice& choice);
 
 /// The music among the members of the chosen list, in the same order.

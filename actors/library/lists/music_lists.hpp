@@ -1,5 +1,4 @@
 #pragma once
-// The lists of artists, albums and tracks.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/views.hpp"
@@ -9,19 +8,19 @@
 
 namespace hearth::home {
 
-/// The artists that have one of `roles`, by their sort names.
+/// The artists that have one of the bits in `roles`, ordered by their sort names.
 [[nodiscard]] ListSource artists_source(const LibraryItems& items, std::uint32_t roles);
 /// `view` is `albums`, `recent_albums` or `audiobooks`.
 [[nodiscard]] ListSource albums_view_source(const LibraryItems& items, View view);
-/// If `genre_id` is that of a genre, only its tracks.
+/// The tracks by title. If `genre_id` names a genre, only that genre's tracks are listed.
 [[nodiscard]] ListSource tracks_source(const LibraryItems& items, bool with_audiobooks,
                                        const ItemId& genre_id);
-/// The artist's own albums and appearances come before its other credits. Each are in the order of
-/// their first release.
+/// The artist's own albums and appearances come before the albums that only credit the artist. Each
+/// section is in the order of first release.
 [[nodiscard]] ListSource artist_albums_source(const LibraryItems& items,
                                               const LibraryGroup& artist);
 
-/// What a file is sorted by as `SortField::title` and as `SortField::artist`.
+/// These two return the texts by which `SortField::title` and `SortField::artist` sort a file.
 [[nodiscard]] std::string_view sort_title_of(const CatalogueStore& store, Slot file);
 [[nodiscard]] std::string_view sort_artist_of(const CatalogueStore& store, Slot file);
 

@@ -26,7 +26,6 @@ const Refs& all_playlist_files(const LibraryItems& items) {
   return items.index().lists().views.get("playlist files")->members(files);
 }
 
-/// Nothing for a playlist that is not smart.
 std::optional<SmartQuery> smart_query_of(const LibraryItems& items, Ref playlist) {
   const auto& caller = items.view().account();
   if (playlist.is_entry()) {
@@ -42,7 +41,7 @@ std::optional<SmartQuery> smart_query_of(const LibraryItems& items, Ref playlist
   return SmartQuery{stored.id, stored.rules, foreign != nullptr ? foreign->account : caller};
 }
 
-/// Rules that read marks or other playlists would bring a guessed heir into a link.
+/// Omits unapproved guessed replacements, which rules on marks or playlists would add to a link.
 std::vector<ItemId> approved_songs(const LibraryItems& items, const SmartQuery& query) {
   const auto& view = items.view();
   auto songs = SmartLists::of(items).songs(view, query);
@@ -72,7 +71,7 @@ Refs playlist_entries(const LibraryItems& items, Ref playlist, bool with_missing
   if (const auto query = smart_query_of(items, playlist)) {
     return items.files_among(approved_songs(items, *query));
   }
-  // What somebody else lacks, or has imported, is their own affair.
+  // The missing and imported entries of another person's playlist are private.
   auto entries = playlist.is_entry()
                      ? entries_of_file(items, playlist.slot(), with_missing)
                      : items.files_among(approved_entries(items.playlist(playlist),
@@ -176,7 +175,7 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
     }
   } else if (container.table() == Ref::Table::views &&
              is_marked_view(static_cast<View>(container.slot()))) {
-    // A marked item may be a foreign playlist, whose place in its table changes with the others.
+    // A marked item may be another person's playlist, whose slot shifts as playlists change.
     auto place = items.view().personal().playlists().size();
     for (const auto& foreign : items.view().foreign_playlists()) {
       ++place;
@@ -205,10 +204,10 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
   const auto query = smart_query_of(items, playlist);
   if (query) {
     auto [comment, problem] = SmartLists::of(items).facts(items.view(), *query);
-    // A file's rules may be longer than an answer takes.
+    // The rules in a file may exceed the size limit of an answer.
     facts.rules = query->rules.size() <= playlist_rules_bytes_max ? query->rules : "{}";
     facts.comment = comment.size() <= playlist_comment_bytes_max ? std::move(comment) : "";
-    // It tells which playlists the author has.
+    // The problem's text reveals which playlists the author has.
     if (items.view().scope().is_all() || query->author() == items.view().account()) {
       facts.problem = std::move(problem);
     }
@@ -245,7 +244,7 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
 }
 
 void add_rule_problems(const LibraryItems& items, ScanShown& scan) {
-  if (scan.progress.state != ScanState::idle) {  // The playlists that rules name may yet be found.
+  if (scan.progress.state != ScanState::idle) {  // A scan may still find referenced playlists.
     return;
   }
   const auto& store = items.store();
@@ -266,7 +265,7 @@ void add_rule_problems(const LibraryItems& items, ScanShown& scan) {
 }
 
 void count_playlist_files(const LibraryItems& items, ScanShown& scan) {
-  if (scan.progress.state != ScanState::idle) {  // A running scan is asked about often.
+  if (scan.progress.state != ScanState::idle) {  // A running scan is polled too often for this.
     return;
   }
   const auto listed = listed_playlist_files(items).size();

@@ -14,14 +14,14 @@ namespace hearth::home {
 
 namespace {
 
-/// Of several playlists with a name, only those of the highest rank count. A file whose name is
-/// that in a path has a rank above these, which grows with the length of the equal end.
+/// Of several playlists with one name, only those of the highest rank count. A file that a path
+/// names ranks above all of these, and higher the longer the common suffix of the two paths is.
 constexpr std::ptrdiff_t rank_of_itself = 0;
 constexpr std::ptrdiff_t rank_of_family = 1;
 constexpr std::ptrdiff_t rank_of_smart = 2;
 constexpr std::ptrdiff_t rank_of_plain = 3;
 
-/// It is absolute, unless the author must not learn what lies above their scope.
+/// Returns the file's folded path. It is absolute only if the author may see the whole library.
 std::string path_for_author(const LibraryView& author, Slot file) {
   const auto& store = author.store();
   return fold_letters(author.scope().is_all()
@@ -29,7 +29,7 @@ std::string path_for_author(const LibraryView& author, Slot file) {
                           : '/' + path_in_scope(author, file));
 }
 
-/// A relative path starts at the file that has the rule.
+/// Resolves a path in a rule. A relative path starts at the folder of the file that has the rule.
 std::string path_named_by(const LibraryView& author, const SmartQuery& from, std::string path) {
   std::ranges::replace(path, '\\', '/');
   const auto file = author.store().find(from.id);

@@ -9,32 +9,30 @@
 
 namespace hearth::home {
 
-/// A smart playlist, or another one that rules name.
+/// Identifies a smart playlist to evaluate, or a plain playlist that smart rules refer to.
 struct SmartQuery {
   ItemId id;
-  std::string rules;  ///< Empty: it has entries instead.
+  std::string rules;  ///< Empty for a plain playlist.
   /// Whose marks the rules read: the playlist's owner, or for a file whoever opens it.
   AccountId account;
   bool is_file = false;
 
-  /// Whose library and playlists it refers to. The rules in a file are the home owner's.
+  /// Whose library and playlists the rules use. For a smart playlist file, it is the home's owner.
   [[nodiscard]] AccountId author() const {
     return is_file && !rules.empty() ? AccountId{} : account;
   }
 };
 
-/// The query of a smart playlist file that `reader` opens.
 [[nodiscard]] SmartQuery smart_file_query(const StoredEntry& file, const AccountId& reader);
 
-/// PlaylistNames finds the playlists that rules name. It is valid until a playlist is created,
-/// renamed or deleted, or the library changes.
+/// PlaylistNames finds the playlists that smart rules refer to. It is valid until a playlist is
+/// created, renamed or deleted, or the library changes.
 class PlaylistNames {
  public:
-  /// `whole` has the whole library.
   explicit PlaylistNames(const LibraryItems& whole);
 
-  /// Those of the author's playlists and files that fit best. The result does not depend on whose
-  /// `view` is.
+  /// Returns the best matches for `reference` among the playlists and files of `from`'s author. The
+  /// result does not depend on the account of `view`.
   [[nodiscard]] std::vector<SmartQuery> find(const LibraryView& view, const SmartQuery& from,
                                              const SmartReference& reference) const;
 
@@ -45,7 +43,7 @@ class PlaylistNames {
     Slot file = no_slot;
   };
 
-  std::multimap<std::string, Named> by_name_;  ///< By each folded name, and by its id.
+  std::multimap<std::string, Named> by_name_;  ///< Each playlist by its folded names and its id.
 };
 
 }  // namespace hearth::home

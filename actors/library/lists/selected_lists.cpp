@@ -24,7 +24,7 @@ struct SelectedPart {
 
 struct SelectedParts {
   std::vector<SelectedPart> parts = {};
-  bool is_in_name_order = false;  ///< Their own order is that of `Rank::name`.
+  bool is_in_name_order = false;  ///< The parts are already sorted by `Rank::name`.
   bool may_repeat = false;
 };
 
@@ -49,7 +49,7 @@ SelectedParts parts_of_holders(const LibraryItems& items, const std::set<ItemId>
 }
 
 SelectedParts parts_of_types(const std::set<ItemType>& types) {
-  // By `ItemType`. The seasons lie below the series.
+  // The array is indexed by `ItemType`. Seasons are found as the members of the series.
   constexpr std::array views{View::films,  View::episodes, View::extras, View::series,
                              View::series, View::artists,  View::albums, View::tracks,
                              View::genres, View::playlists};
@@ -61,7 +61,7 @@ SelectedParts parts_of_types(const std::set<ItemType>& types) {
   return found;
 }
 
-/// Chooses the shortest lists that hold all wanted items. The conditions still decide.
+/// Chooses the shortest lists that hold all wanted items. They are filtered afterwards.
 SelectedParts parts_for(const LibraryItems& items, Ref parent, const Selection& wanted) {
   const auto collection = collection_of(items, parent);
   if (collection == Collection::series && wanted.types.contains(ItemType::episode)) {
@@ -95,7 +95,7 @@ SelectedParts parts_for(const LibraryItems& items, Ref parent, const Selection& 
 
 KeyOf rank_keys(const LibraryItems& items, Rank rank) {
   if (rank == Rank::name) {
-    // An episode's key begins with its series' title. The last byte keeps that from being a prefix.
+    // An episode's key begins with its series' title. 0xFF keeps a title's key from being a prefix.
     return [&items, episodes = videos_source(items, VideoRole::episode).key,
             titles = field_keys(items, {SortField::title})](Ref ref) {
       return item_type_of(items, ref) == ItemType::episode ? episodes(ref) : titles(ref) + '\xFF';
@@ -129,8 +129,8 @@ KeyOf order_keys(const LibraryItems& items, const std::vector<SelectionKey>& ord
   };
 }
 
-/// The parts are sorted by `sort`, put end to end, perhaps reversed, and then sorted by `key` with
-/// a stable sort. So ties are reversed too.
+/// Each source list is sorted by `sort`. The lists are concatenated, reversed if `is_reversed`, and
+/// then stably sorted by `key`. A reversal therefore also reverses ties.
 struct SelectedOrder {
   std::vector<SortKey> sort = {};
   bool is_reversed = false;
@@ -143,7 +143,7 @@ SelectedOrder plan_order(const LibraryItems& items, std::vector<SelectionKey> or
   if (order.empty()) {
     return {};
   }
-  // The library keeps its lists ready with the newest first, and otherwise ascending.
+  // The cached lists are descending by date added, and ascending by every other field.
   SelectedOrder plan{.is_reversed =
                          order[0].is_descending != (order[0].field == Field(SortField::added))};
   if (const auto name = std::ranges::find(order, Field(Rank::name), &SelectionKey::field);
@@ -161,7 +161,7 @@ SelectedOrder plan_order(const LibraryItems& items, std::vector<SelectionKey> or
   return plan;
 }
 
-/// Distinct for each selection. Texts are preceded by their lengths.
+/// Returns a cache key that is unique to the selection. Each text is preceded by its length.
 std::string selection_name(const Selection& wanted, const FilmFilter& filter) {
   std::string name;
   const auto add_text = [&name](const std::string& text) {
@@ -211,7 +211,7 @@ Refs candidates_in(const LibraryItems& items, const SelectedParts& found,
                    const std::vector<OpenList>& lists, const std::vector<ItemId>& ids) {
   Refs refs;
   for (std::size_t at = 0; lists.empty() && at < ids.size(); ++at) {
-    refs.push_back(items.find(ids[at]).value_or(Ref::root()));  // The root has no wanted type.
+    refs.push_back(items.find(ids[at]).value_or(Ref::root()));  // The root is filtered out later.
   }
   for (std::size_t at = 0; at < lists.size(); ++at) {
     for (const auto member : lists[at].sorted()) {
@@ -245,14 +245,14 @@ void cut_window(const LibraryItems& items, const Selection& wanted, Refs& refs) 
 }  // namespace
 
 OpenList open_selected_list(const LibraryItems& items, const ListChoice& choice) {
-  static_cast<void>(items.groups());  // Summarising touches lists, so it comes before them.
+  static_cast<void>(items.groups());  // This call updates cached lists, so it comes first.
   const auto& wanted = *choice.selection;
   const auto found = parts_for(items, choice.container, wanted);
   const auto order = plan_order(items, wanted.order, found);
   const auto account = to_text(items.view().account());
   bool is_personal = reads_marks(choice) || !wanted.ids.empty();
   auto name = to_text(items.id(choice.container)) + selection_name(wanted, choice.filter);
-  if (!wanted.ids.empty()) {  // They may name playlists, whose refs shift.
+  if (!wanted.ids.empty()) {  // The ids may name playlists, whose slots shift.
     name += playlist_stamp(items, ref_of_view(View::playlists), Missing::hidden);
   }
   std::vector<OpenList> lists;
@@ -281,7 +281,7 @@ OpenList open_selected_list(const LibraryItems& items, const ListChoice& choice)
     }
     return refs;
   };
-  // A change of the caller's data drops the lists whose names begin with the account.
+  // A change of the caller's data invalidates the cached lists whose names begin with the account.
   list.name = (is_personal ? account : "") + " selected " + name;
   list.cached = items.index().lists().containers.get(list.name);
   list.is_sequence = true;

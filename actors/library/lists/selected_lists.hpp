@@ -4,8 +4,8 @@
 
 namespace hearth::home {
 
-/// The items below `choice.container` that `choice.selection` picks, in its order. It is made from
-/// the library's sorted lists, so only an order that none of them can have is sorted anew.
+/// Opens the items below `choice.container` that `choice.selection` picks, in its order. It reuses
+/// the library's sorted lists, and sorts anew only for an order that they cannot provide.
 [[nodiscard]] OpenList open_selected_list(const LibraryItems& items, const ListChoice& choice);
 
 }  // namespace hearth::home

@@ -11,7 +11,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The season with which an episode is watched. Zero: it is a special without a place.
+/// Returns the season in which an episode is watched, or zero for a special that is placed in none.
 std::uint32_t watched_season(const StoredEntry& episode) {
   const auto& facts = film_facts(episode);
   return facts.season != 0 ? facts.season : facts.before_season;
@@ -22,13 +22,13 @@ bool is_watched_before(const StoredEntry& one, const StoredEntry& other) {
     const auto& facts = film_facts(episode);
     const bool is_placed = facts.before_season != 0;
     const auto number = is_placed ? std::max(facts.before_episode, 1U) : episode_rank(facts);
-    // Zero minus one is the highest number.
+    // Season zero wraps around to the highest number, so unplaced specials sort last.
     return std::tuple(watched_season(episode) - 1U, number, !is_placed);
   };
   return place(one) != place(other) ? place(one) < place(other) : is_earlier_episode(one, other);
 }
 
-/// A file with several episodes is followed by the one after its last.
+/// Whether `later` is watched after `episode` and is no repeat of an episode in that file.
 bool follows_episode(const StoredEntry& later, const StoredEntry& episode) {
   const auto& one = film_facts(episode);
   const auto& other = film_facts(later);
@@ -55,7 +55,7 @@ Slot first_episode_after(const CatalogueStore& store, const std::vector<Slot>& e
   return first;
 }
 
-/// The series of an episode that is gone, or `no_slot`. Its folder may have been renamed since.
+/// Returns the series of a deleted episode, or `no_slot`. The series may have been renamed since.
 Slot series_of_deleted(const LibraryItems& items, Ref deleted) {
   const auto& known = *items.view().known();
   const auto& episode = known.at(deleted.slot());
@@ -71,7 +71,7 @@ Slot series_of_deleted(const LibraryItems& items, Ref deleted) {
                    series_of(items.store(), items.view().scope(), items.store().at(other)).id());
 }
 
-/// The watched episodes that are gone, in the order of the slots of their series.
+/// Returns the caller's watched episodes that were deleted, sorted by the slot of their series.
 const Refs& deleted_episodes(const LibraryItems& items) {
   static const Refs none;
   const auto* known = items.view().known();
@@ -86,7 +86,7 @@ const Refs& deleted_episodes(const LibraryItems& items) {
   const auto key = [&items](Ref ref) {
     return ListKey().number(series_of_deleted(items, ref)).then(items.id(ref));
   };
-  static_cast<void>(items.groups());  // Summarising drops such lists, so it comes first.
+  static_cast<void>(items.groups());  // This call can invalidate cached lists, so it comes first.
   return items.index()
       .lists()
       .with_missing.get(to_text(items.view().account()) + "deleted episodes")
@@ -94,7 +94,7 @@ const Refs& deleted_episodes(const LibraryItems& items) {
                 key});
 }
 
-/// Of the episodes that it is given, the one that was played last.
+/// Keeps the most recently played of the episodes that are passed to `take`.
 struct LastPlayed {
   const StoredEntry* episode = nullptr;
   PersonalMarks marks = {};
@@ -117,7 +117,7 @@ LastPlayed last_deleted_in(const LibraryItems& items, Slot group) {
       last.take(episode, items.marks(ref));
     }
   }
-  last.marks.position_ms = 0;  // It cannot be continued.
+  last.marks.position_ms = 0;  // A deleted episode cannot be resumed.
   return last;
 }
 

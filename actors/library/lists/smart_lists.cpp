@@ -13,11 +13,11 @@ namespace {
 
 constexpr std::size_t smart_results_max = 8 * playlists_max;
 constexpr std::size_t smart_depth_max = 32;
-/// A scan changes a large library faster than a result can be made, so a result serves this long.
+/// A large library may use a stale result this long, as a scan changes it faster than a pass runs.
 constexpr Millis smart_grace{2000};
 constexpr Slot smart_small_library = 2000;
 
-/// It changes with the playlists and marks of any account.
+/// Returns a hash that changes with the playlists and marks of any account.
 std::uint64_t revision_of_accounts(const LibraryView& view) {
   std::uint64_t revision = 0;
   for (const auto& [account, data] : view.accounts()) {
@@ -26,7 +26,7 @@ std::uint64_t revision_of_accounts(const LibraryView& view) {
   return revision;
 }
 
-/// It changes with the marks that the rules read, or with the entries of a playlist without rules.
+/// Returns the revision of the marks that `query` reads, or of a plain playlist's entries.
 std::uint64_t revision_read_by(const LibraryView& view, const SmartQuery& query) {
   if (query.is_file && query.rules.empty()) {
     return view.followed_files().revision();
@@ -40,7 +40,7 @@ bool is_same_hour(WallTime one, WallTime other) {
          std::chrono::floor<std::chrono::hours>(other);
 }
 
-/// The result of a playlist without rules, of which only the members are needed.
+/// Returns the result for a playlist without rules. Only `members` is needed, so `songs` is empty.
 SmartResult result_of_entries(const LibraryItems& author, const SmartQuery& query,
                               WorkBudget& budget) {
   Refs entries;
@@ -62,10 +62,10 @@ SmartResult result_of_entries(const LibraryItems& author, const SmartQuery& quer
 
 /// What the references of a playlist's rules have been resolved to.
 struct SmartLists::Links {
-  std::vector<std::vector<std::shared_ptr<List>>> named;  ///< For each reference.
-  std::size_t depth = 0;                                  ///< Of the longest chain from here.
-  bool is_circular = false;                               ///< Or too deep.
-  /// No revision tells when another author's scope changes, so this lasts only for one answer.
+  std::vector<std::vector<std::shared_ptr<List>>> named;  ///< The matches of each reference.
+  std::size_t depth = 0;                                  ///< The longest chain of references.
+  bool is_circular = false;                               ///< Also set if nested too deeply.
+  /// If set, this struct is valid for one answer only: no revision tracks another author's scope.
   bool has_other_authors = false;
   std::string problem;
   std::uint64_t accounts_revision = 0;
@@ -78,7 +78,7 @@ struct SmartLists::Links {
   }
 };
 
-/// One result of a playlist, and what it was made from.
+/// A cached result of one playlist, with the inputs from which it was computed.
 struct SmartLists::List {
   List(const LibraryView& reader, SmartQuery asked, std::uint64_t revision)
       : query(std::move(asked)),
@@ -125,12 +125,12 @@ struct SmartLists::List {
   }
 
   SmartQuery query;
-  LibraryScope scope;  ///< Of its author.
+  LibraryScope scope;  ///< The scope of the playlist's author.
   std::uint64_t library_revision;
   std::uint64_t personal_revision;
   WallTime began_at;
   SmartRules rules;
-  std::optional<Links> links;  ///< Only of rules that have references.
+  std::optional<Links> links;  ///< Set only if the rules refer to other playlists.
   std::unique_ptr<SmartPass> pass;
   std::optional<SmartResult> result;
   std::optional<WallTime> done_at;
@@ -143,7 +143,7 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
     return nullptr;
   }
   if (path.empty() && lists_.size() > smart_results_max) {
-    lists_.clear();  // Most are those of deleted playlists.
+    lists_.clear();  // Most entries belong to deleted playlists.
   }
   auto& list = lists_[{query.id, query.account}];
   if (!list || !list->is_current(reader, query, library_revision_)) {
@@ -152,14 +152,14 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
   if (!list->rules.references.empty() && !(list->links && list->links->is_current(reader))) {
     auto links = resolve(reader, *list, path);
     if (links.is_circular && !path.empty()) {
-      return nullptr;  // The fault may lie on the path, so nothing is known of this playlist.
+      return nullptr;  // The fault may lie in `path`, so nothing is cached.
     }
     if (list->links && list->links->named != links.named) {
       list = std::make_shared<List>(reader, query, library_revision_);
     }
     for (const auto& named : links.named) {
       for (const auto& other : named) {
-        // A result that is made from one in its time of grace is as old as that.
+        // A result that depends on a stale one (see `smart_grace`) inherits its old revision.
         const bool is_old = other->library_revision != library_revision_;
         list->library_revision = (is_old ? other : list)->library_revision;
       }
@@ -219,7 +219,7 @@ const PlaylistNames& SmartLists::names(const LibraryView& reader) {
   return *names_;
 }
 
-/// An author's index goes behind the reader's, which is in use. `CatalogueIndex` drops neither.
+/// Puts the author's index second in the LRU list, after the reader's, so that neither is evicted.
 ScopeIndex& SmartLists::index_of(const LibraryScope& scope) {
   if (scope.is_all()) {
     return whole_;

@@ -15,10 +15,10 @@
 
 namespace hearth::home {
 
-/// SmartLists holds the results of all smart playlists. Each is made in the library of its author,
-/// so it is the same for all readers, who then see those of its songs that are in their scope.
-/// A result takes a pass through the library, which `advance` makes in steps, and is kept until
-/// something changes that its rules read.
+/// SmartLists caches the results of all smart playlists. Each is evaluated in its author's library,
+/// so it is the same for all readers, who then see only its songs that are in their scope. An
+/// evaluation is a pass through the library, which `advance` makes in steps. The result is kept
+/// until something changes that its rules read.
 class SmartLists {
  public:
   struct Facts {
@@ -26,7 +26,7 @@ class SmartLists {
     std::string problem;  ///< Why the rules do not work as they are written, and the remedy.
   };
 
-  /// These are the indexes of a `CatalogueIndex`, which outlive this.
+  /// `whole` and `guests` are the indexes of a `CatalogueIndex`, and must outlive this object.
   SmartLists(ScopeIndex& whole, std::list<ScopeIndex>& guests) : whole_(whole), guests_(guests) {}
   [[nodiscard]] static SmartLists& of(const LibraryItems& items) {
     return *items.index().lists().smart;
@@ -34,22 +34,20 @@ class SmartLists {
 
   void touch(const std::vector<Slot>& changed) { library_revision_ += changed.size(); }
 
-  // `reader` is the view of whoever asks.
-
-  /// Does a step of the work, and returns whether nothing is left.
+  /// Evaluates `query` for the caller `reader` within `budget`, and returns whether it is done.
   bool advance(const LibraryView& reader, const SmartQuery& query, WorkBudget& budget);
-  /// Does the rest of the work, and returns the songs in their order.
+  /// Completes the evaluation without a budget, and returns the songs in their order.
   [[nodiscard]] const std::vector<ItemId>& songs(const LibraryView& reader,
                                                  const SmartQuery& query);
-  /// Takes no pass.
+  /// Returns the playlist's comment and problem without a pass through the library.
   [[nodiscard]] Facts facts(const LibraryView& reader, const SmartQuery& query);
 
  private:
   struct List;
   struct Links;
 
-  /// `path` has the playlists whose rules have led to this one. Returns null if it is not empty,
-  /// and the playlists from here on name each other in a circle or too deeply.
+  /// Returns the up-to-date cache entry. `path` has the playlists whose rules have led to this one.
+  /// Returns null if `path` is not empty and the references form a cycle or nest too deeply.
   std::shared_ptr<List> current(const LibraryView& reader, const SmartQuery& query,
                                 const std::vector<ItemId>& path = {});
   [[nodiscard]] Links resolve(const LibraryView& reader, const List& list,
@@ -60,10 +58,10 @@ class SmartLists {
 
   ScopeIndex& whole_;
   std::list<ScopeIndex>& guests_;
-  std::uint64_t library_revision_ = 0;  ///< It also changes if an entry only gets another slot.
+  std::uint64_t library_revision_ = 0;  ///< Changes even if an entry only moves to another slot.
   std::map<std::pair<ItemId, AccountId>, std::shared_ptr<List>> lists_;
   std::optional<PlaylistNames> names_;
-  std::pair<std::uint64_t, std::uint64_t> names_revisions_;  ///< Of the library and the accounts.
+  std::pair<std::uint64_t, std::uint64_t> names_revisions_;  ///< Library and accounts at `names_`.
 };
 
 }  // namespace hearth::home

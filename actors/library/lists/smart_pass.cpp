@@ -19,7 +19,7 @@ namespace {
 bool is_like_pattern(std::string_view text, std::string_view pattern) {
   std::size_t at = 0;
   std::size_t next = 0;
-  std::optional<std::pair<std::size_t, std::size_t>> retry;  // Both places after the last "%".
+  std::optional<std::pair<std::size_t, std::size_t>> retry;  // Where to resume after the last "%".
   while (at < text.size()) {
     const char wanted = next < pattern.size() ? pattern[next++] : '\0';
     if (wanted == '%') {
@@ -119,7 +119,7 @@ bool SmartPass::passes_number(const SmartRule& rule, const SmartSong& song) cons
   }
   if (rule.test == SmartTest::in_last) {
     const auto start = now_ms_ - rule.low;
-    // Navidrome takes any time of the first day, but not a tag that names only that day.
+    // Navidrome accepts any time on the period's first day, but not a tag with only that date.
     const SmartDate first{std::floor(start / smart_day_ms) * smart_day_ms,
                           SmartDate::Precision::time};
     return (value && *value >= (is_navidromes ? first.rank() : start)) != rule.is_negated;
@@ -155,10 +155,10 @@ const std::vector<std::string>& SmartPass::folded(std::size_t field, const Smart
   return last.values;
 }
 
-/// Paths break ties.
+/// Adds a matching song to the heap `first_`, which keeps the lowest sort keys. Paths break ties.
 void SmartPass::offer(const SmartSong& song, const ListSource& source) {
   ++matches_;
-  result_.members[song.slot] = share_of(0) == SIZE_MAX;  // `take_last` decides on the others.
+  result_.members[song.slot] = share_of(0) == SIZE_MAX;  // With a limit, `take_last` decides.
   std::string key;
   for (const auto& [field, is_descending] : rules_.sort) {
     auto bytes = song.key(field);
@@ -179,7 +179,7 @@ void SmartPass::offer(const SmartSong& song, const ListSource& source) {
   }
 }
 
-/// How many of so many songs the playlist has, or `SIZE_MAX` without a limit.
+/// Returns how many of `matches` songs the playlist may hold, or `SIZE_MAX` if it has no limit.
 std::size_t SmartPass::share_of(std::size_t matches) const {
   if (rules_.limit != 0) {
     return rules_.limit;

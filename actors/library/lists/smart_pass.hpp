@@ -17,8 +17,8 @@
 namespace hearth::home {
 
 struct SmartResult {
-  std::vector<ItemId> songs;  ///< The first `playlist_items_max`, in their order.
-  std::vector<bool> members;  ///< All of them, by slot, for the rules that name the playlist.
+  std::vector<ItemId> songs;  ///< The first `playlist_items_max` songs, in order.
+  std::vector<bool> members;  ///< Membership of every song by slot, for rules that refer to this.
 
   [[nodiscard]] bool has(Slot slot) const { return slot < members.size() && members[slot]; }
 };
@@ -27,23 +27,23 @@ struct SmartResult {
 /// change. `rules` outlives it.
 class SmartPass {
  public:
-  /// Says whether the playlists of one of `SmartRules::references` have the song.
+  /// Returns whether a playlist that `SmartRules::references[reference]` names contains the song.
   using IsNamed = std::function<bool(std::size_t reference, Slot song)>;
 
   SmartPass(const SmartRules& rules, const ItemId& playlist, WallTime now, Slot slot_count,
             IsNamed is_named);
 
-  /// Does a step in the library of the rules' author. Returns the result with the last step.
+  /// Works within `budget` on `items`, the author's library. Only the last step returns the result.
   [[nodiscard]] std::optional<SmartResult> advance(const LibraryItems& items, WorkBudget& budget);
 
  private:
-  /// The folded values that a text field had last. Folding is the main cost, and neighbouring files
-  /// mostly share their tags.
+  /// Caches the folded values of a text field for the previous song. Folding is the main cost, and
+  /// neighbouring files mostly share their tags.
   struct FoldedField {
     Slot slot = no_slot;
     std::string text;
     std::string names;
-    std::vector<std::string> values;  ///< The whole text comes first.
+    std::vector<std::string> values;  ///< The whole folded text, and then each of its values.
   };
 
   struct Candidate {
@@ -67,7 +67,7 @@ class SmartPass {
   Slot next_ = 0;
   bool has_read_all_ = false;
   std::size_t matches_ = 0;
-  std::vector<Candidate> first_;  ///< A heap whose top is the last of the first songs.
+  std::vector<Candidate> first_;  ///< A max-heap of the `kept_max_` songs that sort first.
   std::vector<FoldedField> folded_;
   std::map<ItemId, SmartTotals> groups_;
   SmartResult result_;

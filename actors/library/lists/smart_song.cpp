@@ -16,8 +16,8 @@ namespace hearth::home {
 
 namespace {
 
-/// Taggers write the date of a reissue as "date". Without a release date, Navidrome therefore takes
-/// it for one, and the original date for the song's.
+/// Taggers write the date of a reissue as "date". If "releasedate" is absent, Navidrome therefore
+/// uses "date" as the release date, and "originaldate" as the song's date.
 std::string date_tag_of(const SmartSong& song, std::string_view name) {
   const auto& store = song.items.store();
   std::string date(store.tag(song.slot, "date"));
@@ -242,7 +242,7 @@ std::string SmartSong::key(const SmartField& field) const {
   if (defaults == SmartDefaults::hearth) {
     return natural_key(fold_letters(whole), sorted_bytes_max) + '\0';
   }
-  // Navidrome sorts by the bytes of the first value, and only the sort tags without case.
+  // Navidrome sorts by the bytes of the first value, and ignores case only in the sort tags.
   const auto values = smart_values_in(field, whole, names(field));
   const auto first =
       (values.empty() ? std::string_view(whole) : values[0]).substr(0, 2 * sorted_bytes_max);

@@ -11,7 +11,7 @@
 
 namespace hearth::home {
 
-/// What a song, or all songs of an album or an artist, come to.
+/// The values of one song, or their totals over all songs of an album or an artist.
 struct SmartTotals {
   PersonalMarks marks = {};
   std::int64_t rated_at_ms = 0;
@@ -28,15 +28,15 @@ struct SmartSong {
   Slot slot;
   SmartDefaults defaults;
   std::uint64_t seed;
-  std::map<ItemId, SmartTotals>& groups;  ///< The albums and artists that have been added up.
+  std::map<ItemId, SmartTotals>& groups;  ///< Caches the totals of albums and artists.
 
-  /// Also of a number, and of a date in a tag.
+  /// Returns the field as text. This also works for a number, and for a date in a tag.
   [[nodiscard]] std::string text(const SmartField& field) const;
-  /// The tag that names each artist of the field by itself, if there is one.
+  /// Returns the multi-valued tag ("artists" or "albumartists") behind an artist field, if any.
   [[nodiscard]] std::string_view names(const SmartField& field) const;
-  /// Nothing for a number or a date that the song does not have.
+  /// Returns nothing if the song lacks that number or date.
   [[nodiscard]] std::optional<double> number(const SmartField& field) const;
-  /// Bytes that sort as the field does. No key is the start of another.
+  /// Returns bytes that sort as the field does. No key is a prefix of another.
   [[nodiscard]] std::string key(const SmartField& field) const;
 };
 

@@ -24,11 +24,11 @@ namespace hearth::home {
 
 namespace {
 
-/// A song that was played so shortly before the caller's last one is drawn seldom.
+/// A mix seldom picks a song that was played within this time before the caller's latest play.
 constexpr std::int64_t just_played_ms = std::int64_t{3} * 60 * 60 * 1000;
-/// Of more songs than this, a mix weighs only a random sample of about this size.
+/// If there are more candidates than this, a mix weighs only a random sample of about this size.
 constexpr double weighed_songs_max = 1500;
-/// A sample comes from about so many albums or more, however long they are.
+/// A sample is drawn from at least about this many albums, however long they are.
 constexpr double sampled_albums_min = 100;
 
 PersonalMarks marks_of_song(const LibraryItems& items, Slot song) {
@@ -43,10 +43,10 @@ bool is_song(const LibraryItems& items, Slot slot) {
          items.groups().group_of(slot) != no_slot;
 }
 
-/// The draws of one mix are independent of each other.
+/// Selects one of a mix's independent streams of random numbers.
 enum class DrawFor : std::uint8_t { order, sample };
 
-/// Above 0 and below 1. The steps are those of SplitMix64.
+/// Returns a pseudo-random number strictly between 0 and 1, computed with SplitMix64.
 double chance_of(const ItemId& id, std::uint32_t seed, DrawFor purpose) {
   const auto stream = (static_cast<std::uint64_t>(purpose) << 32U) + seed + 1;
   std::uint64_t bits = id_hash(id.view()) + stream * 0x9E3779B97F4A7C15U;
@@ -57,10 +57,10 @@ double chance_of(const ItemId& id, std::uint32_t seed, DrawFor purpose) {
 
 struct SongSample {
   std::vector<Slot> songs;
-  double share = 1;  ///< The chance that each song had to be among them.
+  double share = 1;  ///< The probability with which each song was sampled.
 };
 
-/// Draws by ids, so the sample does not depend on slots, which differ after a restart.
+/// Shrinks a large sample at random. It draws by id, because slots differ after a restart.
 void thin_out(const CatalogueStore& store, std::uint32_t seed, SongSample& sample) {
   if (const auto count = static_cast<double>(sample.songs.size()); count > 2 * weighed_songs_max) {
     const auto share = weighed_songs_max / count;
@@ -71,7 +71,7 @@ void thin_out(const CatalogueStore& store, std::uint32_t seed, SongSample& sampl
   }
 }
 
-/// The songs on `albums` that `accepts` takes: with a seed a sample of them, and otherwise all.
+/// Returns the songs on `albums` that pass `accepts`: a sample if there is a seed, and else all.
 template <class Accepts>
 SongSample songs_on(const LibraryItems& items, const std::vector<Slot>& albums,
                     std::optional<std::uint32_t> seed, Accepts accepts) {
@@ -97,8 +97,8 @@ SongSample songs_on(const LibraryItems& items, const std::vector<Slot>& albums,
   return sample;
 }
 
-/// A genre is matched by its name, because it may have more songs than a list holds. Returns
-/// nothing for the whole library, and for another container that is too large.
+/// Returns the songs of `like`, or nothing for the whole library or a container that is too large.
+/// A genre is matched by its name instead, because it may have more songs than a list holds.
 std::optional<std::vector<Slot>> songs_of(const LibraryItems& items, const ItemId& like,
                                           std::optional<std::uint32_t> seed) {
   if (const auto* genre = genre_with_id(items, like)) {
@@ -121,7 +121,7 @@ std::optional<std::vector<Slot>> songs_of(const LibraryItems& items, const ItemI
   return songs;
 }
 
-/// Kinship finds the songs that are close to some others, and tells how close.
+/// Kinship finds the songs that are related to a given set of songs, and scores how closely.
 class Kinship {
  public:
   Kinship(const LibraryItems& items, const std::vector<Slot>& songs)
@@ -158,7 +158,7 @@ class Kinship {
     neighbours_.erase(std::unique(neighbours_.begin(), neighbours_.end()), neighbours_.end());
   }
 
-  /// The kin by artist, by playlist and by genre. Each song is only in the first that it fits.
+  /// Samples the songs related by artist, by playlist and by genre, without overlap, in that order.
   [[nodiscard]] std::array<SongSample, 3> samples(std::uint32_t seed) {
     const auto by_artist = [this](Slot song) { return artists_.has(store_.at(song).artist); };
     const auto by_genre = [&](Slot song) {
@@ -173,7 +173,7 @@ class Kinship {
             songs_on(items_, albums_of(Collection::genre, genres_), seed, by_genre)};
   }
 
-  /// Zero: they have nothing in common. The years only tell kin apart.
+  /// Scores how related a song is, or returns zero. A similar year only doubles a nonzero score.
   [[nodiscard]] double of(Slot slot) {
     constexpr std::uint32_t period_years = 5;
     const auto& song = store_.at(slot);
@@ -208,10 +208,10 @@ class Kinship {
   TagNames genres_;
   std::set<std::uint32_t> years_;
   std::set<Slot> holders_;        ///< The artists and genres of the songs' albums.
-  std::vector<Slot> neighbours_;  ///< Sorted.
+  std::vector<Slot> neighbours_;  ///< The songs that share a playlist with them, sorted.
 };
 
-/// A song of one star is never drawn.
+/// Returns a song's weight in a mix, based on the caller's marks. One star gives zero.
 double liking_of(const PersonalMarks& marks, std::int64_t last_played_ms) {
   constexpr std::array<double, rating_max + 1> by_stars{1, 0, 0.3, 1, 2, 3};
   const bool is_just_played =
@@ -228,7 +228,7 @@ std::uint64_t top_score(const LibraryItems& items, Slot song) {
   return std::uint64_t{marks.play_count} * 20 + half_stars + (marks.favourite_at_ms != 0 ? 4 : 0);
 }
 
-/// The songs of the lowest keys.
+/// Returns at most `chosen_songs_max` songs, in ascending order of their keys.
 Refs first_songs(const CatalogueStore& store, std::vector<std::pair<double, Slot>> keyed) {
   const auto count = static_cast<std::ptrdiff_t>(std::min(keyed.size(), chosen_songs_max));
   std::ranges::partial_sort(keyed, keyed.begin() + count, [&store](const auto& a, const auto& b) {
@@ -253,8 +253,8 @@ OpenList open_view(const LibraryItems& items, View view) {
   return open_list(items, {Ref(Ref::Table::views, static_cast<Slot>(view))});
 }
 
-/// This is the weighted sampling of Efraimidis and Spirakis. A song of a sample also has the weight
-/// of those that were left out.
+/// This is the weighted sampling of Efraimidis and Spirakis. Each weight is divided by the sampling
+/// rate, so that a sampled song also represents the songs that were left out.
 Refs mixed_songs(const LibraryItems& items, const ItemId& like, std::uint32_t seed) {
   const auto& store = items.store();
   const auto history = open_view(items, View::history);

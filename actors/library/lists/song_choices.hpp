@@ -14,15 +14,14 @@ inline constexpr std::size_t chosen_songs_max = 500;
 /// rating and favourites.
 [[nodiscard]] ListSource top_source(const LibraryItems& items, const ItemId& like);
 
-/// Songs that share an artist, a genre or a playlist with those of `like`, in an order that `seed`
-/// draws. The closer and the better liked tend to come first. If there are none, any song will do.
+/// Songs that share an artist, a genre or a playlist with the songs of `like`, or else any songs,
+/// in a random order from `seed`. Closer and better liked songs tend to come first.
 [[nodiscard]] ListSource mix_source(const LibraryItems& items, const ItemId& like,
                                     std::uint32_t seed);
 
-/// Null unless `id` is that of a genre.
 [[nodiscard]] const LibraryGroup* genre_with_id(const LibraryItems& items, const ItemId& id);
 
-/// The stars that the caller gave, or else those of the file's tags.
+/// Returns the caller's rating in stars, or else the rating in the file's tags.
 [[nodiscard]] std::uint8_t stars_of(const LibraryItems& items, Ref ref);
 
 }  // namespace hearth::home

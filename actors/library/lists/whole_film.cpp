@@ -16,12 +16,12 @@ namespace hearth::home {
 
 namespace {
 
-/// Leaves most of a page of an answer to the other items.
+/// Limits the versions of one film, so that most of a page remains for other items.
 constexpr std::size_t versions_bytes_max = limits::list_bytes_max / 4;
 
 constexpr std::uint64_t sound_end_slack_ms = 100;
 
-/// FFmpeg joins files stream by stream, and decodes them all as it does the first.
+/// Whether two parts can be joined. FFmpeg decodes all parts with the parameters of the first.
 bool has_same_streams(const StoredEntry& one, const StoredEntry& other) {
   const auto picture = [](const StoredEntry& entry) {
     return std::tie(entry.container, entry.video_codec, entry.width, entry.height, entry.bit_depth);
@@ -77,7 +77,7 @@ std::string_view label_of_sound(const StoredEntry& sound, const StoredEntry& vid
   return stem.substr(std::min(end, stem.size()));
 }
 
-/// Returns the files that it has added. The sound of one part, or of another cut, does not fit.
+/// Adds external audio files as tracks and returns them. It skips any for one part or another cut.
 std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& parts, Item& item) {
   const auto& store = items.store();
   const auto& cards = items.index().cards();
@@ -93,7 +93,7 @@ std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& 
     if (!items.view().gives(slot) || std::ranges::count(cards.sounds_of(parts.back()), slot) == 0 ||
         (!has_own_name && longer_ms - shorter_ms > same_cut_slack_ms) ||
         details.sounds.size() == sounds_max ||
-        (details.sounds.empty() && !details.audio_codec.empty())) {  // It is yet to be read again.
+        (details.sounds.empty() && !details.audio_codec.empty())) {  // Not yet probed again.
       continue;
     }
     added.push_back(slot);
@@ -118,11 +118,12 @@ std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& 
   return added;
 }
 
-/// Returns the sound files. A later part stays the file that it is.
+/// Adds later parts and external audio to `item`, and returns the audio files. A later part is not
+/// joined with the others.
 std::vector<Slot> make_whole(const LibraryItems& items, Slot video, Item& item) {
   auto parts = joined_parts(items, video);
   if (parts.front() != video || !items.view().knows_cards()) {
-    // The position of a first part is that of the whole film.
+    // The first part stores the position in the whole film, which may lie beyond its own end.
     auto& position_ms = item.context.marks.position_ms;
     position_ms = parts.size() > 1 && position_ms >= item.duration_ms ? 0 : position_ms;
     parts = {video};
@@ -135,7 +136,7 @@ std::vector<Slot> make_whole(const LibraryItems& items, Slot video, Item& item) 
   return add_sound_files(items, parts, item);
 }
 
-/// It has its own position, by which a player tells the cut that was begun.
+/// Describes one version with its own resume position, so that a player knows which cut was begun.
 Item version_item(const LibraryItems& items, Slot video) {
   auto version = items.view().shown(video);
   make_whole(items, video, version);
@@ -161,7 +162,7 @@ StreamSource source_of_file(const CatalogueStore& store, Slot slot) {
   return source;
 }
 
-/// Adds the same track of a later part, unless the file of the first part is for the whole film.
+/// Adds the matching subtitle of a later part, unless the first subtitle file covers all parts.
 void add_subtitle_of_part(const CatalogueStore& store, Slot part, std::uint32_t track,
                           StreamSource& first) {
   const auto& wanted = first.item.details.subtitles.at(track);
@@ -184,8 +185,8 @@ void add_subtitle_of_part(const CatalogueStore& store, Slot part, std::uint32_t 
   }
 }
 
-/// If the timestamps jump inside a part, FFmpeg needs the stretches of all parts. The first of each
-/// begins at the byte zero.
+/// If timestamps jump inside a part, FFmpeg needs the continuous segments of all parts. The first
+/// segment of each part begins at byte zero.
 void list_stretches(StreamSource& source) {
   std::vector<RecordingPart> all;
   for (const auto& part : source.item.parts) {
@@ -261,7 +262,7 @@ void add_film_sources(const LibraryItems& items, Slot video, const Rendition& re
   auto film = source.item;
   const auto sounds = make_whole(items, video, film);
   const auto format = rendition.format;
-  // A sound file covers all parts, so its sound alone needs no other file.
+  // An external audio file covers all parts, so an audio-only rendition needs no other file.
   if ((format >= RenditionFormat::mp3 && format <= RenditionFormat::lpcm) ||
       format == RenditionFormat::flac) {
     const auto& tracks = film.details.sounds;
