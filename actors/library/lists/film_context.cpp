@@ -5,6 +5,7 @@
 #include "actors/library/entries/motion_photos.hpp"
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/lists/film_filter.hpp"
+#include "actors/library/lists/library_lists.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "actors/library/lists/whole_film.hpp"
 #include "actors/library/names/packed_credits.hpp"
@@ -42,7 +43,7 @@ void FilmDescriber::describe(Ref ref, Item& item) {
       (item.collection == Collection::series || item.collection == Collection::season)) {
     describe_group(ref.slot(), item);
   } else if (takes_film_filter(ref)) {
-    describe_film_filter(items_, ref, item.context.film);
+    describe_film_filter(items_, open_list(items_, {ref}), item.context.film);
   } else if (!ref.is_entry()) {
     return;
   } else if (item.kind == ItemKind::image) {

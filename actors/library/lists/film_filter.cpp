@@ -345,10 +345,7 @@ bool is_about_films(const FilmFilter& filter) {
          filter.person != 0;
 }
 
-OpenList open_filtered_list(const LibraryItems& items, const ListChoice& choice) {
-  auto unfiltered = choice;
-  unfiltered.filter = {};
-  const auto whole = open_list(items, unfiltered);
+OpenList filtered_list(const LibraryItems& items, const OpenList& whole, const ListChoice& choice) {
   const auto& wanted = choice.filter;
   auto list = whole;
   list.source.contains = {};
@@ -369,11 +366,8 @@ OpenList open_filtered_list(const LibraryItems& items, const ListChoice& choice)
   return list;
 }
 
-OpenList open_shuffled_list(const LibraryItems& items, const ListChoice& choice) {
-  auto ordered = choice;
-  ordered.shuffles = false;
-  const auto whole = open_list(items, ordered);
-  const auto shuffled = [whole, seed = choice.seed] {
+OpenList shuffled_list(const OpenList& whole, std::uint32_t seed) {
+  const auto shuffled = [whole, seed] {
     auto refs = whole.sorted();
     std::uint64_t drawn = seed;
     for (std::size_t at = 1; at < refs.size(); ++at) {
@@ -386,18 +380,17 @@ OpenList open_shuffled_list(const LibraryItems& items, const ListChoice& choice)
   // A seed is used only once, so the list is not cached, where it would evict useful ones.
   return {.source = {shuffled, {}, {}, {}, prepare},
           .cached = std::make_shared<SortedList>(),
-          .name = whole.name + " shuffled " + std::to_string(choice.seed) + " ",
+          .name = whole.name + " shuffled " + std::to_string(seed) + " ",
           .is_sequence = true};
 }
 
-void describe_film_filter(const LibraryItems& items, Ref view, FilmContext& context) {
+void describe_film_filter(const LibraryItems& items, const OpenList& view, FilmContext& context) {
   FacetTally genres;
   FacetTally collections;
   FacetTally age_ratings;
   std::map<std::uint32_t, std::uint32_t> years;
   FilmCredits buffer;
-  const auto list = open_list(items, {view});
-  for (const auto ref : list.members()) {
+  for (const auto ref : view.members()) {
     const auto names = genres_in(items.store().text(genre_tag_of(items, ref)));
     for (const auto name : std::set(names.begin(), names.end())) {
       genres.add(name);

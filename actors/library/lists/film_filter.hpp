@@ -1,7 +1,7 @@
 #pragma once
 // Lists that are made from another list, by a filter or by shuffling.
 
-#include "actors/library/lists/library_lists.hpp"
+#include "actors/library/lists/library_items.hpp"
 #include "messages/home/selection.hpp"
 
 namespace hearth::home {
@@ -21,12 +21,13 @@ void keep_wanted(const LibraryItems& items, const ListChoice& choice, Refs& refs
 /// Whether `filter` has a condition that applies only to films, and not just bounds on names.
 [[nodiscard]] bool is_about_films(const FilmFilter& filter);
 
-/// The members of the chosen list that pass `choice.filter`, in the same order.
-[[nodiscard]] OpenList open_filtered_list(const LibraryItems& items, const ListChoice& choice);
-/// The members of the chosen list, in an order that `choice.seed` decides.
-[[nodiscard]] OpenList open_shuffled_list(const LibraryItems& items, const ListChoice& choice);
+/// The members of `whole` that pass `choice.filter`, in the same order.
+[[nodiscard]] OpenList filtered_list(const LibraryItems& items, const OpenList& whole,
+                                     const ListChoice& choice);
+/// The members of `whole`, in an order that `seed` decides.
+[[nodiscard]] OpenList shuffled_list(const OpenList& whole, std::uint32_t seed);
 
-/// Lists the genres, collections, years and age ratings in `view`, which must accept a film filter.
-void describe_film_filter(const LibraryItems& items, Ref view, FilmContext& context);
+/// Lists the genres, collections, years and age ratings in a view that accepts a film filter.
+void describe_film_filter(const LibraryItems& items, const OpenList& view, FilmContext& context);
 
 }  // namespace hearth::home

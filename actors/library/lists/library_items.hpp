@@ -3,8 +3,11 @@
 #include "actors/library/indexes/library_view.hpp"
 #include "actors/library/indexes/scope_index.hpp"
 #include "actors/library/indexes/sorted_list.hpp"
+#include "messages/home/list_options.hpp"
 
+#include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace hearth::home {
@@ -48,6 +51,41 @@ class LibraryItems {
  private:
   const LibraryView& view_;
   ScopeIndex& index_;
+};
+
+/// Whether personal lists include their deleted items. See `ListOptions`.
+enum class Missing : std::uint8_t { hidden, shown, exported };
+
+/// Selects a list and its order.
+struct ListChoice {
+  Ref container;
+  std::vector<SortKey> sort = {};
+  bool is_recursive = false;  ///< Lists everything below a folder or the root.
+  /// Whether a folder is sorted by track number. Without a value, the folder's content decides.
+  std::optional<bool> by_track = {};
+  Missing missing = Missing::hidden;
+  // The remaining fields are copied from `ListOptions`.
+  ItemId subject = {};
+  bool only_music = false;
+  bool only_photo_folders = false;
+  std::uint32_t seed = 0;
+  FilmFilter filter = {};
+  bool shuffles = false;
+  bool continues = false;
+  std::shared_ptr<const Selection> selection = {};
+};
+
+/// A list with its cache entry. It refers to the `LibraryItems` that it was opened with.
+struct OpenList {
+  ListSource source;
+  std::shared_ptr<SortedList> cached;
+  std::string name;  ///< The cache key in the scope. A personal list's starts with the account.
+  bool is_sequence = false;  ///< It may have repeats, so a key does not identify a position.
+  bool by_track = false;
+
+  [[nodiscard]] const Refs& members() const { return cached->members(source); }
+  [[nodiscard]] const Refs& sorted() const { return cached->sorted(source); }
+  [[nodiscard]] bool advance(WorkBudget& budget) const { return cached->advance(source, budget); }
 };
 
 }  // namespace hearth::home

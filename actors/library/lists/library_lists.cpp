@@ -419,7 +419,9 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
     return open_continue_list(items, choice.only_music);
   }
   if (choice.shuffles) {
-    return open_shuffled_list(items, choice);
+    auto ordered = choice;
+    ordered.shuffles = false;
+    return shuffled_list(open_list(items, ordered), choice.seed);
   }
   if (choice.selection) {
     return open_selected_list(items, choice);
@@ -428,7 +430,9 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
     return open_music_list(items, choice);
   }
   if (choice.filter != FilmFilter{}) {
-    return open_filtered_list(items, choice);
+    auto unfiltered = choice;
+    unfiltered.filter = {};
+    return filtered_list(items, open_list(items, unfiltered), choice);
   }
   const auto container = choice.container;
   const auto& view = items.view();
