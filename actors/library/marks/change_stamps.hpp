@@ -13,7 +13,7 @@ namespace hearth::home {
 class ChangeStamps {
  public:
   void add(const std::vector<ChangeStamp>& stamps);
-  /// Null if that aspect of `subject` has not changed as far as is remembered.
+  /// Returns null if no change to that aspect of `subject` is remembered.
   [[nodiscard]] const ChangeStamp* find(MarkAspect aspect, const ItemId& subject) const;
   [[nodiscard]] std::vector<ChangeStamp> all() const;
 

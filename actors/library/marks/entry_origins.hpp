@@ -1,5 +1,5 @@
 #pragma once
-// Keeps `Playlist::origins` beside the entries.
+// Keeps `Playlist::origins`, which says how each entry came to its file, in step with the entries.
 
 #include "messages/home/personal_events.hpp"
 
@@ -13,16 +13,16 @@ namespace hearth::home {
 [[nodiscard]] EntryOrigin origin_at(const Playlist& playlist, std::size_t entry);
 void set_origin(Playlist& playlist, std::size_t entry, const EntryOrigin& origin);
 
-/// The origin of an entry after `relink`, which makes the account's `revision`.
+/// Returns an entry's origin after `relink`. `revision` is the account's revision after it.
 [[nodiscard]] EntryOrigin origin_after(EntryOrigin origin, const Relink& relink,
                                        std::uint64_t revision);
 
-/// `relinks` are by their former ids.
+/// Points the entries at their new files. `relinks` is keyed by `Relink::from`.
 void relink_entries(Playlist& playlist, const std::map<ItemId, Relink>& relinks,
                     std::uint64_t revision);
 
-/// An edit that moves an entry, or removes others, leaves it its origin. Only an entry that the
-/// edit adds is its owner's choice.
+/// Sets the playlist's entries to `items`. An entry that was already there keeps its origin, even
+/// at another position. A new entry gets the default origin: its owner chose the file.
 void replace_entries(Playlist& playlist, std::vector<ItemId> items);
 
 }  // namespace hearth::home

@@ -7,21 +7,21 @@
 
 namespace hearth::home {
 
-/// KnownItems holds the last description of each item that personal data refers to, so that it
-/// outlives its file. It is stored as rows, whose changes the owner collects with `take_rows`.
+/// KnownItems keeps the last metadata of each item that personal data refers to, even after its
+/// file is deleted. It is stored as rows of the log, which the caller collects with `take_rows`.
 class KnownItems {
  public:
-  /// What `put` and the writing of its row cost a `WorkBudget`.
+  /// The cost of one `put`, including the write of its row, in units of a `WorkBudget`.
   static constexpr std::size_t put_units = 25;
 
-  /// Reads the rows, unless a saved index has brought many. Errors: those of the log and the codec.
+  /// Loads the rows, unless the saved index already gave many items. Returns log and codec errors.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, storage::StreamId stream);
   [[nodiscard]] const CatalogueStore& store() const { return store_; }
-  /// For the saved index alone.
+  /// Gives write access to the store, only for saving and loading the index file.
   [[nodiscard]] CatalogueStore& image() { return store_; }
   [[nodiscard]] bool is_written() const { return changed_.empty(); }
 
-  /// Keeps only those fields of `entry` that tell what it is.
+  /// Stores the fields of `entry` that identify the item, and drops the rest, such as its cover.
   void put(CatalogueEntry entry);
   void erase(const ItemId& id);
   [[nodiscard]] std::vector<storage::Row> take_rows();
@@ -31,7 +31,7 @@ class KnownItems {
   std::vector<ItemId> changed_;
 };
 
-/// The id that an item gets when its file is overwritten with something else.
+/// Returns a new id for the old content of a file that was overwritten with other content.
 [[nodiscard]] ItemId overwritten_id(const Item& item);
 
 }  // namespace hearth::home

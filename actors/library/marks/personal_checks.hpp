@@ -1,5 +1,5 @@
 #pragma once
-// The checks of what a command states, which a protocol may make before it sends one.
+// Validates the arguments of commands. A protocol may call these before it sends a command.
 
 #include "messages/base/result.hpp"
 #include "messages/home/personal_messages.hpp"
@@ -8,7 +8,7 @@
 
 namespace hearth::home {
 
-/// Error: `value_invalid`.
+/// Fails with `value_invalid` if the comment or the rules are too long or malformed.
 [[nodiscard]] Result<void> check_edit(const PlaylistEdit& edit);
 [[nodiscard]] Result<void> check_rating(std::uint32_t stars);
 [[nodiscard]] Result<void> check_languages(const Languages& languages);

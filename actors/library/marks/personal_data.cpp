@@ -213,7 +213,7 @@ struct PersonalData::Replay {
   void operator()(const RemoveFavourite& /*command*/) const {
     data.marks_[subject].favourite_at_ms = 0;
   }
-  /// A play that is reported late leaves alone what has been recorded since.
+  /// A play that is reported late is counted, but does not overwrite a newer position or date.
   void operator()(const CountPlay& play) const {
     auto& marks = data.marks_[subject];
     ++marks.play_count;
@@ -254,7 +254,7 @@ struct PersonalData::Replay {
     data.queue_ = {queue.items, queue.index, queue.position_ms, at_ms, queue.app, queue.list};
   }
 
-  // No record has these. They are stored as what they leave: see change_records.cpp.
+  // These commands are never logged. change_records.cpp logs their results instead.
   void operator()(const ImportCommand auto& /*command*/) const {}
   void operator()(const OneOf<SetRating, SetWatched, SetUnwatched, RestoreProgress, HideSeries,
                               UnhideSeries, UndoChange, ForgetHistory, SetLanguages> auto&) const {}
@@ -262,7 +262,7 @@ struct PersonalData::Replay {
   void store(Playlist edited, const PlaylistEdit& edit, bool is_dated = true) const {
     auto& stored = data.playlists_[subject];
     apply_edit(edited, edit);
-    // Apps compare these times in seconds, so each is in a later one, whatever the clock says.
+    // Apps compare this time in whole seconds, so each edit must advance it to a later second.
     if (is_dated && edited != stored) {
       const auto last_s = std::max(stored.changed_at_ms, stored.created_at_ms) / 1000;
       edited.changed_at_ms = std::max(at_ms, (last_s + 1) * 1000);
@@ -310,7 +310,7 @@ void PersonalData::apply(const PersonalChanged& event) {
     return;
   }
   taste_revision_ = ++revision_;
-  if (replaces(event) && !event.change.id.is_zero()) {  // The home's own records have no id.
+  if (replaces(event) && !event.change.id.is_zero()) {  // Internal records have no change id.
     remember(event.change.id);
   }
   if (event.languages) {

@@ -24,7 +24,7 @@ class PersonalData {
   /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
   [[nodiscard]] Result<void> check(const PersonalChange& change) const;
   [[nodiscard]] Result<void> check(const PersonalChanged& event) const;
-  /// Precondition: `check` has passed. Relinks need none.
+  /// Precondition: `check` has passed. A record that only holds relinks needs no check.
   void apply(const PersonalChange& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
@@ -39,13 +39,13 @@ class PersonalData {
   [[nodiscard]] const ChangeStamps& stamps() const { return stamps_; }
   [[nodiscard]] const SuccessionTable& successions() const { return successions_; }
   [[nodiscard]] const PersonalHistory& history() const { return history_; }
-  /// Empty for an item without any.
+  /// Returns default marks if the item has none.
   [[nodiscard]] PersonalMarks marks_of(const ItemId& id) const;
-  /// See `PersonalAccount`.
+  /// False if a release before 0.6 wrote a snapshot, which lost the origins of playlist entries.
   [[nodiscard]] bool has_all_origins() const { return has_all_origins_; }
   /// The number of changes so far, except positions, which change all the time during playback.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
-  /// The `revision` after the last change of what the rules of smart playlists can read.
+  /// The value of `revision` after the last change that can affect a smart playlist's result.
   [[nodiscard]] std::uint64_t taste_revision() const { return taste_revision_; }
 
  private:
@@ -72,8 +72,8 @@ class PersonalData {
 /// caller cannot choose the id of something else.
 [[nodiscard]] ItemId subject_of(const PersonalChange& change);
 
-/// The earlier favourite, the later position and the present rating count. The caller decides on
-/// the play count.
+/// Merges `other` into `marks`. The earlier favourite date and the later played position win, and a
+/// rating in `marks` is kept. The play count is set to `play_count`.
 void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t play_count);
 
 }  // namespace hearth::home

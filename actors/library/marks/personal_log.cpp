@@ -28,7 +28,7 @@ std::uint64_t stamp_after(std::uint64_t stamp, const storage::Append& append) {
 
 }  // namespace
 
-/// The sequence counts too, because an earlier release adds records and leaves the row alone.
+/// The last sequence number is hashed in, because older releases append without updating the row.
 Result<std::uint64_t> PersonalLog::stamp_in(const storage::LogReader& log) {
   const auto row = log.row(stream, personal_stamp_key);
   const auto last = row ? log.last_sequence(stream) : row.error();
@@ -87,7 +87,8 @@ void PersonalLog::add(const PersonalChanged& event) {
 
 storage::Append PersonalLog::take_append(std::vector<storage::Row> rows) {
   if (std::exchange(holds_migrated_, false)) {
-    add({.change = neutral_change(), .replaced = {MarkedItem{}}});  // A snapshot needs a record.
+    // A snapshot is written only with a record, so add one that changes nothing.
+    add({.change = neutral_change(), .replaced = {MarkedItem{}}});
     bytes_since_snapshot_ = personal_snapshot_after_bytes;
   }
   storage::Append append{stream, 0, std::exchange(unwritten_, {}), std::move(rows), {}, 0};

@@ -23,14 +23,14 @@ class PersonalLog {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const Migration& migrate = {});
   [[nodiscard]] const PersonalData& of(const AccountId& account) const;
   [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const { return accounts_; }
-  /// Applies a change. Precondition: as for `PersonalData::apply`.
+  /// Precondition: as for `PersonalData::apply`.
   void add(const PersonalChanged& event);
-  /// Returns what makes the changes since the last call durable, together with `rows`.
+  /// Returns the append that persists all changes since the last call, together with `rows`.
   [[nodiscard]] storage::Append take_append(std::vector<storage::Row> rows = {});
 
-  /// A hash of all appends so far, by which a saved index knows that it still fits.
+  /// A running hash of all appends. A saved index is valid only while its stamp equals this one.
   [[nodiscard]] std::uint64_t stamp() const { return stamp_; }
-  /// The same of what is stored. Errors: those of the log.
+  /// Reads the value of `stamp` from a stored log, without recovering it.
   [[nodiscard]] static Result<std::uint64_t> stamp_in(const storage::LogReader& log);
 
  private:
@@ -42,7 +42,7 @@ class PersonalLog {
   storage::Sequence snapshot_at_ = 0;
   std::uint64_t stamp_ = 0;
   std::size_t bytes_since_snapshot_ = 0;
-  bool holds_migrated_ = false;  ///< Only a snapshot keeps the result of a `Migration`.
+  bool holds_migrated_ = false;  ///< A `Migration` rewrote a record, so a snapshot is due.
   bool holds_erased_ = false;    ///< The log has records of data that has been erased since.
 };
 

@@ -19,7 +19,7 @@ struct NamedSmartField {
   SmartField field;
 };
 
-/// The fields beside `text_tags`, by Navidrome's names.
+/// The fields that rules can use besides the tags in `text_tags`, under Navidrome's names.
 constexpr NamedSmartField smart_fields[] = {
     {"title", {SmartSource::title}},
     {"artist", {SmartSource::artist}},
@@ -85,7 +85,7 @@ constexpr NamedSmartField smart_fields[] = {
     {"mbz_release_group_id", {.tag = "musicbrainz_releasegroupid"}},
 };
 
-/// The names that mean another field in Navidrome.
+/// With Navidrome's defaults, these entries override Hearth's fields of the same name.
 constexpr NamedSmartField navidrome_fields[] = {
     {"year", {SmartSource::tag, SmartType::number, "date"}},
     {"movement", {.tag = "movementnumber"}},
@@ -166,7 +166,7 @@ std::vector<std::string_view> smart_values_in(const SmartField& field, std::stri
   }
   auto people = split_tag(text, {";"});
   for (const auto name : split_tag(text, {";", "/"})) {
-    people.push_back(name.substr(0, name.find(" (")));  // Without a performer's instrument.
+    people.push_back(name.substr(0, name.find(" (")));  // Drops a suffix such as " (piano)".
   }
   return people;
 }

@@ -1,5 +1,4 @@
 #pragma once
-// The fields that the rules of a smart playlist can read.
 
 #include <cstdint>
 #include <optional>
@@ -8,8 +7,8 @@
 
 namespace hearth::home {
 
-/// Whose defaults rules follow where the two differ. docs/dev/formats/smart_playlists.md has the
-/// differences.
+/// Selects Hearth's or Navidrome's interpretation of smart playlist rules where the two differ.
+/// docs/dev/formats/smart_playlists.md lists the differences.
 enum class SmartDefaults : std::uint8_t { hearth, navidrome };
 
 /// Where the value of a field comes from.
@@ -56,7 +55,7 @@ enum class SmartType : std::uint8_t { text, number, date };
 /// What a field describes: the song, its album or its first artist.
 enum class SmartSubject : std::uint8_t { song, album, artist };
 
-/// What a field's value is made of. Albums and artists have all but those of the first kind.
+/// What a field is computed from. `files` and `marks` fields also exist for albums and artists.
 enum class SmartBasis : std::uint8_t { song, files, marks };
 
 struct SmartField {
@@ -76,19 +75,19 @@ inline constexpr double smart_day_ms = 86'400'000;
 
 /// SmartDate is a date such as "2020", "2020-09" or "2020-09-13" in UTC.
 struct SmartDate {
-  /// In the order of their texts, which is how Navidrome compares dates that start together.
+  /// Ordered as the date strings sort, which is how Navidrome compares dates with the same start.
   enum class Precision : std::uint8_t { year, month, day, time };
 
   double start_ms = 0;
   Precision precision = Precision::day;
 
-  /// A time is ignored.
+  /// Ignores a time of day after the date.
   [[nodiscard]] static std::optional<SmartDate> parse(std::string_view text);
   /// The number that rules compare: its start, with a millisecond more for each step of precision.
   [[nodiscard]] double rank() const { return start_ms + static_cast<int>(precision); }
 };
 
-/// The single values of a text field. `names` is what `SmartSong::names` gives.
+/// Splits a field's `text` into its values, such as artists. `names` is from `SmartSong::names`.
 [[nodiscard]] std::vector<std::string_view> smart_values_in(const SmartField& field,
                                                             std::string_view text,
                                                             std::string_view names);

@@ -74,7 +74,7 @@ std::optional<double> smart_number_of(const RuleJson& value) {
   return is_number && std::isfinite(number) ? std::optional(number) : std::nullopt;
 }
 
-/// The value as JSON for a message, which is cut between two characters if it is long.
+/// Formats `value` as JSON for an error message. A long text is cut at a character boundary.
 std::string smart_quoted(const RuleJson& value) {
   const auto text = input::dump_json(value);
   std::size_t end = 120;
@@ -84,7 +84,7 @@ std::string smart_quoted(const RuleJson& value) {
   return end < text.size() ? text.substr(0, end) + "..." : text;
 }
 
-/// SmartRuleReader reads one document, and keeps its first mistake.
+/// SmartRuleReader parses one JSON document of rules, and reports the first error in it.
 class SmartRuleReader {
  public:
   Result<SmartRules> read(const RuleJson& json, SmartDefaults defaults) {
@@ -188,8 +188,8 @@ class SmartRuleReader {
     expect(rules_.sort.size() <= smart_sort_max, "sort by at most 16 fields");
   }
 
-  /// Returns the first and the last number that `value` stands for. A date is a whole day, except
-  /// where Navidrome compares it as a text: there, any time of a day comes after that day.
+  /// Returns the inclusive range of numbers that `value` stands for. A date covers its whole day,
+  /// except where Navidrome compares dates as strings, so that any time sorts after its bare date.
   std::pair<double, double> read_span(const SmartField& field, SmartBound bound,
                                       const RuleJson& value) {
     const bool is_date = field.type == SmartType::date;
@@ -337,7 +337,7 @@ class SmartRuleReader {
   bool has_skipped_sort_ = false;
 };
 
-/// The ends of lines stay, so that a syntax error has its true line.
+/// Strips comments but keeps their newlines, so that syntax errors report the right line.
 std::string without_json_comments(std::string_view text) {
   std::string kept;
   bool is_quoted = false;

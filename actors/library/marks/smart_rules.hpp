@@ -16,21 +16,21 @@ namespace hearth::home {
 
 inline constexpr std::size_t smart_file_bytes_max = std::size_t{128} << 10U;
 
-/// Whether the byte continues a character.
+/// Whether `byte` is a UTF-8 continuation byte.
 [[nodiscard]] constexpr bool is_utf8_tail(char byte) {
   return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
 }
 
 enum class SmartTest : std::uint8_t {
-  all,          ///< `parts`
-  any,          ///< `parts`
-  equals,       ///< `text`
-  contains,     ///< `text`
-  starts_with,  ///< `text`
-  ends_with,    ///< `text`
-  like,         ///< `text` has the wildcards of SQL.
-  between,      ///< `low` and `high`, which are included
-  in_last,      ///< `low` milliseconds
+  all,          ///< All of `SmartRule::parts` match.
+  any,          ///< At least one of `SmartRule::parts` matches.
+  equals,       ///< The field equals `SmartRule::text`.
+  contains,     ///< The field contains `SmartRule::text`.
+  starts_with,  ///< The field starts with `SmartRule::text`.
+  ends_with,    ///< The field ends with `SmartRule::text`.
+  like,         ///< The field matches `SmartRule::text`, which is a pattern of SQL's LIKE.
+  between,      ///< The field is between `SmartRule::low` and `high`, inclusive.
+  in_last,      ///< The date is within the last `SmartRule::low` milliseconds.
   is_present,
   in_playlist,
 };
@@ -38,8 +38,8 @@ enum class SmartTest : std::uint8_t {
 struct SmartRule {
   SmartTest test = SmartTest::all;
   bool is_negated = false;
-  std::size_t index = 0;  ///< In `SmartRules::fields`, or for `in_playlist` in its `references`.
-  std::string text = {};  ///< Folded by `fold_letters`.
+  std::size_t index = 0;  ///< Indexes `SmartRules::fields`, or `references` for `in_playlist`.
+  std::string text = {};  ///< The operand, normalised by `fold_letters`.
   double low = 0;
   double high = 0;
   std::vector<SmartRule> parts = {};
@@ -52,27 +52,27 @@ struct SmartOrder {
 
 /// How a rule names another playlist.
 struct SmartReference {
-  std::string text = {};    ///< Its id, name or path.
-  std::string quoted = {};  ///< The same for a message.
+  std::string text = {};    ///< The playlist's id, name or path.
+  std::string quoted = {};  ///< `text` as quoted in error messages.
   bool is_path = false;
 };
 
 struct SmartRules {
   SmartRule root = {};
   SmartDefaults defaults = SmartDefaults::hearth;
-  std::vector<SmartField> fields = {};  ///< Those of the conditions, each once.
+  std::vector<SmartField> fields = {};  ///< The distinct fields that the conditions read.
   std::vector<SmartReference> references = {};
   std::vector<SmartOrder> sort = {};
   std::uint32_t offset = 0;
-  std::uint32_t limit = 0;  ///< Zero: none.
+  std::uint32_t limit = 0;  ///< The maximum number of songs, or zero for no limit.
   std::uint32_t limit_percent = 0;
   std::uint32_t conditions = 0;
   double media_folder_max = 0;  ///< The highest `library_id` that a condition asks for.
   bool is_personal = false;     ///< The result depends on somebody's marks.
-  bool is_timed = false;        ///< It depends on the time.
-  bool reads_groups = false;    ///< It depends on albums or artists.
-  std::string comment = {};     ///< As a file states it.
-  std::string warning = {};     ///< What is not followed as it is written, and the remedy.
+  bool is_timed = false;        ///< The result depends on the current time.
+  bool reads_groups = false;    ///< The rules read fields of albums or artists.
+  std::string comment = {};     ///< The "comment" member of the JSON.
+  std::string warning = {};     ///< Tells the user which part is ignored, and how to correct it.
 };
 
 /// The rules follow Navidrome's defaults if `defaults` or their own member "defaults" says so.
@@ -81,12 +81,12 @@ struct SmartRules {
                                                    SmartDefaults defaults = SmartDefaults::hearth);
 
 struct SmartFile {
-  std::string json;  ///< Printable ASCII without spaces. Its rules may be wrong.
+  std::string json;  ///< The file as printable ASCII without spaces. Its rules are not validated.
   std::string name;
 };
 
-/// Reads an .nsp file, which may have comments.
-/// Error: `value_invalid` unless it is a JSON object. The detail lacks a subject.
+/// Parses an .nsp file, which may have comments. Fails with `value_invalid` unless it is a JSON
+/// object. The error's text reads "is no ...", so the caller puts the file's name before it.
 [[nodiscard]] Result<SmartFile> read_smart_file(std::string_view text);
 
 }  // namespace hearth::home

@@ -10,20 +10,20 @@
 
 namespace hearth::home {
 
-/// SuccessionTable holds the moves of one account's marks that can still be taken back. A chain of
-/// them has rising revisions, so a walk along it ends.
+/// SuccessionTable records how an account's marks moved from old files to their replacements
+/// (heirs), so that a move can be undone. Revisions rise along a chain, so it has no cycle.
 class SuccessionTable {
  public:
-  /// One without heirs removes that of its former item.
+  /// Stores `succession` under its former item. If it has no heirs, that item's record is erased.
   void put(const Succession& succession);
-  /// Gives an item another id, as a former item and as an heir.
+  /// Replaces the id `from` with `to` wherever it is a former item or an heir.
   void rename(const ItemId& from, const ItemId& to);
 
   [[nodiscard]] const std::map<ItemId, Succession>& all() const { return by_former_; }
-  /// Null unless the item has left its marks to others, later than at the revision `after`.
+  /// Returns the move of marks away from `former`, or null if none is newer than revision `after`.
   [[nodiscard]] const Succession* find(const ItemId& former, std::uint64_t after = 0) const;
   [[nodiscard]] std::vector<const Succession*> to(const ItemId& heir) const;
-  /// Whether a guess between those two revisions has brought marks to `heir`, also through others.
+  /// Whether marks reached `heir`, even indirectly, by a guessed match between the two revisions.
   [[nodiscard]] bool has_guessed(const ItemId& heir, std::uint64_t after,
                                  std::uint64_t before = UINT64_MAX) const;
 
