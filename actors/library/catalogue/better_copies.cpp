@@ -24,7 +24,7 @@ std::uint64_t recording_hash(const CatalogueStore& store, Slot slot) {
     return 0;
   }
   const auto& entry = store.at(slot);
-  // Only in the same folder does whoever sees the copy know of the older file too.
+  // The folder is hashed in, because a user who sees only another folder never saw the older file.
   const auto place =
       stable_hash(store.text(entry.directory), stable_hash(store.text(entry.folder)));
   if (const auto work = work_of(store, LibraryScope::all(), entry); work.name != 0) {
@@ -37,7 +37,7 @@ std::uint64_t recording_hash(const CatalogueStore& store, Slot slot) {
 }
 
 std::vector<Slot> later_copies(const CatalogueStore& store, const std::vector<Slot>& deleted) {
-  // Numbers rule nearly all files out without a look at their texts.
+  // Track numbers and durations rule out nearly all files without comparing any strings.
   std::unordered_map<std::uint64_t, std::int64_t> dates;
   const auto shape = [](const StoredEntry& entry, std::uint64_t shift) {
     const std::uint64_t step_s = entry.kind == ItemKind::video ? 300 : 5;

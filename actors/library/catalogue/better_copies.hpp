@@ -1,5 +1,5 @@
 #pragma once
-// A file that replaces another copy of its song or film in its folder is not new to the library.
+// A file that replaces a copy of the same song or film in its folder inherits its added date.
 
 #include "actors/library/entries/catalogue_store.hpp"
 
@@ -10,16 +10,16 @@ namespace hearth::home {
 
 class MoveTracker;
 
-/// The value for `GoneItem::recording`. It is stored, so after a change the files that are gone
-/// by then no longer pass on their dates.
+/// Hashes what copies of one recording share, for `GoneItem::recording`. The value is stored, so
+/// changing this function stops files that were deleted earlier from passing on their added dates.
 [[nodiscard]] std::uint64_t recording_hash(const CatalogueStore& store, Slot slot);
 
-/// The files that may be later copies of the `deleted` ones. Call it before those are removed.
+/// Returns the files that may be newer copies of the `deleted` ones. Call it before their removal.
 [[nodiscard]] std::vector<Slot> later_copies(const CatalogueStore& store,
                                              const std::vector<Slot>& deleted);
 
-/// Those of `files` that replace an older one which is gone, each with that one's date. A file that
-/// `moves` is about to find elsewhere is not gone.
+/// Returns the entries of `files` that replace an older, deleted copy, each with that copy's added
+/// date. A file that `moves` is about to find elsewhere does not count as deleted.
 [[nodiscard]] std::vector<CatalogueEntry> backdated_copies(const CatalogueStore& store,
                                                            const std::vector<Slot>& files,
                                                            const MoveTracker& moves);

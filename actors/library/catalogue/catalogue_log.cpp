@@ -13,8 +13,8 @@ namespace hearth::home {
 
 namespace {
 
-/// The snapshot that says that the rows are valid. Its length is no multiple of 8, so a version
-/// that expects a Cap'n Proto message there refuses to start.
+/// The content of the snapshot that marks the rows as valid. Its length is no multiple of 8, so a
+/// release that expects a Cap'n Proto message there refuses to start.
 constexpr std::string_view rows_marker = "hearth catalogue rows 1";
 constexpr std::string_view any_rows_marker = "hearth catalogue ";
 static_assert(rows_marker.size() % 8 != 0);
@@ -27,7 +27,7 @@ std::string key_with(std::string_view prefix, const ItemId& id) {
   return key;
 }
 
-/// A folder's files are neighbours, which makes loading them much faster.
+/// The key starts with the parent, so a folder's files are adjacent and load much faster.
 std::string entry_row_key(const ItemId& parent, const ItemId& id) {
   return key_with(key_with("e", parent), id);
 }
@@ -143,8 +143,8 @@ bool CatalogueLog::catch_up(const storage::LogReader& log, const Position& posit
     catalogue.apply(event.value());
     return {};
   };
-  // Reading the rows of a large catalogue would double the start. The daily backup and compactions
-  // find damage in them, and a repair removes the saved index.
+  // Reading the rows of a large catalogue would double the startup time. The daily backup and
+  // compactions find damage in them instead, and a repair removes the saved index.
   constexpr std::size_t compared_entries_max = 20'000;
   const auto& store = catalogue.store();
   if (!log.replay(stream, position.sequence - 1, take) || reached.sequence == 0 ||

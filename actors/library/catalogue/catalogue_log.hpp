@@ -19,9 +19,9 @@ class CatalogueLog {
  public:
   static constexpr storage::StreamId stream{1};
 
-  /// A place in the log's history. A log that was restored and then went on has other records.
+  /// A position in the log. The checksum detects a log that was restored from backup and diverged.
   struct Position {
-    storage::Sequence sequence = 0;  ///< Zero: it is not known.
+    storage::Sequence sequence = 0;  ///< Zero if the position is unknown.
     std::uint32_t record_checksum = 0;
     friend bool operator==(const Position&, const Position&) = default;
   };
@@ -31,9 +31,9 @@ class CatalogueLog {
 
   /// Fills an empty `catalogue`. Errors: those of the log and of the codecs, `format_newer`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, CatalogueMachine& catalogue);
-  /// As `recover`, for a `catalogue` that stands at `position`: applies the later events, and
-  /// leaves their changes in it. False: the log does not lead from there to its rows, or is
-  /// damaged.
+  /// Applies the events after `position` to a `catalogue` that is at that position, and leaves them
+  /// for `take_changes`. Returns false if the log is damaged, lacks that position, or the result
+  /// disagrees with the stored rows.
   [[nodiscard]] bool catch_up(const storage::LogReader& log, const Position& position,
                               CatalogueMachine& catalogue);
   [[nodiscard]] Position position() const { return position_; }
@@ -49,7 +49,7 @@ class CatalogueLog {
   std::uint64_t trim_after_;
   storage::Sequence sequence_ = 0;
   Position position_;
-  storage::Sequence marker_at_ = 0;  ///< Zero: the log has no valid rows yet.
+  storage::Sequence marker_at_ = 0;  ///< The last snapshot's sequence, or zero without valid rows.
   std::set<std::string> leftovers_;  ///< The row keys that an interrupted conversion wrote.
 };
 

@@ -11,7 +11,7 @@ namespace hearth::home {
 /// added. Beyond 20,000 files every change counts by itself.
 class ChangeTally {
  public:
-  /// Notes that an item was added, changed or removed.
+  /// Counts one change. The flags say whether the item was in the library before and after it.
   void note(const ItemId& id, bool was_listed, bool is_listed) {
     if (const auto found = was_listed_.find(id); found != was_listed_.end()) {
       --count(found->second, was_listed);
@@ -37,7 +37,7 @@ class ChangeTally {
     return is_listed ? added_ : short_lived_;
   }
 
-  std::map<ItemId, bool> was_listed_;  ///< Before the item's first change.
+  std::map<ItemId, bool> was_listed_;  ///< Whether each item existed before its first change.
   std::uint64_t added_ = 0;
   std::uint64_t changed_ = 0;
   std::uint64_t removed_ = 0;

@@ -12,16 +12,16 @@
 
 namespace hearth::home {
 
-/// FolderCopies recognises a folder that moved to another disk, where it has a new key, by where
-/// its children turn up. Playlist files do not count, because they are listed before their folder.
+/// FolderCopies recognises a folder that moved to another disk, and so has a new inode, by where
+/// its children appear. Playlist files do not count, because they are listed before their folder.
 class FolderCopies {
  public:
-  /// A listed or gone item is about to appear in the new folder `new_parent`.
+  /// Call it before the existing or deleted item `id` appears in the new folder `new_parent`.
   void note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
                  const CatalogueStore& store);
-  /// An item is about to be removed, and no copy is listed. Children come before their folder.
+  /// Call it before removing an item for which no copy was found, for children before their folder.
   void note_deleted(const StoredEntry& entry, WallTime now, bool awaits_copy);
-  /// Forgets the deletions before `oldest` or since undone, and the copies that are no longer new.
+  /// Forgets deletions that are older than `oldest` or were undone, and copies that fail `is_new`.
   void prune(WallTime oldest, const std::function<bool(const ItemId&)>& is_new,
              const CatalogueStore& store);
 
@@ -29,7 +29,7 @@ class FolderCopies {
   /// or `no_slot`.
   [[nodiscard]] Slot copy_of(const ItemId& folder, const ItemTrace& trace,
                              const CatalogueStore& store) const;
-  /// The gone folders whose copy may be listed by now, children first. Call `prune` before.
+  /// Returns the deleted folders whose copy may have appeared, children first. Call `prune` first.
   [[nodiscard]] std::vector<GoneItem> awaited(const CatalogueStore& store) const;
 
  private:
@@ -38,8 +38,9 @@ class FolderCopies {
     WallTime at;
   };
 
-  std::map<std::pair<ItemId, ItemId>, std::size_t> copied_children_;  ///< By folder and copy.
-  std::map<ItemId, std::size_t> lost_children_;  ///< By folder: those deleted without a copy.
+  /// The number of children that moved, keyed by their old and their new folder.
+  std::map<std::pair<ItemId, ItemId>, std::size_t> copied_children_;
+  std::map<ItemId, std::size_t> lost_children_;  ///< Per folder, the children deleted with no copy.
   std::map<ItemId, Deletion> deletions_;
   std::vector<ItemId> awaited_;
 };

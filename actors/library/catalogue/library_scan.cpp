@@ -14,14 +14,14 @@ namespace hearth::home {
 
 namespace {
 
-/// A run that nobody requested shows as a scan while it has so many files left to probe.
+/// A run that nobody requested is shown to clients as a scan while this many files remain to probe.
 constexpr std::uint64_t visible_backlog = 100;
 
 MissingFolder stalled_folder(const std::string& path, std::uint64_t files) {
   return {shown_path(path), "not_responding", files};
 }
 
-/// Whether clients can tell the entry from the one that it replaces at its place.
+/// Whether clients would notice a difference between two entries for the same path.
 bool is_visible_change(const CatalogueEntry& before, const CatalogueEntry& after) {
   return before.item.version != after.item.version || before.art_path != after.art_path ||
          before.subtitle_paths != after.subtitle_paths ||
@@ -51,7 +51,7 @@ bool relocate(const std::string& former, const std::string& folder,
   for (const auto slot : slots) {
     auto entry = store.entry(slot);
     if (entry.path.empty() && 2 * found <= layout.size()) {
-      continue;  // The new folder holds mostly other files, which a share must not come to cover.
+      continue;  // Mostly other files are here, so shares of the old root must not move to it.
     }
     entry.folder = folder;
     auto& mount = entry.disk.mount_bytes;
@@ -64,8 +64,8 @@ bool relocate(const std::string& former, const std::string& folder,
   return true;
 }
 
-/// Extends `scope` to the folders on its way that have another inode now, because only all of
-/// their files tell whether they are still the same. Returns whether there were any.
+/// Extends `scope` to each ancestor folder whose inode changed, because only a scan of all its
+/// files shows whether it is still the same folder. Returns whether `scope` grew.
 bool widen_to_replaced(const ScanWalked& walked, const CatalogueStore& store, ScanScope& scope) {
   bool is_wider = false;
   for (const auto& id : walked.replaced) {
@@ -93,8 +93,8 @@ std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& stor
   return first == not_scanned_yet ? 0 : first;
 }
 
-/// What the first scan finds, even if it is resumed after a restart, is not new to its owner. It is
-/// dated by its last modification.
+/// Returns a file's added date. A file that predates the first scan, even one that was resumed
+/// after a restart, is not new to its owner, and is dated by its mtime.
 WallTime time_added(const FileSeen& file, std::int64_t first_scan_ms, WallTime now) {
   const auto changed_ms = file.disk.ctime_ns / 1'000'000;
   const bool was_there =
@@ -128,8 +128,6 @@ void fit_into_answer(ScanShown& shown) {
   shown.problems_left_out += problems.size() - kept;
   problems.resize(kept);
 }
-
-// ---- runs ----
 
 void LibraryScan::request(ScanStep& step) {
   if (scans_begun_ > scans_finished_) {
@@ -243,8 +241,6 @@ LibraryScan::Folder* LibraryScan::folder_of(std::uint64_t run) {
   return nullptr;
 }
 
-// ---- inputs ----
-
 void LibraryScan::take(const ScanInput& input, ScanStep& step) {
   if (const auto* batch = std::get_if<ScanBatch>(&input)) {
     on(*batch, step);
@@ -296,7 +292,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
     return relocate(former, path, walked.layout, step.catalogue, counting_writer(step));
   };
   if (std::exchange(run.may_relocate, false) && std::ranges::any_of(retired_, moves_here)) {
-    // The run starts again, and now knows these files.
+    // Restart the run, so that the scanner gets the relocated entries as known files.
     folder->is_wanted = folder->is_wanted || run.is_requested;
     folder->pending = {path};
     end_run(*folder);
@@ -329,7 +325,7 @@ bool LibraryScan::put(const Run& run, FileProbed probed, ScanStep& step) {
     const bool is_known = before && before->disk.key == probed.file.disk.key;
     if (!is_known || !complete_moved_file(std::move(*before), probed)) {
       auto& folder = *folder_of(run.number);
-      folder.pending.add(probed.file.path);  // The next run reads it.
+      folder.pending.add(probed.file.path);  // The next run must probe the file.
       folder.is_wanted = folder.is_wanted || run.is_requested;
     }
     if (!is_known) {
@@ -359,7 +355,7 @@ void LibraryScan::on(const ScanBatch& batch, ScanStep& step) {
   const auto& store = step.catalogue.store();
   std::vector<Slot> added;
   for (const auto& probed :
-       batch.probed) {  // One by one, because each can change the next one's id.
+       batch.probed) {  // One at a time, because each finding can change the id of the next.
     const bool is_new = put(*folder->run, probed, step);
     if (const auto slot = store.find(probed.file.folder, probed.file.path);
         is_new && slot != no_slot) {
@@ -407,7 +403,7 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
   folder->problems_left_out = finished.problems_left_out;
   folder->skipped = finished.skipped;
   end_run(*folder);
-  for (auto& [path, each] : folders_) {  // The run may have found the missing items of another.
+  for (auto& [path, each] : folders_) {  // This run may have found another folder's missing items.
     each.missing.publish(path, store, step.commands);
   }
 }
@@ -443,8 +439,6 @@ WriteEvent LibraryScan::counting_writer(ScanStep& step) {
     step.write(std::move(event));
   };
 }
-
-// ---- what clients see ----
 
 ScanProgress LibraryScan::progress() const {
   ScanProgress sum;

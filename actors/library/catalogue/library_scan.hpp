@@ -15,7 +15,6 @@
 
 namespace hearth::home {
 
-/// What one step of a `LibraryScan` works on.
 struct ScanStep {
   CatalogueMachine& catalogue;
   WriteEvent write;
@@ -23,14 +22,15 @@ struct ScanStep {
   WallTime now;
 };
 
-/// LibraryScan orders the scanner's runs and takes their findings into the catalogue. Each media
-/// folder has at most one run at a time. A requested scan is one whole run in every media folder;
-/// the runs that follow the disk in between have no number that clients see.
+/// LibraryScan decides when the scanner runs, and turns its findings into catalogue events. It
+/// holds each media folder's one current run in memory, and relies on `ScanStep::write` to apply
+/// events at once. A requested scan is a full run in every media folder. Runs that follow changes
+/// on disk are not counted as scans for clients.
 class LibraryScan {
  public:
-  /// Starts a scan, or another one after the current one, which may be past what changed since.
+  /// Starts a scan. If one is running, it may have missed recent changes, so another follows it.
   void request(ScanStep& step);
-  /// Takes what the scanner says, or `SetMediaFolders`.
+  /// Handles a report from the scanner, or `SetMediaFolders`.
   void take(const ScanInput& input, ScanStep& step);
   [[nodiscard]] WantedProofs& proofs() { return proofs_; }
   [[nodiscard]] const WantedProofs& proofs() const { return proofs_; }
@@ -40,7 +40,7 @@ class LibraryScan {
   [[nodiscard]] bool is_awaited() const { return scans_begun_ > scans_finished_; }
   [[nodiscard]] ScanProgress progress() const;
   [[nodiscard]] ScanShown shown() const;
-  /// The items that moved or went since the last call.
+  /// Returns the items that were moved or removed since the last call.
   [[nodiscard]] std::vector<ItemId> take_moved() { return std::exchange(moved_, {}); }
   [[nodiscard]] std::vector<ItemId> unsettled_folders() const { return moves_.unsettled_folders(); }
 
@@ -52,15 +52,15 @@ class LibraryScan {
     bool is_initial = false;    ///< The library was empty, so nothing that it finds is a copy.
     bool may_relocate = false;  ///< The media folder may be a former one under a new path.
     ScanProgress progress;
-    /// Files that have not changed since this time were there before the folder's first scan.
+    /// The time of the folder's first scan. Files unchanged since then are dated by their mtime.
     std::int64_t first_scan_ms = 0;
   };
   struct Folder {
     std::optional<Run> run;
-    ScanScope pending;       ///< What has changed since `run` began.
+    ScanScope pending;       ///< The paths that have changed since `run` began.
     bool is_wanted = false;  ///< The requested scan has not begun here yet.
     bool is_stalled = false;
-    std::uint64_t files = 0;  ///< As the last whole run counted them.
+    std::uint64_t files = 0;  ///< The number of files that the last full run counted.
     MissingPlaces missing;
     std::vector<ScanProblem> problems;
     std::uint64_t problems_left_out = 0;
@@ -71,7 +71,7 @@ class LibraryScan {
   void on(const ScanBatch& batch, ScanStep& step);
   void on(const ScanFinished& finished, ScanStep& step);
   void on(const SetMediaFolders& wanted, ScanStep& step);
-  /// Returns whether the library has never had the item.
+  /// Writes one finding into the catalogue. Returns true if the library has never had the item.
   bool put(const Run& run, FileProbed probed, ScanStep& step);
   void begin_scan(ScanStep& step);
   void begin_run(Folder& folder, ScanStep& step);
@@ -84,7 +84,7 @@ class LibraryScan {
   std::map<std::string, Folder> folders_;
   PathSet retired_;  ///< The former media folders that still have entries.
   MoveTracker moves_;
-  ChangeTally since_scan_;  ///< Since the last requested scan ended.
+  ChangeTally since_scan_;  ///< The changes since the last requested scan ended.
   ChangeTally in_step_;
   LibraryNotice last_scan_;
   std::vector<ItemId> moved_;
@@ -95,7 +95,7 @@ class LibraryScan {
   bool again_ = false;  ///< Another scan is requested.
 };
 
-/// Sorts the problems, and keeps as many as an answer has room for. The others are counted.
+/// Sorts `shown.problems`, keeps as many as fit in a reply, and counts the rest as left out.
 void fit_into_answer(ScanShown& shown);
 
 }  // namespace hearth::home

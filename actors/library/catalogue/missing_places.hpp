@@ -8,20 +8,20 @@
 
 namespace hearth::home {
 
-/// MissingPlaces knows the places in one media folder whose drive is away, and marks their items
-/// as unavailable.
+/// MissingPlaces tracks the paths in one media folder that are unmounted or unreadable, and marks
+/// their items as unavailable instead of deleted.
 class MissingPlaces {
  public:
-  /// Judges the scope anew. Afterwards `walked.absent` holds only items that really went.
+  /// Updates which paths in `scope` are missing, and leaves only deleted items in `walked.absent`.
   void take(const ScanScope& scope, ScanWalked& walked, CatalogueMachine& catalogue);
-  /// Counts the items that are still unavailable, and announces the places that went or came back.
+  /// Counts the unavailable items, and adds a notice for each path that went missing or came back.
   void publish(const std::string& folder, const CatalogueStore& store,
                std::vector<ScanCommand>& commands);
-  /// Extends `scope` to the whole of each missing place that it touches.
+  /// Extends `scope` to cover each missing path that it overlaps.
   void widen(ScanScope& scope) const;
 
   [[nodiscard]] bool is_empty() const { return reasons_.empty(); }
-  /// As of the last `publish`, by path in the media folder.
+  /// The missing paths as of the last `publish`, keyed relative to the media folder.
   [[nodiscard]] const std::map<std::string, MissingFolder>& shown() const { return shown_; }
 
  private:
@@ -31,7 +31,7 @@ class MissingPlaces {
   std::map<std::string, MissingFolder> shown_;
 };
 
-/// A path of any bytes as `MissingFolder::path`.
+/// Converts a path of arbitrary bytes to valid UTF-8, for `MissingFolder::path`.
 [[nodiscard]] std::string shown_path(const std::string& path);
 
 }  // namespace hearth::home

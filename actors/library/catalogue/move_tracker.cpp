@@ -11,7 +11,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A copy takes over from an original that is deleted within this time.
+/// A copy inherits the id of its original if the original is deleted within this time.
 constexpr Millis copy_window = std::chrono::hours(1);
 constexpr std::size_t new_items_max = 50'000;
 
@@ -25,11 +25,11 @@ bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
   return slot == no_slot || trace_of(store, slot) == item.trace;
 }
 
-/// Only folders are salted. A link to a file checks its content, and a queue needs the former id.
+/// Only folder ids are salted. A file's share link checks its content, and queues need the old id.
 ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueStore& store) {
   const auto first = item_id_of(file.is_folder ? salt + file.folder : file.folder, file.path);
   for (auto id = first;; id = item_id_of(to_text(id), file.path)) {
-    // An item that went without a trace is from before items could move, so it was at this place.
+    // A deleted file without a trace predates move tracking, so it had this path and reuses the id.
     const auto gone = store.gone().find(id);
     if (store.find(id) == no_slot &&
         (gone == store.gone().end() || (gone->second.trace.place == 0 && !file.is_folder))) {
@@ -49,9 +49,9 @@ bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed
   return 2 * kept > std::ssize(children);
 }
 
-/// Whether `found` is another folder than the one listed at its place. A replaced disk also has
-/// other inodes, but most of the files. Without stable inodes a key changes with every edit, so
-/// one file suffices there, even under another name.
+/// Whether `found` is a different folder from `listed`, which has its path. New inodes do not prove
+/// that, as a replaced disk has them too, so most files must be gone. Without stable inodes a key
+/// changes with every edit, so one remaining file, even renamed, makes it the same folder.
 bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
                      const std::vector<ItemId>& missed, const std::vector<std::uint64_t>& arrived,
                      const CatalogueStore& store) {
@@ -77,7 +77,7 @@ bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
   return has_inode ? 2 * kept <= files : kept == 0;
 }
 
-/// Gives the copy the id and date of `original`, which is listed or gone.
+/// Gives `copy` the id and the added date of `original`, which may already be deleted.
 void replace_copy(const GoneItem& original, Slot copy, const CatalogueStore& store,
                   const WriteEvent& write) {
   const auto id = original.item;
@@ -131,7 +131,7 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
   changed.insert(changed.end(), walked.replaced.begin(), walked.replaced.end());
   std::sort(changed.begin(), changed.end());
   for (const auto& id : walked.replaced) {
-    // A folder's substitute key changes with its content, and a backup of it has the former one.
+    // Without inodes, a folder's key changes with its content, and a backup of it has the old key.
     if (const auto slot = store.find(id);
         slot != no_slot &&
         (is_inode_key(store.at(slot).disk.key) || !keeps_its_children(id, changed, store))) {
@@ -249,7 +249,7 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
   if (is_alike && store.at(occupant).disk.key == file.disk.key) {
     return store.at(occupant).id;
   }
-  // Entries of earlier versions have no fingerprint, and are known by size and mtime.
+  // Entries from earlier releases have no fingerprint, and are matched by size and mtime.
   std::vector traces{trace_at(file.folder, file.path, file.disk.key,
                               file.is_folder ? 0 : stable_hash(file.size, file.mtime_ns))};
   if (file.fingerprint != 0) {
@@ -266,7 +266,7 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
                           (is_alike && is_other_folder(file, store.at(occupant), runs_[run].missed,
                                                        runs_[run].arrived, store));
   if (is_alike && !is_vacated) {
-    // Editors save by renaming a temporary file over the original.
+    // Keep the path's id if an editor saved the file by renaming a temporary file over it.
     const auto moved = best.likeness.key ? store.find(best.id) : no_slot;
     if (!best.likeness.key ||
         (moved != no_slot && !file.is_folder && is_newer(store.at(moved), store.at(occupant)))) {
@@ -281,7 +281,7 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
       match_gone(trace, place_suffices, store, best);
     }
   }
-  // A share must never follow a guess.
+  // An ambiguous folder gets a new id, so that a share never moves to the wrong folder.
   const bool is_guess =
       file.is_folder && best.is_tied && !best.likeness.place && !is_inode_key(file.disk.key);
   const auto id = best.id.is_zero() || is_guess ? unused_id(file, salt_, store) : best.id;
@@ -348,7 +348,7 @@ void MoveTracker::take_over(const GoneItem& original, Slot copy, const Catalogue
   replace_copy(original, copy, store, write);
 }
 
-/// A folder that was moved to another disk may be gone before the scan has listed its copy.
+/// Gives deleted folders' ids to their copies on another disk, which a scan may list only later.
 void MoveTracker::revive_folders(const CatalogueStore& store, const WriteEvent& write) {
   for (const auto& folder : folder_copies_.awaited(store)) {
     if (const auto copy = folder_copies_.copy_of(folder.item, folder.trace, store);

@@ -17,47 +17,47 @@ namespace hearth::home {
 /// Applies an event to the catalogue at once, and has it logged.
 using WriteEvent = std::function<void(CatalogueEvent)>;
 
-/// MoveTracker decides which item a file or folder is, by the rules in
-/// docs/dev/formats/catalogue.md. For each run call `begin`, then `identify` for each finding, then
+/// MoveTracker decides whether a scanned file or folder is new, or an item that moved and keeps its
+/// id (see docs/dev/formats/catalogue.md). For each run call `begin`, `identify` for each finding,
 /// `hand_over` for what is still `unclaimed`, then `end`. Runs in several media folders may
-/// overlap. Its state is not stored.
+/// overlap. Its state is not persisted.
 class MoveTracker {
  public:
-  /// `walked.absent` must hold only items that really went, not those of a missing drive.
+  /// `walked.absent` must not include items that are only unavailable because a drive is missing.
   void begin(const ScanWalked& walked, const CatalogueStore& store);
-  /// Returns the id for a finding, and removes the item that has to make room for it.
+  /// Returns the id for a scanned file, and removes any other item that is listed at its path.
   [[nodiscard]] ItemId identify(std::uint64_t run, const FileProbed& probed,
                                 const CatalogueStore& store, const WriteEvent& write);
   /// Remembers a new item, which may be a copy whose original is about to be deleted.
   void note_new(const ItemId& id, std::uint64_t run, WallTime now);
-  /// The absent items of `run` that were found nowhere else.
+  /// Returns the items that `run` missed at their paths, and that were found nowhere else.
   [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
-  /// Gives the ids of `deleted` items to their recent copies. Returns those that had none. If the
-  /// home `scans_elsewhere`, a later call may still find the copy of a folder.
+  /// Gives the ids of `deleted` items to their recent copies, and returns the items without a copy.
+  /// If `scans_elsewhere`, another media folder's run may still find a folder's copy later.
   [[nodiscard]] std::vector<Slot> hand_over(std::vector<Slot> deleted, WallTime now,
                                             bool scans_elsewhere, const CatalogueStore& store,
                                             const WriteEvent& write);
   void end(std::uint64_t run);
-  /// Whether a current run has met the file with this `DiskState::key` at a new place.
+  /// Whether a running scan has found the file with this `DiskState::key` at a new path.
   [[nodiscard]] bool has_arrived(std::uint64_t key) const;
   /// From now on, the ids of new folders also depend on `salt`. See id_salt.hpp.
   void set_salt(std::string salt) { salt_ = std::move(salt); }
   /// Must be called when items were removed outside of a run.
   void refresh_gone() { gone_.reset(); }
 
-  /// The folders that have taken the place of another whose content may still be listed there.
-  /// Their shares must show nothing until the run ends.
+  /// Returns the folders that replaced another folder, whose content may still be listed in them.
+  /// Shares of these folders must show nothing until the run ends.
   [[nodiscard]] std::vector<ItemId> unsettled_folders() const;
 
  private:
   /// Items that may have moved, each with its `DiskState::key`.
   using Suspects = std::vector<std::pair<ItemId, std::uint64_t>>;
   struct Run {
-    std::vector<TraceIndex> departed;  ///< The absent items, then those whose key arrived here.
+    std::vector<TraceIndex> departed;  ///< Move candidates. The first index has the absent items.
     Suspects replaced;
     std::vector<std::uint64_t> arrived;
     std::vector<ItemId> unsettled;
-    std::vector<ItemId> missed;  ///< The items whose content is no longer at their place, sorted.
+    std::vector<ItemId> missed;  ///< The items whose content is no longer at their path, sorted.
 
     void take_arrived(const Suspects& suspects, const CatalogueStore& store);
   };
@@ -81,7 +81,7 @@ class MoveTracker {
   void revive_folders(const CatalogueStore& store, const WriteEvent& write);
 
   std::map<std::uint64_t, Run> runs_;
-  std::optional<TraceIndex> gone_;  ///< Built when it is first needed.
+  std::optional<TraceIndex> gone_;  ///< An index of the deleted items, built on first use.
   std::map<ItemId, NewItem> run_by_new_item_;
   FolderCopies folder_copies_;
   std::string salt_;

@@ -12,7 +12,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The title may be a tag all the same.
+/// Whether the title equals the file's name, even if it came from a tag.
 bool has_title_of_name(const CatalogueEntry& entry) {
   const auto stem = name_stem(split_path(entry.path).second);
   constexpr std::size_t compared_bytes = 64;  // A title is cleaned, and may be cut short.
@@ -25,7 +25,7 @@ std::optional<CaptureTime> time_of_folder(std::string_view path) {
   return best_capture_time({.folder = name});
 }
 
-/// Whether all that a scan derives from the place of a file is the same at the new one.
+/// Whether all metadata that a scan derives from a file's path is the same at the new path.
 bool reads_alike(const CatalogueEntry& before, const FileProbed& probed) {
   const auto& file = probed.file;
   const auto old_name = split_path(before.path).second;
@@ -34,7 +34,7 @@ bool reads_alike(const CatalogueEntry& before, const FileProbed& probed) {
     return name == old_name && time_of_folder(file.path) == time_of_folder(before.path);
   }
   const auto extension = [](std::string_view each) { return each.substr(name_stem(each).size()); };
-  // A cue sheet finds its image by name.
+  // A rename matters if the extension or title changes, or a cue sheet refers to the old name.
   if (name != old_name && (extension(name) != extension(old_name) || has_title_of_name(before) ||
                            file.disk.sidecars != 0)) {
     return false;

@@ -6,7 +6,7 @@
 
 namespace hearth::home {
 
-/// The version of a file that a scan has read. It stays while the bytes seem to be the same.
+/// Returns the version of a scanned file, which is unchanged while its bytes seem to be the same.
 [[nodiscard]] ItemVersion next_version(const std::optional<CatalogueEntry>& before,
                                        const CatalogueEntry& after, bool was_written);
 

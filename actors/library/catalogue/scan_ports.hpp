@@ -1,5 +1,5 @@
 #pragma once
-// What the library and the scanner say to each other: findings come in, orders to scan go out.
+// The messages between the library and the scanner: findings come in, and scan commands go out.
 
 #include "actors/library/entries/scan_scope.hpp"
 #include "messages/base/ids.hpp"
@@ -26,13 +26,13 @@ struct FileSeen {
   std::uint64_t inode = 0;
   DiskState disk = {};
   std::uint64_t fingerprint = 0;
-  bool was_written = false;  ///< It was written in place, perhaps where no fingerprint looks.
+  bool was_written = false;  ///< It was written in place, perhaps outside the fingerprinted bytes.
 };
 
 /// A file that is new or changed, with what the prober read from it.
 struct FileProbed {
   FileSeen file;
-  Item item;  ///< Title, tags, kind, mime, its and its cover's extension; no ids, version, times.
+  Item item;  ///< The probed metadata and extensions. Its ids, version and times are not set.
   std::string art_path;  ///< As in `CatalogueEntry`.
   std::string keywords = {};
   std::vector<std::string> subtitle_paths = {};
@@ -41,7 +41,7 @@ struct FileProbed {
   std::uint32_t sound = 0;
   SeriesFolder series = {};
   CueSheet cue = {};
-  /// Not zero: it is the unchanged file of this item, and was not read. See moved_files.hpp.
+  /// If not zero, the item whose unchanged file moved here and was not read. See moved_files.hpp.
   ItemId moved_from = {};
   std::uint32_t proof = 0;
 };
@@ -53,7 +53,7 @@ struct FileBroken {
   std::uint32_t hidden_stamp = 0;  ///< As in `FileRejected`.
 };
 
-/// A file that did not change itself, beside which a folder cover came, went or changed its name.
+/// Reports that the cover image beside an unchanged file was added, removed or renamed.
 struct CoverSeen {
   ItemId item;
   std::string art_path;       ///< As in `CatalogueEntry`.
@@ -76,21 +76,21 @@ struct FolderStalled {
 struct ScanWalked {
   std::uint64_t run = 0;
   std::vector<ItemId> absent;    ///< The known items that were not found.
-  std::vector<ItemId> replaced;  ///< The known items whose place has another `DiskState::key` now.
-  std::vector<std::uint64_t> arrived;  ///< The keys that are new at their place, sorted.
-  /// If nothing was known: `stable_hash(path, size)` of every file, sorted.
+  std::vector<ItemId> replaced;  ///< The known items whose path has another `DiskState::key` now.
+  std::vector<std::uint64_t> arrived;  ///< The disk keys that are new at their path, sorted.
+  /// If the run had no known files, `stable_hash(path, size)` of every file, sorted.
   std::vector<std::uint64_t> layout;
-  std::vector<std::string> mounts;  ///< Paths in the media folder, as are the next two.
+  std::vector<std::string> mounts;  ///< These three lists hold paths relative to the media folder.
   std::vector<std::string> unreadable;
   std::vector<std::string> ignored;  ///< The folders that the owner has excluded.
   bool is_emptied = false;  ///< The media folder has no media, and no deletion explains that.
-  /// Those `replaced` files in replaced folders that are no copies of what was there.
+  /// The `replaced` files in replaced folders whose content differs from the old file's.
   std::vector<ItemId> rewritten = {};
-  bool leads_outside = false;  ///< The media folder was not read: see `ScannerOptions`.
+  bool leads_outside = false;  ///< The media folder links to a forbidden place, and was not read.
 };
 
-/// Some findings of a run. The machine answers each with `ContinueScan`, once durable, so that at
-/// most one batch is under way.
+/// A batch of a run's findings. The machine answers with `ContinueScan` once they are durable, so
+/// that at most one batch is in flight.
 struct ScanBatch {
   std::uint64_t run = 0;
   std::vector<FileProbed> probed;
@@ -99,12 +99,12 @@ struct ScanBatch {
   ScanProgress progress;
 };
 
-/// The run saw all of its scope. `seen` holds `item_id_of` the place of all that is there,
-/// unchanged and broken files included: other items are gone, unless they are unavailable or in a
-/// folder that could not be read. The problems and counts are those of the whole media folder.
+/// Ends a run that covered its scope. `seen` holds `item_id_of` the path of everything found, even
+/// unchanged and broken files. Other items count as deleted, unless they are unavailable or in an
+/// unreadable folder. The problems and counts are those of the whole media folder.
 struct ScanFinished {
   std::uint64_t run = 0;
-  ScanProgress progress;     ///< Idle; all files of the run.
+  ScanProgress progress;     ///< Its state is idle, and it counts all files of the run.
   std::vector<ItemId> seen;  ///< Sorted.
   /// Absolute paths that could not be read, or not to the end: a media folder or a place in one.
   /// They and what is below them are kept as they are.
@@ -140,20 +140,20 @@ struct KnownFile {
   std::uint32_t subtitles_hash = 0;
   std::uint32_t probe_version = 0;
   bool embedded_art = false;  ///< It has its own cover: folder covers do not matter.
-  bool rejected = false;      ///< It is no item. If it is hidden, `disk.sidecars` is not zero.
+  bool rejected = false;      ///< The file is broken, or hidden if `disk.sidecars` is not zero.
   bool is_video = false;
   std::uint64_t fingerprint = 0;
-  bool has_proof = false;    ///< See `CatalogueEntry`. If the file changes, it gets a new one.
-  bool wants_proof = false;  ///< A link needs one, so the file is read although it is unchanged.
+  bool has_proof = false;    ///< It has a `CatalogueEntry::proof`, which a change must renew.
+  bool wants_proof = false;  ///< Read the file even if unchanged, to compute its content hash.
 };
 
 /// Starts a run in one media folder, and ends the one that is under way there.
 struct StartScan {
   std::uint64_t run = 0;
-  /// By `item_id_of(folder, path)`, sorted by id.
+  /// The known files, keyed and sorted by `item_id_of(folder, path)`.
   std::vector<std::pair<ItemId, KnownFile>> known;
   ScanScope scope = {};
-  bool is_requested = true;  ///< Somebody waits for it, so it does not wait for files to settle.
+  bool is_requested = true;  ///< A user is waiting, so do not wait for files to stop changing.
 };
 
 /// The findings of this run so far are durable: send the next batch.
@@ -166,7 +166,7 @@ struct ForgetFolder {
   std::string folder;
 };
 
-/// Something that the program around the home may want to know.
+/// An event that the program which hosts the home may want to log or show.
 struct LibraryNotice {
   enum class Kind : std::uint8_t { scan_finished, changed, folder_missing, folder_back };
   Kind kind = Kind::changed;
