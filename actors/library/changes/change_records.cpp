@@ -17,7 +17,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Puts the entries that the caller was not shown back at their places in the new list.
+/// Reinserts the playlist entries that the caller cannot see, so that a replacement keeps them.
 void keep_unseen_entries(ReplaceEntries& command, const LibraryItems& items) {
   const auto& playlists = items.view().personal().playlists();
   const auto playlist = playlists.find(command.playlist);
@@ -36,8 +36,8 @@ void keep_unseen_entries(ReplaceEntries& command, const LibraryItems& items) {
   }
 }
 
-/// Completes a change of a playlist. Earlier releases read the record of an edit as a renaming, so
-/// it always has a name. Error: `not_allowed`.
+/// Fills in a playlist change for storing. An edit always gets a name, because earlier releases
+/// read its record as a rename. Fails with `not_allowed` for somebody else's playlist.
 Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
                                       const LibraryItems& items) {
   if (auto* replace = std::get_if<ReplaceEntries>(&change.command)) {
@@ -45,7 +45,7 @@ Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
     replace->revision = 0;
   }
   if (auto* edit = change.edit()) {
-    edit->is_shared = edit->is_shared && has_family;  // A guest has no family here.
+    edit->is_shared = edit->is_shared && has_family;  // A guest has no family to share with.
   }
   const auto ref = change.target().is_zero() ? std::nullopt : items.find(change.target());
   if (!ref || ref->table() != Ref::Table::playlists) {
@@ -61,8 +61,8 @@ Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
   return {};
 }
 
-/// RecordWriter puts one command into `event`. A command that the first release did not know is
-/// stored as the marks that it leaves, beside a neutral change, which every release passes over.
+/// RecordWriter writes one command into `event`. A command that the first release did not know is
+/// stored as the resulting marks, beside a `neutral_change`, which every release ignores.
 struct RecordWriter {
   const PersonalChange& change;
   PersonalChanged& event;
@@ -70,13 +70,13 @@ struct RecordWriter {
   const LibraryItems& items;
 
   Result<void> operator()(const AddFavourite& command) const {
-    // An undo gives the mark its old date. The change's stamp keeps the present one.
+    // An undo restores the favourite's old date. The stamp in `event` keeps the current time.
     event.at_ms = std::min(event.at_ms, command.since_ms.value_or(event.at_ms));
     event.change = {AddFavourite{command.item}, change.id, change.made_at_ms};
     return {};
   }
 
-  /// An audiobook has one place, so a position in one of its files ends those in the others.
+  /// An audiobook has one resume position, so setting it in one file clears it in the other files.
   Result<void> operator()(const SetPosition& command) const {
     const auto& store = items.store();
     const auto& personal = items.view().personal();
@@ -117,7 +117,7 @@ struct RecordWriter {
     }
     if (const auto group = items.find(command.item); group && group->is_group()) {
       for (const auto episode : deleted_episodes_in(items, group->slot())) {
-        files.value().push_back(items.id(episode));  // "Next up" would go on after it.
+        files.value().push_back(items.id(episode));  // Otherwise "Next up" would resume after it.
       }
     }
     return set_watched(files.value(), false);
@@ -214,7 +214,7 @@ struct RecordWriter {
       auto& marks = replace_marks(id);
       if (order.claim(MarkAspect::position, id)) {
         marks.position_ms = 0;
-        // A book goes on after the file that was played last, so all its files get one date.
+        // A book resumes after its last played file, so all its files get the same date.
         if (!is_watched || marks.play_count == 0 || book_of(items, id) != no_slot) {
           marks.played_at_ms = is_watched ? event.at_ms : 0;
         }
@@ -225,7 +225,7 @@ struct RecordWriter {
   }
 };
 
-/// The same change of another item. Its id is the same at each retry, and names the same device.
+/// Copies `change` for `item`. The derived id is stable across retries and keeps the device prefix.
 PersonalChange further_change(PersonalChange change, const ItemId& item) {
   change.set_target(item);
   for (auto at = change_device_bytes; at < ChangeId::size; ++at) {
@@ -234,10 +234,10 @@ PersonalChange further_change(PersonalChange change, const ItemId& item) {
   return change;
 }
 
-/// The series, book, album or playlist of which `wanted` plays more.
+/// Returns the series, book, album or playlist whose playback `wanted` advances, if any.
 std::optional<Ref> played_further_by(const PersonalChange& wanted, const LibraryItems& items) {
   if (const auto* saved = wanted.as<SaveQueue>()) {
-    // A player saves its queue all the time, also while it stays in one song.
+    // Players also save their queue periodically within one song, which does not count.
     const auto& former = items.view().personal().queue();
     const auto list = with_its_list(*saved, items).list;
     const bool stays = list == former.list && saved->index == former.index &&
@@ -319,7 +319,7 @@ std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& ch
     const auto& own = cards.work_at(file);
     const auto& other = cards.work_at(version.front());
     const auto [shorter_ms, longer_ms] = std::minmax(own.length_ms, other.length_ms);
-    // A film in parts states no length.
+    // A film that is split into parts has length zero here, and is skipped.
     if (version.front() != file && own.cut == other.cut && shorter_ms != 0 &&
         longer_ms - shorter_ms <= same_cut_slack_ms) {
       changes.push_back(further_change(change, store.at(version.front()).id));

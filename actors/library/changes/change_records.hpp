@@ -1,5 +1,5 @@
 #pragma once
-// From what a caller wants to the records of their personal data.
+// Translates a caller's commands into the records that the log of personal data stores.
 
 #include "actors/library/changes/late_changes.hpp"
 
@@ -8,28 +8,28 @@
 
 namespace hearth::home {
 
-/// Puts into `event` what the log stores for `change`, which `order` has admitted.
+/// Fills `event` with what the log stores for `change`. Precondition: `order.admit()` was true.
 /// Errors: `value_invalid`, `not_allowed`.
 [[nodiscard]] Result<void> complete_record(PersonalChange change, PersonalChanged& event,
                                            ChangeOrder& order, bool has_family,
                                            const LibraryItems& items);
 
-/// What a mark on the former file of `succession` means for each of its heirs.
+/// Translates `wanted`, which marks a replaced file, into changes of the files that replaced it.
 [[nodiscard]] std::vector<PersonalChange> changes_for_heirs(const PersonalChange& wanted,
                                                             const Succession& succession);
 
-/// `change` for the other versions of the same cut, if it sets a position in a film. A caller such
-/// as the household's TV may see only one of them.
+/// If `change` sets a position in a film, returns the same change for each other version of that
+/// cut. A caller such as the household's TV may see only one of the versions.
 [[nodiscard]] std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& change,
                                                                       const LibraryItems& items);
 
-/// Takes the saved queue to the place that an undo has put back, if it stands in that book. Other
-/// devices follow the queue.
+/// If `wanted` is an undo that restores a position in the audiobook that the saved queue is
+/// playing, returns the change that moves the queue there. Other devices follow the queue.
 [[nodiscard]] std::optional<PersonalChange> queue_after_undo(const PersonalChange& wanted,
                                                              const LibraryItems& items);
 
-/// Playing more of a hidden series, book, album or playlist brings it back. Nothing if `wanted`
-/// does not. Precondition: `wanted` has not been applied yet.
+/// If `wanted` plays more of a hidden series, book, album or playlist, returns the change that
+/// unhides it. Precondition: `wanted` has not been applied yet.
 [[nodiscard]] std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted,
                                                         const LibraryItems& items);
 

@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The id of a copy is made of its first name.
+/// Whether `playlist` was imported as `name`. Its id is derived from the name that it had then.
 bool was_copied_as(const std::string& name, const Playlist& playlist, const AccountId& account) {
   const Playlist first{.name = name, .created_at_ms = playlist.created_at_ms};
   return std::ranges::any_of(
@@ -23,7 +23,7 @@ bool was_copied_as(const std::string& name, const Playlist& playlist, const Acco
       });
 }
 
-/// A mark that is not set now, but whose stamp is later than the imported one, was cleared here.
+/// Drops the imported marks that the user cleared here: they are unset, and have a newer stamp.
 PersonalMarks without_cleared(PersonalMarks marks, const ItemId& id, const LibraryItems& items) {
   const auto& data = items.view().personal();
   const auto ref = items.find(id);
@@ -32,7 +32,7 @@ PersonalMarks without_cleared(PersonalMarks marks, const ItemId& id, const Libra
     const auto* stamp = data.stamps().find(aspect, stamp_subject(items, aspect, id));
     return stamp != nullptr && stamp->at_ms > at_ms;
   };
-  // A favourite from another program has the date of the import, so any removal counts.
+  // Other programs' favourites are dated at import time, so a removal of any date wins.
   if (now.favourite_at_ms == 0 && has_changed_since(MarkAspect::favourite, 0)) {
     marks.favourite_at_ms = 0;
   }
@@ -65,7 +65,7 @@ const Playlist* playlist_like(const std::string& name, std::int64_t created_at_m
     } else if (is_edited && was_copied_as(trimmed, playlist, view.account())) {
       return &playlist;
     } else if (is_edited && created_at_ms % 1000 != 0) {
-      renamed.push_back(&playlist);  // Only Hearth's exports state milliseconds.
+      renamed.push_back(&playlist);  // Only Hearth's exports have millisecond precision.
     }
   }
   return named == nullptr && renamed.size() == 1 ? renamed.front() : named;

@@ -1,6 +1,6 @@
 #pragma once
-// What an account has from an earlier import, and what its owner has done with that since. An
-// import that is repeated undoes none of it.
+// Finds what an account already has from an earlier import, so that repeating the import neither
+// duplicates that data nor undoes the user's later edits.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/personal_events.hpp"
@@ -11,15 +11,15 @@
 
 namespace hearth::home {
 
-/// The playlist that an import of this name has made, whatever it is called now. Otherwise one with
-/// that name, and with the time of creation and the kind that the import states. Null: there is
-/// none.
+/// Returns the playlist that an earlier import created as `name`, even if it was renamed since.
+/// Otherwise returns one with that name, or null. The creation time and `is_smart` must match if
+/// they are given.
 [[nodiscard]] const Playlist* playlist_like(const std::string& name, std::int64_t created_at_ms,
                                             const LibraryView& view,
                                             std::optional<bool> is_smart = {});
 
-/// Adds `marks` to the record, unless the account has them already or has cleared them since. What
-/// has no time is dated when it first arrives, and leaves alone a position that is there.
+/// Adds imported `marks` to `event`, unless the account has them already or cleared them since. An
+/// undated position gets the time of `event`, and never overwrites an existing position.
 void add_lacking_marks(const ItemId& id, PersonalMarks marks, const LibraryItems& items,
                        PersonalChanged& event);
 

@@ -36,7 +36,7 @@ CatalogueStore former_files(const storage::LogReader& log, const CatalogueStore&
     }
     return Result<void>();
   };
-  // The start of the log may be trimmed. What cannot be read only makes more links doubtful.
+  // The log's start may be trimmed. Unreadable records only turn more relinks into guesses.
   if (const auto marker = log.snapshot(CatalogueLog::stream);
       !log.replay(CatalogueLog::stream, 0, take) && marker && marker.value()) {
     static_cast<void>(log.replay(CatalogueLog::stream, marker.value()->sequence, take));
@@ -56,7 +56,7 @@ std::optional<CatalogueEntry> EarlierRelinks::describe(const ItemId& id) {
     return std::nullopt;
   }
   auto entry = store.entry(slot);
-  // Its folder may have been renamed since.
+  // Rebuild the path, because the file's folder may have been renamed since.
   if (const auto folder = store_.find(entry.item.parent); folder != no_slot) {
     if (const auto path = join_path(store_.path(folder), store.at(slot).name());
         path != entry.path) {
@@ -69,7 +69,7 @@ std::optional<CatalogueEntry> EarlierRelinks::describe(const ItemId& id) {
 
 RelinkKind EarlierRelinks::judge(const ItemId& from, const ItemId& to) {
   if (store_.find(to) == no_slot && !store_.gone().contains(to)) {
-    return RelinkKind::renamed;  // It is no file, so whatever passes on from it is judged then.
+    return RelinkKind::renamed;  // `to` is no file. A later relink from it is judged instead.
   }
   const auto former = describe(from);
   const auto heir = describe(to);

@@ -7,16 +7,16 @@
 
 namespace hearth::home {
 
-/// EarlierRelinks judges the relinks that releases before 0.6 recorded without their kind. It takes
-/// the former files from the records that the catalogue's log still has. Where those do not show an
+/// EarlierRelinks fills in the `RelinkKind` that releases before 0.6 did not record. It reads the
+/// replaced files from the records that remain in the catalogue's log. Unless those prove an
 /// upgrade, the relink counts as a guess.
 class EarlierRelinks {
  public:
-  /// All three must outlive it. `known` gets the former files, so that their ids lead to heirs.
+  /// The arguments must outlive this. `known` gets the replaced files, so their ids still resolve.
   EarlierRelinks(const storage::LogReader& log, const CatalogueStore& store, KnownItems& known)
       : log_(log), store_(store), known_(known) {}
 
-  /// A `PersonalLog::Migration`. `data` is that of the record's account.
+  /// Rewrites an old record, and returns whether it did. `data` belongs to the record's account.
   bool migrate(PersonalChanged& event, const PersonalData& data);
 
  private:
@@ -26,7 +26,7 @@ class EarlierRelinks {
   const storage::LogReader& log_;
   const CatalogueStore& store_;
   KnownItems& known_;
-  /// The deleted files, and the overwritten ones under the ids that they were given then.
+  /// The deleted files, and the old contents of overwritten files under their `overwritten_id`.
   std::optional<CatalogueStore> former_;
 };
 

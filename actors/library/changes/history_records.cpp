@@ -15,16 +15,16 @@ namespace hearth::home {
 
 namespace {
 
-/// The smallest skip of a player is 10 s. It is no jump, and nor is a report that comes a bit late.
+/// A move up to this size is no jump. It covers a player's smallest skip (10 s) and a late report.
 constexpr std::int64_t place_slack_ms = 15'000;
-/// Players save a place at least once a minute, so one that comes after this time is a new start.
+/// Players save the position at least once a minute, so a gap this long means playback restarted.
 constexpr std::int64_t rest_ms = 120'000;
 constexpr std::int64_t play_speed_max_percent = 250;
-/// Favourites that are removed at this pace were selected together, and make one entry.
+/// Favourites removed within this interval count as one selection, and share a history entry.
 constexpr std::int64_t together_ms = 2000;
-/// A skip continues a run within this time, in which no more is watched than a TV skips at once.
+/// Seeks within this interval share a history entry. It is no longer than one skip on a TV.
 constexpr std::int64_t skip_run_ms = 30'000;
-/// All entries up to this size fit beside one of the largest size.
+/// A full history of entries with this many ids still has room for one entry of the largest size.
 constexpr std::size_t small_entry_ids_max =
     (history_ids_max - playlist_items_max) / history_steps_max;
 
@@ -40,7 +40,7 @@ bool replaces_queue(const PlayQueue& former, const SaveQueue& queue) {
          !queued.contains(former.items[former.index]) || 2 * kept < std::ssize(former.items);
 }
 
-/// EntryWriter makes the entry for one command.
+/// EntryWriter builds the history entry for one command. An empty entry means that none is added.
 struct EntryWriter {
   const PersonalChange& change;
   const PersonalChanged& event;
@@ -88,7 +88,7 @@ struct EntryWriter {
   HistoryEntry operator()(const SetUnwatched&) const { return of_marks(HistoryKind::unwatched); }
   HistoryEntry operator()(const SetRating&) const { return of_marks(HistoryKind::rating); }
 
-  /// An album or a playlist loses only its tile, which returns when it is played.
+  /// Only series get an entry. Hiding an album or playlist just removes a tile until it is played.
   HistoryEntry operator()(const OneOf<HideSeries, UnhideSeries> auto& command) const {
     if (items.item(items.find(command.item).value()).collection != Collection::series) {
       return {};
@@ -96,7 +96,7 @@ struct EntryWriter {
     return of_marks(change.is<HideSeries>() ? HistoryKind::hide : HistoryKind::unhide);
   }
 
-  /// That is how the app of 0.6 undoes a tick.
+  /// The app of release 0.6 sends `RestoreProgress` to undo "mark as watched".
   HistoryEntry operator()(const RestoreProgress& /*command*/) const {
     auto entry = of_marks(HistoryKind::watched);
     entry.step.is_undo = true;
@@ -138,7 +138,7 @@ struct EntryWriter {
     return ref ? items.marks(*ref) : data.marks_of(id);
   }
 
-  /// The time is that of the stamp, because a favourite that returns has its old one in the record.
+  /// Takes the time from the stamp, because `event.at_ms` of a restored favourite is its old date.
   [[nodiscard]] HistoryStep step(HistoryKind kind, const ItemId& item) const {
     const auto book = kind <= HistoryKind::jump ? book_of(items, item) : no_slot;
     const bool is_queued = kind <= HistoryKind::jump &&
@@ -150,7 +150,7 @@ struct EntryWriter {
             .list = is_queued ? data.queue().list : ItemId{}};
   }
 
-  /// The versions and parts of a film share their marks, which are noted once for its card.
+  /// Saves the marks that the change overwrites. A film's files share marks, which are saved once.
   [[nodiscard]] HistoryEntry of_marks(HistoryKind kind, const ItemId& named = {}) const {
     HistoryEntry entry{step(kind, named.is_zero() ? change.target() : named)};
     std::set<ItemId> noted;
@@ -173,9 +173,9 @@ struct EntryWriter {
     if (event.replaced.empty()) {
       note(change.target());
     }
-    // A book has one place, which may be in any of its files by the time of an undo.
+    // Save all files of a book, because its position may be in any of them by the time of an undo.
     if (kind <= HistoryKind::jump) {
-      // An undo names the book and none of its files, so one that it changes stands for it.
+      // An undo targets the book and not a file, so find the book through a file that it changes.
       const auto part = std::ranges::find_if(event.replaced, [this](const MarkedItem& each) {
         return book_of(items, each.item) != no_slot;
       });
@@ -190,7 +190,7 @@ struct EntryWriter {
     return entry;
   }
 
-  /// The files of the book that `id` belongs to in their order, or else just that file.
+  /// Returns the files of the audiobook that `id` belongs to, in order, or else just the file `id`.
   [[nodiscard]] Refs files_with(const ItemId& id) const {
     if (const auto book = book_of(items, id); book != no_slot) {
       return open_list(items, {Ref(Ref::Table::groups, book)}).sorted();
@@ -199,8 +199,8 @@ struct EntryWriter {
     return ref && items.is_media(*ref) ? Refs{*ref} : Refs{};
   }
 
-  /// Compares two places on the timeline of the whole work. As for Play, the former one is in the
-  /// file that was played last, or after its end if that has no position.
+  /// Returns an entry if the new position is a jump or a restart, measured across all files of the
+  /// work. The old position is in the file played last, or at its end if that has no position.
   [[nodiscard]] HistoryEntry of_move(const ItemId& item, std::uint64_t position_ms) const {
     const auto files = files_with(item);
     PersonalMarks last;
@@ -249,7 +249,7 @@ struct EntryWriter {
   }
 };
 
-/// Takes from `former` only what a step of that kind has changed, and only what `order` admits.
+/// Restores from `former` the marks that a change of `kind` alters, as far as `order` permits.
 PersonalMarks marks_put_back(PersonalMarks marks, const MarkedItem& former, HistoryKind kind,
                              ChangeOrder& order) {
   const auto& was = former.marks;
@@ -277,7 +277,7 @@ bool is_move(const HistoryStep& step) {
   return step.kind <= HistoryKind::jump && !step.is_undo;
 }
 
-/// The latest entry about the work that `move` plays, if that is a move which came just before it.
+/// Returns the latest entry for the same work, if it is a start or jump shortly before `move`.
 const HistoryEntry* move_before(const HistoryEntry& move, const PersonalHistory& history) {
   const auto& entries = history.entries();
   for (auto entry = entries.rbegin(); entry != entries.rend() && !move.marks.empty(); ++entry) {
@@ -302,7 +302,7 @@ void join_skips(PersonalChanged& event, const PersonalHistory& history) {
     event.forgotten.push_back(move.step.id);
     return;
   }
-  // The first skip after a rest looks like playing on, and so it was noted as the start.
+  // The first seek after a pause was recorded as a start, so undo to the position before that.
   const auto is_saved_later = [before](const MarkedItem& each) {
     return each.marks.played_at_ms > before->step.at_ms;
   };
@@ -314,7 +314,6 @@ void join_skips(PersonalChanged& event, const PersonalHistory& history) {
   }
 }
 
-/// What an entry takes of the history's room.
 struct EntryRoom {
   ChangeId id;
   HistoryKind kind = HistoryKind::start;
@@ -331,7 +330,7 @@ EntryRooms::iterator next_queue(EntryRooms& rooms, EntryRooms::iterator after) {
   return std::ranges::find(after + 1, rooms.end(), HistoryKind::queue, &EntryRoom::kind);
 }
 
-/// The oldest entry of the kind with the highest sum of weights. Those without weight stay.
+/// Returns the oldest entry of the kind with the highest total weight, skipping weights of zero.
 EntryRooms::iterator oldest_of_heaviest_kind(EntryRooms& rooms, const auto& weight_of) {
   std::map<HistoryKind, std::size_t> sums;
   for (const auto& room : rooms) {
@@ -346,8 +345,8 @@ EntryRooms::iterator oldest_of_heaviest_kind(EntryRooms& rooms, const auto& weig
   return oldest;
 }
 
-/// A long queue is held by the entry that has replaced it, which may be that of an album.
-/// Forgetting the long queue's own entry frees those ids too, and leaves the album's entry.
+/// Chooses the entry to evict when the history holds too many ids. A long queue's ids are held by
+/// the next queue entry, but evicting the long queue's own entry frees them and keeps that one.
 EntryRooms::iterator entry_to_free_ids(EntryRooms& rooms) {
   const auto large = oldest_of_heaviest_kind(
       rooms, [](const EntryRoom& room) { return room.ids > small_entry_ids_max ? room.ids : 0; });
@@ -371,7 +370,7 @@ void make_room(PersonalChanged& event, const PersonalHistory& history) {
   for (const auto& entry : history.entries()) {
     const auto room = room_of(entry);
     ids += std::ranges::count(event.forgotten, room.id) == 0 ? room.ids : 0;
-    if (room.id != added.id) {  // The new entry takes its place, or is merged into it.
+    if (room.id != added.id) {  // The new entry replaces or extends one with the same id.
       rooms.push_back(room);
     }
   }
@@ -385,7 +384,7 @@ void make_room(PersonalChanged& event, const PersonalHistory& history) {
     }
     if (const auto next = next_queue(rooms, leaving);
         leaving->kind == HistoryKind::queue && next != rooms.end()) {
-      ids -= std::exchange(next->ids, 0);  // As in `PersonalHistory::forget`.
+      ids -= std::exchange(next->ids, 0);  // `forget` also clears the next entry's saved queue.
     }
     ids -= leaving->ids;
     event.forgotten.push_back(leaving->id);
@@ -432,13 +431,13 @@ Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOr
 }
 
 SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items) {
-  // Play on a file or on the saved queue names that in place of a list.
+  // When a single file or the saved queue is played, `queue.list` holds that id and no real list.
   const auto list = queue.list.is_zero() ? std::nullopt : items.find(queue.list);
   if (!list || items.is_media(*list) || queue.list == view_id(View::queue)) {
     const auto book = book_of(items, queue.list);
     queue.list = list && book != no_slot ? items.groups().at(book).id : ItemId{};
   }
-  // A mix can happen to hold most of a short album, but is far longer.
+  // The size check excludes a long mix that happens to contain most of a short album.
   if (const auto& former = items.view().personal().queue();
       queue.list.is_zero() && !replaces_queue(former, queue) &&
       queue.items.size() <= 3 * former.items.size()) {

@@ -1,29 +1,29 @@
 #pragma once
-// What a change adds to its account's history, and how that is taken back. The home decides this
-// from the changes alone, so it holds for every app and player.
+// Builds the entries of an account's undo history, and the records that undo them. The home derives
+// both from the changes alone, so they work for every app and player.
 
 #include "actors/library/changes/late_changes.hpp"
 #include "actors/library/marks/personal_history.hpp"
 
 namespace hearth::home {
 
-/// `event` is the complete record of `change`, and is not applied yet. The entry is empty if
-/// nothing is worth an undo, as when a place moves on during playback, or a song is counted.
+/// Returns the undo entry for `change`, whose complete record `event` is not applied yet. It is
+/// empty if nothing is worth undoing, such as normal playback progress or a counted song.
 [[nodiscard]] HistoryEntry history_entry_of(const PersonalChange& change,
                                             const PersonalChanged& event,
                                             const LibraryItems& items);
 
-/// Joins the entry that `event` notes to the run of skips that it continues, and lists as
-/// `forgotten` the entries that make room for it. The log states both, so that the log of an
-/// earlier release is replayed into the history that its person saw, and has perhaps cleared.
+/// Merges `event.noted` with directly preceding seeks, and lists in `event.forgotten` the entries
+/// that are evicted for it. Both results are logged, so that replaying the log of an earlier
+/// release still gives the history that the user saw, and has perhaps cleared.
 void fit_into_history(PersonalChanged& event, const PersonalHistory& history);
 
-/// Puts into `event` what the undone step has overwritten, as far as the caller sees those items.
-/// Error: `not_found`.
+/// Fills `event` with the marks or queue that the undone change overwrote, for the items that the
+/// caller sees. Fails with `not_found` if the history no longer has that change.
 [[nodiscard]] Result<void> write_undo(const UndoChange& undo, PersonalChanged& event,
                                       ChangeOrder& order, const LibraryItems& items);
 
-/// A queue that merely goes on, or is edited, keeps the list from which it was started.
+/// Fills in the list that playback began from. A continued or edited queue keeps its old list.
 [[nodiscard]] SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items);
 
 }  // namespace hearth::home

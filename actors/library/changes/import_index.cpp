@@ -22,12 +22,12 @@ namespace hearth::home {
 namespace {
 
 constexpr Slot import_key_count = 8;
-/// The keys before this one are narrow. The others are tried only if those find nothing.
+/// Keys from this index on match many files, and are tried only if the earlier keys find nothing.
 constexpr Slot first_broad_import_key = 5;
 constexpr std::size_t import_indexing_units = 4;
-/// No more files with one key are compared. Only "Track 01" and the like have so many.
+/// Limits the files that are compared for one key. Only titles such as "Track 01" reach it.
 constexpr std::size_t import_candidates_max = 64;
-/// So many equal components at the end of a path identify a file: artist, album and name.
+/// This many equal trailing path components (artist, album and name) identify a file.
 constexpr std::size_t import_telling_parts = 3;
 
 std::string import_letters(std::string_view text) {
@@ -45,13 +45,13 @@ std::string with_suffix(std::string_view name, std::string_view tag) {
                      : std::string(name) + " (" + std::string(tag.substr(0, tag.find("; "))) + ')';
 }
 
-/// The title of a film or an episode as a whole, folded, and a film's year.
+/// The normalised title of a film or an episode, without a part number, and a film's year.
 struct WholeTitle {
   std::string letters = {};
   std::uint32_t year = 0;
 };
 
-/// Reads "Salt (2010)" too. What has an artist or an album is no film.
+/// Splits off a year as in "Salt (2010)". Returns an empty title if `item` has an artist or album.
 WholeTitle whole_title_of(const Item& item) {
   if (!item.artist.empty() || !item.album.empty()) {
     return {};
@@ -67,7 +67,7 @@ WholeTitle whole_title_of(const Item& item) {
   return {import_letters(title), item.details.year};
 }
 
-/// The first part stands for the whole. An episode's year may be meant as that of its series.
+/// Only part 1 of a split film gets a title. Episodes get no year, as imports may give the series'.
 WholeTitle whole_title_of(const StoredEntry& entry) {
   const auto& facts = film_facts(entry);
   if (entry.kind != ItemKind::video || facts.part > 1) {
@@ -78,7 +78,7 @@ WholeTitle whole_title_of(const StoredEntry& entry) {
           facts.role == VideoRole::episode ? 0 : entry.year};
 }
 
-/// What is compared of an imported item and of a file. The texts are folded.
+/// The fields by which an imported item is compared with a file. Titles and names are normalised.
 struct ImportClues {
   explicit ImportClues(const Item& item)
       : kind(item.kind),
@@ -111,7 +111,7 @@ struct ImportClues {
         full_title(
             import_letters(with_suffix(store.at(slot).title(), store.tag(slot, "subtitle")))) {}
 
-  /// Gives a file the decorated names that `wanted` has for it.
+  /// Adopts `wanted`'s title or album if it only adds this file's subtitle or album version.
   void decorate_like(const ImportClues& wanted, const CatalogueStore& store, Slot slot) {
     if (!full_title.empty() && full_title == wanted.title) {
       title = full_title;
@@ -126,7 +126,7 @@ struct ImportClues {
     }
   }
 
-  /// Zero stands for none.
+  /// Returns the hashes under which the item is indexed. Zero means that it lacks that key.
   [[nodiscard]] std::array<std::uint64_t, import_key_count> keys() const {
     const auto [directory, name] = split_path(path);
     auto folder = split_path(directory);
@@ -160,7 +160,7 @@ struct ImportClues {
   WholeTitle whole;
   std::uint32_t part = 0;
   bool is_film = false;
-  std::string full_title;  ///< With its subtitle. Empty for a file that has none.
+  std::string full_title;  ///< The title with its subtitle tag. Empty for a file without that tag.
 };
 
 template <class Value>
@@ -169,9 +169,9 @@ bool contradict(const Value& one, const Value& other) {
 }
 
 struct CommonTail {
-  std::size_t parts = 0;       ///< The file's name counts even if its extension differs.
-  bool is_whole = false;       ///< It is all of the wanted path, or all that a person may see.
-  bool has_extension = false;  ///< The extensions are equal too.
+  std::size_t parts = 0;       ///< The number of equal trailing components, ignoring the extension.
+  bool is_whole = false;       ///< The match covers the wanted path, or the file's visible path.
+  bool has_extension = false;  ///< The file names match including their extensions.
 };
 
 CommonTail common_tail(std::string_view wanted, std::string_view own) {
@@ -199,7 +199,7 @@ CommonTail common_tail(std::string_view wanted, std::string_view own) {
   return tail;
 }
 
-/// Servers state whole seconds. Rips of a song differ by their gaps, and of a film in speed.
+/// Allows for rounding to seconds, for gaps in rips of a song, and for a film's playback speed.
 bool have_like_durations(const ImportClues& one, const ImportClues& other) {
   const auto [shorter, longer] = std::minmax(one.duration_ms, other.duration_ms);
   const auto slack =
@@ -207,7 +207,7 @@ bool have_like_durations(const ImportClues& one, const ImportClues& other) {
   return shorter == 0 || longer - shorter <= slack + 1100;
 }
 
-/// A tag that the file lacks needs another witness, because its title is then only its name.
+/// An untagged file's title is just its name, so the path or a duration must confirm the match.
 bool tags_agree(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const bool is_unconfirmed = (!wanted.artist.empty() || !wanted.album.empty()) &&
                               (wanted.artist.empty() || file.artist.empty()) &&
@@ -218,13 +218,13 @@ bool tags_agree(const ImportClues& wanted, const ImportClues& file, const Common
          (!is_unconfirmed || tail.parts != 0 || wanted.duration_ms != 0);
 }
 
-/// Databases differ by a year about a film. More tells a remake.
+/// Databases can differ by one year about a film, so only a larger difference means a remake.
 bool is_remake(const ImportClues& wanted, const ImportClues& file) {
   const auto [earlier, later] = std::minmax(wanted.whole.year, file.whole.year);
   return earlier != 0 && later - earlier > 1;
 }
 
-/// The length of a whole film says nothing against its shorter first part.
+/// Matches a film by title. Its first part may be shorter than the duration that was imported.
 bool whole_title_agrees(const ImportClues& wanted, const ImportClues& file) {
   return !wanted.whole.letters.empty() && wanted.whole.letters == file.whole.letters &&
          !contradict(wanted.track, file.track) && !contradict(wanted.disc, file.disc) &&
@@ -232,13 +232,13 @@ bool whole_title_agrees(const ImportClues& wanted, const ImportClues& file) {
           (file.part != 0 && wanted.duration_ms > file.duration_ms));
 }
 
-/// Servers append a version to an album, and further artists to the first.
+/// Whether one name is a prefix of the other. Servers append album versions and further artists.
 bool may_be_extended(const std::string& one, const std::string& other) {
   return one.starts_with(other) || other.starts_with(one);
 }
 
-/// Files of one length often have one size, so a size does not outweigh another artist or album.
-/// With the file's own path it does: gonic names an album after its folder, and any of the artists.
+/// Files of equal duration often have equal sizes, so the artist and album must agree too, unless
+/// the whole path matches. The server gonic names an album after its folder, and picks any artist.
 bool size_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const bool has_path = tail.is_whole && tail.has_extension && tail.parts > 1;
   return wanted.size != 0 && wanted.size == file.size &&
@@ -247,7 +247,7 @@ bool size_agrees(const ImportClues& wanted, const ImportClues& file, const Commo
                        may_be_extended(wanted.album, file.album)));
 }
 
-/// "Ann/Live/01 Intro" is not the "01 Intro" of her other album, but "Ann/01 Intro" may be.
+/// Whether the path may mean another album: "Ann/Live/01 Intro" may, but "Ann/01 Intro" does not.
 bool may_name_another_album(const ImportClues& wanted, const ImportClues& file) {
   const auto [directory, name] = split_path(wanted.path);
   return wanted.album.empty() &&
@@ -256,7 +256,7 @@ bool may_name_another_album(const ImportClues& wanted, const ImportClues& file) 
          import_letters(name).find(file.artist) == std::string::npos;
 }
 
-/// Where the folders have other names, a file's name needs its artist or album in the path.
+/// If the folders differ, an equal file name counts only with the artist or album in the path.
 bool path_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const auto is_in_path = [&wanted](const std::string& tag) {
     return !tag.empty() && import_letters(wanted.path).find(tag) != std::string::npos;
@@ -274,8 +274,8 @@ bool path_agrees(const ImportClues& wanted, const ImportClues& file, const Commo
           (tail.parts > 1 || !may_name_another_album(wanted, file)));
 }
 
-/// A server may know a film by its title in another language, and in a container by a path of its
-/// own. A file's name tells the film if it has the title or the year, unlike "movie.mkv".
+/// Matches a film by file name, as another server may have a translated title and other folders.
+/// The name must contain the film's title or year, so that "movie.mkv" does not match.
 bool film_name_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   if (!file.is_film || tail.parts == 0 || wanted.duration_ms == 0 || file.whole.letters.empty()) {
     return false;
@@ -296,7 +296,7 @@ struct ImportRank {
   bool has_extension = false;
   bool has_year = false;
 
-  /// The fields count in their order.
+  /// Compares the fields in declaration order, so an earlier field outweighs all later ones.
   friend auto operator<=>(const ImportRank&, const ImportRank&) = default;
 };
 
@@ -333,7 +333,7 @@ std::optional<ImportRank> import_rank(const ImportClues& wanted, const ImportClu
                     .has_year = wanted.whole.year != 0 && wanted.whole.year == file.whole.year};
 }
 
-/// Equal for the versions and parts of one film or episode, which are no rivals of each other.
+/// Identifies a work. All versions and parts of a film or episode share it, so they never tie.
 using ImportSubject = std::tuple<Slot, std::uint64_t, ItemId, std::uint32_t, std::uint32_t>;
 
 ImportSubject import_subject(const LibraryView& view, Slot file) {
@@ -348,7 +348,6 @@ ImportSubject import_subject(const LibraryView& view, Slot file) {
   return {no_slot, facts.keys.film, season, facts.episode, facts.last_episode};
 }
 
-/// ImportLeaders holds the files with the highest rank so far.
 struct ImportLeaders {
   void offer(const LibraryView& view, Slot slot, const ImportRank& rank) {
     if (best && rank < *best) {
@@ -369,7 +368,7 @@ struct ImportLeaders {
 
   std::optional<ImportRank> best = {};
   std::set<ImportSubject> subjects = {};
-  Slot file = no_slot;  ///< Of a film, its earliest part, whatever the order of the offers.
+  Slot file = no_slot;  ///< For a film in parts, the earliest part that was offered.
 };
 
 }  // namespace
@@ -442,7 +441,7 @@ ImportMatch ImportIndex::find(const Item& wanted, const LibraryItems& items) {
     };
     is_crowded = (keys[key] != 0 && by_key_.find(keys[key], compare) != no_slot) || is_crowded;
   }
-  // Among the files that were not compared, another may fit as well as one with only its title.
+  // If a key had too many files to compare them all, a weak match may have an unseen rival.
   const bool is_sure = best && (!is_crowded || best->is_exact_path || best->has_album ||
                                 best->has_recording || best->has_telling_path);
   const auto rivals = static_cast<std::uint32_t>(leaders.subjects.size());

@@ -11,27 +11,27 @@ namespace hearth::home {
 
 struct ImportMatch {
   Slot file = no_slot;
-  std::uint32_t rivals = 0;  ///< If there is no file: how many fit equally well.
+  std::uint32_t rivals = 0;  ///< If no file was chosen, the number of files that tied.
 };
 
 /// ImportIndex finds the file that another program or a script means by a path or a few tags. It
 /// never chooses between files that fit equally well. docs/dev/formats/personal.md has the rules.
 class ImportIndex {
  public:
-  /// Takes the slots that a scan has changed.
+  /// Queues the slots that a scan has changed for reindexing.
   void touch(const std::vector<Slot>& slots);
   /// Indexes some of what is new or changed, and returns whether nothing is left.
   bool advance(const CatalogueStore& store, WorkBudget& budget);
-  /// Indexes the rest first. The path of `wanted` is its `file_name`.
+  /// Finishes indexing, then looks up `wanted`, whose path is in `context.file_name`.
   [[nodiscard]] ImportMatch find(const Item& wanted, const LibraryItems& items);
 
  private:
   void index(const CatalogueStore& store, Slot slot);
 
-  /// A file has several keys, each of which takes a slot here.
+  /// Maps a key's hash to `slot * import_key_count + key number`, since a file has several keys.
   SlotIndex by_key_;
   SparseSlots<std::uint8_t> keys_held_;  ///< A bit for each key of a file that is in `by_key_`.
-  Slot next_ = 0;                        ///< The slots from here on have not been indexed.
+  Slot next_ = 0;                        ///< The first slot that has not been indexed yet.
   std::vector<Slot> touched_;
 };
 

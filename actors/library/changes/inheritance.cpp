@@ -14,8 +14,8 @@ namespace hearth::home {
 
 namespace {
 
-/// The marks of an heir directly after the succession. Marks that were set together have one time,
-/// and the furthest of them counts.
+/// Returns the marks that `heir` has right after the move: its own merged with the inherited ones.
+/// The later position wins. Of two positions with the same time, the one further along wins.
 PersonalMarks marks_after(const Succession& succession, const Heir& heir) {
   const auto& own = heir.own_marks;
   const auto inherited = marks_for_heir(succession.marks, succession, heir);
@@ -35,7 +35,7 @@ std::int64_t stamped_at_ms(const PersonalData& data, MarkAspect aspect, const It
   return stamp == nullptr ? 0 : stamp->at_ms;
 }
 
-/// A change that arrives late must still give way to those made since, under whichever id.
+/// Copies newer change times from `from` to `to`, so that a delayed change still loses to them.
 void pass_stamps(const PersonalData& data, const ItemId& from, const ItemId& to,
                  PersonalChanged& event) {
   for (const auto aspect :
@@ -58,7 +58,7 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
     heir.favoured_at_ms = std::max(stamped_at_ms(data, MarkAspect::favourite, heir.id),
                                    stamped_at_ms(data, MarkAspect::favourite, succession.former));
     pass_stamps(data, succession.former, heir.id, event);
-    // The first heir takes the former file's room, and the others need some of their own.
+    // The first heir reuses the former file's share of the limit on marks. Further heirs need room.
     const auto added = event.replaced.size() - 1;
     if (const auto marks = marks_after(succession, heir);
         marks != PersonalMarks{} &&
@@ -70,9 +70,8 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
   return event;
 }
 
-/// Divides the marks of an heir into its own, which it returns, and those of the `former` item. A
-/// choice that was made meanwhile holds for both. The plays of a song go with the former item
-/// alone.
+/// Undoes a move of marks: returns the marks that `heir` keeps, and updates those of `former`. A
+/// favourite or rating that was set meanwhile applies to both. A song's plays go to `former` alone.
 ///
 /// For example, a film is replaced by two parts, and the second begins at 50:00. The film had two
 /// stars, which the parts inherit. Its owner gives the second part four stars, and stops it at
@@ -106,7 +105,7 @@ PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const
     own.play_count = std::min(own.play_count, now.play_count);
     former.play_count = now.play_count - own.play_count;
   } else {
-    // A file that was split is watched as often as its last piece, or no longer.
+    // A split file takes a higher play count only from its last piece, and a lower one from any.
     if (now.play_count < then.play_count ||
         (now.play_count > then.play_count && heir.cut_at_ms == 0)) {
       former.play_count = now.play_count;
@@ -136,7 +135,7 @@ PersonalChanged return_of_marks(const AccountId& account, const Succession& succ
     event.replaced.push_back({heir.id, divide_marks(succession, heir, data, returned)});
     pass_stamps(data, heir.id, succession.former, event);
   }
-  // It may have been played before the scan that brought it back had ended.
+  // The returned file may have been played before the scan ended, so keep its current marks too.
   auto marks = data.marks_of(succession.former);
   merge_marks(marks, returned,
               succession.adds_plays ? std::uint64_t{marks.play_count} + returned.play_count
@@ -145,11 +144,11 @@ PersonalChanged return_of_marks(const AccountId& account, const Succession& succ
   return event;
 }
 
-/// `first`, and the later successions that have mixed its marks with others or carried them on.
+/// Returns `first` and all later moves into or out of its heirs, transitively, keyed by revision.
 std::map<std::uint64_t, Succession> with_later_ones(const Succession& first,
                                                     const SuccessionTable& table) {
   std::map<std::uint64_t, Succession> by_revision{{first.revision, first}};
-  for (const auto& [revision, each] : by_revision) {  // It also visits those that it adds.
+  for (const auto& [revision, each] : by_revision) {  // The loop also visits the entries it adds.
     std::vector<const Succession*> others;
     for (const auto& heir : each.heirs) {
       const auto mixed = table.to(heir.id);
@@ -176,7 +175,7 @@ void append_entry(Playlist& playlist, const ItemId& id, const EntryOrigin& origi
   set_origin(playlist, playlist.items.size() - 1, origin);
 }
 
-/// Replaces each playlist for which `edited` returns another one that keeps the limits.
+/// Logs the result of `edited` for each playlist, unless it is nullopt or exceeds the size limits.
 void edit_playlists(const AccountId& account, PersonalLog& log, const auto& edited) {
   const auto& data = log.of(account);
   for (auto at = data.playlists().begin(); at != data.playlists().end();) {
@@ -190,7 +189,8 @@ void edit_playlists(const AccountId& account, PersonalLog& log, const auto& edit
   }
 }
 
-/// Nothing if a relink can say it. A playlist file keeps one entry for each of its lines.
+/// Returns the playlist with its entries split or merged as their files were. Returns nullopt if
+/// none is affected, or if it mirrors a playlist file, which keeps one entry for each line.
 std::optional<Playlist> with_reshaped_entries(const Playlist& before,
                                               const Successions& successions,
                                               std::uint64_t revision) {
@@ -207,7 +207,7 @@ std::optional<Playlist> with_reshaped_entries(const Playlist& before,
     auto origin = origin_at(before, at);
     if (const auto found = successions.find(before.items[at]); found != successions.end()) {
       origin = origin_after(origin, {found->first, id, kind_of_relink(found->second)}, revision);
-      // An entry that stands for several files cannot return to one of them.
+      // An entry that was merged from several files cannot be restored to one of them.
       origin.former = found->second.heirs.front().is_merged ? ItemId{} : origin.former;
     }
     append_entry(after, id, origin);
@@ -218,7 +218,7 @@ std::optional<Playlist> with_reshaped_entries(const Playlist& before,
 std::optional<Playlist> with_returned_entries(const Playlist& before,
                                               const std::set<ItemId>& formers,
                                               const SuccessionTable& table) {
-  // The first of `formers` through which an entry has come, or zero.
+  // Returns the first of `formers` in the chain of files that an entry has pointed to, or zero.
   const auto way_back = [&](const EntryOrigin& origin) {
     const auto* step = table.find(origin.former);
     while (step != nullptr && !formers.contains(step->former)) {
@@ -249,14 +249,15 @@ std::optional<Playlist> with_returned_entries(const Playlist& before,
 
 PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession, const Heir& heir) {
   auto reached_ms = marks.position_ms;
-  if (heir.goes_on && marks.play_count != 0) {  // Its end is only a place in the heir.
+  if (heir.goes_on && marks.play_count != 0) {  // The former file ends in the middle of the heir.
     reached_ms = reached_ms == 0 ? succession.length_ms : reached_ms;
     marks.play_count = 0;
   }
   const auto at_ms = reached_ms == 0 ? 0 : static_cast<std::int64_t>(reached_ms) + heir.start_ms;
   const bool is_passed = heir.cut_at_ms != 0 && std::cmp_greater_equal(at_ms, heir.cut_at_ms);
   marks.position_ms = is_passed || at_ms < 0 ? 0 : static_cast<std::uint64_t>(at_ms);
-  if (succession.is_book && heir.start_ms < 0) {  // One favourite must not become a hundred.
+  // Only a book's first file inherits the favourite, or one would become a hundred.
+  if (succession.is_book && heir.start_ms < 0) {
     marks = {.played_at_ms = marks.played_at_ms, .position_ms = marks.position_ms};
   } else if (is_passed && !succession.is_book) {
     marks.play_count = std::max(marks.play_count, 1U);
@@ -275,7 +276,7 @@ void pass_to_heirs(const LibraryView& view, const Successions& successions, Pers
     event.succession.revision = log.of(account).revision() + 1;
     if (const auto& described = view.known()->at(view.known()->find(former));
         described.is_media() && described.folder == TextId::empty) {
-      event.succession = {};  // It was imported, so no file can return under its id.
+      event.succession = {};  // An imported item has no file that could return, so keep no undo.
     }
     log.add(event);
     const auto is_awaited = [&view](const Heir& heir) {
@@ -306,10 +307,10 @@ std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& 
     if (first == nullptr) {
       continue;
     }
-    // Moves are undone from the last to the first, and the others are then made again.
+    // Undo this move and the later ones in reverse order, then redo the later ones.
     const auto undone = with_later_ones(*first, data.successions());
     if (data.marks().size() + undone.size() > personal_items_max) {
-      continue;  // The marks stay with their heirs, where they need no further room.
+      continue;  // Undoing could exceed the limit on marks, so they stay with the heirs.
     }
     for (const auto& [revision, each] : undone | ranges::views::reverse) {
       const auto event = return_of_marks(account, each, data);

@@ -1,5 +1,5 @@
 #pragma once
-// Moves an account's marks and playlist entries to heirs, and back.
+// Moves marks and playlist entries from files to their replacements (heirs), and undoes such moves.
 
 #include "actors/library/lists/heirs.hpp"
 #include "actors/library/marks/personal_log.hpp"
@@ -13,17 +13,17 @@ namespace hearth::home {
   return succession.is_guess ? RelinkKind::guess : RelinkKind::upgrade;
 }
 
-/// What the `marks` of the former file say about one heir.
+/// Converts the `marks` of a replaced file to those of `heir`, such as a position on its timeline.
 [[nodiscard]] PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession,
                                            const Heir& heir);
 
-/// The heirs get the account's marks, with positions on their own timelines. Entries of its
-/// playlists follow, and are split or merged as their files were. The view's `known` items
-/// describe the former ones.
+/// Moves the account's marks to the replacing files, and converts positions to their timelines.
+/// Playlist entries follow, and are split or merged as their files were. `view.known()` must
+/// describe the replaced files.
 void pass_to_heirs(const LibraryView& view, const Successions& successions, PersonalLog& log);
 
-/// Gives each of `formers` its marks and entries again, with what was added to its heirs meanwhile.
-/// Returns the items whose marks may have changed.
+/// Undoes `pass_to_heirs` for `formers`, which get their marks and entries back, along with what
+/// was added to their replacements meanwhile. Returns the items whose marks may have changed.
 std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& formers,
                               PersonalLog& log);
 

@@ -41,7 +41,7 @@ bool ChangeOrder::claim(MarkAspect aspect, const ItemId& item) {
     if (!is_same_device(last->change, wanted_.id)) {
       return false;
     }
-    event_.at_ms = last->at_ms;  // A device sends its changes in order, whatever its clock does.
+    event_.at_ms = last->at_ms;  // One device's changes are in order, even if its clock jumps.
   }
   event_.stamps.push_back({aspect, subject, event_.at_ms, wanted_.id});
   return true;
@@ -67,7 +67,7 @@ bool ChangeOrder::admit() {
       [&](const OneOf<HideSeries, UnhideSeries> auto&) { return claim(MarkAspect::watched, item); },
       [&](const CountPlay&) { return admit_play(item); },
       [](const OneOf<SetWatched, SetUnwatched, RestoreProgress, UndoChange> auto&) { return true; },
-      // The last of these to arrive counts.
+      // The remaining commands have no stamps, so the last one to arrive wins.
       [](const OneOf<CreatePlaylist, SetLanguages, ForgetHistory> auto&) { return true; },
       [](const PlaylistCommand auto&) { return true; },
       [](const ImportCommand auto&) { return true; }};

@@ -8,16 +8,16 @@
 
 namespace hearth::home {
 
-/// ChangeOrder compares one change with what its account has changed before.
+/// ChangeOrder resolves one change against the account's earlier ones: the last writer wins.
 class ChangeOrder {
  public:
-  /// All three must outlive it. `event` is the record of `wanted`, which gets its time and stamps.
+  /// The arguments must outlive this. It writes the time and the stamps of `wanted` into `event`.
   ChangeOrder(const PersonalChange& wanted, PersonalChanged& event, const LibraryItems& items);
 
-  /// Stamps what the change alters. False if a later change has replaced all that it would do.
-  /// It is true for watched marks, whose files are each claimed by themselves.
+  /// Adds stamps for what the change alters. Returns false if a newer change supersedes it.
+  /// Commands on many files, such as `SetWatched`, always pass, and must `claim` each file.
   [[nodiscard]] bool admit();
-  /// Stamps that aspect of `item`, unless another device has changed it since.
+  /// Stamps that aspect of `item`, or returns false if another device changed it more recently.
   bool claim(MarkAspect aspect, const ItemId& item);
 
  private:
@@ -28,8 +28,8 @@ class ChangeOrder {
   const LibraryItems& items_;
 };
 
-/// The id that bears the stamps of that aspect of `item`. A book has one position, and a film's
-/// versions have all their marks in common.
+/// Returns the id under which changes to that aspect of `item` are stamped. The files of a book
+/// share one position, and the versions of a film share all their marks.
 [[nodiscard]] ItemId stamp_subject(const LibraryItems& items, MarkAspect aspect,
                                    const ItemId& item);
 

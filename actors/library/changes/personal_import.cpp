@@ -1,4 +1,4 @@
-// PersonalLibrary: imports. Each adds only what the account lacks, so it can be repeated.
+// The imports of `PersonalLibrary`. Each adds only what the account lacks, so it is idempotent.
 
 #include "actors/library/changes/earlier_imports.hpp"
 #include "actors/library/changes/import_index.hpp"
@@ -21,7 +21,7 @@ namespace hearth::home {
 
 namespace {
 
-/// ImportedPart is one part of an import, whose described items have the `ids` at this home.
+/// ImportedPart is one request of an import. `ids` holds the local id of each of its items.
 struct ImportedPart {
   const std::vector<ItemId>& ids;
   const LibraryCaller& caller;
@@ -30,17 +30,17 @@ struct ImportedPart {
   const LibraryView& view = items.view();
   std::int64_t now_ms = caller.now.time_since_epoch().count();
 
-  /// The record of `command`. It has the present time unless `at_ms` states one.
+  /// Builds the log record for `command`, dated `at_ms`, or now if that is zero.
   [[nodiscard]] PersonalChanged record_of(PersonalCommand command, std::int64_t at_ms = 0) const {
     return {caller.account, at_ms != 0 ? at_ms : now_ms, {std::move(command), change_id}};
   }
 };
 
-// Each of these returns the record that adds what the account lacks, or nothing.
+// Each `lacking_` function returns the record that adds what the account lacks, if anything.
 
 std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
                                              const ImportedPart& part) {
-  auto event = part.record_of(RemoveFavourite{}, at_ms);  // See `neutral_change`.
+  auto event = part.record_of(RemoveFavourite{}, at_ms);  // A no-op, like `neutral_change`.
   for (std::size_t i = 0; i < part.ids.size(); ++i) {
     const auto& item = wanted.described[i];
     const auto* playlist = item.collection == Collection::playlist
@@ -53,7 +53,7 @@ std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int
   return event.imported.empty() ? std::nullopt : std::optional(std::move(event));
 }
 
-/// A playlist with rules, or one that is shared, is no mere copy of another program's.
+/// A smart or shared playlist counts as the user's own, and not as a copy from another program.
 PlaylistOrigin origin_in(const ImportPlaylist& wanted) {
   return wanted.edit.rules || wanted.edit.is_shared ? PlaylistOrigin::own : wanted.origin;
 }
@@ -62,8 +62,8 @@ PersonalChanged new_playlist(const ImportPlaylist& wanted, ImportedPart part) {
   CreatePlaylist command{wanted.name, part.ids, wanted.edit};
   command.edit.is_shared = command.edit.is_shared && part.caller.family;
   const auto created_at_ms = wanted.created_at_ms != 0 ? wanted.created_at_ms : part.now_ms;
-  // The id of its creation lets `origin_of` recognise a copy. It is taken if an earlier copy was
-  // renamed.
+  // A copy is created with a derived change id, by which `origin_of` recognises it later. That id
+  // is skipped if it is in use, which happens when an earlier copy was renamed.
   if (const auto origin = origin_in(wanted); origin != PlaylistOrigin::own) {
     const Playlist copy{.name = trimmed_name(wanted.name), .created_at_ms = created_at_ms};
     const auto id = copy_change_id(part.caller.account, copy, origin);
@@ -82,7 +82,7 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
     return new_playlist(wanted, part);
   }
   AppendEntries command{playlist->id, part.ids};
-  if (playlist->items.size() != wanted.offset) {  // Otherwise these continue it, repeats and all.
+  if (playlist->items.size() != wanted.offset) {  // Only a direct continuation may add duplicates.
     std::set<ItemId> lacking(part.ids.begin(), part.ids.end());
     for (auto id = playlist->items.begin(); id != playlist->items.end() && !lacking.empty(); ++id) {
       lacking.erase(*id);
@@ -95,12 +95,12 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
   if (const auto origin = origin_in(wanted);
       (wanted.offset != 0 || origin == PlaylistOrigin::read_only) &&
       origin_of(part.view, *playlist) == origin) {
-    command.origin = origin;  // It stays a copy.
+    command.origin = origin;  // The append then does not count as the user's edit.
   }
   return part.record_of(std::move(command));
 }
 
-/// The newer queue stays.
+/// Imports the queue if it is newer than the stored one, or continues the previous part of it.
 std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const ImportedPart& part) {
   const auto& queue = part.view.personal().queue();
   const bool begins =
@@ -115,7 +115,7 @@ std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const Im
   command.index = std::min(wanted.index, static_cast<std::uint32_t>(command.items.size() - 1));
   command.position_ms = wanted.position_ms;
   auto event = part.record_of(std::move(command));
-  event.at_ms = wanted.changed_at_ms;  // Even zero, by which the next part finds this one.
+  event.at_ms = wanted.changed_at_ms;  // Even if zero, since the next part matches on this time.
   return event;
 }
 
@@ -130,8 +130,8 @@ std::optional<PersonalChanged> import_event(const PersonalChange& wanted,
   return lacking_queue(std::get<ImportQueue>(wanted.command), part);
 }
 
-/// The answer to a part of a playlist that is there as a file. Entries can be compared only at the
-/// last part, which is short. The earlier parts have then made a copy.
+/// If the imported playlist exists as a playlist file, returns the reply that names the file.
+/// Entries are compared only at the last, short part, after earlier parts have made a copy.
 std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector<ItemId>& ids,
                                  const LibraryItems& items) {
   const auto origin = origin_in(wanted);
@@ -162,13 +162,13 @@ std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector
   return answer;
 }
 
-/// An export of Hearth gives each item its id. Other programs and scripts give none.
+/// Whether another program or a script exported the item. Only Hearth's exports include item ids.
 bool is_from_elsewhere(const Item& imported) {
   return imported.id.is_zero() && imported.kind != ItemKind::container;
 }
 
-/// Describes an item from elsewhere that has no file, under an id that only its account arrives
-/// at. An ambiguous one loses its tags, by which the next scan would choose a file for it.
+/// Builds the placeholder for another program's item that matched no file. Its id is specific to
+/// `account`. An ambiguous item loses its tags, so that the next scan does not pick a file for it.
 CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& account,
                                     bool is_ambiguous) {
   CatalogueEntry entry;
@@ -177,14 +177,14 @@ CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& accou
   entry.item.kind = imported.kind;
   entry.item.details.film = {};
   entry.item.versions.clear();
-  // Servers state whole seconds, which for a short track is further off than a scan forgives.
+  // Servers round to whole seconds, which for a short track exceeds the tolerance of matching.
   constexpr std::uint64_t short_track_ms = 10'000;
   if (imported.duration_ms < short_track_ms && imported.duration_ms % 1000 == 0) {
     entry.item.duration_ms = 0;
   }
   entry.item.title = imported.title.empty() ? std::string(name_stem(split_path(entry.path).second))
                                             : imported.title;
-  // Only its year tells a film that is named by its title from a remake.
+  // Without a path, only the year distinguishes a film from its remake.
   const bool needs_year = imported.details.year != 0 && imported.artist.empty() &&
                           imported.album.empty() && entry.path.empty();
   entry.item.id = item_id_of(to_text(account) + to_text(imported.id),
@@ -194,11 +194,11 @@ CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& accou
   return entry;
 }
 
-/// What the items of one change are at this home.
+/// The result of matching the items of one import request against this library.
 struct ImportedItems {
   std::vector<ItemId> ids = {};
-  CatalogueStore unknown = {};  ///< Describes those that have no file.
-  /// From what an earlier import kept as missing to the file that it has now.
+  CatalogueStore unknown = {};  ///< Placeholders for the items that matched no file.
+  /// Relinks from the placeholders of an earlier import to the files that match now.
   std::vector<Relink> found = {};
   ItemsPage unmatched = {};
 };
@@ -218,7 +218,7 @@ void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems
   }
   const auto entry = entry_from_elsewhere(item, items.view().account(), match.rivals != 0);
   if (match.file != no_slot) {
-    // A title means the film's card. A path, or a later part, means the file.
+    // A title alone means the film with all its versions. A path or a later part means one file.
     const bool means_card =
         item.context.file_name.empty() && film_facts(items.store().at(match.file)).part <= 1;
     const auto file = means_card ? items.index().cards().lead_of(match.file) : match.file;
@@ -232,14 +232,14 @@ void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems
   imported.unmatched.items.back().title = entry.item.title;
   imported.unmatched.items.back().versions.clear();
   imported.unmatched.items.back().context.child_count = match.rivals;
-  // An ambiguous entry keeps its place in a list, where its owner sees it and can replace it.
+  // An ambiguous playlist entry is kept as a placeholder, so that the user can replace it.
   if (match.rivals == 0 || !wanted.is<ImportMarks>()) {
     imported.ids[at] = imported.unknown.at(imported.unknown.put(entry)).id;
   }
 }
 
-/// The album of the song that `album` came with. Servers append a version to its title and choose
-/// their own artist, and editions share both. The song may also be on a wholly different album.
+/// Finds `album` through its sample song, since servers alter album titles and artists, and
+/// editions share both. The titles must still agree, as the song may be on a different album too.
 std::optional<Ref> album_of_song(const Item& album, const LibraryItems& items, ImportIndex& index) {
   const auto song = album.versions.empty() ? no_slot : index.find(album.versions[0], items).file;
   const auto group = song == no_slot ? no_slot : items.groups().group_of(song);
@@ -252,8 +252,8 @@ std::optional<Ref> album_of_song(const Item& album, const LibraryItems& items, I
              : std::nullopt;
 }
 
-/// Otherwise an album, artist or genre has the id that its names give. If it is missing, its marks
-/// wait under that id.
+/// Returns the id of an imported album, artist or genre. Unless a sample song identifies it, the id
+/// is derived from its names, so that marks stored under it apply once the music arrives.
 ItemId group_from_elsewhere(const Item& item, const LibraryItems& items, ImportIndex& index) {
   const auto& artist = item.details.album_artist.empty() ? item.artist : item.details.album_artist;
   const bool is_album = item.collection == Collection::album;
@@ -264,7 +264,7 @@ ItemId group_from_elsewhere(const Item& item, const LibraryItems& items, ImportI
   return ref ? items.id(*ref) : named;
 }
 
-/// The series of the episode that `series` came with, or zero.
+/// Finds an imported series through its sample episode in `versions[0]`. Returns zero if it fails.
 ItemId series_of_episode(const Item& series, const LibraryItems& items, ImportIndex& index) {
   const auto file = index.find(series.versions[0], items).file;
   return file == no_slot || film_facts(items.store().at(file)).role != VideoRole::episode

@@ -20,7 +20,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A player goes on saving its queue after a track was deleted. Readers do not see that entry.
+/// Whether `change` saves a queue of files. Deleted ones count, since players keep them queued.
 bool is_queue_of_files(const PersonalChange& change, const LibraryView& view) {
   const auto is_or_was_file = [&view](const ItemId& id) {
     const auto entry = view.look_up(id);
@@ -42,8 +42,8 @@ bool is_stale_edit(const PersonalChange& change, const CatalogueIndex& index,
          revision_of(shown.value().items.front().context.playlist) != replace->revision;
 }
 
-/// The slots in `missing` of the items that `event` marks or puts into a playlist, unless they are
-/// known. No other description is kept, because no budget would pay for it.
+/// Returns the slots in `missing` of the items that `event` marks or adds to a playlist, except
+/// those in `known`. Other descriptions are not stored, because no quota would account for them.
 std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
                                const CatalogueStore& known) {
   std::set<Slot> slots;
@@ -59,8 +59,8 @@ std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStor
   return {slots.begin(), slots.end()};
 }
 
-/// A record that forgets entries does nothing else, so room in the history is made by one of its
-/// own.
+/// Splits the history entries that `event` evicts into a record of their own before it, because a
+/// record that forgets entries must do nothing else.
 std::vector<PersonalChanged> records_of(const PersonalChanged& event) {
   std::vector records{event};
   if (!event.noted.step.id.is_zero() && !event.forgotten.empty()) {
@@ -135,7 +135,7 @@ Result<ItemsPage> PersonalLibrary::change(const PersonalChange& wanted, const Li
     }
     return step.index.show({succession.heirs.front().id}, view);
   }
-  // The entries are stored with their former ids first, so that links know how they came about.
+  // Store the entries under their old ids, then relink them, so that share links see their origin.
   if (auto made = make_change(wanted, caller, step); !made) {
     return made;
   }
@@ -167,7 +167,8 @@ Successions PersonalLibrary::find_heirs(std::vector<ItemId> ids, const LibraryCa
   relinker_.relink(caller.account, tracker_.follow(unsought, items, nullptr), relinking(step),
                    true);
   write(step);
-  view.set_account(caller.account, log_.of(caller.account));  // It may have had no data before.
+  // Refresh the view, because relinking may have created the account's data.
+  view.set_account(caller.account, log_.of(caller.account));
   Successions found;
   for (const auto& id : ids) {
     if (auto succession = present_heirs(items, id); !succession.heirs.empty()) {
@@ -183,7 +184,7 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
   if (const auto ref = wanted.is_mark() ? items.find(wanted.target()) : std::nullopt;
-      ref && items.id(*ref) != wanted.target()) {  // An album was named by its other id.
+      ref && items.id(*ref) != wanted.target()) {  // The caller used an alias of an album's id.
     auto renamed = wanted;
     renamed.set_target(items.id(*ref));
     return make_change(renamed, caller, step);
@@ -213,7 +214,7 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     }
     auto change = wanted;
     change.set_entries(std::move(files.value()));
-    const auto unhiding = unhiding_by(change, items);  // It compares with the former queue.
+    const auto unhiding = unhiding_by(change, items);  // It must see the queue before the change.
     const auto completed =
         complete_record(std::move(change), event, order, bool(caller.family), items);
     if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
@@ -264,7 +265,7 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
   return {};
 }
 
-/// Applies the event, and tells all that follows from personal data which items it names.
+/// Applies `event`, and reports the affected items to the tracker, the relinker and the index.
 void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItems& items,
                                  const PersonalStep& step) {
   const auto& change = event.change;
@@ -276,7 +277,7 @@ void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItem
   if (change.is_mark() && !change.target().is_zero()) {
     marked.push_back(change.target());
   }
-  // Lists name a playlist by its position, which any change of playlists may shift.
+  // Cached lists refer to a playlist by position, which any change of playlists may shift.
   const auto is_playlist = [&items](const ItemId& id) {
     return items.find(id).value_or(Ref::root()).table() == Ref::Table::playlists;
   };
@@ -317,7 +318,7 @@ bool PersonalLibrary::erase(const AccountId& account, const PersonalStep& step) 
   if (!log_.accounts().contains(account)) {
     return false;
   }
-  // Even data that its person has deleted is still in the log's records.
+  // Erase even if the data is empty, because what the user deleted is still in the log's records.
   const bool had_data = !log_.of(account).is_empty();
   log_.add({.account = account, .change = neutral_change(), .erases = true});
   step.index.forget_personal(account);
@@ -330,7 +331,7 @@ void PersonalLibrary::begin(const PersonalStep& step) {
   auto budget = WorkBudget::unlimited();
   if (!std::exchange(has_begun_, true)) {
     relinker_.meet(playlist_files_account, LibraryScope::all());
-    if (!log_.accounts().contains(playlist_files_account)) {  // An earlier release read them.
+    if (!log_.accounts().contains(playlist_files_account)) {  // Older releases did not log them.
       follow_playlist_files(step, budget);
     }
     for (const auto& [account, data] : log_.accounts()) {
@@ -402,7 +403,7 @@ bool PersonalLibrary::follow_playlist_files(const PersonalStep& step, WorkBudget
 bool PersonalLibrary::meet(const LibraryCaller& caller, const PersonalStep& step,
                            WorkBudget& budget) {
   now_ = std::max(now_, caller.now);
-  // A TV may see less than its viewer, whose marks must not leave the files that it lacks.
+  // Use the account's scope and not a TV's narrower one, or marks would leave files the TV lacks.
   relinker_.meet(caller.account, view_for(caller, step.catalogue).scope_of(caller.account));
   const bool is_done = relinker_.follow_all(caller.account, relinking(step), budget);
   write(step);
@@ -422,7 +423,7 @@ bool PersonalLibrary::prepare(const PersonalChange& wanted, const LibraryCaller&
            prepare_import(wanted, view.store(), budget);
   }
   if (const auto* edit = wanted.edit(); edit != nullptr && edit->rules) {
-    // The answer counts the songs of the new rules.
+    // The reply includes the number of songs that the new rules select, so evaluate them first.
     return step.index.prepare_groups(view, budget) &&
            SmartLists::of(step.index.items(view))
                .advance(view, {subject_of(wanted), *edit->rules, caller.account}, budget);

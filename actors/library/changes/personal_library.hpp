@@ -16,22 +16,21 @@ namespace hearth::home {
 class ImportIndex;
 struct ImportNfoMarks;
 
-/// What one step of a `PersonalLibrary` works on.
 struct PersonalStep {
   const CatalogueMachine& catalogue;
   CatalogueIndex& index;
   std::vector<storage::Append>& appends;
 };
 
-/// PersonalLibrary is the personal data of all accounts as it relates to the catalogue: it checks
-/// changes against what the caller sees, and keeps the data with its recordings. It is pure.
+/// PersonalLibrary decides which changes of personal data a caller may make, and where that data
+/// moves when files change. It stores each account's marks, playlists and queue, and their items'
+/// metadata. It does no I/O, and relies on its owner to report scans and persist its appends.
 class PersonalLibrary {
  public:
-  /// Errors: those of the log and of the codecs.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const CatalogueStore& store);
-  /// That of the log, or nothing while some of the state is not on its way there.
+  /// Returns `PersonalLog::stamp`, or nullopt before `begin` and while rows remain to be appended.
   [[nodiscard]] std::optional<std::uint64_t> stamp() const;
-  /// Saves the descriptions and the index of recordings, or loads them before `recover`.
+  /// Saves the known items and the index of recordings to `image`, or loads them before `recover`.
   void transfer_tracker(ImageStream& image);
   [[nodiscard]] LibraryView view_for(const LibraryCaller& caller,
                                      const CatalogueMachine& catalogue) const;
@@ -41,8 +40,8 @@ class PersonalLibrary {
   [[nodiscard]] Result<ItemsPage> change(const PersonalChange& wanted, const LibraryCaller& caller,
                                          const PersonalStep& step);
 
-  /// Returns those of `ids` that are former ones, with the heirs that the caller sees. It records
-  /// the successions that the account had no use for so far.
+  /// For each of `ids` whose file was replaced, returns the replacements that the caller sees. It
+  /// also logs the moves that were not recorded because the account did not refer to the file.
   [[nodiscard]] Successions find_heirs(std::vector<ItemId> ids, const LibraryCaller& caller,
                                        const PersonalStep& step);
 
@@ -52,37 +51,36 @@ class PersonalLibrary {
   /// What is in memory. Replaying the stored log must give the same.
   [[nodiscard]] const PersonalLog& log() const { return log_; }
 
-  /// Drops all that the account has stored, also from the log. Returns whether there was anything.
+  /// Deletes all the account's data, including its log records. Returns whether it had any.
   bool erase(const AccountId& account, const PersonalStep& step);
 
-  /// Describes the items of personal data that are not described yet, such as those that an earlier
-  /// version stored. Call it before a scan can remove them.
+  /// Saves the metadata of all items that personal data refers to, which earlier releases did not
+  /// store. Call it before a scan can remove those items.
   void begin(const PersonalStep& step);
-  /// Takes each event of a scan before it is applied.
+  /// Must be called with each event of a scan, before the event is applied to `store`.
   void note(const CatalogueEvent& event, const CatalogueStore& store) {
     tracker_.note(event, store);
     relinker_.note(event, store, tracker_.known());
   }
-  /// Takes the slots that a scan has changed.
   void touch(const std::vector<Slot>& slots);
-  /// Makes relinking due after such changes, and after the start. Call it when no scan is half
-  /// done.
+  /// Schedules relinking for what `note` and `touch` reported, or for everything after startup.
+  /// Call it only between scans.
   void settle(const PersonalStep& step);
 
-  // Each of these does a step of work, and returns whether nothing is left.
+  // The next functions work within `budget`, and return true once their work is finished.
 
-  /// Relinks, and brings the descriptions up to date. Call it when no scan is half done.
+  /// Moves marks to replacement files and updates the known items. Call it only between scans.
   [[nodiscard]] bool advance(const PersonalStep& step, WorkBudget& budget);
-  /// Call it before each answer. An account is relinked only to what it sees, and that is learnt
-  /// from its questions.
+  /// Call it before answering `caller`. It learns the account's scope from the request, and relinks
+  /// the account's marks within that scope if the scope is new.
   [[nodiscard]] bool meet(const LibraryCaller& caller, const PersonalStep& step,
                           WorkBudget& budget);
   /// Whether `change` has left work for `advance`.
   [[nodiscard]] bool has_backlog() const { return !undescribed_.empty() || relinker_.has_unused(); }
-  /// What `change` would have to do at once.
+  /// Builds the indexes that `change` needs for `wanted`, so that `change` itself is quick.
   [[nodiscard]] bool prepare(const PersonalChange& wanted, const LibraryCaller& caller,
                              const PersonalStep& step, WorkBudget& budget);
-  /// What the first new mark and the first deleted file would have to do.
+  /// Counts quotas and indexes recordings early, so that the first mark or deletion is quick.
   [[nodiscard]] bool warm(const PersonalStep& step, WorkBudget& budget);
 
  private:
@@ -111,10 +109,10 @@ class PersonalLibrary {
   RecordingTracker tracker_;
   PersonalBudget budget_;
   Relinker relinker_;
-  std::vector<ItemId> undescribed_;            ///< Files that were put into playlists.
+  std::vector<ItemId> undescribed_;            ///< Playlist entries not yet in the known items.
   std::shared_ptr<ImportIndex> import_index_;  ///< Null until somebody imports.
-  WallTime now_ = {};                          ///< Of the last question, for links.
-  bool are_files_followed_ = false;            ///< The playlist files, since the last change.
+  WallTime now_ = {};                          ///< The latest request's time, for share links.
+  bool are_files_followed_ = false;            ///< The playlist files need no rereading.
   bool has_begun_ = false;
   std::size_t known_after_forgetting_ = 0;
 };

@@ -21,7 +21,7 @@ std::string file_in_comment(std::string_view comment) {
   return caseless(comment.substr(start.size(), comment.size() - start.size() - 1));
 }
 
-/// A server leaves out the entries that it cannot find, so the file may have more missing ones.
+/// Compares the entries that exist. `file` may have more missing ones, which other servers omit.
 bool has_entries_of(const LibraryItems& items, Slot file, const Playlist& copy) {
   return !copy.items.empty() &&
          entries_of_file(items, file, false) == items.files_among(copy.items) &&

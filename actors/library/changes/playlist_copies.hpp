@@ -1,6 +1,6 @@
 #pragma once
-// Another server lists the playlist files of a media folder among its playlists, so an import
-// brings copies of them. A copy gives way to its file, whichever of the two arrives first.
+// Other servers list a media folder's playlist files among their playlists, so an import brings
+// copies of them. The file is kept and the copy is dropped, whichever of the two arrives first.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/personal_events.hpp"
@@ -12,21 +12,21 @@
 
 namespace hearth::home {
 
-/// The id of the change that creates `playlist` as a copy. The playlist's id follows from it, and
-/// so remembers the origin without a stored field.
+/// Returns the id of the change that creates `playlist` as an imported copy. The playlist's id is
+/// derived from it, and so encodes `origin` without a stored field.
 [[nodiscard]] ChangeId copy_change_id(const AccountId& account, const Playlist& playlist,
                                       PlaylistOrigin origin);
-/// `own` also for a copy that its owner has edited, shared or marked.
+/// Returns where `playlist` came from. A copy that was edited, shared or marked counts as `own`.
 [[nodiscard]] PlaylistOrigin origin_of(const LibraryView& view, const Playlist& playlist);
 
-/// PlaylistOriginals finds the file that a copy stands for, among those that the caller sees.
+/// PlaylistOriginals finds the visible playlist file that an imported playlist is a copy of.
 class PlaylistOriginals {
  public:
-  /// `items` outlives this object.
+  /// `items` must outlive this object.
   explicit PlaylistOriginals(const LibraryItems& items);
 
-  /// The file has the copy's name and entries. For a read-only copy, a smart file with its name
-  /// will do too, and so will the file that its comment names.
+  /// Returns the playlist file with the name and entries of `copy`. A read-only copy also matches a
+  /// smart playlist file with its name, or the file that its comment names.
   [[nodiscard]] std::optional<Ref> find(const Playlist& copy, PlaylistOrigin origin) const;
   [[nodiscard]] bool is_empty() const { return by_name_.empty(); }
 

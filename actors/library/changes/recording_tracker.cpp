@@ -19,8 +19,8 @@ namespace hearth::home {
 
 namespace {
 
-/// The id under which lists hold the item. It differs for a group's former id, and for a track of a
-/// disc image that is also a file.
+/// Returns the id under which lists show the item. It differs from `id` for an old id of a group,
+/// and for a cue track that also exists as a separate file.
 ItemId listed_id_of(const ItemId& id, const LibraryItems& items) {
   if (const auto slot = items.store().find(id); slot != no_slot) {
     return items.store().at(items.index().folders().splits().listed_as(slot)).id;
@@ -29,7 +29,7 @@ ItemId listed_id_of(const ItemId& id, const LibraryItems& items) {
   return group ? items.id(*group) : id;
 }
 
-/// Scanners and cameras reuse names. A picture that follows a deleted one is no edit of it.
+/// Whether `found` is a new picture that only reuses the name of `deleted`, as cameras often do.
 bool is_next_picture(const Recording& deleted, const Recording& found) {
   return found.kind == ItemKind::image && deleted.fingerprint != 0 &&
          deleted.fingerprint != found.fingerprint && deleted.disk_key != found.disk_key &&
@@ -47,7 +47,7 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }
 
-/// The known files in the folder of an episode's series. Empty for any other entry.
+/// Returns the known files below the folder of the episode's series, or none if it is no episode.
 std::vector<Slot> known_beside(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto folder = episode.series.title.empty() ? split_path(episode.path).first
                                                    : std::string_view(episode.series.path);
@@ -66,7 +66,7 @@ bool is_renumbered(const CatalogueEntry& episode, const CatalogueStore& known) {
          });
 }
 
-/// The known episodes of which `episode` may be a release under another title.
+/// Returns the known episodes with the numbers and rough length of `episode`, but another title.
 std::vector<Slot> retitled_by(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto numbers = [](const FilmFacts& facts) {
     return std::tie(facts.keys.film, facts.season, facts.episode, facts.last_episode, facts.part);
@@ -83,7 +83,7 @@ std::vector<Slot> retitled_by(const CatalogueEntry& episode, const CatalogueStor
   return slots;
 }
 
-/// The file that has all of an exported film or episode and nothing else, or `no_slot`.
+/// Returns the one file that holds exactly the exported film or episode `id`, or `no_slot`.
 Slot other_release(const ItemId& id, const CatalogueStore& described, const LibraryItems& items) {
   const auto found = find_succession(items, &described, id, true);
   return found && found->heirs.size() == 1 && !found->heirs.front().is_merged
@@ -91,11 +91,11 @@ Slot other_release(const ItemId& id, const CatalogueStore& described, const Libr
              : no_slot;
 }
 
-/// An imported file has no media folder, and an id that only its account can arrive at.
+/// Builds an imported item's placeholder, which has no media folder and an id unique to `account`.
 CatalogueEntry entry_of_imported(const Item& imported, const AccountId& account) {
   CatalogueEntry entry;
   entry.item = imported;
-  entry.item.details.film = {};  // No export has these, and the budget does not count them.
+  entry.item.details.film = {};  // Exports have no film facts, and the quota does not count them.
   entry.path = imported.context.file_name;
   entry.item.id = item_id_of(
       to_text(account) + to_text(imported.id),
@@ -103,8 +103,8 @@ CatalogueEntry entry_of_imported(const Item& imported, const AccountId& account)
   return entry;
 }
 
-/// An imported item can only be a file with its title or its recording id. Leaving out the others
-/// saves folding all their texts at each start and after each scan.
+/// Returns the slots of `missing`, without imported items whose title and recording id no candidate
+/// has. That saves normalising all their texts at each startup and after each scan.
 std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const CatalogueStore& known,
                                 const CatalogueStore& store, const std::vector<Slot>& candidates) {
   const auto start_of = [](std::string_view text) { return first_letters(text, 24); };
@@ -132,7 +132,7 @@ std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const Catalogue
   return slots;
 }
 
-/// The folder of a moved episode's series is as far above it as before, unless that folder stayed.
+/// Sets a moved episode's series folder to the same level above it, unless that folder stayed.
 void move_series_folder(CatalogueEntry& moved, std::size_t former_path_size,
                         std::size_t moved_folder_size) {
   auto& series = moved.series.path;
@@ -155,7 +155,7 @@ void RecordingTracker::track(const ItemId& id, const LibraryItems& items) {
 }
 
 void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
-  // `review` must learn that the file was missing, even if that was before the last start.
+  // Tell `review` that a missing file is back, even if it went missing before the last restart.
   const auto* added = std::get_if<ItemAdded>(&event);
   if (added != nullptr && (known_.store().find(added->entry.item.id) != no_slot ||
                            !retitled_by(added->entry, known_.store()).empty())) {
@@ -220,7 +220,7 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
     const auto slot = known.find(id);
     const auto now = slot == no_slot || known.at(slot).is_folder() ? no_slot : store.find(id);
     const bool was_missing = returned_.erase(id) != 0;
-    // An episode may return under another title. Two that lie side by side are two works.
+    // A retitled episode replaces a known one only if that is gone. Otherwise both are kept.
     if (const auto file = was_missing && slot == no_slot ? store.find(id) : no_slot;
         file != no_slot &&
         std::ranges::any_of(retitled_by(store.entry(file), known),
@@ -238,7 +238,7 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
           renumbered_copy(known.at(slot), store) != no_slot) ||
          (was_missing && is_next_picture({known, slot}, {store, now})))) {
       auto former = known.entry(slot);
-      // A file that has returned and is overwritten again must not become its own heir.
+      // Find an unused id, since a file that returned and is overwritten again already has one.
       while (known.find(former.item.id) != no_slot) {
         former.item.id = overwritten_id(former.item);
       }
@@ -251,7 +251,7 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
   return detached;
 }
 
-/// Takes those that have heirs out of `missing`.
+/// Moves each file in `missing` that has a replacement to `found.successions`.
 void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems& items,
                                   const std::vector<Slot>* changed, Relinking& found) {
   const auto& known = known_.store();
@@ -278,7 +278,7 @@ void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems&
       }
     }
     if (!succession) {
-      return store.find(id) != no_slot;  // Its own file keeps the marks, outside of the scope.
+      return store.find(id) != no_slot;  // A file that is only out of scope keeps its marks.
     }
     for (auto& entry : std::exchange(succession->awaited, {})) {
       known_.put(std::move(entry));
@@ -340,7 +340,7 @@ void RecordingTracker::add_copy(Slot former, Slot copy, const LibraryItems& item
                                  .is_guess = is_mere_likeness(before, after) ||
                                              !is_upgrade(known.entry(former), store.entry(copy)),
                                  .is_on_other_album = before.album != after.album};
-  // An album follows its song into a corrected copy of itself, but not onto another album.
+  // An album's marks follow its song to a retagged copy of the album, but not to another album.
   if (before.album == after.album ||
       (have_same_content(before, after) && before.track == after.track &&
        entry.is_compilation == store.at(copy).is_compilation)) {
@@ -355,12 +355,14 @@ bool RecordingTracker::is_lost(const ItemId& id, const LibraryView& view) const 
     return false;
   }
   const auto& described = known_.store().at(slot);
-  if (described.is_folder()) {  // All accounts share its witness, which some may not see.
+  // A container is lost if its representative file is gone. All accounts share that file, so scopes
+  // are ignored.
+  if (described.is_folder()) {
     return known_.store().find(described.parent) != no_slot &&
            view.store().find(described.parent) == no_slot;
   }
   const auto file = view.store().find(id);
-  // A song outside the scope keeps its marks, as the limit may change again.
+  // A song outside the scope keeps its marks, because the scope may change again.
   return file == no_slot ||
          (described.kind == ItemKind::video && !view.store().is_in(view.scope(), file));
 }
@@ -425,7 +427,7 @@ const RecordingIndex& RecordingTracker::index_of(const CatalogueStore& store) {
   return index_;
 }
 
-/// The id of a container that was exported. Those of groups are the same at every home.
+/// Returns the local id of an exported container. Albums and other groups keep their ids.
 ItemId RecordingTracker::container_like(const Item& imported, const LibraryItems& items) {
   if (imported.collection != Collection::folder || items.find(imported.id)) {
     return imported.id;

@@ -12,11 +12,11 @@
 
 namespace hearth::home {
 
-/// Where an account's data belongs now.
+/// The moves that an account's marks and playlist entries need after files have changed.
 struct Relinking {
   std::vector<Relink> renamed = {};
   Successions successions = {};
-  std::set<ItemId> returned = {};  ///< Former items whose successions are to be taken back.
+  std::set<ItemId> returned = {};  ///< Items that are back, and get their marks back.
 };
 
 /// RecordingTracker decides to which item personal data belongs after files have changed. After a
@@ -27,24 +27,24 @@ class RecordingTracker {
   [[nodiscard]] const KnownItems& known() const { return known_; }
   [[nodiscard]] RecordingIndex& recordings() { return index_; }
 
-  /// Remembers what the item is, unless that is known.
+  /// Adds the item's metadata to `known`, unless it is there already.
   void track(const ItemId& id, const LibraryItems& items);
-  /// Call it before `event` is applied.
+  /// Must be called with each event of a scan, before the event is applied to `store`.
   void note(const CatalogueEvent& event, const CatalogueStore& store);
-  /// Takes missing files along with their folders, so that a guest or person still sees them.
+  /// Updates the paths of missing files whose folder moved, so that they stay in the same scopes.
   void move_missing(const CatalogueStore& store);
-  /// Updates the descriptions of `ids`. Where an id holds another recording now, the former
-  /// recording gets an id of its own, to which every account must be relinked.
+  /// Updates the known metadata of `ids`. If a file was overwritten with another recording, the old
+  /// recording gets a new id. The caller must apply the returned relinks to every account.
   [[nodiscard]] std::vector<Relink> review(const std::vector<ItemId>& ids,
                                            const CatalogueStore& store, WorkBudget& budget);
   /// Whether the item's file is gone, or is a video outside the view's scope.
   [[nodiscard]] bool is_lost(const ItemId& id, const LibraryView& view) const;
-  /// Finds those of the account's `ids` that are lost among the items that it sees. What an
-  /// earlier call did not find is looked for only in the `changed` slots, if they are given.
+  /// Looks for replacements of the lost items in `ids`, among the files that the account sees. If
+  /// `changed` is given, items that an earlier call did not find are sought only in those slots.
   [[nodiscard]] Relinking follow(const std::vector<ItemId>& ids, const LibraryItems& items,
                                  const std::vector<Slot>* changed);
-  /// Returns the ids here of items that another home, or this one, has exported. A file that is not
-  /// found has the id of its entry in `described`, and is missing once that is put into `known`.
+  /// Returns the local id of each item of a Hearth export. An item that matches no file gets the id
+  /// of its placeholder in `described`, and is listed as missing once that is put into `known`.
   [[nodiscard]] std::vector<ItemId> adopt(const std::vector<Item>& imported,
                                           const LibraryItems& items, CatalogueStore& described);
   void forget(const ItemId& id);
@@ -63,10 +63,10 @@ class RecordingTracker {
 
   KnownItems known_;
   RecordingIndex index_;
-  /// By their fingerprint, the files that have brought a known episode under another number.
+  /// Maps a fingerprint to the file in which a known episode reappeared under another number.
   std::map<std::uint64_t, ItemId> renumbered_;
-  std::set<ItemId> returned_;  ///< The files that were missing since their last `review`.
-  std::map<LibraryPlace, ItemId> changed_folders_;  ///< By where they were at `move_missing`.
+  std::set<ItemId> returned_;  ///< The files that have reappeared since their last `review`.
+  std::map<LibraryPlace, ItemId> changed_folders_;  ///< Keyed by path at the last `move_missing`.
   std::map<AccountId, std::set<ItemId>> sought_;    ///< The files that `follow` did not find.
 };
 

@@ -19,16 +19,16 @@ namespace hearth::home {
 
 namespace {
 
-/// Beyond so many changes, it is no cheaper to go by them than through all items.
+/// With more changed slots than this, checking all items is as cheap as checking each change.
 constexpr std::size_t touched_max = 10'000;
-/// Beyond so many, missing files are sought by the index of recordings instead of among them.
+/// With more changed slots than this, missing files are sought in the index, not among those slots.
 constexpr std::size_t compared_changes_max = 64;
 constexpr std::size_t ids_at_once = 128;
 constexpr std::size_t seeking_units = 20;
-/// A few megabytes, and more files than a phone keeps. One scan describes no more than that either.
+/// Limits the deleted files remembered, also per scan. It is a few MB, and more than a phone keeps.
 constexpr std::size_t departed_max = 5000;
 
-/// While it is not zero, a nearer heir is sought, such as a new rip of the former file's own album.
+/// Rates how poor a replacement is. Above zero, a better one such as a new rip is still sought.
 int remoteness(const Succession& succession) {
   return (succession.is_on_other_album ? 2 : 0) + (succession.is_guess ? 1 : 0);
 }
@@ -73,8 +73,8 @@ std::set<ItemId> take_referenced(const PersonalData& data, std::set<ItemId>& ids
   return referenced;
 }
 
-/// Leaves `alike_imports_max` of the imported items with the same tags in `queue`, and returns the
-/// others. `find_recordings` has this limit too, but sees only a few items at a time.
+/// Leaves in `queue` at most `alike_imports_max` imported items with equal tags, and returns the
+/// rest. `find_recordings` has this limit too, but sees only a few items at a time.
 std::vector<ItemId> take_surplus_imports(std::vector<ItemId>& queue, const CatalogueStore& known) {
   std::unordered_map<std::uint64_t, std::size_t> counts;
   std::vector<ItemId> surplus;
@@ -175,7 +175,7 @@ void Relinker::settle(const RelinkStep& step) {
     follower.watched.insert(removed_.begin(), removed_.end());
     const auto& successions = step.log.of(account).successions();
     for (const auto slot : changed_) {
-      // It may have returned, or have moved out of the scope.
+      // Recheck a file that may have come back, or that has moved out of the account's scope.
       if (const auto& id = store.at(slot).id;
           store.is_used(slot) &&
           (successions.find(id) != nullptr ||
@@ -200,7 +200,7 @@ void Relinker::watch(const AccountId& account, const std::vector<ItemId>& ids,
                      const CatalogueStore& store) {
   const auto follower = followers_.find(account);
   for (const auto& id : ids) {
-    // A cue track goes, or gives way to a file, without an event of its own.
+    // Watch all but plain files in scope. A cue track can vanish or be replaced without an event.
     if (const auto slot = store.find(id);
         follower != followers_.end() &&
         (slot == no_slot || store.at(slot).is_folder() || store.at(slot).is_cue_track() ||
@@ -211,7 +211,7 @@ void Relinker::watch(const AccountId& account, const std::vector<ItemId>& ids,
 }
 
 void Relinker::release(const std::vector<ItemId>& ids) {
-  // What is not noted is forgotten with the next look at all items.
+  // Ids beyond the limit are not lost: the next pass over all known items drops them.
   if (released_.size() < touched_max) {
     append_ids(released_, ids);
   }
@@ -229,7 +229,7 @@ bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
     const auto former =
         set_aside_displaced_album(id, step.index.items(whole), step.tracker.known());
     for (const auto& [account, follower] : followers_) {
-      // For an account that does not see the former album, the id has always meant another.
+      // Skip accounts that cannot see the former album. For them the id always meant the new one.
       if (!former.is_zero() && known.is_in(follower.scope, witness)) {
         relink(account, {.renamed = {{id, former}}}, step);
       }
@@ -278,7 +278,7 @@ bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudg
     }
     follower.watched.clear();
     budget.spend(queue.size() / 2);
-    // A file that was replaced in its place needs no watching. A scan tells of its return.
+    // A deleted file that was upgraded in place needs no watching, as a scan reports its return.
     std::erase_if(queue, [&, &successions = step.log.of(account).successions()](const ItemId& id) {
       const auto* moved = successions.find(id);
       return moved != nullptr && remoteness(*moved) == 0 && store.gone().contains(id);
@@ -320,7 +320,7 @@ void Relinker::relink(const AccountId& account, Relinking relinking, const Relin
     if (const auto* before = recorded.find(former);
         before == nullptr || remoteness(succession) < remoteness(*before)) {
       formers.insert(former);
-      // Neither may have left its marks to a third.
+      // First undo any earlier move away from the former file or from one of its heirs.
       for (const auto& heir : succession.heirs) {
         relinking.returned.insert({former, heir.id});
       }
@@ -356,7 +356,7 @@ bool Relinker::forget_unused(const RelinkStep& step, WorkBudget& budget) {
   const auto& known = step.tracker.known().store();
   while (!maybe_unused_.empty() && budget.has_room()) {
     const auto ids = take_last(maybe_unused_, budget.take(maybe_unused_.size(), forgetting_units));
-    // A witness is needed as long as its container is.
+    // A container's representative file is needed as long as the container is, so check both.
     std::set<ItemId> unused(ids.begin(), ids.end());
     for (const auto& id : ids) {
       for (const auto container : id.is_zero() ? std::vector<Slot>() : known.children(id)) {

@@ -13,7 +13,6 @@ namespace hearth::home {
 
 class CatalogueIndex;
 
-/// What one step of a `Relinker` works on.
 struct RelinkStep {
   const CatalogueMachine& catalogue;
   CatalogueIndex& index;
@@ -21,35 +20,34 @@ struct RelinkStep {
   RecordingTracker& tracker;
 };
 
-/// Relinker decides what the `RecordingTracker` has to look at after a scan, and has it do so in
-/// steps. These are the items that the scan changed, and those of each account that are no file
-/// which it sees. After the start and after a large scan, they are all items.
+/// After a scan, Relinker finds the items whose marks may have to move to another file, and hands
+/// them to `RecordingTracker` in small steps. It checks what the scan changed, and each account's
+/// items that are not plain files in its scope. After startup or a large scan it checks all items.
 class Relinker {
  public:
-  /// Takes each event of a scan before it is applied.
+  /// Must be called with each event of a scan, before the event is applied to `store`.
   void note(const CatalogueEvent& event, const CatalogueStore& store, KnownItems& known);
   /// Keeps the description of a deleted file for a while, even if nobody refers to it.
   void keep_departed(const ItemId& id);
-  /// Takes the slots that a scan has changed.
   void touch(const std::vector<Slot>& slots);
-  /// Makes all those changes due. Call it when no scan is half done.
+  /// Schedules the work for what `note` and `touch` reported. Call it only between scans.
   void settle(const RelinkStep& step);
-  /// An account is relinked only to what it sees. Another scope makes all its items due.
+  /// Sets the scope within which the account is relinked. A new scope has all its items rechecked.
   void meet(const AccountId& account, const LibraryScope& scope);
-  /// Says that the account may refer to these items now.
+  /// Reports that the account may now refer to `ids`, so that later scans recheck them if needed.
   void watch(const AccountId& account, const std::vector<ItemId>& ids, const CatalogueStore& store);
-  /// Says that nobody may refer to these any longer. They are known until the next scan, for undo.
+  /// Reports that `ids` may be unreferenced now. They stay known until the next scan, for undo.
   void release(const std::vector<ItemId>& ids);
   /// Has `forget_unused` look at all known items.
   void release_all(const CatalogueStore& known);
-  /// Records what concerns the former ids that the account refers to, or with `takes_all` any.
+  /// Logs the moves in `relinking` for the ids that the account refers to, or all with `takes_all`.
   void relink(const AccountId& account, Relinking relinking, const RelinkStep& step,
               bool takes_all = false);
   [[nodiscard]] bool has_unused() const { return !maybe_unused_.empty(); }
 
-  // Each of these does a step, and returns whether nothing is left.
+  // The next three functions work within `budget`, and return true once their work is finished.
   [[nodiscard]] bool advance(const RelinkStep& step, WorkBudget& budget);
-  /// The work of `meet`, which does not wait for a scan.
+  /// Rechecks all items of an account to which `meet` gave a new scope, without waiting for a scan.
   [[nodiscard]] bool follow_all(const AccountId& account, const RelinkStep& step,
                                 WorkBudget& budget);
   [[nodiscard]] bool forget_unused(const RelinkStep& step, WorkBudget& budget);
@@ -61,25 +59,25 @@ class Relinker {
     Due due = Due::nothing;
     std::set<ItemId> watched = {};
     std::vector<ItemId> queue = {};
-    bool is_thorough = false;  ///< What was missing before is sought in the whole library again.
-    bool is_new = false;       ///< It has not been followed in this scope yet.
+    bool is_thorough = false;  ///< Missing files are sought in the whole library again.
+    bool is_new = false;       ///< The first pass in this scope has not finished.
   };
 
   [[nodiscard]] bool follow(const AccountId& account, const RelinkStep& step, WorkBudget& budget);
 
   std::map<AccountId, Follower> followers_{{AccountId{}, {LibraryScope::all()}}};
   bool is_settled_ = false;
-  std::optional<std::vector<Slot>> touched_;  ///< Since `settle`. Nothing: any slot.
-  std::vector<ItemId> removed_;               ///< The known files that went since then.
+  std::optional<std::vector<Slot>> touched_;  ///< Changed since `settle`. Nullopt means all.
+  std::vector<ItemId> removed_;               ///< The known files removed since `settle`.
   std::vector<ItemId> released_;
-  std::vector<Slot> changed_;  ///< The touched slots whose work is due.
+  std::vector<Slot> changed_;  ///< The changed slots that `advance` still has to process.
   std::vector<ItemId> unreviewed_;
   std::vector<ItemId> maybe_unused_;
-  /// The songs and videos that were deleted last. A phone may have played one that has no marks
-  /// yet.
+  /// The most recently deleted songs and videos. Their metadata is kept, because an offline phone
+  /// may still report a play of one that has no marks yet.
   std::set<ItemId> departed_;
-  std::deque<ItemId> departures_;      ///< The same, the oldest first.
-  std::size_t recent_departures_ = 0;  ///< Since `settle`.
+  std::deque<ItemId> departures_;      ///< The ids of `departed_`, oldest first.
+  std::size_t recent_departures_ = 0;  ///< The songs and videos deleted since `settle`.
 };
 
 }  // namespace hearth::home

@@ -45,14 +45,14 @@ std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryIt
   return holders;
 }
 
-/// Witness is the file by which a container is followed.
+/// Witness is the representative file through which a container is found again after a rename.
 struct Witness {
   ItemId file = {};
-  std::uint32_t position = 0;      ///< Of the container among the `holders_of` that file.
-  std::uint32_t replacements = 0;  ///< How often an heir has taken the place of the file.
+  std::uint32_t position = 0;      ///< The container's index in `holders_of(file)`.
+  std::uint32_t replacements = 0;  ///< How often `file` was replaced by another file.
 };
 
-// A container's description is stored in the form of a file's, so these two borrow its fields.
+// A container is stored like a file, with its `Witness` in the parent, track and disc fields.
 
 Witness witness_of(const StoredEntry& described) {
   return {described.parent, described.track, described.disc};
@@ -72,7 +72,7 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
   entry.item = items.item(container);
   set_witness(entry, {});
   if (!items.view().scope().is_all()) {
-    entry.item.details.year = 0;  // All accounts share this, and others may have a namesake here.
+    entry.item.details.year = 0;  // All accounts share this entry, but may see different albums.
   }
   const auto files = expand_containers(items, {entry.item.id});
   for (const auto& file : files ? files.value() : std::vector<ItemId>()) {
@@ -119,7 +119,7 @@ ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, Kn
     return {};
   }
   const Ref ref(Ref::Table::groups, album);
-  if (holder_of_witness(before, items) == id) {  // Its year was corrected.
+  if (holder_of_witness(before, items) == id) {  // It is the same album with a corrected year.
     choose_witness(ref, items, known);
     return {};
   }
@@ -132,7 +132,7 @@ ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, Kn
   const auto is_on_its_disc = [&](Slot file) {
     return disc_of(store, store.at(file)) == disc_of(described, song);
   };
-  // The years of a compilation's songs, and those of a set's discs, tell nothing.
+  // Years can differ within a compilation or between the discs of a set, and then prove nothing.
   const auto& now = items.groups().at(album);
   const auto& files = items.groups().files(album);
   if (before.year == 0 || now.year == 0 || now.is_compilation || now.title.empty() ||

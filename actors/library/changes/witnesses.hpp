@@ -1,29 +1,29 @@
 #pragma once
-// An album, artist, genre, month, series, season or folder is followed by one of its files, its
-// witness. That file is the `parent` in the container's description.
+// An album, artist, genre, month, series, season or folder is tracked across renames through one
+// representative file, its witness. That file is the `parent` of the container in `KnownItems`.
 
 #include "actors/library/lists/library_items.hpp"
 #include "actors/library/marks/known_items.hpp"
 
 namespace hearth::home {
 
-/// Describes the container and its witness in `known`.
+/// Picks a representative file for `container`, and stores the metadata of both in `known`.
 void choose_witness(Ref container, const LibraryItems& items, KnownItems& known);
 
-/// Makes the file `relink.to` the witness wherever `relink.from` was.
+/// Makes `relink.to` the representative file of every container that `relink.from` represented.
 void relink_witness(const Relink& relink, KnownItems& known);
 
-/// The container that holds the witness in place of the `described` one now, or zero.
+/// Returns the container that now holds the representative file of `described`, or zero.
 [[nodiscard]] ItemId holder_of_witness(const StoredEntry& described, const LibraryItems& items);
 
-/// The oldest of several albums with one title and artist has their plain id. If a namesake has
-/// taken that of the known album `id`, this gives the former album an id of its own, and returns
-/// it. Otherwise it returns zero. `items` are those of the whole library.
+/// Of several albums with one title and artist, the oldest has the id derived from those names. If
+/// another album has taken over `id` that way, this gives the displaced album a new id and returns
+/// it. Otherwise it returns zero. `items` must cover the whole library.
 [[nodiscard]] ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items,
                                                KnownItems& known);
 
-/// Whether a container that has left its marks to another is there again. One that was renamed is
-/// not, if a namesake has only taken its former name.
+/// Whether a container whose marks moved to another exists again. A different container that has
+/// only taken the old name of a renamed one does not count.
 [[nodiscard]] bool has_returned(const StoredEntry& described, const LibraryItems& items);
 
 }  // namespace hearth::home
