@@ -79,8 +79,10 @@ Result<void> PersonalLibrary::recover(const storage::LogReader& log, const Catal
   const auto migrate = [&](PersonalChanged& event) {
     return earlier.migrate(event, log_.of(event.account));
   };
-  const auto described = known.recover(log, PersonalLog::stream);
-  auto recovered = described ? log_.recover(log, migrate) : described;
+  auto recovered = known.recover(log, PersonalLog::stream);
+  if (recovered) {
+    recovered = log_.recover(log, migrate);
+  }
   for (const auto& [id, gone] : store.gone()) {
     if (const auto slot = known.store().find(id);
         slot != no_slot && known.store().at(slot).is_media()) {
@@ -204,9 +206,7 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
       files = wanted.entries();
     }
-    if (!files) {
-      return files.error();
-    }
+    HEARTH_TRY(files);
     PersonalChanged event{caller.account, caller.now.time_since_epoch().count()};
     ChangeOrder order(wanted, event, items);
     if (!order.admit()) {
@@ -215,11 +215,8 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     auto change = wanted;
     change.set_entries(std::move(files.value()));
     const auto unhiding = unhiding_by(change, items);  // It must see the queue before the change.
-    const auto completed =
-        complete_record(std::move(change), event, order, bool(caller.family), items);
-    if (const auto recorded = completed ? record(event, items, step) : completed; !recorded) {
-      return recorded.error();
-    }
+    HEARTH_TRY(complete_record(std::move(change), event, order, bool(caller.family), items));
+    HEARTH_TRY(record(event, items, step));
     for (const auto& other : positions_in_other_versions(event.change, items)) {
       static_cast<void>(record({event.account, event.at_ms, other}, items, step));
     }

@@ -5,6 +5,7 @@
 #include "actors/library/lists/catalogue_index.hpp"
 #include "actors/library/marks/personal_budget.hpp"
 #include "actors/library/marks/personal_log.hpp"
+#include "messages/base/result.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -30,42 +30,28 @@ std::uint64_t stamp_after(std::uint64_t stamp, const storage::Append& append) {
 
 /// The last sequence number is hashed in, because older releases append without updating the row.
 Result<std::uint64_t> PersonalLog::stamp_in(const storage::LogReader& log) {
-  const auto row = log.row(stream, personal_stamp_key);
-  const auto last = row ? log.last_sequence(stream) : row.error();
-  if (!last) {
-    return last.error();
-  }
-  const auto& value = row.value();
-  const auto stored =
-      value && value->size() == sizeof stamp_ ? get_le<std::uint64_t>(value->data()) : 0;
-  return stable_hash(stored, static_cast<std::int64_t>(last.value()));
+  HEARTH_TRY_VALUE(row, log.row(stream, personal_stamp_key));
+  HEARTH_TRY_VALUE(last, log.last_sequence(stream));
+  const auto stored = row && row->size() == sizeof stamp_ ? get_le<std::uint64_t>(row->data()) : 0;
+  return stable_hash(stored, static_cast<std::int64_t>(last));
 }
 
 Result<void> PersonalLog::recover(const storage::LogReader& log, const Migration& migrate) {
-  const auto snapshot = log.snapshot(stream);
-  const auto stamp = snapshot ? stamp_in(log) : snapshot.error();
-  if (!stamp) {
-    return stamp.error();
-  }
-  stamp_ = stamp.value();
-  if (snapshot.value()) {
-    auto state = decode<PersonalSnapshot>(snapshot.value()->state);
-    if (!state) {
-      return state.error();
-    }
-    for (auto& stored : state.value().accounts) {
+  HEARTH_TRY_VALUE(snapshot, log.snapshot(stream));
+  HEARTH_TRY_VALUE(stored_stamp, stamp_in(log));
+  stamp_ = stored_stamp;
+  if (snapshot) {
+    HEARTH_TRY_VALUE(state, decode<PersonalSnapshot>(snapshot->state));
+    for (auto& stored : state.accounts) {
       const auto account = stored.account;
       accounts_.emplace(account, std::move(stored));
     }
-    sequence_ = snapshot_at_ = snapshot.value()->sequence;
+    sequence_ = snapshot_at_ = snapshot->sequence;
   }
   return log.replay(stream, sequence_, [&](auto number, BytesView bytes) -> Result<void> {
-    auto event = decode_record(bytes);
-    if (!event) {
-      return event.error();
-    }
-    holds_migrated_ = (migrate && migrate(event.value())) || holds_migrated_;
-    accounts_[event.value().account].apply(event.value());
+    HEARTH_TRY_VALUE(event, decode_record(bytes));
+    holds_migrated_ = (migrate && migrate(event)) || holds_migrated_;
+    accounts_[event.account].apply(event);
     sequence_ = number;
     bytes_since_snapshot_ += bytes.size();
     return {};

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/marks/personal_data.hpp"
+#include "messages/base/result.hpp"
 #include "storage/event_log.hpp"
 
 #include <cstddef>
