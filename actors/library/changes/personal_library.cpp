@@ -42,6 +42,45 @@ bool is_stale_edit(const PersonalChange& change, const CatalogueIndex& index,
          revision_of(shown.value().items.front().context.playlist) != replace->revision;
 }
 
+struct RecordDecision {
+  PersonalChanged event;
+  std::optional<PersonalChange> unhiding;  ///< The change to make once `event` is applied.
+};
+
+/// Checks `wanted` and builds its first record, without applying it. Returns nullopt if a newer
+/// change supersedes it. `drops_missing` says that it removes the favourite of a missing item.
+Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& wanted,
+                                                          bool drops_missing,
+                                                          const LibraryCaller& caller,
+                                                          const CatalogueIndex& index,
+                                                          const LibraryItems& items) {
+  const auto& view = items.view();
+  if (wanted.is_mark() && view_with_id(wanted.target())) {
+    return Error{ErrorCode::value_invalid, "a view cannot be marked: give one of its items"};
+  }
+  if (wanted.is_mark() && !drops_missing && !items.find(wanted.target())) {
+    return items.look_up(wanted.target()).error();
+  }
+  if (is_stale_edit(wanted, index, view)) {
+    return Error{ErrorCode::item_changed, "the playlist has changed"};
+  }
+  auto files = expand_containers(items, wanted.entries());
+  if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
+    files = wanted.entries();
+  }
+  HEARTH_TRY(files);
+  PersonalChanged event{caller.account, caller.now.time_since_epoch().count()};
+  ChangeOrder order(wanted, event, items);
+  if (!order.admit()) {
+    return std::optional<RecordDecision>();
+  }
+  auto change = wanted;
+  change.set_entries(std::move(files.value()));
+  auto unhiding = unhiding_by(change, items);  // It must see the queue before the change.
+  HEARTH_TRY(complete_record(std::move(change), event, order, bool(caller.family), items));
+  return std::optional(RecordDecision{std::move(event), std::move(unhiding)});
+}
+
 /// Returns the slots in `missing` of the items that `event` marks or adds to a playlist, except
 /// those in `known`. Other descriptions are not stored, because no quota would account for them.
 std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
@@ -193,34 +232,17 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
   }
   const bool drops_missing = wanted.is<RemoveFavourite>() && items.find_missing(wanted.target());
   if (!view.personal().has_applied(wanted.id)) {
-    if (wanted.is_mark() && view_with_id(wanted.target())) {
-      return Error{ErrorCode::value_invalid, "a view cannot be marked: give one of its items"};
-    }
-    if (wanted.is_mark() && !drops_missing && !items.find(wanted.target())) {
-      return items.look_up(wanted.target()).error();
-    }
-    if (is_stale_edit(wanted, step.index, view)) {
-      return Error{ErrorCode::item_changed, "the playlist has changed"};
-    }
-    auto files = expand_containers(items, wanted.entries());
-    if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
-      files = wanted.entries();
-    }
-    HEARTH_TRY(files);
-    PersonalChanged event{caller.account, caller.now.time_since_epoch().count()};
-    ChangeOrder order(wanted, event, items);
-    if (!order.admit()) {
+    HEARTH_TRY_VALUE(decision,
+                     decide_first_record(wanted, drops_missing, caller, step.index, items));
+    if (!decision) {
       return step.index.show({subject_of(wanted)}, view);
     }
-    auto change = wanted;
-    change.set_entries(std::move(files.value()));
-    const auto unhiding = unhiding_by(change, items);  // It must see the queue before the change.
-    HEARTH_TRY(complete_record(std::move(change), event, order, bool(caller.family), items));
+    const auto& event = decision->event;
     HEARTH_TRY(record(event, items, step));
     for (const auto& other : positions_in_other_versions(event.change, items)) {
       static_cast<void>(record({event.account, event.at_ms, other}, items, step));
     }
-    for (const auto& further : {unhiding, queue_after_undo(wanted, items)}) {
+    for (const auto& further : {decision->unhiding, queue_after_undo(wanted, items)}) {
       if (further) {
         static_cast<void>(make_change(*further, caller, step));
       }
