@@ -1,5 +1,5 @@
 #pragma once
-// Tells "Nevermind - front.jpg" from "Sea front.jpg" by the other files in the folder.
+// Tells artwork ("Nevermind - front.jpg") from photos ("Sea front.jpg") by the files beside them.
 
 #include "actors/library/entries/photo_shots.hpp"
 #include "actors/library/entries/slot.hpp"
@@ -12,26 +12,26 @@
 
 namespace hearth::home {
 
-/// How much the name of an image speaks for artwork, the least first.
+/// How strongly an image's file name suggests artwork rather than a photo, weakest first.
 enum class ArtworkName : std::uint8_t {
   none,
-  ends_like_it,   ///< "Sea front": it is artwork beside music or a film named "Sea".
-  needs_subject,  ///< "back" or "Up-poster": likewise, and few photos are named so.
-  unless_dated,   ///< "poster", "fanart2" or "season01-banner".
-  certain,        ///< "cover" or "folder".
+  ends_like_it,   ///< "Sea front": artwork only beside music or a film named "Sea".
+  needs_subject,  ///< "back" or "Up-poster": artwork only beside music or a film.
+  unless_dated,   ///< "poster" or "fanart2": artwork unless it has a capture date.
+  certain,        ///< "cover" or "folder": always artwork.
 };
 
 [[nodiscard]] ArtworkName artwork_name(std::string_view file_name);
 
-/// ArtworkJudge decides which files are in their folder but in no view: artwork, the videos of
-/// Live Photos, and all files of a shot but one. It reads each folder at most once, so it must not
-/// outlive a change of the store.
+/// ArtworkJudge decides which files appear in their folder but in no view: artwork, the videos of
+/// Live Photos, and all but one of the files of a photo (RAW, JPEG, edits). It caches each folder
+/// that it reads, so it must not outlive a change of the store.
 class ArtworkJudge {
  public:
   explicit ArtworkJudge(const CatalogueStore& store) : store_(store), shots_(store) {}
 
   [[nodiscard]] bool hides(const StoredEntry& entry);
-  /// The neighbour because of which `entry` is hidden, or `no_slot`.
+  /// The entry that causes `entry` to be hidden, such as the film of a poster, or `no_slot`.
   [[nodiscard]] Slot subject_of(const StoredEntry& entry);
   [[nodiscard]] PhotoShots& shots() { return shots_; }
 
@@ -49,10 +49,10 @@ class ArtworkJudge {
   PhotoShots shots_;
 };
 
-/// AmbiguousImages tracks the files that are hidden or not depending on their neighbours.
+/// AmbiguousImages tracks the files for which `ArtworkJudge::hides` depends on nearby files.
 class AmbiguousImages {
  public:
-  /// Returns the files whose verdict the changes of other entries have reversed.
+  /// Returns the other files that the `changed` entries have made hidden or visible.
   [[nodiscard]] std::vector<Slot> update(const CatalogueStore& store,
                                          const std::vector<Slot>& changed);
 

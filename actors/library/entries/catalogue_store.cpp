@@ -21,7 +21,6 @@ constexpr std::array pooled_texts{
     &StoredEntry::mime,        &StoredEntry::extension,    &StoredEntry::container,
     &StoredEntry::audio_codec, &StoredEntry::video_codec};
 
-/// Pairs each member of `StoredEntry` with the field of `item` that it stores.
 template <class AnyItem, class Visit>
 void visit_item_fields(AnyItem& item, const Visit& visit) {
   visit(&StoredEntry::id, item.id);
@@ -111,7 +110,7 @@ std::size_t place_hash(std::string_view folder, std::string_view path) {
   return hash(folder) * 31 + hash(path);
 }
 
-/// The codec's limits on names and tags are far lower than this one.
+/// Clamps the length to 16 bits. The codec's limits on names and tags are far lower.
 std::uint16_t own_text_bytes(std::string_view text) {
   return static_cast<std::uint16_t>(
       std::min<std::size_t>(text.size(), std::numeric_limits<std::uint16_t>::max()));
@@ -371,7 +370,7 @@ TextTags CatalogueStore::tags(Slot slot) const {
       found.push_back(packed.next());
     }
   }
-  // Rows are in the order of their names, so the map then needs one comparison for each tag.
+  // `text_tags` is sorted by name, so after this sort each map insertion takes one comparison.
   std::ranges::sort(found, std::less(), &PackedTags::Tag::row);
   TextTags tags;
   for (const auto& each : found) {

@@ -16,13 +16,13 @@
 
 namespace hearth::home {
 
-/// Either the tracks of a disc image, or the cut of one of them.
+/// The cue sheet data of an entry: a disc image has `tracks`, and one of its tracks has `cut`.
 struct StoredCue {
   std::vector<CueTrack> tracks;
   CueCut cut;
 };
 
-/// A `SeriesFolder`, whose texts all its episodes share.
+/// A `SeriesFolder` whose texts are in the `TextPool`, so that all its episodes share them.
 struct StoredSeries {
   TextId path = {};
   TextId title = {};
@@ -37,7 +37,7 @@ struct StoredFilm {
   StoredSeries series;
 };
 
-/// The lists that only films and playlist files have.
+/// The details that few entries have, such as subtitles, chapters or a playlist's locations.
 struct StoredLists {
   std::vector<Subtitle> subtitles;
   std::vector<std::string> subtitle_paths;
@@ -47,7 +47,7 @@ struct StoredLists {
   std::vector<Subtitle> picture_subtitles = {};
   PictureTraits picture = {};
   std::unique_ptr<StoredCue> cue = {};
-  std::unique_ptr<StoredFilm> film = {};  ///< Of a video that has a role, or a motion photo.
+  std::unique_ptr<StoredFilm> film = {};  ///< Set for a video with a role, or a motion photo.
 };
 
 /// The fields of a `StoredEntry` that own no memory.
@@ -66,7 +66,7 @@ struct StoredFields {
   TextId album = {};
   TextId album_artist = {};
   TextId genre = {};
-  TextId tags = {};  ///< Names the `CatalogueStore::tag_parts`, so equal tags have equal ids.
+  TextId tags = {};  ///< The list that `CatalogueStore::tag_parts` reads. Equal tags share an id.
   TextId art_path = {};
   TextId art_extension = {};
   TextId mime = {};
@@ -90,7 +90,7 @@ struct StoredFields {
   std::uint16_t channels = 0;
   std::uint16_t bit_depth = 0;
   std::uint16_t own_tags_bytes = 0;
-  bool has_id_of_place = false;  ///< Its id is `item_id_of` its place, as it is until it moves.
+  bool has_id_of_place = false;  ///< `id` equals `item_id_of(folder, path)`, until a move.
   std::uint8_t rating = 0;
   bool is_audiobook = false;
   bool has_lyrics = false;
@@ -110,13 +110,14 @@ struct StoredFields {
   DiskState disk;
 };
 
-/// The parent of a home's only media folder. It is no item, so no folder lists that one. Stored.
+/// The `parent` of a home's only media folder. No item has this id, so no folder lists that media
+/// folder. The value is stored on disk.
 inline constexpr ItemId lone_folder_parent{{0xFF, 0xFF, 0xFF, 0xFF}};
 
 /// A `CatalogueEntry` as it is kept in memory. `CatalogueStore::text` resolves its text ids.
 struct StoredEntry : StoredFields {
-  std::unique_ptr<char[]> own_texts;   ///< Name, title, keywords, tags. Null: the slot is free.
-  std::unique_ptr<StoredLists> lists;  ///< Null if all are empty.
+  std::unique_ptr<char[]> own_texts;   ///< Name, title, keywords and tags. Null in a free slot.
+  std::unique_ptr<StoredLists> lists;  ///< Null if the entry has none of these details.
 
   /// The last component of the path. It is empty for a media folder.
   [[nodiscard]] std::string_view name() const { return {own_texts.get(), name_bytes}; }
@@ -126,19 +127,19 @@ struct StoredEntry : StoredFields {
   [[nodiscard]] std::string_view keywords() const {
     return {own_texts.get() + name_bytes + title_bytes, keywords_bytes};
   }
-  /// The `PackedTags` of `TagLevel::track`.
+  /// The tags of `TagLevel::track`, in the format of `PackedTags`.
   [[nodiscard]] std::string_view own_tags() const {
     return {own_texts.get() + name_bytes + title_bytes + keywords_bytes, own_tags_bytes};
   }
-  /// A disc image can be shown and played, but lists hold its tracks instead.
+  /// Whether it is an audio file with cue tracks. It can be played, but lists show its tracks.
   [[nodiscard]] bool is_disc_image() const {
     return lists && lists->cue && !lists->cue->tracks.empty();
   }
-  /// It is no file: see cue_tracks.hpp.
+  /// Whether it is a track cut from a disc image, and so has no file. See cue_tracks.hpp.
   [[nodiscard]] bool is_cue_track() const { return lists && lists->cue && !is_disc_image(); }
   [[nodiscard]] bool is_playlist() const { return collection == Collection::playlist_file; }
   [[nodiscard]] bool is_folder() const { return kind == ItemKind::container && !is_playlist(); }
-  /// Whether it is the only media folder. Its content stands at the root in its place.
+  /// Whether it is the only media folder, whose content is listed directly at the root.
   [[nodiscard]] bool is_lone_folder() const { return parent == lone_folder_parent; }
   [[nodiscard]] bool is_media() const { return kind != ItemKind::container && !is_playlist(); }
 };
@@ -160,7 +161,7 @@ class EntryTable {
 
  private:
   static constexpr std::size_t page_size = (std::size_t{256} << 10U) / sizeof(StoredEntry);
-  /// A process may hold thousands of tiny libraries: the simulator does.
+  /// The first pages are small, because the simulator holds thousands of tiny libraries.
   static constexpr std::size_t small_page_size = 16;
   static constexpr std::size_t small_pages = 16;
   static constexpr std::size_t small_slots = small_pages * small_page_size;
@@ -177,14 +178,14 @@ class EntryTable {
   std::size_t size_ = 0;
 };
 
-/// What was written to a store or erased from it, with repeats.
+/// What was written to a `CatalogueStore` or erased from it. The lists may have duplicates.
 struct StoreChanges {
   std::vector<Slot> slots;
   /// The parent and id that entries had before they were erased or given another parent.
   std::vector<std::pair<ItemId, ItemId>> vacated;
   std::vector<ItemId> gone;
   std::vector<ItemId> rejected;
-  std::vector<Slot> availability;  ///< These became unavailable or available.
+  std::vector<Slot> availability;  ///< The entries whose `is_unavailable` changed.
 };
 
 /// CatalogueStore holds the state of the catalogue compactly and decides nothing. Its writer calls
@@ -192,7 +193,7 @@ struct StoreChanges {
 class CatalogueStore {
  public:
   /// Adds the entry, or replaces the one with its id, which keeps its slot. Two entries may have
-  /// the same place for a while.
+  /// the same folder and path for a while.
   Slot put(const CatalogueEntry& entry);
   void erase(const ItemId& id);
   void put_gone(const GoneItem& gone);
@@ -206,7 +207,7 @@ class CatalogueStore {
   [[nodiscard]] Slot find(std::string_view folder, std::string_view path) const;
   /// In no particular order. A zero `parent` is the root.
   [[nodiscard]] std::vector<Slot> children(const ItemId& parent) const;
-  /// The `parent` that the entries in `folder` have, which is the root for the only media folder.
+  /// The `parent` of the entries in `folder`: its id, or zero if it is the only media folder.
   [[nodiscard]] ItemId parent_within(const ItemId& folder) const {
     const auto slot = find(folder);
     return slot != no_slot && at(slot).is_lone_folder() ? ItemId{} : folder;
@@ -223,11 +224,11 @@ class CatalogueStore {
   [[nodiscard]] const std::string& text(TextId id) const { return texts_[id]; }
   [[nodiscard]] std::uint32_t hash_of(TextId id) const { return texts_.hash_of(id); }
   [[nodiscard]] std::string path(Slot slot) const;
-  /// `item_id_of` the entry's place.
+  /// The `item_id_of` the entry's current folder and path, which is not its id after a move.
   [[nodiscard]] ItemId place_id(Slot slot) const;
   [[nodiscard]] TextTags tags(Slot slot) const;
-  /// The `PackedTags` that are not the entry's own: first those of `TagLevel::album` together, and
-  /// then each other one by itself. Credits recur in ever new combinations, and are stored once.
+  /// The ids of the entry's pooled `PackedTags`: one for all tags of `TagLevel::album`, then one
+  /// for each shared tag. Credits recur in many combinations, and so each is stored only once.
   [[nodiscard]] TextIds tag_parts(const StoredEntry& entry) const { return {text(entry.tags)}; }
   [[nodiscard]] std::string_view album_tags(const StoredEntry& entry) const {
     return entry.tags == TextId::empty ? std::string_view() : text(tag_parts(entry)[0]);
@@ -262,13 +263,13 @@ class CatalogueStore {
 
   EntryTable entries_;
   std::vector<Slot> free_;
-  Slot last_put_ = no_slot;  ///< The next entry usually shares most of its texts.
+  Slot last_put_ = no_slot;  ///< The entry written last. The next usually shares most of its texts.
   TextPool texts_;
   SlotIndex by_id_;
   SlotIndex by_place_;
   SlotIndex by_parent_;
   SlotIndex by_directory_;
-  std::vector<TextId> directories_;  ///< Those that entries have, sorted by their text.
+  std::vector<TextId> directories_;  ///< The directories that hold entries, sorted by their text.
   std::size_t unavailable_ = 0;
   std::map<ItemId, GoneItem> gone_;
   std::map<ItemId, FileRejected> rejected_;

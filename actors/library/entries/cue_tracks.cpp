@@ -17,7 +17,7 @@ namespace hearth::home {
 
 namespace {
 
-/// It depends on the track's number, so that a corrected sheet keeps people's marks.
+/// The id depends on the track's number, so that favourites and plays survive a corrected sheet.
 ItemId cue_track_id(const ItemId& image, const CueTrack& track) {
   return item_id_of(to_text(image), "cue track " + std::to_string(track.number));
 }
@@ -26,7 +26,7 @@ std::uint64_t cue_start_ms(const CueTrack& track) {
   return std::uint64_t{track.first_frame} * 1000 / cue_frames_per_s;
 }
 
-/// The scan knows the length to a millisecond, and the image of a CD has whole frames.
+/// The image's length in samples. `duration_ms` is rounded, so whole CD frames are preferred.
 std::uint64_t image_samples(std::uint64_t duration_ms, std::uint64_t rate_hz) {
   const auto frames = (duration_ms * cue_frames_per_s + 500) / 1000;
   const auto exact_ms = frames * 1000 / cue_frames_per_s;
@@ -35,7 +35,7 @@ std::uint64_t image_samples(std::uint64_t duration_ms, std::uint64_t rate_hz) {
              : (duration_ms * rate_hz + 999) / 1000;
 }
 
-/// The first track begins with the image, so that no sound is left out.
+/// The first track starts at sample 0, whatever the sheet says, so that no audio is left out.
 CueCut cut_in_image(const CatalogueEntry& image, std::size_t index, std::uint64_t rate_hz) {
   const auto& tracks = image.cue.tracks;
   const auto start_of = [&](std::size_t each) -> std::uint64_t {
@@ -49,7 +49,7 @@ CueCut cut_in_image(const CatalogueEntry& image, std::size_t index, std::uint64_
           seeks_exactly(sound) && sound.sample_rate_hz == rate_hz};
 }
 
-/// What the image's tags say of it as one song is true of no track, but its gain is the album's.
+/// A track inherits the image's tags, except per-song ones. The image's gain becomes album gain.
 TextTags cue_track_tags(const TextTags& of_image, const CueTrack& track) {
   auto tags = track.tags;
   for (const auto& [name, value] : of_image) {
@@ -126,7 +126,7 @@ CatalogueEntry cue_track_entry(const CatalogueEntry& image, std::size_t index) {
   entry.art_path = image.art_path;
   entry.probe_version = image.probe_version;
   entry.fingerprint = stable_hash(std::to_string(track.first_frame), image.fingerprint);
-  // The bytes of a track hold its tags, which a sheet changes without touching the image.
+  // The served FLAC contains the tags, which a sheet can change alone, so the version hashes them.
   const auto& item = entry.item;
   auto content = stable_hash(to_text(image.item.version), entry.cut.first_sample);
   for (const auto& text :
@@ -188,7 +188,7 @@ bool is_corrected_cue_track(const CatalogueStore& known, Slot before, const Cata
                             Slot slot) {
   const auto& former = known.at(before);
   const auto& track = store.at(slot);
-  // An embedded sheet is corrected by writing the image.
+  // Correcting an embedded sheet changes the image's mtime, so an equal album tag counts too.
   const bool is_same_image =
       former.mtime_ns == track.mtime_ns ||
       (track.album != TextId::empty && known.text(former.album) == store.text(track.album));

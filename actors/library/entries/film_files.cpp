@@ -38,7 +38,7 @@ std::string path_without_extension(const CatalogueStore& store, const StoredEntr
   return join_path(store.text(entry.directory), name_stem(entry.name()));
 }
 
-/// Cameras use names again, so the times must agree. Only one of them may have a time zone.
+/// Cameras reuse file names, so the times must agree, apart from a time zone that one may lack.
 bool is_live_photo(const StoredEntry& still, const StoredEntry& video) {
   constexpr std::int64_t slack_s = 30;
   return still.kind == ItemKind::image && may_be_motion(video) &&
@@ -46,12 +46,12 @@ bool is_live_photo(const StoredEntry& still, const StoredEntry& video) {
           offset_between(still.taken_at_s, video.taken_at_s, slack_s));
 }
 
-/// Zero minus one is the highest number.
+/// Season 0 (the specials) wraps around to the highest number, and so sorts last.
 std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& episode) {
   return {film_facts(episode).season - 1U, episode_rank(film_facts(episode))};
 }
 
-/// What the id of a series is made of. An id in its folder's name tells it from its namesakes.
+/// The texts that a series' id is hashed from. A database id separates series with equal titles.
 std::pair<std::string_view, std::string> series_name(const SeenSeries& series) {
   const auto& ids = series.ids;
   for (const auto& [database, id] :
@@ -174,11 +174,10 @@ std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& f
       file.lists->film->series.title == TextId::empty) {
     return directory;
   }
-  // After a lookup, the path of a series without a folder is that of the episode.
+  // If an online lookup named a series that has no folder, its path is that of the episode.
   return directory.substr(0, store.text(file.lists->film->series.path).size());
 }
 
-// The title that a lookup brings counts like the reading of a new release.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after) {
   const auto& old = before.item.details.film;
   auto& facts = after.item.details.film;

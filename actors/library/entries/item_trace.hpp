@@ -17,7 +17,7 @@ namespace hearth::home {
 
 [[nodiscard]] ItemTrace trace_at(std::string_view folder, std::string_view path, std::uint64_t key,
                                  std::uint64_t content);
-/// The content of a file without a fingerprint is `stable_hash(size, mtime_ns)`.
+/// For a file without a fingerprint, the trace's `content` is `stable_hash(size, mtime_ns)`.
 [[nodiscard]] ItemTrace trace_of(const CatalogueStore& store, Slot slot);
 
 /// What two traces have in common, strongest evidence first. A file and a folder share nothing.
@@ -32,7 +32,7 @@ struct Likeness {
 
 [[nodiscard]] Likeness likeness_of(const ItemTrace& one, const ItemTrace& other);
 
-/// TraceIndex finds, in a fixed list of items, those that resemble a file or folder.
+/// TraceIndex finds, in a fixed list of vanished items, those that resemble a file or folder.
 class TraceIndex {
  public:
   using Visit = std::function<void(const GoneItem&, Likeness)>;

@@ -1,7 +1,6 @@
 #pragma once
-// The pictures of a film or a series that the home keeps in its data folder, and not beside the
-// video. A stored video names them in tags that no caller sees. docs/dev/formats/outside.md has
-// more.
+// Kept pictures are the posters and backdrops that the home stores in its data folder, not beside
+// the video. A video names them in tags that no caller sees. See docs/dev/formats/outside.md.
 
 #include "actors/library/entries/slot.hpp"
 #include "messages/home/item.hpp"
@@ -18,19 +17,18 @@ enum class KeptPicture : std::uint8_t { cover, backdrop, series_poster, season_p
 
 [[nodiscard]] std::string kept_picture_tag(KeptPicture kind);
 
-/// The id under which that picture of `video` is shown and served. Zero: it has none.
+/// The id under which the `kind` picture of `video` is served, or zero if there is none.
 [[nodiscard]] ItemId kept_picture_id(const CatalogueStore& store, Slot video, KeptPicture kind);
 
 [[nodiscard]] bool has_kept_pictures(const Item& stored);
 
-/// Takes the tags out of an item that is about to be shown, and gives it their cover if it has
-/// none.
+/// Removes the "kept:" tags before `video` is shown. Without its own cover it gets the kept one.
 void hide_kept_pictures(Item& video, bool has_own_cover);
 
 struct FoundPicture {
-  Item item;  ///< An image.
+  Item item;  ///< The picture, described as an image item.
   ItemId video;
-  std::string path;  ///< Below the folder of kept pictures.
+  std::string path;  ///< Relative to the folder in which the home stores these pictures.
 };
 
 /// Nothing unless `id` is a `kept_picture_id` of a video in `scope`.

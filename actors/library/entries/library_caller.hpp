@@ -16,15 +16,15 @@ using FamilyNames = std::function<std::optional<std::string>(const AccountId&)>;
 /// Returns what a person of the family may see.
 using FamilyScopes = std::function<LibraryScope(const AccountId&)>;
 
-/// Who asks the library, and when.
+/// The account that sends a request to the library, what it may see, and the current time.
 struct LibraryCaller {
   LibraryScope scope;
   AccountId account = {};  ///< Zero: the home's owner.
   WallTime now = {};
   FamilyNames family = {};  ///< Empty: the caller is a guest.
-  bool knows_cards = true;  ///< See `LibraryView::knows_cards`.
+  bool knows_cards = true;  ///< False for an older gateway, which lists each file of a film.
   FamilyScopes family_scopes = {};
-  ItemId tv = {};  ///< See `LibraryView::tv`.
+  ItemId tv = {};  ///< The grant of the TV that sends the request, or zero.
 };
 
 }  // namespace hearth::home

@@ -51,7 +51,7 @@ ListKey& ListKey::text(std::string_view value) {
                        static_cast<std::int32_t>(std::min(value.size(), collated_bytes_max)),
                        0xFFFD, nullptr, &status);
   const auto begin = bytes_.size();
-  // The length includes a terminating NUL. The content of a buffer that is too small is undefined.
+  // ICU's length includes a NUL. A buffer that is too small holds garbage, so the call is repeated.
   auto length = count + 16;
   for (std::int32_t room = 0; room < length;) {
     room = length;

@@ -14,10 +14,10 @@ namespace hearth::home {
 /// bytes are a prefix of another value's.
 class ListKey {
  public:
-  /// By ICU's root collation, without regard to case, and with numbers by value. About the first
-  /// 250 letters count.
+  /// Adds a text that sorts by ICU's root collation, ignoring case, and with numbers by value. Only
+  /// about the first 250 letters count.
   ListKey& text(std::string_view value);
-  /// As `text`, but the extension only breaks ties.
+  /// Adds a file name, which sorts as with `text`. The extension only breaks ties.
   ListKey& file_name(std::string_view name);
   ListKey& number(std::uint64_t value);
   ListKey& time(std::int64_t value);

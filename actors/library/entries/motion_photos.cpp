@@ -9,7 +9,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Leads from a photo to its video, and back.
+/// Maps a motion photo's id to the id of its embedded video, and back.
 ItemId with_inverted_bits(ItemId id) {
   for (auto& byte : id.bytes) {
     byte = static_cast<std::uint8_t>(~byte);

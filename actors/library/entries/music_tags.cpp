@@ -51,7 +51,7 @@ NameViews sort_names_in(std::string_view tag, std::size_t count) {
   return names;
 }
 
-/// A sort tag or a list of ids counts only if it has one value for each name.
+/// Adds a credit for each name. `sort_tag` and `id_tag` count only with one value for each name.
 void add_credited(ArtistRole role, const NameViews& names, std::string_view sort_tag,
                   std::string_view id_tag, std::vector<ArtistCredit>& credits) {
   const auto sort_names = sort_names_in(sort_tag, names.size());
@@ -69,7 +69,8 @@ void add_credited(ArtistRole role, const NameViews& names, std::string_view sort
   }
 }
 
-/// A namesake's other credits, such as a composer's, state no MusicBrainz id.
+/// Gives each artist listed in `namesakes` that id. Other credits of the same name get it too,
+/// because roles such as composer have no MusicBrainz id.
 void name_namesakes(const std::vector<ItemId>& namesakes, std::vector<ArtistCredit>& credits) {
   for (const auto& credit : credits) {
     const auto id = namesake_id(credit.name, artist_identity(credit.musicbrainz_id));
@@ -123,7 +124,7 @@ std::vector<RoleTags> role_tags(std::string_view artist, std::string_view album_
   roles.push_back(
       {ArtistRole::artist, artist, tag("artists"), tag("artistsort"), tag("musicbrainz_artistid")});
   roles.push_back({ArtistRole::album_artist, album_artist});
-  // The album may have another artist than this track's tags describe.
+  // The track's album artist tags are used only if they describe the artist of its album.
   if (tagged.empty() ? album_artist != various_artists : tagged == album_artist) {
     roles.back() = {ArtistRole::album_artist, album_artist, tag("albumartists"),
                     tag("albumartistsort"), tag("musicbrainz_albumartistid")};
@@ -170,10 +171,10 @@ std::vector<ArtistCredit> credits_of(const Item& item) {
   auto credits = credits_in(
       role_tags(is_track ? artist : std::string_view(), album_artist, item.details.album_artist,
                 [&item](std::string_view name) { return value_in(item.details.tags, name); }));
-  // An older home names no album artist, and has no artists in other roles. A link opens none.
+  // An older home sends no `album_artist` and lists only main roles. A shared link opens no artist.
   const auto last_role =
       context.album_artist.empty() ? ArtistRole::album_artist : ArtistRole::narrator;
-  constexpr std::ptrdiff_t compared_max = 16;  // Hashing a name costs more than that.
+  constexpr std::ptrdiff_t compared_max = 16;  // Beyond this, hashing the name is cheaper.
   for (auto at = credits.begin(); at != credits.end(); ++at) {
     if (!context.artist.is_zero() && at->role <= last_role) {
       const auto same = std::ranges::find(at - std::min(at - credits.begin(), compared_max), at,

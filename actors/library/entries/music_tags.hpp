@@ -17,10 +17,10 @@ namespace hearth::home {
 inline constexpr std::string_view various_artists = "Various Artists";
 inline constexpr std::string_view unknown_artist = "Unknown artist";
 inline constexpr std::string_view unknown_album = "Unknown album";
-/// A name without a sort tag is sorted by what follows one of these.
+/// A name without a sort tag is sorted without a leading article from this list.
 inline constexpr std::string_view ignored_articles = "The El La Los Las Le Les";
 
-/// The numbers are the bits of `ItemContext::roles`: append only.
+/// The values are bit positions in `ItemContext::roles`, so add new roles only at the end.
 enum class ArtistRole : std::uint8_t {
   artist,
   album_artist,
@@ -38,7 +38,7 @@ enum class ArtistRole : std::uint8_t {
   narrator,
 };
 
-/// By `ArtistRole`. From "composer" on, each is also the name of a text tag.
+/// Indexed by `ArtistRole`. From "composer" on, each is also the name of a text tag.
 inline constexpr auto artist_role_names = std::to_array<std::string_view>(
     {"artist", "albumartist", "composer", "conductor", "lyricist", "writer", "arranger",
      "performer", "producer", "engineer", "mixer", "djmixer", "remixer", "narrator"});
@@ -46,7 +46,7 @@ inline constexpr auto artist_role_names = std::to_array<std::string_view>(
 [[nodiscard]] constexpr std::uint32_t role_bit(ArtistRole role) {
   return 1U << static_cast<unsigned>(role);
 }
-/// The roles of those whose music it is, as opposed to the other credits.
+/// The roles that make an album an artist's own, unlike credits such as composer or producer.
 inline constexpr std::uint32_t main_roles =
     role_bit(ArtistRole::artist) | role_bit(ArtistRole::album_artist);
 [[nodiscard]] constexpr std::string_view role_name(ArtistRole role) {
@@ -58,7 +58,7 @@ inline constexpr std::uint32_t main_roles =
 struct ArtistCredit {
   ArtistRole role = ArtistRole::artist;
   std::string name;
-  std::string instrument = {};  ///< Of a performer.
+  std::string instrument = {};  ///< Set only for `ArtistRole::performer`.
   std::string sort_name = {};
   std::string musicbrainz_id = {};
   ItemId id = {};  ///< Zero: the caller cannot open the artist.
@@ -66,30 +66,30 @@ struct ArtistCredit {
 
 /// A hash of an artist's MusicBrainz id. Zero: there is none.
 [[nodiscard]] std::uint32_t artist_identity(std::string_view musicbrainz_id);
-/// The id of an artist whose name another had first. It is stored, as `group_id` is.
+/// The id of an artist who shares `name` with an earlier one. It is stored, so it must not change.
 [[nodiscard]] ItemId namesake_id(std::string_view name, std::uint32_t identity);
 
 /// The credits of a track or an album, by role. An album has only album artists.
 [[nodiscard]] std::vector<ArtistCredit> credits_of(const Item& item);
 
-/// The tags that name the artists of one role. It refers to them.
+/// The values of the tags that name the artists of one role. It does not own the texts.
 struct RoleTags {
   ArtistRole role = ArtistRole::artist;
   std::string_view credit;
-  std::string_view list = {};  ///< See `performers_in`.
+  std::string_view list = {};  ///< The tag "artists" or "albumartists". See `performers_in`.
   std::string_view sort_names = {};
   std::string_view musicbrainz_ids = {};
   friend auto operator<=>(const RoleTags&, const RoleTags&) = default;
 };
-/// Those of a track. `album_artist` is that of the album that lists it, and `tagged` is its own.
+/// `album_artist` is the artist of the album that lists the track, and `tagged` is the track's tag.
 [[nodiscard]] std::vector<RoleTags> role_tags(
     std::string_view artist, std::string_view album_artist, std::string_view tagged,
     const std::function<std::string_view(std::string_view)>& tag);
-/// The credits that these tags name, without ids.
+/// Splits the tags into one credit for each artist and role. The ids stay zero.
 [[nodiscard]] std::vector<ArtistCredit> credits_in(const std::vector<RoleTags>& roles);
 
-/// The artists of `credit`. `list` is the tag "artists" or "albumartists", which names each by
-/// itself. The result refers to them.
+/// The artists of `credit`. `list` is the tag "artists" or "albumartists", which names them one by
+/// one. The result points into the arguments.
 [[nodiscard]] std::vector<std::string_view> performers_in(std::string_view credit,
                                                           std::string_view list);
 
@@ -112,7 +112,7 @@ struct TagDate {
 /// taken from `ItemDetails::year`.
 [[nodiscard]] TagDate tagged_date(const ItemDetails& details, std::string_view tag);
 
-/// Gains lead to ReplayGain's level of -18 LUFS. A peak of 1 is full scale.
+/// The gains adjust to ReplayGain's reference level of -18 LUFS. A peak of 1 is full scale.
 struct ReplayGain {
   std::optional<double> track_gain_db;
   std::optional<double> album_gain_db;

@@ -18,15 +18,15 @@ namespace hearth::home {
 
 namespace {
 
-/// The best to show comes first.
+/// The forms in which one photo may be stored, with the best to show first.
 enum class ShotForm : std::uint8_t { edit, plain, heif, raw };
 
 struct ShotName {
-  std::string shot;  ///< In lower case, and without what tells the files of a shot apart.
+  std::string shot;  ///< The lower-case stem without edit suffixes, equal for all files of a photo.
   ShotForm form = ShotForm::plain;
 };
 
-/// As Google Photos, Lightroom and Apple's exports name edits.
+/// The suffixes that Google Photos, Lightroom and Apple's exports add to the name of an edit.
 constexpr std::array<std::string_view, 12> edit_suffixes{
     "-edited",  "_edited",     " (edited)",   "-edit",    "-effects",   "-bearbeitet",
     "-bewerkt", "-modificato", "-ha editado", "-editado", "-edytowane", "-modifié"};
@@ -45,15 +45,15 @@ bool is_all_digits(std::string_view text) {
   return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-/// Takes the mark of an edit off a lower-case stem, and says whether there was one.
+/// Removes a marker such as "-edited" from a lower-case stem, and returns whether there was one.
 bool take_edit_mark(std::string& stem) {
-  if (stem.starts_with("img_e") && is_all_digits(stem.substr(5, 4))) {  // An iPhone's.
+  if (stem.starts_with("img_e") && is_all_digits(stem.substr(5, 4))) {  // An iPhone's edit.
     stem.erase(4, 1);
     return true;
   }
   const auto cut = stem.find_last_of("-~");
   const bool is_numbered = cut != std::string::npos && is_all_digits(stem.substr(cut + 1));
-  if (is_numbered && stem[cut] == '~') {  // Android's.
+  if (is_numbered && stem[cut] == '~') {  // Android names an edit like "photo~2".
     stem.resize(cut);
     return true;
   }
@@ -84,7 +84,7 @@ ShotName shot_name_of(const CatalogueStore& store, const StoredEntry& photo) {
   return name;
 }
 
-/// Cameras use names again, so the times must agree. One of the files may lack its time zone.
+/// Cameras reuse file names, so the times must agree. One of the files may lack its time zone.
 bool is_same_moment(const StoredEntry& one, const StoredEntry& other) {
   constexpr std::int64_t slack_s = 2;
   if (!one.has_taken_at || !other.has_taken_at) {
@@ -95,7 +95,7 @@ bool is_same_moment(const StoredEntry& one, const StoredEntry& other) {
          (apart_min && one.clock != other.clock);
 }
 
-/// A file without a date would move the shot to the day on which it was copied.
+/// The lowest rank is shown. Undated files rank last: they would date the photo by its copying.
 auto showing_rank(const CatalogueStore& store, const StoredEntry& photo) {
   return std::tuple(!photo.has_taken_at, shot_name_of(store, photo).form, -photo.mtime_ns,
                     photo.name());
@@ -134,7 +134,7 @@ std::vector<Slot> PhotoShots::others(const StoredEntry& photo) {
   const auto wanted = std::hash<std::string>()(own.shot);
   const std::span namesakes(std::ranges::lower_bound(names, std::pair(wanted, Slot{0})),
                             std::ranges::upper_bound(names, std::pair(wanted, no_slot)));
-  // A folder with more namesakes than that holds a numbered series, and no edits.
+  // More files than this with one base name are a numbered series, not edits of one photo.
   if (namesakes.size() > shot_files_max) {
     return found;
   }

@@ -1,6 +1,5 @@
 #pragma once
-// Finds the files of one shot: a camera's RAW file beside its JPEG, and edits beside their
-// original.
+// A shot is the files of one photo: a RAW file and its JPEG, or an original and its edits.
 
 #include "actors/library/entries/slot.hpp"
 #include "messages/base/ids.hpp"
@@ -12,7 +11,7 @@
 
 namespace hearth::home {
 
-/// PhotoShots reads each folder at most once, so it must not outlive a change of the store.
+/// PhotoShots finds a photo's RAW file and edits. Its cache must not outlive a change of the store.
 class PhotoShots {
  public:
   explicit PhotoShots(const CatalogueStore& store) : store_(store) {}
@@ -23,7 +22,7 @@ class PhotoShots {
   [[nodiscard]] Slot shown_for(const StoredEntry& photo);
 
  private:
-  /// The hashes of the names of shots, sorted, and their files.
+  /// The images of one folder, each with the hash of its `ShotName::shot`, sorted by hash.
   using Names = std::vector<std::pair<std::size_t, Slot>>;
 
   const Names& names_in(const ItemId& folder);

@@ -13,7 +13,6 @@ using PathSet = std::set<std::string, std::less<>>;
 /// all others.
 [[nodiscard]] const std::string* find_enclosing(const PathSet& paths, std::string_view path);
 
-/// Joins two paths, either of which may be empty.
 [[nodiscard]] std::string join_path(std::string_view folder, std::string_view path);
 
 /// ScanScope is the part of one media folder that a scan looks at: some files or folders with all
@@ -28,7 +27,7 @@ struct ScanScope {
   }
   /// Whether `path` is in the scope, or a folder on the way to it.
   [[nodiscard]] bool reaches(std::string_view path) const;
-  /// Adds a path. A scope of very many paths becomes the whole media folder.
+  /// Adds a path. Beyond 10,000 paths the scope becomes the whole media folder.
   void add(const std::string& path);
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a header needs to declare functions of the store. The store's state stays out of its users.
+// `Slot` and forward declarations, so that other headers need not include catalogue_store.hpp.
 
 #include <cstdint>
 #include <limits>

@@ -25,7 +25,7 @@ template <class Table>
 /// constant time however many others have its hash.
 class SlotIndex {
  public:
-  /// Makes room for `slots` at once. Tables that grow by doubling leave as much again behind.
+  /// Makes room for `slots` at once. Growing by doubling would leave as much freed memory behind.
   void reserve(std::size_t slots);
   void insert(std::size_t hash, Slot slot);
   /// Precondition: `slot` was inserted.

@@ -12,7 +12,7 @@
 namespace hearth::home {
 
 /// SparseSlots holds a value for every slot, and allocates only the pages that were written. The
-/// indexes of a small share therefore stay small in a large library.
+/// indexes of a small shared folder therefore stay small in a large library.
 template <class Value>
 class SparseSlots {
  public:
@@ -40,7 +40,7 @@ class SparseSlots {
 /// SlotSets assigns each slot to at most one numbered set, in constant time.
 class SlotSets {
  public:
-  /// Returns the previous set. `no_slot` stands for none.
+  /// Moves `slot` into `set` and returns its previous set. `no_slot` stands for no set.
   Slot assign(Slot slot, Slot set) {
     const auto old = places_.get(slot);
     if (old.set == set) {

@@ -9,21 +9,21 @@
 
 namespace hearth::home {
 
-/// Where the bytes of a stream are, and that they must still be the same file.
+/// The file that a stream reads, and the size, mtime and inode that it must still have.
 struct StreamSource {
   std::string folder;
   std::string path;
   std::uint64_t size = 0;
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
-  bool embedded_art = false;   ///< The cover inside the file, not the file.
+  bool embedded_art = false;   ///< The stream is the cover embedded in the file.
   bool art_file = false;       ///< `path` is a folder cover: size, mtime and inode are not checked.
-  bool subtitle_file = false;  ///< `path` is an external subtitle, which is not checked either.
+  bool subtitle_file = false;  ///< `path` is a subtitle: size, mtime and inode are not checked.
   Item item = {};              ///< The item that was asked for.
   DiskState disk = {};
   std::uint64_t fingerprint = 0;
-  CueCut cut = {};  ///< If `item` is a track of the disc image at `path`.
-  /// The other files that a rendition of a film is made of: its sound files, then its later parts.
+  CueCut cut = {};  ///< Set if `item` is a track of the disc image at `path`.
+  /// The other files of the same film: its external audio tracks, then its later parts.
   std::vector<StreamSource> more = {};
 };
 

@@ -12,8 +12,8 @@
 
 namespace hearth::home {
 
-/// TagNames tells whether a tag has one of some names. It reads each text of the store only once,
-/// so it must not outlive a change of the store.
+/// TagNames tests whether a tag lists any name from a given set. It caches the answer for each
+/// `TextId`, so it must not outlive a change of the store.
 class TagNames {
  public:
   using Split = std::vector<std::string_view> (*)(std::string_view);

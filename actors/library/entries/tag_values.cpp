@@ -115,7 +115,7 @@ DiscName split_side(std::string_view name) {
 }
 
 DiscName split_disc(std::string_view name) {
-  // After other words a side may be part of a title, and "Faced" is none.
+  // A side counts only as the whole name: after other words it may be a title. "Faced" is no side.
   if (name.size() <= 8 && name.find_first_of(" ._-") != std::string_view::npos) {
     if (const auto side = split_side(name); side.disc != 0 && side.rest.empty()) {
       return side;

@@ -14,7 +14,7 @@ namespace hearth::home {
 /// Names a text in a `TextPool`. Equal texts have equal ids while they are held.
 enum class TextId : std::uint32_t { empty = 0 };
 
-/// TextIds reads a list of ids that is itself kept as a text.
+/// TextIds reads a list of ids that is packed into a string, so that a `TextPool` can store it.
 struct TextIds {
   std::string_view bytes;
 
@@ -35,7 +35,7 @@ class TextPool {
  public:
   TextPool();
 
-  /// `guess` is any id that the pool has returned. A right guess saves the lookup.
+  /// Adds a reference to `text`. `guess` is any id from this pool. A right one saves the lookup.
   [[nodiscard]] TextId hold(std::string_view text, TextId guess = TextId::empty);
   void release(TextId id);
 

@@ -18,7 +18,8 @@ class WorkBudget {
 
   [[nodiscard]] bool has_room() const { return units_ != 0; }
   void spend(std::size_t units) { units_ -= std::min(units, units_); }
-  /// Pays for as many of `count` items as fit, and for at least one while there is room.
+  /// Charges for as many of `count` items as fit, and returns their number. While any budget is
+  /// left, it takes at least one.
   [[nodiscard]] std::size_t take(std::size_t count, std::size_t units_each) {
     const auto taken =
         std::min(count, has_room() ? std::max<std::size_t>(units_ / units_each, 1) : 0);
