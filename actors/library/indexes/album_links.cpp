@@ -58,7 +58,7 @@ void AlbumLinks::read(const std::vector<Slot>& tracks, const LinkTo& link) const
   }
 }
 
-/// An album's tracks repeat most tags and names, and each is read once.
+/// An album's tracks repeat most tags and names, so each distinct one is parsed only once.
 void AlbumLinks::read_artists(const std::vector<Slot>& tracks, const LinkTo& link) const {
   std::set<RoleTags> read;
   std::set<std::string_view> whole_tags;
@@ -74,7 +74,7 @@ void AlbumLinks::read_artists(const std::vector<Slot>& tracks, const LinkTo& lin
     for (const auto& credit : credits_in(roles)) {
       take_credit(credit, track, link_to(credit.name));
     }
-    // These keep their ids where other tags divide or replace them.
+    // Names in the plain artist tags stay linked, so their ids work where other tags override them.
     const std::string_view artist = store_.text(store_.at(track).artist);
     for (const auto tag : {artist, credits_.own_credit(store_, track)}) {
       if (whole_tags.insert(tag).second) {
@@ -91,7 +91,7 @@ std::string_view AlbumLinks::album_artist(Slot track) const {
 
 std::vector<RoleTags> AlbumLinks::roles_of(Slot track) const {
   const auto& entry = store_.at(track);
-  // The tags of one track alone name nobody.
+  // Tags of `TagLevel::track` name no artist, so only the pooled tags are read.
   const auto parts = store_.tag_parts(entry);
   std::vector<PackedTags::Tag> tags;
   tags.reserve(std::size(text_tags) / 2);

@@ -15,26 +15,25 @@ namespace hearth::home {
 /// How an artist or a genre appears on one album.
 struct AlbumLink {
   std::string spelling;
-  /// Bits of `ArtistRole`. An artist has none if the tag "artists" divides this name further.
+  /// Bits of `ArtistRole`. Zero for a name that the tag "artists" splits into several artists.
   std::uint32_t roles = 0;
   Slot witness = no_slot;      ///< A track that has the artist's sort name or MusicBrainz id.
   std::uint32_t identity = 0;  ///< See `artist_identity`.
   bool has_sort_name = false;
-  std::uint32_t tracks = 0;  ///< Of a genre: so many of the album's tracks have it.
+  std::uint32_t tracks = 0;  ///< For a genre: how many of the album's tracks have it.
 };
 
-/// AlbumLinks reads which artists and genres the tracks of an album name. It refers to its
-/// arguments.
+/// AlbumLinks reads which artists and genres an album's tracks name. Its arguments must outlive it.
 class AlbumLinks {
  public:
-  /// Gives the album's link to the artist or genre of this name, which it adds if there is none.
+  /// Returns the album's link to the artist or genre of this name, and adds it if it is missing.
   using LinkTo = std::function<AlbumLink&(Collection, std::string_view)>;
 
   AlbumLinks(const CatalogueStore& store, const AlbumCredits& credits)
       : store_(store), credits_(credits) {}
 
   void read(const std::vector<Slot>& tracks, const LinkTo& link) const;
-  /// It is never empty.
+  /// The artist of the track's album, or `unknown_artist`. It is never empty.
   [[nodiscard]] std::string_view album_artist(Slot track) const;
   [[nodiscard]] std::vector<RoleTags> roles_of(Slot track) const;
 

@@ -17,12 +17,12 @@ namespace hearth::home {
 
 namespace {
 
-/// The number of a track's disc folder, or zero, and its name without the extension. Rippers list
-/// the WAV files that they compress later.
+/// The number of a track's disc folder, or zero, and its file name. The extension is left out
+/// because rippers list the WAV files that they compress later.
 using RippedName = std::pair<std::uint32_t, std::string>;
 
 struct RippedLocations {
-  std::string_view directory;  ///< Above the disc folders.
+  std::string_view directory;  ///< The album's directory, above any disc folders.
   std::vector<RippedName> names;
 };
 
@@ -66,7 +66,7 @@ std::string_view ripped_album(const CatalogueStore& store, Slot track) {
   return album_title(store.text(store.at(track).album));
 }
 
-/// Whether `names` are whole discs of the album of `first`, in the order of their names or numbers.
+/// Whether `names` list whole discs of the album of track `first`, sorted by number or name.
 bool covers_discs(const CatalogueStore& store, const std::vector<RippedName>& names,
                   const std::map<RippedName, Slot>& tracks, Slot first) {
   const auto is_of_album = [&](Slot track) {

@@ -4,9 +4,9 @@
 
 namespace hearth::home {
 
-/// Whether a playlist file is what a ripper leaves beside an album: all of the album or of a disc,
-/// in its order, and nothing else. It stays one when the tracks are converted, renamed or moved
-/// away. A selection or another order is somebody's playlist.
+/// Whether a playlist file is one that a CD ripper writes: exactly one album or disc, in order.
+/// That stays true if the tracks are converted, renamed or moved. A selection or another order
+/// counts as a person's own playlist.
 [[nodiscard]] bool lists_one_album(const CatalogueStore& store, Slot playlist);
 
 }  // namespace hearth::home

@@ -14,7 +14,7 @@
 
 namespace hearth::home {
 
-/// EntryTexts makes search texts. It folds the tags that neighbouring files share only once.
+/// EntryTexts adds entries to a `SearchIndex`. It caches the folded form of tags that files share.
 class EntryTexts {
  public:
   void put(const CatalogueStore& store, Slot slot, SearchIndex& index) {
@@ -30,7 +30,7 @@ class EntryTexts {
     }
     SearchText text;
     if (!entry.is_folder()) {
-      // Folding normalises by itself, so only names in a legacy code page are converted.
+      // Search folding normalises Unicode, so only names in a legacy code page need `display_name`.
       const auto name = entry.name();
       text.add_file_name(is_utf8(name) ? std::string(name) : display_name(name));
     }

@@ -9,7 +9,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The first episode that lies in the folder of its series, or else the first of all.
+/// Picks the episode to take a series' details from: one in the series' folder, then the earlier.
 Slot describing_episode(const CatalogueStore& store, const LibraryScope& scope, Slot best,
                         Slot other) {
   if (best == no_slot) {

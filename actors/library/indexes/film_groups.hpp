@@ -1,5 +1,5 @@
 #pragma once
-// The summaries of seasons and series. The `picture` of each is the episode that describes it.
+// Summarises seasons and series. Their `picture` is the episode that supplies their details.
 
 #include "actors/library/indexes/library_groups.hpp"
 
@@ -7,10 +7,10 @@
 
 namespace hearth::home {
 
-/// Precondition: there are `episodes`.
+/// Precondition: `episodes` is not empty.
 void summarise_season(const CatalogueStore& store, const LibraryScope& scope,
                       const std::vector<Slot>& episodes, LibraryGroup& season);
-/// The seasons of `series` are summarised already.
+/// Precondition: `summarise_season` has run for each season of `series`.
 void summarise_series(const CatalogueStore& store, const LibraryScope& scope,
                       const LibraryGroups& groups, LibraryGroup& series);
 

@@ -115,14 +115,14 @@ FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibrarySc
   if (!is_new) {
     return facts;
   }
-  // By kind, an album's cover comes before the scans of its booklet.
+  // Audio sorts before images, so an album's cover is preferred to the scans of its booklet.
   const auto rank = [&store](Slot slot) {
     return std::tuple(store.at(slot).kind, store.at(slot).name());
   };
   auto& subfolders = facts.first_subfolders;
   for (const auto slot : store.children(within)) {
     if (!store.is_in(scope, slot)) {
-      continue;  // The folder has moved into the scope, so far without this child.
+      continue;  // The folder has moved into the scope, but this child has not yet.
     }
     const auto& entry = store.at(slot);
     counted_in_[slot] = own;

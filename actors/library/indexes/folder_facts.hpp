@@ -15,7 +15,7 @@
 
 namespace hearth::home {
 
-/// FolderFacts caches what follows from the content of the folders in one scope.
+/// FolderFacts caches the child count, picture and track order of each folder in one scope.
 class FolderFacts {
  public:
   /// The pictures in one folder that may show an artist.
@@ -27,9 +27,9 @@ class FolderFacts {
   [[nodiscard]] SplitImages& splits() { return splits_; }
   [[nodiscard]] const SplitImages& splits() const { return splits_; }
 
-  /// Says that the entry has come, changed or gone.
+  /// Invalidates the cached facts after the entry in `slot` was added, changed or removed.
   void touch(const CatalogueStore& store, Slot slot, bool is_present);
-  /// Reads some of the folders before they are asked for. Returns whether all have been read once.
+  /// Fills the cache in advance, within `budget`. Returns whether every folder has been read once.
   [[nodiscard]] bool advance(const CatalogueStore& store, const LibraryScope& scope,
                              WorkBudget& budget);
 
@@ -37,9 +37,9 @@ class FolderFacts {
                                     const ItemId& folder) {
     return of(store, scope, folder).portraits;
   }
-  /// Any of those pictures in folders that have the artist's name or sort name.
+  /// Images such as "artist.jpg" in the folders that have the artist's name or sort name.
   [[nodiscard]] std::vector<Slot> portraits_named(const CatalogueStore& store, const Item& artist);
-  /// Playlist files do not count.
+  /// The number of entries that the folder lists, not counting playlist files.
   [[nodiscard]] std::uint32_t child_count(const CatalogueStore& store, const LibraryScope& scope,
                                           const ItemId& folder) {
     return of(store, scope, folder).child_count;
@@ -63,16 +63,16 @@ class FolderFacts {
 
   Facts& of(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder);
 
-  std::unordered_map<Slot, Facts> facts_;        ///< The root is `no_slot`.
-  SparseSlots<std::optional<Slot>> counted_in_;  ///< The folder in which an entry was last seen.
+  std::unordered_map<Slot, Facts> facts_;        ///< By the folder's slot. The root is `no_slot`.
+  SparseSlots<std::optional<Slot>> counted_in_;  ///< The folder that last counted each entry.
   std::set<Slot> portrait_files_;
-  /// The same by the `plain_name` of their folders. It is made anew when it is next needed.
+  /// `portrait_files_` by the `plain_name` of their folders. A change resets it until its next use.
   std::optional<std::unordered_multimap<std::string, Slot>> portraits_by_name_;
   Slot next_unread_ = 0;
   SplitImages splits_;
 };
 
-/// Folder names replace or drop punctuation, as in "AC_DC". This is what remains of either name.
+/// Folds `name` and drops its article and punctuation, so that the folder "AC_DC" matches "AC/DC".
 [[nodiscard]] std::string plain_name(std::string_view name);
 
 }  // namespace hearth::home

@@ -16,13 +16,13 @@
 
 namespace hearth::home {
 
-// A structured binding does not compile unless it has a name for every member.
+// A structured binding must name every member, so a member that is forgotten does not compile.
 #define HEARTH_MEMBERS(...)    \
   auto& [__VA_ARGS__] = value; \
   return std::tie(__VA_ARGS__)
 
-/// ImageMembers lists the members of the classes in an image, in their order. Boost.PFR finds the
-/// fields of structs.
+/// ImageMembers lists the members of each class in the snapshot, in the order of declaration.
+/// Boost.PFR finds the fields of plain structs.
 struct ImageMembers {
   static auto of(SlotIndex& value) { HEARTH_MEMBERS(heads, links); }
   static auto of(TextPool& value) { HEARTH_MEMBERS(texts, free, index); }
@@ -63,7 +63,7 @@ constexpr bool is_copied_as_bytes =
     std::is_trivially_copyable_v<Value> && !std::is_pointer_v<Value> &&
     !std::is_same_v<Value, std::string_view>;
 
-/// ImageCopier takes values apart. A type that it does not understand does not compile.
+/// ImageCopier writes or reads a value member by member. An unsupported type does not compile.
 class ImageCopier {
  public:
   explicit ImageCopier(ImageStream& image) : image_(image) {}
@@ -141,7 +141,7 @@ class ImageCopier {
     using Element = typename Sequence::value_type;
     const auto count = copy_size(sequence.size());
     if (count != sequence.size()) {
-      sequence = Sequence();  // Growing what is there might reserve more than it needs.
+      sequence = Sequence();  // Resizing the existing sequence might reserve too much.
       sequence.resize(count);
     }
     if constexpr (is_copied_as_bytes<Element> && requires { sequence.data(); }) {
@@ -175,7 +175,6 @@ class ImageCopier {
     }
   }
 
-  /// Of a `std::optional` or a `std::unique_ptr`.
   template <class Optional>
   void copy_optional(Optional& optional) {
     if (copy_size(optional ? 1 : 0) == 0) {

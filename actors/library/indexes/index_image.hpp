@@ -1,6 +1,6 @@
 #pragma once
-// The tables of the catalogue and its index, written as they are in memory. Only the program that
-// wrote an image can read it, so the layout needs no version.
+// An image is a snapshot of the catalogue's and the index's tables, as they are in memory. Only the
+// program that wrote an image can read it, so the layout needs no version.
 
 #include "actors/library/indexes/sorted_list.hpp"
 #include "messages/base/types.hpp"
@@ -20,15 +20,15 @@ class LibraryGroups;
 class RecordingIndex;
 class SearchIndex;
 
-/// ImageStream reads or writes an image in blocks with checksums, so that one function does both
-/// for each type. No byte of a bad block is given out: from there on, everything reads as zero.
+/// ImageStream reads or writes an index snapshot in checksummed blocks. One function per type
+/// serves both directions. From the first bad block on, every read yields zeros.
 class ImageStream {
  public:
   ImageStream(std::istream& from, std::string_view program);
   ImageStream(std::ostream& to, std::string_view program);
 
   void bytes(void* data, std::size_t size);
-  /// Must follow the last write.
+  /// Writes the buffered block. It must be called after the last write.
   void flush();
 
   [[nodiscard]] bool is_reading() const { return from_ != nullptr; }
@@ -41,11 +41,11 @@ class ImageStream {
   std::ostream* to_ = nullptr;
   Bytes block_;
   std::size_t used_ = 0;
-  std::uint32_t checksum_ = 0;  ///< Of all blocks so far.
+  std::uint32_t checksum_ = 0;  ///< The CRC-32C of all blocks so far.
   bool is_good_ = true;
 };
 
-/// Each writes the table, or fills an empty one.
+/// Each overload writes its table to `image`, or fills an empty table if `image` is being read.
 void transfer(ImageStream& image, CatalogueStore& store);
 void transfer(ImageStream& image, LibraryGroups& groups);
 void transfer(ImageStream& image, SearchIndex& texts);

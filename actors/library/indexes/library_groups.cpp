@@ -117,7 +117,7 @@ std::vector<Slot> LibraryGroups::update(const CatalogueStore& store, const Libra
   return others;
 }
 
-/// `album` has the id that follows from its title and artist, which the first edition keeps.
+/// Splits `album` into editions. The first keeps the id that is derived from title and artist.
 void LibraryGroups::divide(const CatalogueStore& store, const LibraryScope& scope, Slot album,
                            std::vector<Slot>& moved) {
   auto tracks = files(album);
@@ -165,7 +165,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
   while (!waiting.empty() && budget.has_room()) {
     const auto slot = waiting.extract(waiting.begin()).value();
     const auto digest = digest_of(store, slot, stamp_of);
-    if (digest != 0 && digest == groups_[slot].digest) {  // Its folder was only renamed.
+    if (digest != 0 && digest == groups_[slot].digest) {  // At most its folder was renamed.
       budget.spend(files(slot).size());
       continue;
     }
@@ -182,7 +182,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
       note_other_ids(store, slot);
     }
   }
-  // Linking has marked the artists and genres of those albums as stale.
+  // `link_album` and `link_season` have put the affected artists, genres and series in `stale_`.
   divide_artists();
   stale_holders_.merge(stale_);
   stale_ = std::move(waiting);
@@ -214,7 +214,7 @@ std::uint64_t LibraryGroups::digest_of(const CatalogueStore& store, Slot album,
     if (stamp == 0) {
       return 0;
     }
-    // A summary keeps slots and the ids of texts.
+    // A summary stores slots and the genre's `TextId`, so the digest must cover those too.
     const auto own = stable_hash((std::uint64_t{stamp} << 32U) | file,
                                  static_cast<std::int64_t>(store.at(file).genre));
     sum += stable_hash(credits_.credit(store, file),
@@ -268,7 +268,7 @@ void LibraryGroups::summarise_files(const CatalogueStore& store, const LibrarySc
   groups_[slot] = std::move(group);
 }
 
-/// The id of a season contains that of its series, so it never changes its series.
+/// A season's id is derived from its series, so a season never moves to another series.
 void LibraryGroups::link_season(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
   auto& season = groups_[slot];
   if (!files(slot).empty()) {
@@ -306,7 +306,7 @@ bool LibraryGroups::copy_links(Slot album) {
   for (const auto slot : whole_->at(same).holders) {
     const auto& holder = whole_->at(slot);
     const auto& linked = holder.albums.at(same);
-    // Whether an artist has a namesake depends on the scope.
+    // Whether two artists share a name depends on the scope, so a `namesake_id` is not copied.
     const auto own =
         find_or_add(holder.collection, whole_->namesakes_.first_of(slot) == slot
                                            ? holder.id

@@ -21,23 +21,23 @@
 
 namespace hearth::home {
 
-/// An album, a month or a season, which holds files, or an artist or a genre, which holds albums.
-/// A series holds its seasons in `albums`.
+/// A group of the library. An album, a month or a season holds files. An artist or a genre holds
+/// albums, and a series holds its seasons in `albums`.
 struct LibraryGroup {
   ItemId id;
   Collection collection = Collection::folder;  ///< `folder` marks a free slot.
   bool is_compilation = false;
   bool is_audiobook = false;
-  /// An artist lists the albums that only credit it, as a composer for instance, if they are most.
+  /// True if most of the artist's albums only credit it, say as composer. Then it lists those too.
   bool lists_credits = false;
-  std::uint32_t roles = 0;  ///< Of an artist, on all its albums.
+  std::uint32_t roles = 0;  ///< For an artist: the `ArtistRole` bits from all its albums.
   Slot witness = no_slot;   ///< The track whose tags describe this album or artist.
   TextId genre = {};
   std::uint32_t year = 0;
   Slot picture = no_slot;
-  std::int64_t added_at_ms = 0;  ///< Of its newest file.
+  std::int64_t added_at_ms = 0;  ///< When the group's newest file was added.
   std::uint64_t duration_ms = 0;
-  std::uint64_t digest = 0;  ///< Of all that an album was summarised from. Zero: unknown.
+  std::uint64_t digest = 0;  ///< A hash of the inputs of an album's summary. Zero: unknown.
   std::string title;         ///< Empty for the album of an artist's tracks that have no album tag.
   std::string artist;
   std::vector<Slot> holders;  ///< The artists and genres that list this album.
@@ -48,15 +48,15 @@ struct LibraryGroup {
   }
 };
 
-/// LibraryGroups groups the files of one scope, and knows nothing of other files. `update` keeps
-/// `group_of`, `files` and the ids of albums current. All else is valid only without a backlog.
+/// LibraryGroups groups the files of one scope, and sees no other files. `update` keeps `group_of`,
+/// `files` and album ids current. All else is valid only once `summarise` has emptied `backlog`.
 class LibraryGroups {
  public:
-  /// `whole` are the groups of the whole library. They outlive these, and save reading an album
-  /// again of which this scope has exactly the same.
+  /// `whole` holds the groups of the entire library, and must outlive this object. An album that is
+  /// identical in both copies its artists and genres from there.
   explicit LibraryGroups(const LibraryGroups* whole = nullptr) : whole_(whole) {}
 
-  /// While they are frozen, `update` does nothing: groups from an image have all files already.
+  /// While frozen, `update` does nothing. Groups loaded from a snapshot already hold all files.
   void set_frozen(bool is_frozen) { is_frozen_ = is_frozen; }
   [[nodiscard]] bool is_frozen() const { return is_frozen_; }
   /// `present` are new or changed entries, and `absent` are those that left the scope. Returns the
@@ -64,14 +64,14 @@ class LibraryGroups {
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            const TimeZones& zones, const std::vector<Slot>& present,
                            const std::vector<Slot>& absent);
-  /// A hash of all that a summary reads of an entry, or zero if there is none.
+  /// Returns a hash of all fields of an entry that `summarise` reads, or zero if there is none.
   using StampOf = std::function<std::uint32_t(Slot)>;
-  /// Works off some of the `backlog`, and returns the groups that were added, changed or removed.
+  /// Summarises stale groups within `budget`, and returns those added, changed or removed.
   std::vector<Slot> summarise(const CatalogueStore& store, const LibraryScope& scope,
                               const StampOf& stamp_of, WorkBudget& budget);
   [[nodiscard]] std::size_t backlog() const { return stale_.size() + stale_holders_.size(); }
 
-  /// An album is also found by the id that a track's own tags give, if no other album has that.
+  /// Finds a group by id. Failing that, it finds an album by the id that one track's tags imply.
   [[nodiscard]] Slot find(const ItemId& id) const;
   [[nodiscard]] const LibraryGroup& at(Slot group) const { return groups_[group]; }
   [[nodiscard]] Slot slot_count() const { return static_cast<Slot>(groups_.size()); }
@@ -87,7 +87,6 @@ class LibraryGroups {
   }
   [[nodiscard]] ItemId artist_id(const ArtistCredit& credit) const;
   [[nodiscard]] const Namesakes& namesakes() const { return namesakes_; }
-  /// The text tags of an album or an artist.
   [[nodiscard]] TextTags tags(const CatalogueStore& store, const LibraryGroup& group) const;
 
  private:
@@ -126,11 +125,11 @@ class LibraryGroups {
   AlbumCredits credits_;
   Namesakes namesakes_;
   std::set<Slot> stale_;
-  std::set<Slot> stale_holders_;  ///< Artists, genres and series, which wait for their albums.
-  /// The albums whose tracks have changed in this `update`, each by its first edition.
+  std::set<Slot> stale_holders_;  ///< Artists, genres and series to summarise after their albums.
+  /// The first editions of the albums whose tracks changed during the current `update`.
   std::set<Slot> undivided_;
-  std::map<Slot, std::vector<Slot>> later_editions_;  ///< By the first.
-  std::map<Slot, Slot> first_editions_;               ///< By the later one.
+  std::map<Slot, std::vector<Slot>> later_editions_;  ///< Keyed by an album's first edition.
+  std::map<Slot, Slot> first_editions_;               ///< Keyed by a later edition of the album.
   std::set<std::pair<ItemId, Slot>> by_other_id_;
   std::map<Slot, std::set<ItemId>> other_ids_;
   PhotoCopies copies_;

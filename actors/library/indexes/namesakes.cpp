@@ -12,7 +12,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the link that follows `link`.
+/// Moves the album at iterator `link` from artist `from` to `to`, and returns the next iterator.
 auto pass_album_on(std::deque<LibraryGroup>& groups, auto link, Slot from, Slot to) {
   const auto next = std::next(link);
   std::ranges::replace(groups[link->first].holders, from, to);
@@ -52,7 +52,7 @@ void Namesakes::divide(std::deque<LibraryGroup>& groups, Slot first, const Artis
     const auto id = namesake_id(link->second.spelling, identity);
     const auto slot = slot_of(id);
     if (groups[slot].albums.empty()) {
-      // In the order of their ids, so that no answer depends on the order of past changes.
+      // `later_` is sorted by id, so that no answer depends on the order of past changes.
       later_.insert(std::ranges::upper_bound(later_, id, {}, &Later::id),
                     {id, first, slot, identity});
     }

@@ -12,16 +12,16 @@ namespace hearth::home {
 
 struct LibraryGroup;
 
-/// Namesakes tells apart the artists that have one name and different MusicBrainz ids. The one with
-/// the oldest album keeps the id that follows from the name, and the albums that state no id.
+/// Namesakes separates artists that share a name but have different MusicBrainz ids. The one with
+/// the oldest album keeps the name's `group_id`, and gets the albums without a MusicBrainz id.
 class Namesakes {
  public:
   /// Finds or adds the artist with this id.
   using ArtistSlot = std::function<Slot(const ItemId&)>;
 
-  /// The artist whose id follows from the name of `artist`.
+  /// Of the artists that share the name of `artist`, the one that has the name's `group_id`.
   [[nodiscard]] Slot first_of(Slot artist) const;
-  /// Shares out the albums of `first` and of its namesakes anew.
+  /// Redistributes albums by MusicBrainz id among `first` and the other artists of its name.
   void divide(std::deque<LibraryGroup>& groups, Slot first, const ArtistSlot& slot_of);
 
   [[nodiscard]] bool has(const ItemId& id) const;

@@ -13,14 +13,14 @@ namespace hearth::home {
 
 namespace {
 
-/// So many equal components identify a file wherever it is: artist, album and name.
+/// Paths that end in this many equal components (artist, album, name) are taken as the same file.
 constexpr std::size_t telling_components = 3;
-/// With more candidates than this, as for "CD1/01.mp3", the third component must match too.
+/// If more files than this share an ending such as "CD1/01.mp3", a third component must match.
 constexpr std::size_t short_tail_files_max = 16;
 
 using PathParts = std::vector<std::string>;
 
-/// Resolves "." and "..".
+/// Splits `path` into its components, and resolves "." and "..".
 PathParts path_parts(std::string_view path) {
   PathParts parts;
   while (!path.empty()) {
@@ -156,8 +156,8 @@ Slot PlaylistFiles::find_similar(const CatalogueStore& store, Slot playlist,
     return no_slot;
   }
   const auto own = folded_parts(absolute_directory(store, playlist));
-  // A location inside the media folder says which folder it means. Another one may name a file
-  // that was copied next to the playlist.
+  // A location inside the media folder must match its own directory name. A location outside it may
+  // also name a file that was copied next to the playlist.
   std::set<std::string> directories;
   if (!path.starts_with(store.text(store.at(playlist).folder) + '/')) {
     directories.insert(own.begin(), own.end());

@@ -16,12 +16,12 @@ namespace hearth::home {
 /// and normalisation. The index for that is built when it is first needed.
 class PlaylistFiles {
  public:
-  /// Says that an entry of the scope was added, changed or removed.
+  /// Must be called for each entry of the scope that was added, changed or removed.
   void touch(const CatalogueStore& store, const LibraryScope& scope, Slot slot);
   /// Returns `no_slot` if the location matches no file, or several.
   [[nodiscard]] Slot locate(const CatalogueStore& store, const LibraryScope& scope, Slot playlist,
                             const std::string& location);
-  /// Likewise, but only the file with exactly that path will do.
+  /// Returns the media file with exactly the path of `location`, or `no_slot`.
   [[nodiscard]] static Slot locate_exactly(const CatalogueStore& store, Slot playlist,
                                            const std::string& location);
   /// Caches `lists_one_album`, because a collection has thousands of such files.
@@ -32,9 +32,9 @@ class PlaylistFiles {
   [[nodiscard]] Slot find_similar(const CatalogueStore& store, Slot playlist,
                                   std::string_view path) const;
 
-  std::map<ItemId, std::set<Slot>> album_lists_;  ///< By their folder.
+  std::map<ItemId, std::set<Slot>> album_lists_;  ///< The cached album playlists, by their folder.
   bool has_index_ = false;
-  SlotIndex by_tail_;  ///< By the last two components of the path.
+  SlotIndex by_tail_;  ///< Media files by the last two components of their path.
   SparseSlots<bool> is_indexed_;
 };
 

@@ -17,7 +17,7 @@ namespace hearth::home {
 namespace {
 
 constexpr std::size_t path_key_bytes_max = 640;
-/// The owner's tree is kept nearly sorted, so that no search has to wait for it.
+/// The whole library's tree is sorted again beyond this many changes, so that no search waits.
 constexpr std::size_t tree_backlog_max = 128;
 
 std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
@@ -28,14 +28,14 @@ std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope
     ((stamp = (stamp ^ (stamp >> 29U) ^ static_cast<std::uint64_t>(values)) * 0x9E3779B97F4A7C15U),
      ...);
   };
-  // The version and the prober's version stand for the rest of what was read from the file.
+  // `version` and `probe_version` stand in for the other fields that were read from the file.
   mix(id_hash(entry.version.view()), entry.probe_version, entry.added_at_ms, hash(entry.name()),
       hash(entry.title()), store.is_unavailable(slot));
   mix(store.hash_of(entry.artist), store.hash_of(entry.album), store.hash_of(entry.genre));
   mix(entry.kind, entry.is_audiobook, entry.track, entry.disc, entry.year, entry.rating,
       entry.duration_ms, entry.size);
   if (scope.contains(store.text(entry.folder), store.text(entry.directory))) {
-    // The name of its folder may give a track its disc.
+    // The folder's name is hashed because it may give a track its disc number.
     mix(id_hash(entry.parent.view()),
         entry.is_folder() ? 0 : hash(split_path(store.text(entry.directory)).second));
   }
@@ -64,14 +64,14 @@ std::pair<std::string, std::string> sort_name_and_id(TextTags artist) {
   return {std::move(artist["artistsort"]), std::move(artist["musicbrainz_artistid"])};
 }
 
-/// Whether the stamp covers all that lists know of the entry, except for its path.
+/// Whether `entry_stamp` covers everything but the path that lists use of this entry.
 bool is_told_by_stamp(const StoredEntry& entry) {
   return entry.is_folder() ||
          (entry.kind == ItemKind::audio && !entry.version.is_zero() &&
           entry.album != TextId::empty && !entry.is_cue_track() && !entry.is_disc_image());
 }
 
-/// Touches the lists that may be ordered or chosen by paths. Renaming a folder of thousands of
+/// Touches only the lists that may be sorted or filtered by path. Renaming a folder of thousands of
 /// tracks must not sort all other views again.
 void touch_lists_of_paths(ScopeLists& lists, Ref ref) {
   static const auto recent = to_text(view_id(View::recent));
@@ -82,7 +82,7 @@ void touch_lists_of_paths(ScopeLists& lists, Ref ref) {
   lists.searches.touch(ref);
 }
 
-/// PathKeys makes keys with `natural_key`, which is fast enough to sort a library at start-up.
+/// PathKeys makes sort keys from paths with `natural_key`, which is fast enough for start-up.
 class PathKeys {
  public:
   PathKeys(const CatalogueStore& store, const LibraryScope& scope) : store_(store), scope_(scope) {}
@@ -134,7 +134,7 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     const auto old = stamps_.get(slot);
     const bool is_present = store.is_used(slot) && store.is_in(scope_, slot);
     if (old == 0 && !is_present) {
-      // The cards may know a sound file that `catch_up` has not reached, from the film beside it.
+      // `cards_` may hold a film's external audio file before `catch_up` has reached that file.
       if (next_unread_ && !scope_.is_all()) {
         absent.push_back(slot);
       }
@@ -163,7 +163,7 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     touch_lists({Ref::Table::entries, slot});
   }
   if (groups_.is_frozen()) {
-    return;  // The image has the order of the tree too.
+    return;  // The snapshot that is being loaded has the tree's order too.
   }
   if (groups_.backlog() > size_) {
     groups(store);  // This frees the groups that have become empty.
@@ -180,7 +180,7 @@ bool ScopeIndex::catch_up(const CatalogueStore& store, WorkBudget& budget) {
   }
   std::vector<Slot> slots;
   std::optional<std::pair<TextId, TextId>>
-      outside;  // Neighbouring files mostly share their directory.
+      outside;  // The last directory found outside the scope. Adjacent slots mostly share one.
   for (auto& slot = *next_unread_; slot < store.slot_count() && budget.has_room(); ++slot) {
     budget.spend(1);
     const auto& entry = store.at(slot);
@@ -344,7 +344,7 @@ const TimeZones& ScopeIndex::zones(const CatalogueStore& store) {
     return store.at(slot).clock != ClockKind::utc || !is_in_timeline(slot);
   });
   if (!changed.empty()) {
-    // No copy of these files gains or loses its place, because their ranks stay.
+    // Only months can change here. The same file still stands for each set of duplicate photos.
     groups_.update(store, scope_, zones_, changed, {});
   }
   return zones_;

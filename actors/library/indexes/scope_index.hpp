@@ -26,39 +26,39 @@ namespace hearth::home {
 class ImageStream;
 class SmartLists;
 
-/// The cached lists of a scope. Lists that are cheap to build cannot evict the others.
+/// The cached lists of a scope. Each kind has its own cache, so cheap lists evict no costly ones.
 struct ScopeLists {
   std::shared_ptr<SortedList> tree = std::make_shared<SortedList>();  ///< All files and folders.
   ListCache views{32};
-  ListCache marked{160};  ///< Those of marked_lists.hpp, for all accounts.
-  /// Those that also have missing items. No touch tells of these, so any scan drops them.
+  ListCache marked{160};  ///< Lists built from favourites and plays, for all accounts.
+  /// Lists that include deleted items. No `touch` reports those, so every scan drops these lists.
   ListCache with_missing{24};
   ListCache containers{32};
   ListCache searches{4};
-  std::shared_ptr<SmartLists> smart = {};  ///< All scopes have the same.
+  std::shared_ptr<SmartLists> smart = {};  ///< Shared by all scopes.
 };
 
-/// ScopeIndex holds everything that is derived from the entries of one scope. It never takes in
-/// another entry, so no album, count, picture or revision can tell of one.
+/// ScopeIndex holds everything that is derived from the entries of one scope. It never indexes an
+/// entry outside the scope, so no album, count, picture or revision can reveal one.
 class ScopeIndex {
  public:
   explicit ScopeIndex(LibraryScope scope) : scope_(std::move(scope)) {}
-  /// For a part of the library. `whole` outlives it.
+  /// Makes the index of a part of the library. `whole` indexes all of it, and must outlive this.
   ScopeIndex(LibraryScope scope, const ScopeIndex& whole)
       : scope_(std::move(scope)), groups_(&whole.groups_) {
     lists_.smart = whole.lists_.smart;
   }
 
-  /// `changed` may hold any slots of the store.
+  /// Re-indexes the `changed` slots, which may include free slots and those outside the scope.
   void update(const CatalogueStore& store, const std::vector<Slot>& changed);
   /// Fills a new index from the store, a step at a time. Returns whether it is complete.
   [[nodiscard]] bool catch_up(const CatalogueStore& store, WorkBudget& budget);
-  /// Says that an account has changed the marks of these items. `known` describes missing ones.
+  /// Updates the lists after `account` marked or played `ids`. `known` describes deleted items.
   void touch_marks(const CatalogueStore& store, const CatalogueStore& known,
                    std::string_view account, const std::vector<ItemId>& ids);
 
   void save(const CatalogueStore& store, ImageStream& image);
-  /// As a first `update` with all slots, but the groups come from `image`.
+  /// Fills a new index like an `update` of all slots, but reads the groups from the snapshot.
   void load(const CatalogueStore& store, ImageStream& image);
 
   [[nodiscard]] const LibraryScope& scope() const { return scope_; }
@@ -70,34 +70,34 @@ class ScopeIndex {
   }
   /// A hash of the entry. Zero: it is not in the scope.
   [[nodiscard]] std::uint32_t stamp(Slot slot) const { return stamps_.get(slot); }
-  /// The same if it covers all that indexes know of the entry except its path, and otherwise zero.
+  /// Returns `stamp` if that covers all indexed data of the entry but its path, and otherwise zero.
   [[nodiscard]] std::uint32_t whole_stamp(const CatalogueStore& store, Slot slot) const;
   /// A hash of the entries and their availability. It is the same after a restart.
   [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }
 
-  /// The entries that `accepts` takes, in the order of their paths. A key starts at the shared
-  /// folder, because cursors carry it.
+  /// The entries that `accepts` takes, in the order of their paths. Sort keys leave out the folders
+  /// above the shared one, because clients see the keys in cursors.
   [[nodiscard]] ListSource entries(const CatalogueStore& store,
                                    std::function<bool(Slot)> accepts) const;
   /// The source of `ScopeLists::tree`.
   [[nodiscard]] ListSource tree(const CatalogueStore& store) const;
 
-  /// The groups, with their summaries brought up to date.
+  /// Returns the groups, after bringing all their summaries up to date.
   const LibraryGroups& groups(const CatalogueStore& store);
-  /// Does a step of the work of `groups`, and returns whether nothing is left.
+  /// Summarises stale groups within `budget`, and returns whether none is left.
   [[nodiscard]] bool summarise(const CatalogueStore& store, WorkBudget& budget);
-  /// As `LibraryGroups::tags`, but quick for artists.
+  /// Like `LibraryGroups::tags`, but the result is cached for artists.
   [[nodiscard]] TextTags group_tags(const CatalogueStore& store, Slot group);
-  /// Brought up to date. Lists that are not searched do not wait for them.
+  /// Updates and returns the search index of the groups. Only searches pay for this work.
   const SearchIndex& group_texts(const CatalogueStore& store);
-  /// Does a step of the work of `group_texts`, and returns whether nothing is left.
+  /// Updates the search index of the groups within `budget`, and returns whether it is complete.
   [[nodiscard]] bool make_group_texts(const CatalogueStore& store, WorkBudget& budget);
-  /// Brought up to date. Call it before a list that is ordered by it is read.
+  /// Updates and returns the time zones. Call it before reading a list that is sorted by date.
   const TimeZones& zones(const CatalogueStore& store);
   [[nodiscard]] const FilmCards& cards() const { return cards_; }
-  /// Of a photo or a clip: whether it is neither artwork nor a file that another one stands for.
+  /// For a photo or a clip: whether it is neither artwork nor a copy or variant of another file.
   [[nodiscard]] bool is_in_timeline(Slot file) const { return groups_.group_of(file) != no_slot; }
-  /// Zero if the track is on no album.
+  /// The id of the track's album, or zero if it is on none.
   [[nodiscard]] ItemId album_of(Slot track) const;
   [[nodiscard]] std::string_view album_artist_of(const CatalogueStore& store, Slot track) const {
     return groups_.album_artist(store, track);
@@ -116,10 +116,10 @@ class ScopeIndex {
   FilmCards cards_;
   LibraryGroups groups_;
   SearchIndex group_texts_;
-  std::set<Slot> without_texts_;  ///< The groups that have changed since their texts were made.
+  std::set<Slot> without_texts_;  ///< The groups whose entry in `group_texts_` is out of date.
   /// The sort name and the MusicBrainz id of the artists that have been asked for.
   std::unordered_map<Slot, std::pair<std::string, std::string>> artist_tags_;
-  std::optional<Slot> next_unread_ = 0;  ///< Nothing: `catch_up` has finished.
+  std::optional<Slot> next_unread_ = 0;  ///< The next slot for `catch_up`. Empty once it is done.
   FolderFacts folders_;
   PlaylistFiles playlist_files_;
   TimeZones zones_;

@@ -31,8 +31,8 @@ UChar32 take_code_point(std::string_view text, std::size_t& at) {
   return point;
 }
 
-/// Also turns the digits of every script into 0 to 9. `fold_letters` must not, because the ids of
-/// films and series are made from what it returns.
+/// Applies `fold_letters`, and turns the digits of every script into 0 to 9. `fold_letters` itself
+/// must not do that, because the ids of films and series are made from its result.
 std::string fold_for_search(std::string_view text) {
   auto folded = fold_letters(text);
   std::size_t written = 0;
@@ -50,7 +50,7 @@ std::string fold_for_search(std::string_view text) {
   return folded;
 }
 
-/// Of a folded text. '&' counts as the word "and".
+/// `c` is a byte of folded text. '&' is no punctuation, because it counts as the word "and".
 bool is_punctuation(char c) {
   return static_cast<std::uint8_t>(c) < 0x80 && (c < 'a' || c > 'z') && (c < '0' || c > '9') &&
          c != ' ' && c != '&';
@@ -97,7 +97,8 @@ std::string with_spaces(std::string_view word) {
   return spaced;
 }
 
-/// Spells a word in capitals and control characters, which no folded text has, between two marks.
+/// Encodes `word` so that it matches only as a whole: between two marker bytes, and in capitals and
+/// control characters, which no folded text has.
 std::string as_whole_word(std::string_view word) {
   std::string spelled(1, '\x02');
   for (const char c : without_punctuation(word)) {
@@ -118,14 +119,14 @@ std::set<std::string> spellings_of(const std::string& word) {
   std::set spellings{without_punctuation(word), with_spaces(word),
                      without_punctuation(stem) + as_whole_word(word.substr(stem.size()))};
   if (const auto numeral = other_numeral(word); !numeral.empty()) {
-    for (const char end : {' ', '\n', '\x02'}) {  // Of a word, a field or a file's stem.
+    for (const char end : {' ', '\n', '\x02'}) {  // These end a word, a field and a file's stem.
       spellings.insert(' ' + numeral + end);
     }
   }
   return spellings;
 }
 
-/// How "Rock 'n' Roll" and "Rock'n'Roll" spell the "and" of a query.
+/// Spellings that let the "and" of a query match "Rock 'n' Roll" and "Rock'n'Roll".
 std::set<std::string> contractions_of_and(const std::vector<std::string>& words) {
   std::set<std::string> contractions;
   for (std::size_t i = 1; i + 1 < words.size(); ++i) {
@@ -136,7 +137,7 @@ std::set<std::string> contractions_of_and(const std::vector<std::string>& words)
   return contractions;
 }
 
-/// Two letters with a space between them are a pair too.
+/// Adds the byte pairs of `text` to `filter`. Two letters with a space between them count too.
 PairFilter filter_of(std::string_view text, PairFilter filter = {}) {
   const auto add = [&filter](char first, char second) {
     const auto pair = static_cast<std::uint8_t>(first) * 256U + static_cast<std::uint8_t>(second);
@@ -157,10 +158,10 @@ bool has_pairs(const PairFilter& filter, const PairFilter& needed) {
           (needed[3] & ~filter[3])) == 0;
 }
 
-/// A text that resembles `word` has the pairs of one of these, whichever typo its beginning has.
+/// One filter for each possible typo in the start of `word`. A similar text passes at least one.
 std::vector<PairFilter> filters_of_typos(std::string_view word) {
   constexpr std::size_t letters_max = 8;
-  std::vector<std::size_t> starts;  // Of the first letters, and of what follows them.
+  std::vector<std::size_t> starts;  // The byte offsets of the first letters, and of their end.
   for (std::size_t at = 0; at <= word.size() && starts.size() <= letters_max; ++at) {
     if (at == word.size() || (static_cast<std::uint8_t>(word[at]) & 0xC0U) != 0x80U) {
       starts.push_back(at);
@@ -181,7 +182,6 @@ std::vector<PairFilter> filters_of_typos(std::string_view word) {
   return filters;
 }
 
-/// A word of a query that a text must contain in one of its spellings.
 template <class Spellings>
 struct SpelledWord {
   const Spellings& spellings;
@@ -198,7 +198,7 @@ struct SpelledWord {
   }
 };
 
-/// A word of a query that a title or a name must resemble.
+/// A word of a query that a title or a name must match, with one typo allowed.
 struct MistypedWord {
   std::string_view word;
   std::vector<PairFilter> typos = filters_of_typos(word);
@@ -223,7 +223,7 @@ void clear_all_but(const std::vector<Slot>& slots, std::vector<std::uint8_t>& fl
 std::pair<std::size_t, std::size_t> SearchText::place(std::string_view field) {
   const auto begin = letters_.size();
   separate_punctuation(fold_for_search(field), letters_, punctuation_);
-  // A title is usually a part of the file name, and the album artist is usually the artist.
+  // A repeated field is stored once: the title is often in the file name, and artists repeat.
   const std::string_view all = letters_;
   const auto size = all.size() - begin;
   const auto earlier = all.substr(0, begin).find(all.substr(begin));
@@ -269,7 +269,7 @@ Result<SearchQuery> SearchQuery::parse(std::string_view query) {
   if (words.empty()) {
     return Error{ErrorCode::value_invalid, "the query has no word"};
   }
-  // The dash in "artist - title" is not looked for.
+  // Words of punctuation alone, like the dash in "artist - title", are dropped if others remain.
   if (std::ranges::any_of(words, has_letters)) {
     std::erase_if(words, [](const auto& word) { return !has_letters(word); });
   }
@@ -355,7 +355,7 @@ void SearchIndex::keep_those_with(const Word& word, std::vector<Slot>& slots) co
     return word.may_be_in(name_filters_[name]) &&
            word.is_in(names_[TextId{name}].c_str(), names_[TextId{name}]);
   };
-  // Judging all names first pays if there are many slots, whose names need no look if none fits.
+  // With many slots, testing each name once is cheaper. If none fits, the slots' names are skipped.
   const bool judges_all = slots.size() * 8 >= name_filters_.size();
   std::vector<std::uint8_t> fits(judges_all ? name_filters_.size() : 0);
   for (Slot name = 1; name < fits.size(); ++name) {
@@ -400,7 +400,7 @@ void SearchIndex::narrow_to_similar(const SearchQuery& query,
   clear_all_but(*similar, flags);
 }
 
-/// The records are read once and in their order, which is much faster than in that of a list.
+/// Reading all records once in slot order is much faster than reading them in a list's order.
 std::vector<Slot> SearchIndex::titled(const SearchQuery& query) const {
   auto& titled = results_of(query).titled;
   if (!titled) {
@@ -412,7 +412,7 @@ std::vector<Slot> SearchIndex::titled(const SearchQuery& query) const {
   return *titled;
 }
 
-/// A name that resembles no word adds nothing to a rank, and most names do not.
+/// Most names resemble no word of the query. They cannot raise the rank, so they are left out.
 std::uint8_t SearchIndex::rank(const SearchQuery& query, Slot slot) const {
   auto& results = results_of(query);
   results.ranks.resize(records_.size());

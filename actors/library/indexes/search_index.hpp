@@ -21,15 +21,15 @@ namespace hearth::home {
 /// A Bloom filter of the byte pairs in a text.
 using PairFilter = std::array<std::uint64_t, 4>;
 
-/// SearchText collects what one item is found by. No word matches across two fields.
+/// SearchText collects the searchable fields of one item. No word matches across two fields.
 class SearchText {
  public:
   void add(std::string_view field);
-  /// As `add`. Results are ranked by this field.
+  /// Adds the field by which results are ranked.
   void add_title(std::string_view title);
   /// The extension matches only as a whole, so that "3" does not find every MP3 file.
   void add_file_name(std::string_view name);
-  /// It matches only as a whole. Zero adds nothing.
+  /// The year matches only as a whole word. Zero adds nothing.
   void add_year(std::uint32_t year);
 
   [[nodiscard]] std::string joined() const { return letters_ + punctuation_; }
@@ -39,13 +39,13 @@ class SearchText {
   [[nodiscard]] std::size_t title_at() const { return title_at_; }
 
  private:
-  /// Where the field's letters are, and how many bytes they have.
+  /// Adds the folded field, and returns its offset and its length in bytes within `letters_`.
   std::pair<std::size_t, std::size_t> place(std::string_view field);
 
   std::size_t title_at_ = 0;
   std::size_t title_bytes_ = 0;
   std::string letters_;
-  std::string punctuation_;  ///< For names such as "!!!".
+  std::string punctuation_;  ///< Kept so that names such as "!!!" can be found.
 };
 
 /// SearchQuery matches a text that contains each of its words in one of the word's spellings.
@@ -54,7 +54,7 @@ class SearchQuery {
   /// Errors: `value_invalid` for a query that is too long, is not UTF-8 or has no word.
   [[nodiscard]] static Result<SearchQuery> parse(std::string_view query);
 
-  /// The same for queries that differ only in folding, spacing and the order of words.
+  /// A form that is equal for queries that differ only in folding, spacing and word order.
   [[nodiscard]] const std::string& canonical() const { return canonical_; }
   [[nodiscard]] bool matches(const SearchText& text) const;
   [[nodiscard]] const SearchRank& rank() const { return rank_; }
@@ -67,17 +67,17 @@ class SearchQuery {
     std::string text;
   };
 
-  std::vector<std::vector<Spelling>> words_;  ///< The longest, and so the rarest, comes first.
+  std::vector<std::vector<Spelling>> words_;  ///< Longest first, as that word is likely rarest.
   std::string canonical_;
   SearchRank rank_{{}};
 };
 
 /// SearchIndex keeps the `SearchText` of each slot, and the names that many slots share, such as
-/// artists and albums. A search judges each name once, and a filter rules out most texts without
-/// reading them. The app puts one query to many lists, so the last one's results are kept.
+/// artists. A search tests each name once, and a Bloom filter rules out most texts unread. The app
+/// sends one query to many lists, so the results of the last query are cached.
 class SearchIndex {
  public:
-  /// Each name is a joined `SearchText`.
+  /// Each of `names` is the result of `SearchText::joined`.
   void put(Slot slot, const SearchText& text, std::span<const std::string_view> names);
   void put(Slot slot, const SearchText& text, std::string_view name = {}) {
     put(slot, text, std::span(&name, 1));
@@ -85,9 +85,9 @@ class SearchIndex {
   void erase(Slot slot);
   /// Clears the flag of each slot that does not match.
   void narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
-  /// Likewise for each slot that the query does not resemble.
+  /// Clears the flag of each slot whose title and names do not match even with typos allowed.
   void narrow_to_similar(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
-  /// See `SearchRank::of`.
+  /// How well `slot` matches, as `SearchRank::of` scores it. Higher is better.
   [[nodiscard]] std::uint8_t rank(const SearchQuery& query, Slot slot) const;
   /// The slots whose title is the query, ascending.
   [[nodiscard]] std::vector<Slot> titled(const SearchQuery& query) const;
@@ -98,7 +98,7 @@ class SearchIndex {
 
   struct Record {
     PairFilter filter = {};
-    /// The names, and then the text. That ends with NUL, which folding removes from texts.
+    /// `name_count` ids, then the bytes of the text and a NUL. Folded text has no other NUL.
     std::unique_ptr<TextId[]> words;
     std::uint16_t name_count = 0;
     std::uint16_t title_at = 0;
@@ -117,7 +117,7 @@ class SearchIndex {
     std::optional<std::vector<Slot>> similar = {};
     std::optional<std::vector<Slot>> titled = {};           ///< Ascending.
     std::vector<std::optional<std::uint8_t>> ranks = {};    ///< By slot.
-    std::vector<std::optional<bool>> name_is_similar = {};  ///< To any of the words.
+    std::vector<std::optional<bool>> name_is_similar = {};  ///< By name: it resembles a query word.
   };
 
   [[nodiscard]] Results& results_of(const SearchQuery& query) const;

@@ -28,7 +28,7 @@ std::string_view first_letter(std::string_view text) {
   return text.substr(0, size);
 }
 
-/// Removes from both the letters with which both begin, and the spaces among them in `text`.
+/// Removes the common prefix from `word` and `text`. Spaces in `text` are skipped.
 void drop_common_letters(std::string_view& word, std::string_view& text) {
   for (auto letter = first_letter(word); !letter.empty(); letter = first_letter(word)) {
     const std::size_t space = text.starts_with(' ') ? 1 : 0;
@@ -45,8 +45,8 @@ bool is_whole(std::string_view word, std::string_view text) {
   return word.empty() && (text.empty() || ends_word(text.front()));
 }
 
-/// Whether one wrong, missing, extra or swapped letter at their start is all that parts them.
-/// Digits are never typos, because "Part 1" is not "Part 2".
+/// Whether `word` and `text` differ only by one wrong, missing, extra or swapped letter at their
+/// start. Digits are never typos, because "Part 1" is not "Part 2".
 bool is_one_typo_apart(std::string_view word, std::string_view text) {
   const auto is_digit = [](std::string_view letter) {
     return !letter.empty() && letter.front() >= '0' && letter.front() <= '9';
@@ -83,8 +83,8 @@ bool may_have_typo(std::string_view word) {
          typo_letters_min;
 }
 
-/// After one typo, two of the first three letters are still among the first four. Only letters of
-/// one byte are tested.
+/// A quick filter: even with one typo, two of the first three letters of `word` are among the first
+/// four of `text`. A word that begins with multi-byte letters always passes.
 bool may_begin(std::string_view word, std::string_view text) {
   if (word.size() < 3 || continues_letter(word[1]) || continues_letter(word[2]) ||
       (word.size() > 3 && continues_letter(word[3]))) {
@@ -99,7 +99,7 @@ bool may_begin(std::string_view word, std::string_view text) {
   return (found & (found - 1)) != 0;
 }
 
-/// A quick test that most texts fail: after one typo, they lack at most one of the word's letters.
+/// A quick filter: even with one typo, `text` lacks at most one of the letters of `word`.
 bool has_letters_of(std::string_view word, std::string_view text) {
   const auto bit_of = [](char c) { return std::uint64_t{1} << (static_cast<unsigned>(c) & 63U); };
   std::uint64_t lacking = 0;
@@ -127,7 +127,7 @@ WordFit fit_in(std::string_view word, std::string_view text) {
   return best;
 }
 
-/// From 0 to 9.
+/// Scores the match of one query word, from 0 (none) to 9 (a whole word of the title).
 unsigned worth_of(std::string_view word, const RankedTexts& texts) {
   const auto in_title = fit_in(word, texts.title);
   if (in_title == WordFit::whole) {
@@ -149,7 +149,7 @@ unsigned worth_of(std::string_view word, const RankedTexts& texts) {
   return 0;
 }
 
-/// A sequel's number never comes first, as the "I" of "I Robot" does.
+/// The first word is skipped, so that the "I" of "I Robot" is not taken for a sequel's number.
 bool has_later_word(std::string_view title, const std::string& word) {
   return (std::string(title) + ' ').find(' ' + word + ' ') != std::string::npos;
 }
@@ -198,7 +198,7 @@ std::uint8_t SearchRank::of(const RankedTexts& texts) const {
       continue;
     }
     worth += own;
-    // The extra byte allows for a missing letter.
+    // A word with a typo (score 3) counts one byte more, as it may lack a letter.
     in_title += own == 9 || own == 3 ? word.size() + (own == 3 ? 1 : 0) : 0;
   }
   const auto title = without_the(texts.title);

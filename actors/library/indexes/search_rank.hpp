@@ -10,33 +10,32 @@ namespace hearth::home {
 /// The parts of a `SearchText` that decide how good a match is.
 struct RankedTexts {
   std::string_view title;
-  std::string_view names;  ///< Its artist, album and other tags.
+  std::string_view names;  ///< The item's artist, album and other tags.
 };
 
-/// Whether `word` fits a word of `text` in one of the forgiving ways.
+/// Whether `word` is a word of `text`, the start of one, or one typo away from one.
 [[nodiscard]] bool resembles(std::string_view word, std::string_view text);
 /// Whether `word` is `text`, or its first words, with at most one typo. Both are folded.
 [[nodiscard]] bool is_within_one_typo(std::string_view word, std::string_view text);
 
-/// "ii" for "2" and the reverse, up to 39. Empty for any other folded word, and for a single
-/// letter.
+/// Turns "2" into "ii" and back, up to 39. It is empty for other words and for a single letter.
 [[nodiscard]] std::string other_numeral(std::string_view word);
 
 /// SearchRank judges how well the words of a query fit an item. Spaces in the item's texts may be
 /// left out of a word, and a word of four letters or more may have one typo.
 class SearchRank {
  public:
-  /// The words are folded and have no punctuation.
+  /// `words` must be folded (see `fold_letters`) and have no punctuation.
   explicit SearchRank(std::vector<std::string> words);
 
-  /// Higher is better. An exact title is the best. Then come whole words before their beginnings,
-  /// and the title before the names.
+  /// Higher is better. An exact title ranks highest. Whole words rank above prefixes, and a match
+  /// in the title ranks above one in the names.
   [[nodiscard]] std::uint8_t of(const RankedTexts& texts) const;
-  /// Whether each word is a whole word of `title`, so that no name matters.
+  /// Whether each query word is a whole word of `title`, so that names cannot raise the rank.
   [[nodiscard]] bool is_all_in(std::string_view title) const;
-  /// Whether each word fits in one of the forgiving ways.
+  /// Whether each word of the query is in `texts` as a word, as a prefix or with one typo.
   [[nodiscard]] bool resembles(const RankedTexts& texts) const;
-  /// The title that is exactly the query.
+  /// The query's words joined by spaces. A title that equals this is an exact match.
   [[nodiscard]] const std::string& phrase() const { return phrase_; }
   [[nodiscard]] const std::vector<std::string>& words() const { return words_; }
 

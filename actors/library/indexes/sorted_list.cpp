@@ -14,10 +14,10 @@ namespace {
 
 /// Keys are many times larger than refs, so only the keys of one run are held at a time.
 constexpr std::size_t sort_run_size = 8192;
-/// A sort in steps keeps so many keys, which covers most lists of albums. Theirs cost the most.
+/// An incremental sort caches this many keys. That covers most album lists, whose keys cost most.
 constexpr std::size_t kept_keys_max = 20'000;
 
-/// What a key costs a `WorkBudget`. That of a group is made from its tags or from its tracks.
+/// The `WorkBudget` cost of making one sort key. A group's key needs its tags or its tracks.
 std::size_t key_units(Ref ref) {
   return ref.is_group() ? 12 : 4;
 }
@@ -98,9 +98,9 @@ void sort_refs(Refs& refs, const ListSource& source) {
   }
 }
 
-/// Build sorts the candidates in runs, and then merges the runs. Beyond its first members it makes
-/// each key again for the merge. What has changed meanwhile may have another key by its turn, so it
-/// is left out, and is patched in afterwards.
+/// Build is an incremental merge sort. Beyond `kept_keys_max` members it recomputes keys for the
+/// merge. A member that changes meanwhile may get another key, so it is left out and is inserted by
+/// `patch` afterwards.
 class SortedList::Build {
  public:
   explicit Build(Refs candidates) : candidates_(std::move(candidates)) {}
@@ -127,9 +127,9 @@ class SortedList::Build {
 
  private:
   struct Run {
-    Refs members;                        ///< The first is at the back.
-    std::vector<std::string> keys = {};  ///< Of each member, or of none.
-    std::string key = {};                ///< Of the first.
+    Refs members;                        ///< In reverse order: the next to merge is last.
+    std::vector<std::string> keys = {};  ///< One sort key for each member, or empty.
+    std::string key = {};                ///< The sort key of `members.back()`.
 
     void pop() {
       members.pop_back();
@@ -185,7 +185,7 @@ class SortedList::Build {
   Refs candidates_;
   std::size_t next_ = 0;
   std::size_t member_count_ = 0;
-  std::vector<Run> runs_;  ///< A heap.
+  std::vector<Run> runs_;  ///< A min-heap by `Run::key`.
   std::set<Ref> changed_;
   Refs sorted_;
 };
@@ -198,7 +198,7 @@ void SortedList::touch(Ref ref) {
   if (build_) {
     build_->leave_out(ref);
   }
-  // Beyond this backlog, sorting again is cheaper than a binary search for each.
+  // With more changes than this, sorting again is cheaper than a binary search for each.
   if (touched_.size() > 1024 + (build_ ? build_->size() : refs_.size()) / 8) {
     is_built_ = false;
     build_.reset();
@@ -230,7 +230,7 @@ bool SortedList::advance(const ListSource& source, WorkBudget& budget) {
     is_built_ = is_sorted_ = true;
   }
   if (!touched_.empty() && budget.has_room()) {
-    // Only a few of the touched are usually members, but each that is takes a binary search.
+    // Few touched refs are usually members, but each member costs a binary search.
     constexpr std::size_t patch_units = 32;
     budget.spend(refs_.size() / 256);
     patch(source, std::max<std::size_t>(budget.take(touched_.size(), patch_units), 1));
@@ -265,7 +265,7 @@ const Refs& SortedList::sorted(const ListSource& source) {
   return refs_;
 }
 
-/// Takes out all that was touched, and puts back up to `count_max` of them.
+/// Removes all touched refs from the list, and re-inserts up to `count_max` of them.
 void SortedList::patch(const ListSource& source, std::size_t count_max) {
   auto touched = std::exchange(touched_, {});
   std::sort(touched.begin(), touched.end());
@@ -278,7 +278,7 @@ void SortedList::patch(const ListSource& source, std::size_t count_max) {
     return suspects[ref.slot() % suspects.size()] &&
            std::binary_search(touched.begin(), touched.end(), ref);
   });
-  // Passing over what is no member costs a fraction of placing one that is.
+  // Skipping a ref that is no member costs a fraction of inserting a member.
   constexpr std::size_t looks_per_member = 8;
   touched_ = std::exchange(touched, {});
   std::size_t looks = 0;

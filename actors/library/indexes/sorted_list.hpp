@@ -21,7 +21,7 @@ class Ref {
   enum class Table : std::uint8_t {
     entries,    ///< A slot of the `CatalogueStore`.
     groups,     ///< A slot of the scope's `LibraryGroups`.
-    playlists,  ///< A position among the caller's own playlists, and then the foreign ones.
+    playlists,  ///< An index into the caller's own playlists, followed by the family's.
     views,      ///< The number of a `View`. Zero is the root.
     missing,    ///< A slot of the `KnownItems`.
   };
@@ -45,40 +45,40 @@ class Ref {
 using Refs = std::vector<Ref>;
 
 [[nodiscard]] Refs refs_to(Ref::Table table, const std::vector<Slot>& slots);
-/// The first `count` slots of a table.
+/// Returns refs to the slots 0 to `count` - 1 of `table`.
 [[nodiscard]] Refs refs_below(Ref::Table table, std::size_t count);
 
-/// The definition of a list.
+/// ListSource defines the members and the order of a `SortedList`.
 struct ListSource {
   std::function<Refs()> candidates;
-  /// Decides for any `Ref`, even a free slot, whether it is a member. If it is empty, all
-  /// candidates are members, and any change rebuilds the list.
+  /// Decides for any `Ref`, even a free slot, whether it is a member. If this function is unset,
+  /// all candidates are members, and any change rebuilds the list.
   std::function<bool(Ref)> contains;
-  /// The sort key. If it is empty, the order is that of the candidates.
+  /// Makes the sort key. If this function is unset, the list keeps the order of the candidates.
   std::function<std::string(Ref)> key;
-  /// Optional: the start of `key`, which is cheaper. A sort needs `key` only where this one ties.
+  /// Optional: makes a cheaper prefix of `key`. A sort calls `key` only where the prefixes tie.
   std::function<std::string(Ref)> leading_key = {};
-  /// Optional: does a step of what would make `candidates` slow. Returns whether nothing is left.
+  /// Optional: does slow work that `candidates` needs, within a budget. Returns whether it is done.
   std::function<bool(WorkBudget&)> prepare = {};
 };
 
-/// SortedList caches the members of a list. It stores no keys: it sorts once, when the order is
-/// first needed, and then moves only what was touched. Every call passes an equivalent source.
+/// SortedList caches the members of a list without their keys. It sorts once, when the order is
+/// first needed, and then moves only what `touch` named. All calls must pass an equivalent source.
 class SortedList {
  public:
-  /// Says that the membership or the key of `ref` may have changed.
+  /// Records that the membership or the key of `ref` may have changed.
   void touch(Ref ref);
-  /// Takes the members, in their order, from an earlier life of the list.
+  /// Replaces the members with `refs`, which were saved in sorted order.
   void assume_sorted(Refs refs) {
     *this = {};
     refs_ = std::move(refs);
     is_built_ = is_sorted_ = true;
   }
-  /// In order only if `is_sorted` afterwards.
+  /// Returns the current members without sorting. They are in order only if `is_sorted` then holds.
   const Refs& members(const ListSource& source);
   const Refs& sorted(const ListSource& source);
-  /// Does a step of the work of `sorted`, and returns whether nothing is left. The library may
-  /// change between two steps. A list without `contains` is short, and is left to `sorted`.
+  /// Builds and sorts the list within `budget`, and returns whether it is done. The library may
+  /// change between calls. A list whose source has no `contains` is short, and is left to `sorted`.
   [[nodiscard]] bool advance(const ListSource& source, WorkBudget& budget);
 
   [[nodiscard]] bool is_sorted() const { return is_built_ && is_sorted_; }
@@ -92,12 +92,11 @@ class SortedList {
 
   Refs refs_;
   Refs touched_;
-  std::shared_ptr<Build> build_;  ///< While `advance` makes the list.
+  std::shared_ptr<Build> build_;  ///< Set only while `advance` is building the list.
   bool is_built_ = false;
   bool is_sorted_ = false;
 };
 
-/// Sorts by the key of `source`, if it has one.
 void sort_refs(Refs& refs, const ListSource& source);
 
 /// ListCache keeps the most recently used lists by name.
@@ -115,7 +114,7 @@ class ListCache {
     Refs sorted;
     Refs touched;
   };
-  /// The sorted lists that hold only files and groups, whose slots a saved index keeps.
+  /// Returns the sorted lists that hold only entries and groups, whose slots a snapshot preserves.
   [[nodiscard]] std::vector<Saved> save() const;
   void load(std::vector<Saved> lists);
 

@@ -16,13 +16,13 @@ namespace {
 
 constexpr Slot zone_lenders = 0;
 constexpr Slot zone_borrowers = 1;
-/// Those with a time in UTC so near the turn of a month that their zone decides on the month.
+/// The set of files with a UTC time so near the turn of a month that the zone decides the month.
 constexpr Slot month_borrowers = 2;
 constexpr std::int64_t zone_day_s = 86'400;
 
-/// A file with a zone.
+/// A file that states its time zone, which files without one may adopt.
 struct ZoneLender {
-  TextId directory = {};  ///< Empty in the list of the whole scope.
+  TextId directory = {};  ///< Empty when files are compared across all folders.
   std::int64_t local_s = 0;
   std::int32_t offset_min = 0;
   friend auto operator<=>(const ZoneLender&, const ZoneLender&) = default;
@@ -103,7 +103,7 @@ std::vector<Slot> TimeZones::settle(const CatalogueStore& store) {
     if (zone.distance_s > zone_day_s) {
       zone = nearest_zone(by_time, TextId::empty, file);
     }
-    // Even a distant zone orders the file. A limit would tear apart the photos on its two sides.
+    // Sorting uses even a distant file's zone: a cut-off would separate photos taken together.
     const Borrowed borrowed{static_cast<std::int16_t>(zone.offset_min),
                             zone.distance_s <= 3 * zone_day_s};
     const auto before = std::exchange(borrowed_[slot], borrowed);

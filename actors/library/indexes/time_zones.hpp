@@ -9,22 +9,22 @@
 
 namespace hearth::home {
 
-/// TimeZones gives each photo and clip of one scope that states no time zone the zone of its
-/// neighbour: the file with a zone that is nearest in time, in its own folder if one is within a
-/// day. Call `touch` for each change, and `settle` before the next question.
+/// TimeZones infers a zone for each photo and clip of one scope that states none. It takes the zone
+/// of the file nearest in time that has one, preferring the same folder within a day. Call `touch`
+/// for each change, and `settle` before the next query.
 class TimeZones {
  public:
   void touch(const CatalogueStore& store, Slot slot, bool is_present);
-  /// Returns the files whose `date_of` or `month_of` has changed.
+  /// Recomputes the inferred zones, and returns the files whose `date_of` or `month_of` may differ.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
   /// Whether `settle`, which sorts all files with a zone, may change any `month_of`.
   [[nodiscard]] bool may_change_months() const;
 
-  /// The Unix time by which any file is ordered.
+  /// The time by which the file is sorted, in Unix seconds, corrected by its inferred zone.
   [[nodiscard]] std::int64_t date_of(const CatalogueStore& store, Slot slot) const;
   /// The month that lists a photo or a clip, such as "2021-03".
   [[nodiscard]] std::string month_of(const CatalogueStore& store, Slot slot) const;
-  /// Shows the zone in `item`, unless it is only a guess from a distant day.
+  /// Applies the inferred zone to `item`, unless it comes from a file more than three days away.
   void describe(Slot slot, Item& item) const;
 
  private:
@@ -34,7 +34,7 @@ class TimeZones {
     friend bool operator==(const Borrowed&, const Borrowed&) = default;
   };
 
-  SlotSets files_;  ///< Those that lend a zone, and the two kinds that borrow one.
+  SlotSets files_;  ///< The sets `zone_lenders`, `zone_borrowers` and `month_borrowers`.
   SparseSlots<Borrowed> borrowed_;
   bool is_stale_ = false;
 };

@@ -14,13 +14,13 @@ namespace hearth::home {
 class UntaggedTracks {
  public:
   void update(const CatalogueStore& store, Slot slot);
-  /// Sets the flag in `hits` of each track that matches together with its folders in `scope`,
-  /// unless one of those folders is a hit itself.
+  /// Sets the flag in `hits` of each track that matches `query` once the names of its folders in
+  /// `scope` are added. It skips a track below a folder that is itself a hit.
   void add_matches(const CatalogueStore& store, const LibraryScope& scope, const SearchQuery& query,
                    std::vector<std::uint8_t>& hits) const;
 
  private:
-  std::map<Slot, Slot> numbers_;  ///< From the slot in the store to that in `texts_`.
+  std::map<Slot, Slot> numbers_;  ///< Maps a slot of the store to its slot in `texts_`.
   std::vector<Slot> free_;
   SearchIndex texts_;
 };
