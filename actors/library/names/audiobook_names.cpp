@@ -10,7 +10,7 @@ namespace hearth::home {
 
 namespace {
 
-/// As `fold_letters` gives them.
+/// The words are spelled as `fold_letters` returns them: in lower case and without accents.
 constexpr auto audiobook_words = std::to_array<std::string_view>(
     {"audiobook", "audio book", "audio-book", "audio_book", "audio drama", "horbuch", "hoerbuch",
      "hoerbuech", "horspiel", "livre audio", "livres audio", "audiolibr", "luisterboek", "ljudbok",
@@ -30,7 +30,7 @@ bool is_audiobook_path(std::string_view path) {
   const auto folded = fold_letters(path.substr(0, path.rfind('/') + 1));
   // "My Audiobooks" counts, but "Music and Audiobooks" does not.
   const auto names_a_folder = [&folded](std::string_view word) {
-    if (folded.find(word) == std::string::npos) {  // This is much faster than `rfind`.
+    if (folded.find(word) == std::string::npos) {  // `find` fails much faster than `rfind`.
       return false;
     }
     const auto at = folded.rfind(word);

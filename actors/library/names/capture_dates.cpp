@@ -23,7 +23,7 @@ std::optional<std::int64_t> start_of_day_s(std::uint32_t year, std::uint32_t mon
   return date.ok() ? std::optional<std::int64_t>(start.time_since_epoch().count()) : std::nullopt;
 }
 
-/// `text` follows a date.
+/// The seconds since midnight that `text`, the rest of a name after its date, states, or noon.
 std::int64_t time_of_day_s(std::string_view text) {
   static const NamePattern clock(
       R"(^(?:[ _T.-]|[ _]\p{L}{1,2}[ _]|,? - |, )?(\d\d|\d(?=[.:]))[._:h-]?([0-5]\d)[._:m-]?)"
@@ -49,13 +49,13 @@ std::optional<std::int64_t> time_in_folder_name(std::string_view folder) {
   return start ? std::optional(*start + capture_noon_s) : std::nullopt;
 }
 
-/// Google's Pixel phones name files so, and so do the apps that name them by Unix time.
+/// Whether the time in `name` is UTC, as in names from Pixel phones and names in Unix time.
 bool is_named_in_utc(std::string_view name) {
   static const NamePattern in_utc(R"(^(?:pxl_|(?:fb_img_|mmexport|wx_camera_)?\d{13}$))");
   return in_utc.find(name).has_value();
 }
 
-/// Videos and Google Photos state UTC, and the name of the file often has the local time.
+/// Infers the zone by comparing `time`, which is UTC, with the local time in the file's name.
 CaptureTime with_zone_of_name(CaptureTime time, const DateEvidence& evidence) {
   constexpr std::int64_t slack_s = 60;
   const auto named = time.utc_offset_min == 0 ? time_in_name(evidence.name) : std::nullopt;
@@ -125,7 +125,7 @@ std::optional<CaptureTime> best_capture_time(const DateEvidence& evidence) {
   }
   const bool is_trusted = own && (evidence.is_from_camera || evidence.takeout_s);
   const auto named = is_trusted ? std::nullopt : time_in_name(evidence.name);
-  // A copy is never older than its original, so the name wins if it is clearly earlier.
+  // Copying can only make the file's own time later, so a clearly earlier time in the name wins.
   if (own && (!named || *named > own->at_s - zones_apart_s)) {
     return evidence.duration_ms == 0 ? *own : with_zone_of_name(*own, evidence);
   }

@@ -17,11 +17,11 @@ struct CaptureTime {
 };
 
 struct DateEvidence {
-  std::optional<CaptureTime> own = {};  ///< In the file.
-  bool is_from_camera = false;          ///< Otherwise an editor or a scanner may have set `own`.
-  std::optional<CaptureTime> xmp = {};  ///< In a sidecar.
+  std::optional<CaptureTime> own = {};  ///< The time in the file's own metadata.
+  bool is_from_camera = false;          ///< If false, an editor or a scanner may have set `own`.
+  std::optional<CaptureTime> xmp = {};  ///< The time in an XMP sidecar file.
   std::optional<std::int64_t> takeout_s = {};  ///< What Google Photos showed, in UTC.
-  std::string_view name = {};                  ///< Without the extension.
+  std::string_view name = {};                  ///< The file name without its extension.
   std::string_view folder = {};                ///< The name of the file's own folder.
   std::uint64_t duration_ms = 0;
 };

@@ -18,7 +18,7 @@ struct SeasonFolder {
   std::size_t above = 0;
 };
 
-/// In the folder of a series, a season's folder may be further up, and may have only a number.
+/// Finds the season's folder. Within a series it may be further up, or be named by a bare number.
 std::optional<SeasonFolder> season_folder_of(const VideoPath& path) {
   static const NamePattern number(R"(^(?:\d\d?|(?:19|20)\d\d)$)");
   for (auto above = path.discs; above <= std::max(path.discs, path.series.value_or(0)); ++above) {
@@ -38,7 +38,7 @@ std::optional<SeasonFolder> season_folder_of(const VideoPath& path) {
   return std::nullopt;
 }
 
-/// The title of a series such as "24" or "The 100" is not the episode's number.
+/// Strips a series title such as "24" or "The 100", so that it is not read as an episode number.
 std::string_view without_series_title(std::string_view name, const NamedFolder& series) {
   const auto title = read_series_name(series.name).title;
   if (title.find_first_of("0123456789") == std::string::npos) {
@@ -71,7 +71,7 @@ std::optional<EpisodeName> episode_outside_series(const VideoPath& path) {
   return daily && !daily->series.title.empty() && path.film.year == 0 ? daily : std::nullopt;
 }
 
-/// The folder that is named after the series, given what the video's own name calls the series.
+/// Finds the folder that is named after the series. `own` is the series in the video's own name.
 SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
   const auto season = season_folder_of(path);
   const auto above = season ? season->above + 1 : path.discs;
@@ -85,7 +85,7 @@ SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
                            (is_plain_season && folder.shelf == Shelf::none && !folder.path.empty());
   if (path.series && !read_season_name(path.folder(*path.series).name) &&
       !read_episode_name(path.folder(*path.series).name)) {
-    // "TV/Kids/Show/Season 1" has its series further down, and "TV/Show/Show.720p" has not.
+    // The series is the inner folder in "TV/Kids/Show/Season 1", but not in "TV/Show/Show.720p".
     const bool is_further_down =
         above < *path.series && is_named_so && folder.shelf == Shelf::none &&
         !read_film_name(folder.name).is_release &&
@@ -99,8 +99,8 @@ SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
   return described(above);
 }
 
-/// Two files with the same numbers are one episode, unless their names leave a doubt. A wrong
-/// merge would hide an episode.
+/// Makes the keys that merge files with equal numbers into one episode. Files whose names leave a
+/// doubt get different keys, because a wrong merge would hide an episode.
 CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, const EpisodeName& read,
                       const SeriesFolder& series) {
   if (read.episode == 0 && read.variant.empty() && !read.is_zero) {
@@ -121,7 +121,7 @@ CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, cons
   }
   static const NamePattern placeholder(R"(^episode[ .#\d]+$)");
   const auto words = read_trailing_words(read.title.substr(is_daily ? read.variant.size() : 0));
-  // A day may have a "Morning Edition" and an "Evening Edition".
+  // The cut is part of a daily show's title: one day may have a "Morning" and an "Evening Edition".
   const auto title = is_daily ? words.label + words.cut : words.label;
   return {.film = film | 1U,
           .version = stable_hash(without_part_numbers(evidence.path)),
@@ -182,7 +182,7 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
     facts.before_season = stated.before_season;
     facts.before_episode = stated.before_episode;
   }
-  // Tags often repeat the name of the release.
+  // The title from the file name is preferred, because title tags often repeat the release name.
   if (!read.title.empty() &&
       (read.episode != 0 || read.is_zero || !read.variant.empty() || video.title.empty())) {
     video.title = read.title;

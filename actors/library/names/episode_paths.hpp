@@ -1,5 +1,4 @@
 #pragma once
-// What the name and the folders of a video say about it as an episode.
 
 #include "actors/library/names/video_path.hpp"
 
@@ -7,11 +6,11 @@
 
 namespace hearth::home {
 
-/// Its numbers and its title. Nothing: they do not make it an episode.
+/// Reads an episode's numbers and title from its path. Returns nothing if it is no episode.
 [[nodiscard]] std::optional<EpisodeName> episode_by_path(const VideoPath& path,
                                                          const VideoEvidence& evidence);
 
-/// Gives `video` its numbers, its title and its keys, and returns the folder of its series.
+/// Sets the episode numbers, title and `CardKeys` of `video`, and returns its series' folder.
 [[nodiscard]] SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evidence,
                                                const EpisodeName& read, Item& video);
 

@@ -36,7 +36,7 @@ std::string without_dots(const std::string& words) {
   return text + spaced(rest);
 }
 
-/// Drops the separators around a part of a name, and turns those that stand for spaces into spaces.
+/// Trims separators from both ends, and turns dots and underscores between words into spaces.
 std::string tidy_words(std::string_view part) {
   part.remove_prefix(std::min(part.size(), part.find_first_not_of(" ._-])")));
   std::string words(part.substr(0, part.find_last_not_of(" _-,[(") + 1));
@@ -50,7 +50,7 @@ std::string tidy_words(std::string_view part) {
   return words;
 }
 
-/// Takes out the tags of Plex and Jellyfin, and the name of a group or a site at the start.
+/// Removes Plex and Jellyfin tags, noting them in `read`, and a leading release group or site.
 std::string without_name_tags(std::string_view name, FilmName& read) {
   static const NamePattern tag(
       R"( ?[{\[](?:(edition)|(?:imdb|tmdb|tvdb)(?:id)?)[-=]([^}\]]*)[}\]])");
@@ -80,7 +80,7 @@ std::optional<NameMatch> find_release_year(std::string_view name, std::size_t re
   return release_at < name.size() ? bare.find(name.substr(0, release_at)) : dotted.find(name);
 }
 
-/// Takes "cd1" or "Part 2" out of `text`.
+/// Removes "cd1" or "Part 2" from `text`, and returns its number, or zero.
 std::uint32_t take_part_number(std::string& text, const NamePattern& pattern) {
   const auto found = pattern.find(text);
   const auto number = found ? found->number(1) : 0;
@@ -97,8 +97,8 @@ const NamePattern& any_part() {
   return pattern;
 }
 
-/// Where the name of a cut begins that ends the title of a release, or else the title's size.
-/// Titles such as "The Final Cut" and "Piranha 3D" end alike.
+/// The offset of a trailing cut name such as "Extended", or else the size of `title`. Real titles
+/// such as "The Final Cut" and "Piranha 3D" are left whole.
 std::size_t cut_at_end(std::string_view title) {
   static const NamePattern cut(
       R"((?<=[\p{L}\d)!?])(?<!^the|^an?)(?:[ ._-]+(?:(?:the[ ._])?(?:director['’]?s|extended|)"
@@ -108,7 +108,7 @@ std::size_t cut_at_end(std::string_view title) {
   return found ? found->before.size() : title.size();
 }
 
-/// `rest` is what follows the year.
+/// Reads the edition from `rest`, the part of a film's name after its year.
 std::string edition_in(std::string_view rest) {
   static const NamePattern label(R"(^ - \[?([^\[\]]+)\]?$)");
   auto found = label.find(rest);
@@ -116,7 +116,7 @@ std::string edition_in(std::string_view rest) {
   return found ? tidy_words(found->groups[1]) : std::string();
 }
 
-/// What stands before an episode's numbers may have several groups, and a number or a day too.
+/// Reads the series from the text `before` an episode's numbers, without group tags or a date.
 FilmName series_before_numbers(std::string_view before) {
   static const NamePattern bracketed(R"(^(?:\[[^\]]*\][ _]*)+\[([^\]]*\p{L}[^\]]*)\]?[ _\[]*$)");
   static const NamePattern groups(R"(^(?:\[[^\]]*\][ _]*)+(?=\[[^\]]*\][ _]*\p{L}))");
@@ -140,7 +140,7 @@ std::string title_after_numbers(std::string_view rest) {
   return tidy_words(release ? without_open_bracket(release->before) : rest);
 }
 
-/// The groups of `found` are the season, the episode and the further episodes. Two may be empty.
+/// The groups of `found` are season, episode and further episodes. Only the second is never empty.
 EpisodeName episode_around(const NameMatch& found) {
   static const NamePattern last_number(R"((\d+)$)");
   static const NamePattern half(R"(^(?:[a-d]|\.5)(?![\p{L}\d]))");
@@ -158,7 +158,7 @@ EpisodeName episode_around(const NameMatch& found) {
     read.last_episode = last->number(1);
   }
   read.title = title_after_numbers(found.after.substr(read.variant.size()));
-  // "Part 2" at the end of a title is the episode's name, and alone it divides the episode.
+  // A title that is only "Part 2" is a part number. After other words it stays in the title.
   auto without_part = read.title;
   read.part = take_part_number(without_part, any_part());
   if (without_part.empty()) {
@@ -167,7 +167,7 @@ EpisodeName episode_around(const NameMatch& found) {
   return read;
 }
 
-/// The forms that give a season and an episode, but that a film's name may have too.
+/// Finds season and episode in ambiguous forms such as "1x2", which a film's name may have too.
 std::optional<NameMatch> find_loose_season(std::string_view name) {
   static const std::array forms{
       NamePattern(R"((?<![\p{L}\d])s?(\d\d?|19[3-9]\d|20[0-3]\d)x(\d{1,3}))"
@@ -184,7 +184,7 @@ std::optional<NameMatch> find_loose_season(std::string_view name) {
   return found;
 }
 
-/// A number that no word marks. `plain` is `name` up to the words that describe the copy.
+/// Finds an episode number without a word like "Episode". `plain` is `name` before "720p" and such.
 std::optional<NameMatch> find_bare_number(std::string_view name, std::string_view plain) {
   constexpr std::string_view number =
       R"(()(?!(?:19|20)\d\d)(\d{1,4})((?:(?:-| ?~ ?)\d{1,4})*)(?:v\d)?)";
@@ -210,7 +210,7 @@ std::optional<NameMatch> find_bare_number(std::string_view name, std::string_vie
   return found;
 }
 
-/// Folded, and without "and", for which other names have "&" or nothing.
+/// The folded words of `title`. "and" is dropped, because other spellings have "&" or nothing.
 std::vector<std::string> title_words(std::string_view title) {
   std::vector<std::string> words(1);
   for (const char c : fold_letters(title)) {
@@ -281,7 +281,7 @@ FilmName read_film_name(std::string_view name) {
 }
 
 std::optional<FilmName> read_name_after_year(std::string_view name) {
-  // Two famous titles begin with a year.
+  // "2001: A Space Odyssey" and "2010: The Year We Make Contact" are exempt: the year is the title.
   static const NamePattern year(
       R"(^(?:[(\[](19\d\d|20[0-2]\d)[)\]]|(19\d\d|20[0-2]\d)(?=[ ._]?-)))"
       R"([ ._-]*+(?!a.space.odyssey|the.year.we.make)(?=\p{L}|\d+ \p{L}))");

@@ -13,12 +13,12 @@ inline constexpr std::uint64_t same_cut_slack_ms = std::uint64_t{8} * 60'000;
 
 /// The name of a film or a series, such as "Red.Desert.2021.1080p.BluRay.x264-GRP".
 struct FilmName {
-  std::string title = {};  ///< The name as it is, if nothing in it was understood.
+  std::string title = {};  ///< The unchanged name if nothing in it was recognised.
   std::uint32_t year = 0;
   std::string edition = {};
   std::uint32_t part = 0;
   bool is_release = false;  ///< It has a word such as "BluRay", or the id of a film database.
-  bool is_edition_tagged = false;  ///< It is from a tag such as "{edition-Redux}".
+  bool is_edition_tagged = false;  ///< `edition` is from a tag such as "{edition-Redux}".
   std::string rest = {};  ///< What follows the title and the year, without the number of a part.
 
   [[nodiscard]] bool is_understood() const { return year != 0 || part != 0 || is_release; }
@@ -31,7 +31,7 @@ struct EpisodeName {
   std::uint32_t last_episode = 0;
   std::uint32_t part = 0;
   std::string title = {};
-  /// What else tells it from other episodes: its day, the "b" of "S01E02b", or the ".5" of "12.5".
+  /// What else identifies the episode: its date, the "b" of "S01E02b", or the ".5" of "12.5".
   std::string variant = {};
   bool is_zero = false;  ///< `episode` is zero because the name says so.
 };
@@ -43,10 +43,10 @@ struct SeasonName {
 };
 
 [[nodiscard]] FilmName read_film_name(std::string_view name);
-/// Reads "1993 - Title" or "(1993) Title". The family's own videos are named so too, so it tells
-/// nothing about a video's role.
+/// Reads "1993 - Title" or "(1993) Title". Home videos are named like this too, so a match does not
+/// show that the video is a film.
 [[nodiscard]] std::optional<FilmName> read_name_after_year(std::string_view name);
-/// As `read_film_name`, but dots and underscores become spaces in any case.
+/// Like `read_film_name`, but dots and underscores become spaces even in an unrecognised name.
 [[nodiscard]] FilmName read_series_name(std::string_view name);
 /// Reads the forms that only episodes have, such as "S01E02" and "1x02".
 [[nodiscard]] std::optional<EpisodeName> read_episode_name(std::string_view name);
@@ -61,20 +61,20 @@ struct SeasonName {
 [[nodiscard]] bool is_camera_name(std::string_view name);
 /// Whether two titles are equal, apart from case, accents, spaces, punctuation and "and".
 [[nodiscard]] bool is_same_title(std::string_view one, std::string_view other);
-/// Likewise, whether one is empty, adds at most a year or a country to the other, or has initials
-/// for some of its words.
+/// Whether the titles may name one series: one is empty, adds at most a year or a country to the
+/// other, or has initials for some of its words. Case and punctuation are ignored.
 [[nodiscard]] bool is_related_title(std::string_view one, std::string_view other);
-/// It is equal for the same titles, and never zero. It is stored, so a change needs all videos to
-/// be read again.
+/// A hash that is equal if `is_same_title` holds, and never zero. It is stored, so changing it
+/// requires all videos to be probed again.
 [[nodiscard]] std::uint64_t title_hash(std::string_view title, std::uint64_t seed);
-/// A shorter one, which is zero for no words.
+/// A 32-bit `title_hash`, which is zero if `words` is empty.
 [[nodiscard]] std::uint32_t words_hash(std::string_view words);
 
 [[nodiscard]] std::string without_part_numbers(std::string_view path);
-/// What in an edition changes the film itself, as "Final Cut" does and "2160p" does not.
+/// The words of `edition` that name another cut, as "Final Cut" does and "2160p" does not.
 [[nodiscard]] std::string cut_of(std::string_view edition);
-/// Whether `name` is `film`, or adds only what tells its versions or parts apart. Both may be in a
-/// legacy code page.
+/// Whether `name` equals `film`, or adds only words that distinguish versions or parts. Both may be
+/// in a legacy code page.
 [[nodiscard]] bool is_name_of_version(std::string_view name, std::string_view film);
 
 }  // namespace hearth::home

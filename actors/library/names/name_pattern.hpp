@@ -15,13 +15,13 @@ namespace hearth::home {
 struct NameMatch {
   std::string_view before;
   std::string_view after;
-  std::vector<std::string_view> groups;  ///< The whole match, then each group. Unused: empty.
+  std::vector<std::string_view> groups;  ///< The whole match, then each group, empty if unmatched.
 
   /// The number at the start of a group, or zero.
   [[nodiscard]] std::uint32_t number(std::size_t group) const;
 };
 
-/// NamePattern is one of ICU's regular expressions that ignores case. Threads may share it.
+/// NamePattern is a case-insensitive ICU regular expression. Threads may share it.
 class NamePattern {
  public:
   /// Precondition: `expression` is valid.

@@ -1,5 +1,5 @@
 #pragma once
-// Ids for what the library knows only by name and has no item for. They are stored nowhere.
+// Ids for people, film genres and years, which have no item in the library. They are not stored.
 
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
@@ -12,7 +12,7 @@
 
 namespace hearth::home {
 
-/// NamedId is eight bytes that tell the kind, followed by a number.
+/// NamedId makes item ids that consist of the eight bytes of `kind`, followed by a number.
 struct NamedId {
   std::array<std::uint8_t, 8> kind;
 
@@ -22,7 +22,7 @@ struct NamedId {
     std::memcpy(&id.bytes.at(kind.size()), &number, sizeof number);
     return id;
   }
-  /// Nothing for an id of another kind.
+  /// The number that `with` put into `id`, or nothing if `id` is of another kind.
   [[nodiscard]] std::optional<std::uint64_t> number_in(const ItemId& id) const {
     std::uint64_t number = 0;
     std::memcpy(&number, &id.bytes.at(kind.size()), sizeof number);

@@ -1,5 +1,4 @@
 #pragma once
-// Text tags as the store keeps them in memory.
 
 #include "actors/library/names/text_tags.hpp"
 
@@ -8,8 +7,8 @@
 
 namespace hearth::home {
 
-/// PackedTags reads a sequence of tags. Each is one byte for its row of `text_tags`, or else a mark
-/// and its name, and then its value. Names and values end with a zero byte.
+/// PackedTags reads a sequence of tags. Each starts with one byte, which is its row in `text_tags`
+/// plus one, or `other_name` followed by its name. Then comes its value. Texts end with NUL.
 class PackedTags {
  public:
   struct Tag {

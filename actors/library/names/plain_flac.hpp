@@ -9,12 +9,12 @@
 
 namespace hearth::home {
 
-/// PlainFlac is the shape of a FLAC stream whose subframes are all verbatim (RFC 9639). Its size,
-/// and the place of every sample in it, are known before anything is decoded.
+/// PlainFlac is the format of an uncompressed FLAC stream, with verbatim subframes (RFC 9639). Its
+/// size and the offset of every sample are known before anything is decoded.
 struct PlainFlac {
   static constexpr std::uint64_t head_bytes = 8192;  ///< The metadata, filled up with padding.
   static constexpr std::uint64_t block_samples = 4096;
-  /// From each of these on, the number of a frame takes one more byte.
+  /// From each of these frame numbers on, the number in a frame's header takes one more byte.
   static constexpr std::array<std::uint64_t, 5> number_steps{0x80, 0x800, 0x10000, 0x200000,
                                                              0x4000000};
 
@@ -22,7 +22,7 @@ struct PlainFlac {
   std::uint32_t channels = 0;
   std::uint32_t bit_depth = 0;
 
-  /// The shape that keeps this sound, as far as players can be relied on.
+  /// The format closest to `sound` that players reliably support: at most 192 kHz and 24 bits.
   [[nodiscard]] static PlainFlac of(const ItemDetails& sound) {
     auto rate_hz = sound.sample_rate_hz == 0 ? 44'100 : sound.sample_rate_hz;
     while (rate_hz > 192'000) {
@@ -33,7 +33,7 @@ struct PlainFlac {
             is_deep ? 24U : 16U};
   }
 
-  /// Of one sample of every channel.
+  /// The bytes that one sample takes across all channels.
   [[nodiscard]] std::uint64_t sample_bytes() const {
     return std::uint64_t{channels} * bit_depth / 8;
   }
@@ -50,7 +50,7 @@ struct PlainFlac {
   }
 };
 
-/// Whether FFmpeg decodes the same samples from this file wherever it starts.
+/// Whether FFmpeg seeks in this format with sample accuracy.
 [[nodiscard]] inline bool seeks_exactly(const ItemDetails& sound) {
   constexpr auto containers = std::to_array<std::string_view>({"flac", "ape", "wv", "tta"});
   return std::ranges::find(containers, sound.container) != containers.end() ||

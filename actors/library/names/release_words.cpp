@@ -8,8 +8,8 @@ std::optional<NameMatch> find_release_word(std::string_view name) {
       R"(dvd(?:scr|[59])|web-?dl|[hps]dtv|remux|)"
       R"([xh]\.?26[45]|xvid|divx|hevc|ultrahd|)"
       R"(hdr(?:10)?|10-?bit|vostfr|\d{3,4}x(?:480|576|720|1080)|ddp?[257]\.[01]|)"
-      R"((?<=\[)(?:(?!\d{8})[\da-f]{8}|bd|dvd|dual[ ._-]audio)(?=\])|)"  // A fansub's, with its
-                                                                         // checksum.
+      // Fansub names have a checksum or a source in square brackets.
+      R"((?<=\[)(?:(?!\d{8})[\da-f]{8}|bd|dvd|dual[ ._-]audio)(?=\])|)"
       R"((?-i:AMZN|NF|DSNP|HMAX|ATVP|HULU|PCOK|PMTP|CRAV|AAC|AC3|DTS|)"
       R"((?:MAX|STAN|CR|iP|iT)(?=[ .]WEB)|)"
       R"(PROPER|REPACK|[Ii]NTERNAL|WEB|MULT[Ii]|GERMAN|FRENCH|German\.DL)))"
@@ -36,7 +36,7 @@ TrailingWords read_trailing_words(std::string_view words) {
   static const NamePattern late_title(R"(^[\])]?(?: -)?( (?-i:\p{Lu}\p{Ll})[\p{L}\d' ]*)$)");
   static const NamePattern named_cut(
       R"((?<![\p{L}\d])[\p{L}\d'’]+[ ._]?(?:(?<!\p{L})cut|edition|version|fassung)(?!\p{L}))");
-  // These count only at the end, so that "Italian Grand Prix" keeps its first word.
+  // These words are stripped only from the end, so that "Italian Grand Prix" keeps its first word.
   static const NamePattern copy_word(
       R"((?:\[(?:(?-i:[A-Z]{3,})|\w+subs|[\w.]+\.\p{L}{2,3})\]|(?<![\p{L}\d])(?:)"
       R"(\d{2,4}[pi]|480|576|720|1080|2160|[248]k|\d+ ?(?:bit|fps|[mg]b)|[257][. ][01](?: mix)?|)"

@@ -1,5 +1,5 @@
 #pragma once
-// The words in a video's name that describe its copy or its cut, and not what it shows.
+// The words in a video's name that describe its encoding, source or cut, and not its content.
 
 #include "actors/library/names/name_pattern.hpp"
 #include "messages/home/film_facts.hpp"
@@ -10,23 +10,23 @@
 
 namespace hearth::home {
 
-/// Finds the first word, such as "BluRay", that can only describe a copy.
+/// Finds the first word, such as "BluRay" or "1080p", that can only describe a source or encoding.
 [[nodiscard]] std::optional<NameMatch> find_release_word(std::string_view name);
-/// `text` stands before a release word, which may not be the first in its brackets.
+/// Cuts `text` at an unclosed bracket, as is left of "Film (HD 1080p)" before the "1080p".
 [[nodiscard]] std::string_view without_open_bracket(std::string_view text);
-/// Matches the well-known names of cuts.
+/// Matches the well-known names of film cuts, such as "Director's Cut" or "Unrated".
 [[nodiscard]] const NamePattern& any_cut();
 
 struct TrailingWords {
-  std::string label = {};  ///< Those that say what the video shows, such as "Ceremony".
+  std::string label = {};  ///< The words that say what the video shows, such as "Ceremony".
   std::string cut = {};    ///< Such as "Final Cut" or "Long Version".
 };
 
 /// Reads what follows the year of a film, or the numbers of an episode.
 [[nodiscard]] TrailingWords read_trailing_words(std::string_view words);
 
-/// Adds the ids that `name` has in tags such as "{tmdb-603}" and "[imdbid-tt0133093]", or that an
-/// NFO file states, to those that `ids` has already.
+/// Fills the zero fields of `ids` from tags in `name`, such as "{tmdb-603}" and
+/// "[imdbid-tt0133093]", or from the `credits` of an NFO file.
 void add_ids(std::string_view name, WorkIds& ids);
 void add_ids(const FilmCredits& credits, WorkIds& ids);
 

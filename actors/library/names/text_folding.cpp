@@ -25,7 +25,7 @@ bool is_printable_ascii(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
 }
 
-/// Letters that Unicode does not decompose, and signs that are typed as apostrophes.
+/// The ASCII for letters that Unicode does not decompose and for apostrophe-like signs, or empty.
 std::string_view ascii_spelling(UChar32 point) {
   switch (point) {
     case u'æ': return "ae";
@@ -47,8 +47,8 @@ std::string_view ascii_spelling(UChar32 point) {
   }
 }
 
-/// Accents, and the optional vowel points of Hebrew and Arabic. The marks of kana, Thai and Indic
-/// scripts have other combining classes, and distinguish words.
+/// Whether `point` is an accent, or an optional vowel point of Hebrew or Arabic. The marks of kana,
+/// Thai and Indic scripts have other combining classes, and distinguish words.
 bool is_optional_mark(UChar32 point) {
   const auto combining = u_getCombiningClass(point);
   return combining >= 200 || (combining >= 10 && combining <= 36);
@@ -84,7 +84,7 @@ void append_folded(UChar32 point, std::string& to) {
   }
 }
 
-/// Latin, Greek and Cyrillic. Asking ICU for each letter takes ten times as long as a table.
+/// A table folds the code points below this (Latin, Greek, Cyrillic) ten times as fast as ICU.
 constexpr UChar32 tabled_points = 0x530;
 
 const std::array<std::string, tabled_points>& folded_points() {

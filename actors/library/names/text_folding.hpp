@@ -11,13 +11,12 @@ namespace hearth::home {
 /// against hiragana. White space becomes ' ' and all punctuation becomes ASCII. Each code point is
 /// folded by itself, so a substring stays a substring. Bytes that are not UTF-8 are kept.
 [[nodiscard]] std::string fold_letters(std::string_view text);
-/// The first bytes of the folded text without its spaces and punctuation. The rest is not read.
+/// `fold_letters` without spaces and punctuation. It stops reading once it has `bytes_max` bytes.
 [[nodiscard]] std::string first_letters(std::string_view text, std::size_t bytes_max);
 
-/// `name_key` with a fast path for ASCII. Accents and punctuation stay significant.
+/// Folds case and spacing as `name_key` does, but faster for ASCII. Accents and punctuation stay.
 [[nodiscard]] std::string caseless(std::string_view text);
 
-/// A file name without its extension.
 [[nodiscard]] std::string_view name_stem(std::string_view name);
 /// The directory and the last component of a path. The directory of a bare name is empty.
 [[nodiscard]] std::pair<std::string_view, std::string_view> split_path(std::string_view path);

@@ -13,13 +13,13 @@
 namespace hearth::home {
 
 enum class TagLevel : std::uint8_t {
-  track,   ///< It differs from track to track.
+  track,   ///< The value differs from track to track.
   shared,  ///< Neighbouring tracks often have the same value, which is then stored once.
-  album,   ///< Likewise, and the album has the tag too.
+  album,   ///< The value is stored once, and also describes the album.
 };
 
 struct TextTag {
-  std::string_view name;  ///< In the API.
+  std::string_view name;  ///< The tag's name in the API.
   /// What ID3, Vorbis, APE, MP4, ASF and FFmpeg call it, separated by spaces. Each is in lower
   /// case, and without the spaces and the characters "_-./" that it may have in a file.
   std::string_view keys;
@@ -27,7 +27,6 @@ struct TextTag {
   bool is_searched = true;
 };
 
-/// Sorted by name.
 inline constexpr TextTag text_tags[] = {
     {"albumartists", "albumartists", TagLevel::album, false},
     {"albumartistsort", "albumartistsort tso2 soaa wmalbumartistsortorder sortalbumartist",

@@ -17,7 +17,7 @@ bool is_other_word(std::string_view lower) {
   return lower == "sub" || lower == "the" || lower == "dts" || lower == "aac" || lower == "dub";
 }
 
-/// "en", "deu" and "pt-BR" stay as they are, and "English" becomes "en". Empty: it is no language.
+/// Keeps codes such as "en" and "pt-BR", and turns "English" into "en". Other words give "".
 std::string language_of_word(const std::string& word) {
   const auto lower = ascii_lower(word);
   const auto letters =
@@ -37,7 +37,7 @@ Subtitle track_labelled(std::string_view label) {
   Subtitle subtitle{.is_external = true};
   std::string title;
   auto text = display_name(label);
-  // A name in a legacy code page grows in UTF-8.
+  // A name in a legacy code page grows in UTF-8, so it is cut to the limit at a whole character.
   while (text.size() > limits::name_bytes_max || !is_utf8(text)) {
     text.pop_back();
   }
@@ -48,14 +48,14 @@ Subtitle track_labelled(std::string_view label) {
     word.erase(0, word.find_first_not_of('-'));
     const auto lower = ascii_lower(word);
     if (lower == "forced" || lower == "sdh") {
-      title.append(word).append(" ");  // An older gateway has no flags to tell the tracks apart.
+      title.append(word).append(" ");  // An older gateway has no flags and shows only the title.
     }
     if (lower == "forced" || lower == "foreign") {
       subtitle.is_forced = true;
     } else if (lower == "default") {
       subtitle.is_default = true;
     } else if (lower == "sdh" || lower == "cc" || (lower == "hi" && !subtitle.language.empty())) {
-      subtitle.is_for_deaf = true;  // Alone, "hi" is Hindi.
+      subtitle.is_for_deaf = true;  // Unless it follows a language, "hi" means Hindi.
     } else if (const auto language = language_of_word(word);
                subtitle.language.empty() && !language.empty()) {
       subtitle.language = language;

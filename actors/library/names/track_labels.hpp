@@ -6,7 +6,7 @@
 
 namespace hearth::home {
 
-/// Reads what the name of a subtitle or sound file says beyond that of its film: ".en.forced".
+/// Reads language, flags and title from the suffix of a subtitle or audio file, as in ".en.forced".
 [[nodiscard]] Subtitle track_labelled(std::string_view label);
 
 }  // namespace hearth::home

@@ -65,7 +65,7 @@ void VideoPath::find_series(const VideoEvidence& evidence) {
     if (own == Shelf::none || own > Shelf::mixed) {
       series = outer == Shelf::series ? std::optional(above) : std::nullopt;
     } else if (own != Shelf::mixed && (own != Shelf::series || outer != Shelf::films)) {
-      outer = own;  // "Films/Anime" holds films.
+      outer = own;  // A series folder below a films folder, as in "Films/Anime", holds films.
     }
   }
   is_episode = outer == Shelf::series && shelf() != Shelf::family;

@@ -1,5 +1,4 @@
 #pragma once
-// What the folders above a video are for.
 
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/video_roles.hpp"
@@ -13,7 +12,7 @@
 
 namespace hearth::home {
 
-/// What a folder is for, by its whole name.
+/// What a folder holds, judged by its whole name, such as "Movies", "TV", "Extras" or "CD1".
 enum class Shelf : std::uint8_t { none, films, series, family, mixed, extras, maybe_extras, disc };
 
 [[nodiscard]] Shelf shelf_named(std::string_view folder);
@@ -24,24 +23,24 @@ struct NamedFolder {
   Shelf shelf = Shelf::mixed;
 };
 
-/// A video's name, and its folders from its own up to the media folder. It refers to the evidence.
+/// A video's name, and its folders from its own up to the media folder. `evidence` must outlive it.
 class VideoPath {
  public:
   explicit VideoPath(const VideoEvidence& evidence);
 
-  /// Above the media folder there are only folders without a name.
+  /// The folder `above` levels over the video's own. Beyond the media folder it is a nameless one.
   [[nodiscard]] const NamedFolder& folder(std::size_t above = 0) const {
     return above < folders_.size() ? folders_[above] : none_;
   }
-  /// The nearest folder such as "Films" or "Pictures" decides.
+  /// The kind of the nearest enclosing folder of films, series or family videos, or `none`.
   [[nodiscard]] Shelf shelf() const;
 
   std::string name;
   FilmName film;
-  std::size_t discs = 0;  ///< How many folders such as "CD1" or "VIDEO_TS" it is in.
-  /// Which `folder` has a tvshow.nfo, or else lies directly below one such as "TV".
+  std::size_t discs = 0;  ///< How many folders such as "CD1" or "VIDEO_TS" enclose the video.
+  /// The `folder` level of the series: the one with a tvshow.nfo, or directly below one like "TV".
   std::optional<std::size_t> series;
-  bool is_episode = false;  ///< It lies where no video is a film.
+  bool is_episode = false;  ///< The video's folders show that it belongs to a series.
 
  private:
   void find_series(const VideoEvidence& evidence);

@@ -54,7 +54,7 @@ std::string title_of_extra(std::string_view name) {
   return subject.empty() ? kind : subject + " – " + kind;
 }
 
-/// A DVD's menus and the short titles of a disc are extras, unless its playlist says which are.
+/// Whether it is a DVD menu or a short title of a disc. On a Blu-ray the main playlist decides.
 bool is_disc_extra(const VideoPath& path, const VideoEvidence& evidence, const Item& video) {
   static const NamePattern menu(R"(^(?:video_ts|vts_\d\d_0)$)");
   static const NamePattern title(R"(^(?:vts_\d\d_1|\d{5})$)");
@@ -65,7 +65,7 @@ bool is_disc_extra(const VideoPath& path, const VideoEvidence& evidence, const I
          (path.discs != 0 && title.find(path.name) && video.duration_ms < feature_film_ms_min / 4);
 }
 
-/// "S03E03 - The Trailer" is an episode, and "S03E03-trailer" is its extra.
+/// Whether `suffix` is part of a title, as in "S03E03 - The Trailer" but not "S03E03-trailer".
 bool ends_title_of_episode(const VideoPath& path, const NameMatch& suffix) {
   static const NamePattern worded(R"((?:[ ._-](?:the|an?)[ ._-]|[ ._-](?-i:[A-Z]))\w+$)");
   auto episode = read_episode_name(suffix.before);
@@ -81,7 +81,7 @@ bool is_extra_video(const VideoPath& path) {
     return read_film_name(folder.name).is_understood() || read_season_name(folder.name) ||
            (path.series && folder.path.starts_with(path.folder(*path.series).path));
   };
-  // "The-Big-Short" and "Boat trailer" are no extras, unless something speaks of a film.
+  // "The-Big-Short" and "Boat trailer" are extras only if the name or folder suggests a film.
   if (const auto suffix = find_extra_suffix(path.name);
       suffix && !ends_title_of_episode(path, *suffix) &&
       (!suffix->groups[1].empty() || read_film_name(suffix->before).is_understood() ||
@@ -92,7 +92,7 @@ bool is_extra_video(const VideoPath& path) {
   if (path.name.starts_with("sample-") && path.film.is_release) {
     return true;
   }
-  // There is a series named "Extras".
+  // An episode of the series named "Extras" is not an extra.
   if (const auto episode = read_episode_name(path.name);
       episode && shelf_named(episode->series.title) == Shelf::extras) {
     return false;
@@ -103,14 +103,14 @@ bool is_extra_video(const VideoPath& path) {
          (path.folder().shelf == Shelf::maybe_extras && is_production(path.folder(1)));
 }
 
-/// The name that a film takes from its path, and which of the files in its place are one version.
+/// The name that a film takes from its path. Files with equal `version` are parts of one version.
 struct PathName {
   FilmName name;
   std::string version;
-  bool shows_part = true;  ///< The number of a disc's clip means nothing to people.
+  bool shows_part = true;  ///< False for a Blu-ray clip, whose number means nothing to people.
 };
 
-/// A disc, or a program that copies one, names its files by numbers.
+/// Names a numbered file of a disc or a rip, such as "VTS_01_1" or "title01", after its folder.
 std::optional<PathName> name_on_disc(const VideoPath& path, const VideoEvidence& evidence) {
   static const NamePattern numbered(R"(^(?:vts_(\d\d)_(\d)|(\d{5})|(?:.*_t|title ?)(\d\d))$)");
   const auto& folder = path.folder(path.discs);
@@ -146,7 +146,7 @@ bool is_release_in_own_folder(const VideoPath& path, const FilmName& folder, boo
                            : folder.year == own.year && (is_same || is_alone));
 }
 
-/// The name of a film's own folder is often better than that of its file.
+/// Reads the film's name from its file, or from its own folder, whose name is often better.
 PathName film_name_of(const VideoPath& path, const VideoEvidence& evidence) {
   static const NamePattern disc_folder(R"(^\D+(\d\d?)$)");
   if (auto on_disc = name_on_disc(path, evidence)) {
@@ -180,7 +180,7 @@ PathName film_name_of(const VideoPath& path, const VideoEvidence& evidence) {
   return read;
 }
 
-/// Completes the keys of the film `name` with what tells it from others of its title and year.
+/// Adds to `facts.keys` what distinguishes the film `name` from others of its title and year.
 void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, const FilmName& name,
                        FilmFacts& facts) {
   static const NamePattern numbered(
@@ -198,7 +198,7 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
   if (has_title && has_year && outer_words.label.empty()) {
     keys.own_folder_depth = static_cast<std::uint8_t>(path.discs + 1);
     if (name.part == 0 && plain_title.find(path.name) && !is_same_title(path.name, name.title)) {
-      words.label = path.name;  // "Wedding (2019)/Party.mkv" has taken its folder's title.
+      words.label = path.name;  // "Wedding (2019)/Party.mkv" is titled "Wedding".
     }
   } else if (words.label = words.label.empty() ? outer_words.label : words.label;
              !words.label.empty()) {
@@ -213,8 +213,8 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
     keys.cut = keys.cut == 0 ? words_hash(cut) : keys.cut;
   }
   add_ids(path.name, keys.ids);
-  // "Course (2020) - 02 Basics" and "Vol. 2" are other films than number 1, and no versions of it,
-  // even if they share a folder or an NFO file.
+  // "Course (2020) - 02 Basics" and "Vol. 2" are separate films, not versions of number 1, even if
+  // they share a folder or an NFO file.
   if (const auto found = numbered.find(path.name); found && name.part == 0) {
     keys.film = stable_hash(keys.film, found->number(1)) | 1U;
     return;
@@ -225,7 +225,7 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
   add_ids(stated.credits, keys.ids);
 }
 
-/// Returns whether the title is to name the part.
+/// Sets the film's title, year and keys. Returns whether the title should show the part number.
 bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item& video) {
   auto [name, version, shows_part] = film_name_of(path, evidence);
   if (name.year == 0) {
@@ -245,8 +245,8 @@ bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item
   video.details.year = name.year != 0 ? name.year : video.details.year;
   facts.edition = name.edition;
   facts.part = name.part;
-  // A title and a year name one film wherever it lies. A title alone does so only in its folder.
-  // Tags do not count, because many files have the same advertisement as their title.
+  // Title and year identify a film in any folder, and a title alone only within its folder. Title
+  // tags are ignored, because many files have the same advertisement as their title.
   if (const auto& nfo = evidence.nfo; name.year == 0 && nfo && nfo->details.year != 0) {
     facts.keys.film = title_hash(nfo->title.empty() ? name.title : nfo->title, nfo->details.year);
   } else {
@@ -258,7 +258,7 @@ bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item
   return shows_part;
 }
 
-/// For a video that is neither an extra nor an episode, and that no camera has marked.
+/// Whether a video that is no extra, no episode and not marked by a camera is a home video.
 bool is_family_clip(const VideoPath& path, const VideoEvidence& evidence, const Item& video) {
   if (path.film.year != 0 && path.film.is_release) {
     return false;
@@ -337,7 +337,7 @@ SeriesFolder identify_video(const VideoEvidence& evidence, Item& video) {
   }
   if (facts.role == VideoRole::episode ||
       (facts.role == VideoRole::film && video.details.year != 0 && video.title != path.name)) {
-    video.taken_at_s.reset();  // It tells when the file was made.
+    video.taken_at_s.reset();  // That is the file's creation time, not the film's date.
     video.details.utc_offset_min = 0;
   }
   return series;

@@ -14,20 +14,20 @@ namespace hearth::home {
 /// What is known of a video besides what the file itself says.
 struct VideoEvidence {
   std::string_view folder = {};  ///< The absolute path of the media folder.
-  std::string_view path = {};    ///< In `folder`.
-  bool is_alone = false;         ///< See `holds_one_film`.
+  std::string_view path = {};    ///< The video's path, relative to `folder`.
+  bool is_alone = false;         ///< `holds_one_film` is true of the video's folder.
   bool is_among_photos = false;  ///< Its folder has pictures that a camera named.
   bool is_from_takeout = false;
-  std::optional<Item> nfo = {};  ///< Its role is `film` or `episode`.
+  std::optional<Item> nfo = {};  ///< From the video's NFO file. Its role is `film` or `episode`.
   /// What the nearest tvshow.nfo in its folder or above says. All but the path may be empty.
   std::optional<SeriesFolder> series_nfo = {};
-  /// Of a clip of a Blu-ray: its place in the main playlist, from 1. Zero: it is not in it.
+  /// For a Blu-ray clip: its position in the main playlist, from 1, or zero if it is not in it.
   std::optional<std::uint32_t> place_in_playlist = {};
 };
 
-/// Gives `video` its role, title, year and the other `FilmFacts`. It comes as the prober read it:
-/// with the title of its tags or none, and with the role that its tags suggest or none. Returns the
-/// folder of an episode's series.
+/// Sets the role, title, year and other `FilmFacts` of `video`. On entry `video` is as the prober
+/// read it, with the title and role that its tags suggest, if any. For an episode it returns the
+/// folder of the series.
 [[nodiscard]] SeriesFolder identify_video(const VideoEvidence& evidence, Item& video);
 
 /// Whether the videos in a folder are one film with its parts, versions and extras. Only then do
