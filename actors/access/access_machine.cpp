@@ -19,7 +19,7 @@ namespace {
 
 using Grants = std::vector<Grant>;
 
-/// Of one account in ten minutes.
+/// The limit on wrong approval codes for one account in ten minutes.
 constexpr std::size_t wrong_codes_max = 10;
 
 struct AccessStep {
@@ -72,8 +72,8 @@ class AccessMachine::Impl {
   }
 
  private:
-  /// What crosses the home's network is not encrypted. So whatever is made there, or by a login
-  /// that was, holds nowhere else, and such a login learns no secret that does.
+  /// LAN traffic is not encrypted. So a grant that is created in the LAN, or by a LAN-only login,
+  /// is valid only there, and a LAN-only login is never shown a secret that is valid elsewhere.
   [[nodiscard]] bool is_in_lan(const AccessStep& step) const {
     const auto* asking = log_.find(step.caller.grant);
     return step.question.in_lan || (asking != nullptr && asking->is_lan_only);
@@ -100,7 +100,7 @@ class AccessMachine::Impl {
                             const AccessStep& step) const {
     const auto* creator = log_.find(from.grant);
     auto id = key_.id_for(kind, from.account, step.question.nonce);
-    // A user name is only the start of an id, so another app password may have it.
+    // A user name is only a prefix of the id, so draw another id if the name is taken.
     while (kind == GrantKind::app_password && log_.find(id) == nullptr &&
            log_.find_user(user_of(id)) != nullptr) {
       id = key_.id_for(kind, from.account, ChangeId{id.bytes});
@@ -115,7 +115,7 @@ class AccessMachine::Impl {
             .creators = creator != nullptr ? lineage_of(*creator) : std::vector<GrantId>()};
   }
 
-  /// The person with this name and these folders. Nothing is stored.
+  /// Returns the new or updated grant of the person `name`, without storing it.
   [[nodiscard]] Result<Grant> draft_person(const std::string& name,
                                            const std::vector<ItemId>& folders,
                                            const AccessStep& step) const {
@@ -147,7 +147,7 @@ class AccessMachine::Impl {
     return grant;
   }
 
-  /// Makes `grant` that of the holder, and returns them if they are a new person.
+  /// Assigns `grant` to the person in `holder`. Returns that person's own grant if it is new.
   Result<Grants> give_to(const GrantHolder& holder, Grant& grant, const AccessStep& step) const {
     if (holder.person.empty()) {
       return Grants();
@@ -162,14 +162,14 @@ class AccessMachine::Impl {
     }
     grant.person = person.value().name;
     if (holder.folders.empty()) {
-      // The name came with a login or a password, and a typo must not lift a limit.
+      // A mistyped name must not escape a person's folder limit, so copy that of a similar name.
       person.value().folders =
           similar_person(grant.person, log_.of({}, GrantKind::person)).value_or(Grant{}).folders;
     }
     return only(person);
   }
 
-  /// Stores `grant` and `persons` in one change that removes `replaced`, unless it is a retry.
+  /// Stores `grant` and `persons` and removes `replaced`, in one change. A retry changes nothing.
   Result<Grant> add(const Grant& grant, const AccessStep& step, Grants persons,
                     std::vector<GrantId> replaced = {}) {
     if (step.question.nonce.is_zero()) {
@@ -204,7 +204,7 @@ class AccessMachine::Impl {
     return only_with_secret(given ? add(grant, step, given.value()) : given.error());
   }
 
-  /// The caller can change only a link that it would find in its list. It comes without its secret.
+  /// Returns a link without its secret. The caller can change only links that it could list.
   [[nodiscard]] Result<Grant> listed_link(const GrantId& id, const AccessStep& step) const {
     auto links = list(GrantKind::link, step);
     const auto found = std::ranges::find(links, id, &Grant::id);
@@ -220,7 +220,7 @@ class AccessMachine::Impl {
     return if_holding(check.find(proof), step.context);
   }
 
-  /// The login or app password that `request` was given, or none while it waits.
+  /// Returns the login or app password approved for `request`, or no grant while it is pending.
   Result<Grants> approval_of(const GrantId& request, const std::string& secret, bool is_for_app,
                              const AccessStep& step) {
     requests_.expire(step.context.now);
@@ -263,7 +263,7 @@ class AccessMachine::Impl {
     std::ranges::transform(ended, ids.begin(), &Grant::id);
     step.appends.push_back(log_.revoke(ids));
     ended.erase(std::remove_if(ended.begin() + 1, ended.end(), is_viewer), ended.end());
-    ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));  // They fit an answer.
+    ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));  // To fit in one reply.
     return ended;
   }
 
@@ -332,7 +332,7 @@ class AccessMachine::Impl {
     return only(put(draft_person(command.name, command.folders, step), step));
   }
 
-  /// The library erases. This gives the person, or nobody if they have been removed.
+  /// The library erases the data. This only returns the person's grant, if it still exists.
   Result<Grants> decide(const ErasePerson& command, const AccessStep& /*step*/) const {
     if (const auto named = check_new_name(command.name); !named) {
       return named.error();
@@ -485,7 +485,7 @@ void AccessMachine::note_contents(const AccessContext& context, Appends& appends
 }
 
 void AccessMachine::review(const AccessContext& context, Appends& appends) {
-  constexpr std::size_t removals_max = 10'000;  // They fit one record. The next review goes on.
+  constexpr std::size_t removals_max = 10'000;  // Fits one record. The rest go next time.
   AccessChanged change;
   for (const auto& [id, grant] : impl_->log().all()) {
     if (change.removed.size() < removals_max && context.standing(grant) == Standing::ended) {

@@ -14,52 +14,53 @@
 
 namespace hearth::home {
 
-/// What the account's chain says about the device and the share behind a grant.
+/// Whether the device and the share that a grant depends on are still in the account's chain.
 enum class Standing : std::uint8_t {
   valid,
-  unknown,  ///< The home has not heard a directory for too long. The grant is suspended.
+  unknown,  ///< No directory was reached for too long, so the grant is suspended.
   ended,
 };
 
-/// AccessCaller says who asks a home. The default value is a stranger.
+/// AccessCaller identifies who sent a request to a home. The default value has no rights.
 struct AccessCaller {
-  AccountId account = {};   ///< Of a guest.
-  NodeId device = {};       ///< Over whose session, or with whose grant, it asks. Zero: the home.
-  GrantId grant = {};       ///< Its login or app password, if it has no key of its own.
-  std::string person = {};  ///< Whose that grant is. Empty: the account's.
+  AccountId account = {};   ///< Set only for a guest.
+  NodeId device = {};       ///< The device of the session or the grant. Zero: the home itself.
+  GrantId grant = {};       ///< The login or app password of a caller without a device key.
+  std::string person = {};  ///< The family member who holds `grant`. Empty: the account's owner.
   Rights rights = {};
-  bool knows_cards = true;  ///< See `LibraryView::knows_cards`.
-  GrantId tv = {};          ///< The household's TV that asks, for itself or for a viewer.
+  bool knows_cards = true;  ///< False for an older gateway, which lists a film's files singly.
+  GrantId tv = {};          ///< The household TV that is calling, for itself or for a viewer.
 
-  /// The holder of a grant that has been verified, or of `local_token()`.
+  /// Returns the caller who holds `held`, which is a verified grant or `local_token()`.
   [[nodiscard]] static AccessCaller of(const Grant& held) {
     AccessCaller caller{held.account, held.device, held.id, held.person, rights_of(held)};
     if (held.kind == GrantKind::screen) {
-      caller.tv = held.item.is_zero() ? held.id : held.item;  // See viewers.hpp.
+      caller.tv = held.item.is_zero() ? held.id : held.item;  // A viewer's `item` is its TV.
     }
     return caller;
   }
-  /// The home's own process verifies the credentials of every account.
+  /// True for the home's own process, which may verify the credentials of every account.
   [[nodiscard]] bool is_home() const { return rights.kind == UserKind::local; }
-  /// Under which id the library keeps its playlists, marks and queue.
+  /// The account id under which the library stores this caller's playlists, marks and queue.
   [[nodiscard]] AccountId personal_account() const;
 };
 
-/// AccessContext is what the rest of the home knows during one step.
+/// AccessContext gives `AccessMachine` the time and the rest of the home's state for one step.
 struct AccessContext {
   Instant now = {};
   WallTime time = {};
   std::function<Standing(const Grant&)> standing;
-  std::function<Result<Item>(const ItemId&)> find_item;  ///< In the owner's library.
+  std::function<Result<Item>(const ItemId&)> find_item;  ///< Searches the owner's library.
   bool is_disk_full = false;
-  /// A link as it should be stored now. An approved one is given all that its item has.
+  /// Returns a share link with its contents brought up to date. If `is_approved`, the link gets all
+  /// the files that its item has now.
   std::function<Grant(const Grant&, bool is_approved)> updated = {};
   std::function<void(Grant&)> add_findings = {};  ///< Sets `Grant::lost` and `doubts`.
 };
 
-/// AccessMachine decides on a home's logins, share links, app passwords and persons, and keeps them
-/// in the stream "access". Call `recover` first. What a call adds to `appends` must be durable
-/// before its answer leaves. Pure.
+/// AccessMachine decides who may create, use and revoke a home's grants: logins, share links, app
+/// passwords and persons. It stores them in the log stream "access". It relies on its caller to
+/// call `recover` first, and to make `appends` durable before sending an answer. It does no I/O.
 class AccessMachine {
  public:
   static constexpr storage::StreamId stream{4};
@@ -71,20 +72,19 @@ class AccessMachine {
   AccessMachine& operator=(AccessMachine&& other) noexcept;
   ~AccessMachine();
 
-  /// Errors: those of the log and of the codec.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   void set_public_url(std::string url);
 
-  /// Errors: see `AccessQuestion`.
+  /// Carries out one command. `AccessQuestion` documents the errors.
   [[nodiscard]] Result<AccessShown> answer(const AccessQuestion& question,
                                            const AccessCaller& caller, const AccessContext& context,
                                            Appends& appends);
-  /// Returns the grant if it holds now. Errors: `login_needed`, `item_gone`, `home_offline`.
+  /// Returns the grant if it is valid now. Errors: `login_needed`, `item_gone`, `home_offline`.
   [[nodiscard]] Result<Grant> holding(const GrantId& id, const AccessContext& context) const;
   [[nodiscard]] bool is_link(const GrantId& id) const;
   [[nodiscard]] std::vector<Grant> links() const;
   [[nodiscard]] std::vector<std::string> persons() const;
-  /// A stranger was given nothing.
+  /// The folders that `person` may see. An unknown name gets none.
   [[nodiscard]] GivenFolders<ItemId> folders_of(const std::string& person) const;
   /// Brings the `contents` of all links up to date. Call it before the library changes.
   void note_contents(const AccessContext& context, Appends& appends);

@@ -62,7 +62,7 @@ GrantId CredentialKey::id_of_person(std::string_view name) const {
 }
 
 seal::Mac CredentialKey::derive(std::string_view label, const Grant& grant) const {
-  // With the time in it, a revoked grant does not get its secret back if its nonce is replayed.
+  // Mixing in the creation time keeps a replayed nonce from recreating a revoked grant's secret.
   std::array<std::uint8_t, 8> created{};
   put_le(created.data(), static_cast<std::uint64_t>(grant.created_at_ms));
   return seal::mac(key_, labelled(label, {grant.id.view(), created}));

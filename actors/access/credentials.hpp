@@ -1,5 +1,5 @@
 #pragma once
-// The ids and secrets of grants: docs/dev/formats/access.md.
+// The ids and secrets of grants. docs/dev/formats/access.md specifies how they are derived.
 
 #include "messages/home/access_commands.hpp"
 #include "messages/seal/digest.hpp"
@@ -16,22 +16,22 @@ class CredentialKey {
  public:
   explicit CredentialKey(const seal::Identity& home);
 
-  /// The same arguments give the same id. It begins with the first two bytes of the home's id.
+  /// The id is deterministic, and begins with the first two bytes of the home's id.
   [[nodiscard]] GrantId id_for(GrantKind kind, const AccountId& account,
                                const ChangeId& nonce) const;
-  /// The id of the person with this name, however it is typed.
+  /// The grant id of the person with this name. Names with the same `name_key` share an id.
   [[nodiscard]] GrantId id_of_person(std::string_view name) const;
-  /// 100 bits that people can type for an app password, else 128 bits in hexadecimal.
+  /// An app password's secret has 100 bits and is easy to type. Other secrets are 128 bits in hex.
   [[nodiscard]] std::string secret_of(const Grant& grant) const;
-  /// Whether `secret` is that of `grant`, or with a `salt`, its Subsonic token.
+  /// Whether `secret` is the grant's secret or, if `salt` is given, its salted Subsonic token.
   [[nodiscard]] bool proves(const Grant& grant, std::string_view secret,
                             std::string_view salt) const;
 
   /// The token of a Jellyfin app. It has the form of `token_of`, and does not reveal the password.
   [[nodiscard]] std::string app_token(const Grant& grant) const;
-  /// The key under which that app's item ids are encrypted.
+  /// The key that encrypts the item ids shown to the Jellyfin app that holds `grant`.
   [[nodiscard]] seal::SecretKey item_key(const Grant& grant) const;
-  /// The id by which such apps know the home. It does not reveal the home's own id.
+  /// The server id that Jellyfin apps see. It does not reveal the home's node id.
   [[nodiscard]] std::string server_id() const;
 
  private:
@@ -44,15 +44,15 @@ class CredentialKey {
 /// Returns the id under which a person's playlists, marks and queue are kept.
 [[nodiscard]] AccountId account_of_person(std::string_view name);
 
-/// Returns the user name of an app password: the first ten digits of its id.
+/// Returns the user name of an app password: the first ten hexadecimal digits of its id.
 [[nodiscard]] std::string user_of(const GrantId& id);
 
-/// Whether `text`, a user name or a token, can be one that `home` has issued.
+/// Whether `text`, a user name or a token, has the prefix of the ids that `home` issues.
 [[nodiscard]] bool may_be_from(const NodeId& home, std::string_view text);
 
-/// Returns id and secret as one word, for a cookie or a URL.
+/// Returns the grant's id and secret as one string, for a cookie or a URL.
 [[nodiscard]] std::string token_of(const Grant& grant);
-/// Returns the question that verifies `token`, or nothing if it does not have the form of one.
+/// Parses `token` into the command that verifies it. Returns nothing if it is malformed.
 [[nodiscard]] std::optional<VerifyToken> question_for(GrantKind kind, std::string_view token);
 
 }  // namespace hearth::home

@@ -19,12 +19,12 @@ bool is_persons_login(const Grant& grant) {
   return grant.kind == GrantKind::login && !grant.person.empty();
 }
 
-/// Whether `grant` is the twin of `login`, or the invitation to become it.
+/// Whether `grant` is the LAN login that a person's `login` created, or the invitation to it.
 bool is_twin_of(const Grant& grant, const Grant& login) {
   return is_persons_login(login) && std::ranges::count(grant.creators, login.id) != 0;
 }
 
-/// Whether a person's login or an app asks for its own end.
+/// Whether a person's login or an app password is revoking itself.
 bool signs_out(const AccessQuestion& question, const AccessCaller& caller) {
   const auto* revoke = question.as<RevokeGrant>();
   if (revoke == nullptr || revoke->grant != caller.grant) {
@@ -34,14 +34,14 @@ bool signs_out(const AccessQuestion& question, const AccessCaller& caller) {
                               : caller.rights.kind == UserKind::person;
 }
 
-/// Whether a person's login asks to sign its browser in at the LAN address too. The login that
-/// comes of this is its twin. It has one at most, so that it cannot use up the account's logins.
+/// Whether a person's login asks to sign its browser in at the LAN address too. The resulting login
+/// is called its twin. A login has at most one, so that it cannot use up the account's logins.
 bool continues_on_wifi(const Grant* asking, const AccessQuestion& question) {
   return asking != nullptr && is_persons_login(*asking) && !asking->is_lan_only &&
          question.is<CreateInvitation>() && question.in_lan;
 }
 
-/// Whether the question gives a grant to a person, or claims to be one.
+/// Whether `question` creates a grant for a person, or presents a person's grant as a token.
 bool acts_for_person(const AccessQuestion& question) {
   return std::visit(
       []<class Command>(const Command& command) {
@@ -200,7 +200,7 @@ Result<void> point_at(const Item& item, Grant& link) {
 
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context) {
-  constexpr std::size_t long_lists_max = 20;  // The answer must have room for all links.
+  constexpr std::size_t long_lists_max = 20;  // Leaves room in the reply for all links.
   std::size_t long_lists = 0;
   for (auto& grant : grants) {
     if (question.is<ListGrants, ListViewers>() || is_change(question)) {
@@ -224,7 +224,7 @@ AccessChanged with_new_contents(const std::vector<Grant>& links, const AccessCon
   return change;
 }
 
-/// The stored form of "everything" is an empty list. So a list never loses an id by itself.
+/// An empty folder list is stored for "everything", so ids must never be dropped automatically.
 GivenFolders<ItemId> folders_given(const Grant& person) {
   return {person.kind == GrantKind::person && person.folders.empty(), person.folders};
 }
@@ -305,7 +305,7 @@ Result<Grant> confirmed(Grant link, const ConfirmLink& command, const AccessCont
     return context.updated(link, true);
   }
   if (found.doubts == LinkDoubts{}) {
-    return link;  // It is a retry, or the files have gone.
+    return link;  // The command is a retry, or the withheld files are gone.
   }
   return Error{ErrorCode::item_changed, "the link withholds other files now"};
 }
@@ -328,7 +328,7 @@ bool ends_with(const Grant& grant, const RevokeGrant& command, const Grant* revo
   }
   if (grant.kind == GrantKind::invitation && !grant.creators.empty() &&
       grant.creators.back() == command.grant) {
-    return true;  // No list shows it, so nobody would know that it still signs a browser in.
+    return true;  // Invitations are not listed, so nobody would notice that it is still valid.
   }
   if (revoked != nullptr && is_twin_of(grant, *revoked)) {
     return true;

@@ -19,77 +19,79 @@ namespace hearth::home {
 struct AccessCaller;
 struct AccessContext;
 
-inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);  ///< Also of a code.
+inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);  ///< Approval codes too.
 inline constexpr Millis login_idle_max = std::chrono::hours(180 * 24);
-/// The use of a grant is written to the log at most this often.
+/// A grant's time of last use is written to the log at most this often.
 inline constexpr Millis grant_use_period = std::chrono::hours(1);
 
 /// Returns how many grants of this kind an account may have.
 [[nodiscard]] std::size_t grants_max(GrantKind kind);
-/// The `expires_at_ms` that this lifetime gives to `grant`. Zero is unlimited.
+/// The `expires_at_ms` of `grant` for a lifetime counted from its creation. Zero is unlimited.
 [[nodiscard]] std::int64_t expiry_of(const Grant& grant, std::uint32_t lifetime_s);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
 [[nodiscard]] Error unknown_credential();
-/// What `check` tells the home's own process about a login that somebody has ended.
+/// The error that `CheckGrant` gives the home's own process for a revoked login.
 [[nodiscard]] Error revoked_login();
 [[nodiscard]] bool is_revocation(const Error& error);
-/// Errors: those of `check_new_name`.
+/// Sets the grant's name to the trimmed `name`. Errors: those of `check_new_name`.
 [[nodiscard]] Result<void> give_name(const std::string& name, Grant& grant);
-/// Returns `grant`, which may be null, if it holds now. Errors: see `AccessMachine::holding`.
+/// Returns `*grant` if it is not null and is valid now. Errors: see `AccessMachine::holding`.
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
 
-/// The file of a photo, a video or a cover may say where it was taken. Renditions have no metadata.
+/// Whether the stream may reveal where it was recorded, as the original of a photo, a video or a
+/// cover can. Renditions have no metadata.
 [[nodiscard]] bool may_tell_place(const StreamRequest& request, const Item& item);
-/// The `creators` of a grant that `creator` makes.
+/// Returns the `Grant::creators` of a grant made by `creator`: its ancestors, oldest first.
 [[nodiscard]] std::vector<GrantId> lineage_of(const Grant& creator);
-/// The items of those of `grants` that are live links, and that a list in the LAN leaves out.
+/// The items of the unexpired links in `grants` that are hidden from callers in the LAN.
 [[nodiscard]] std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants,
                                                            WallTime time);
 
-/// Whether `caller` may ask this at all. `asking` is their grant, or null if it is not stored. The
-/// commands about viewers have their own rule.
+/// Whether `caller` may send `question`. `asking` is the caller's grant, or null if that is not
+/// stored. The commands about a TV's viewers are checked in viewers.cpp instead.
 [[nodiscard]] bool may_ask(const AccessQuestion& question, const AccessCaller& caller,
                            const Grant* asking);
 
-/// Makes `approved` the login or app password that `request` waits for. Errors: `value_invalid`,
-/// `not_allowed`.
+/// Fills in `approved`, a new login or app password, from the pending `request`. Errors:
+/// `value_invalid`, `not_allowed`.
 [[nodiscard]] Result<void> answer_request(const Grant& request, std::uint32_t lifetime_s,
                                           Grant& approved);
 
 /// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
-/// Adds the fields that only answers have, and clears those that none has.
+/// Sets the fields of `grants` that exist only in replies, and clears those that are never sent.
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context);
 
-/// Puts those of `links` that `AccessContext::updated` changes.
+/// Returns a change that stores each link that `AccessContext::updated` modifies.
 [[nodiscard]] AccessChanged with_new_contents(const std::vector<Grant>& links,
                                               const AccessContext& context);
 [[nodiscard]] GivenFolders<ItemId> folders_given(const Grant& person);
-/// Each id must be a folder, or one that `person` has already, since it may come back. `person` is
-/// null if they are new. Error: `folder_unknown`.
+/// Checks that each id is a folder, or is one that `person` already has, since a missing folder may
+/// come back. `person` is null for a new person. Error: `folder_unknown`.
 [[nodiscard]] Result<void> check_folders(
     const std::vector<ItemId>& ids, const Grant* person,
     const std::function<Result<Item>(const ItemId&)>& find_item);
-/// The person whose name differs from `typed` only by accents and one typo. A limited one wins.
+/// Finds the person whose name differs from `typed` only by accents and one typo. If several match,
+/// it prefers one who is limited to some folders.
 [[nodiscard]] std::optional<Grant> similar_person(std::string_view typed,
                                                   const std::vector<Grant>& persons);
-/// Makes `screen` a TV of the household, beside `others`. Errors: `value_invalid`, `name_taken`.
+/// Makes `screen` a household TV. Errors: `value_invalid`, `name_taken` (by one of `others`).
 [[nodiscard]] Result<void> make_screen(const AddTv& command, const std::vector<Grant>& others,
                                        Grant& screen);
 /// Whether the question can add or remove a stored grant.
 [[nodiscard]] bool is_change(const AccessQuestion& question);
 [[nodiscard]] bool changes_persons(const AccessQuestion& question);
-/// The link with the name and the lifetime that the command gives it.
 [[nodiscard]] Result<Grant> amended(Grant link, const AmendLink& command);
-/// The link with all that its item has now. Error: `item_changed`.
+/// Returns `link` with all the files that its item has now approved. Error: `item_changed`.
 [[nodiscard]] Result<Grant> confirmed(Grant link, const ConfirmLink& command,
                                       const AccessContext& context);
-/// Returns what ends when `invitation` is redeemed: itself, and an earlier twin among `logins`.
+/// Returns the grants to remove when `invitation` is redeemed: the invitation itself and, if a
+/// person's login issued it, the LAN login that the same login obtained earlier.
 [[nodiscard]] std::vector<GrantId> replaced_by(const Grant& invitation,
                                                const std::vector<Grant>& logins);
-/// Whether `grant` ends with the grant that `command` revokes. `revoked` is that one, or null if
-/// it has ended before.
+/// Whether `command` also revokes `grant`. `revoked` is the grant that the command names, or null
+/// if that no longer exists.
 [[nodiscard]] bool ends_with(const Grant& grant, const RevokeGrant& command, const Grant* revoked);
 
 }  // namespace hearth::home

@@ -11,17 +11,17 @@ namespace hearth::home {
 
 /// A browser that shows a code and waits for a signed-in device to approve it.
 struct LoginRequest {
-  Grant grant;  ///< Of the kind `request`. Its secret lets the browser collect the login.
+  Grant grant;  ///< Has the kind `request`. Its secret lets the browser collect the login.
   std::string code;
   std::string source;
   Instant expires_at = {};
-  GrantId login = {};   ///< Zero until it is approved.
+  GrantId login = {};   ///< The approved login. Zero until then.
   bool is_app = false;  ///< A TV app shows the code, and gets an app password in place of a login.
 };
 
-/// LoginRequests holds the pending requests in memory only, because strangers make them. When a
-/// source or the table is full, the source with the most requests loses its oldest one. A stranger
-/// therefore displaces only its own requests, unless it has a thousand addresses.
+/// LoginRequests holds pending requests in memory only, because they are unauthenticated. When a
+/// source address or the table is full, the source with the most requests loses its oldest. An
+/// attacker therefore displaces only its own requests, unless it has a thousand addresses.
 class LoginRequests {
  public:
   static constexpr std::size_t per_source_max = 8;
@@ -31,7 +31,7 @@ class LoginRequests {
   void add(LoginRequest request);
   void remove(GrantId id);
 
-  /// These return null if there is none. The pointer is valid until the next change.
+  /// Both lookups return null if nothing matches. The pointer is valid until the next change.
   [[nodiscard]] LoginRequest* with_code(const std::string& code);
   [[nodiscard]] LoginRequest* with_id(const GrantId& id);
 

@@ -1,5 +1,4 @@
 #pragma once
-// Which grant a credential proves.
 
 #include "actors/access/access_machine.hpp"
 #include "actors/access/credentials.hpp"
@@ -7,11 +6,12 @@
 
 namespace hearth::home {
 
-/// A gateway serves the grants that it verifies with its own rights, so it gets no person's.
+/// Whether `caller` may verify `grant`. A gateway serves the grants that it verifies with its own
+/// rights, so it may not verify those of a person.
 [[nodiscard]] bool may_see(const AccessCaller& caller, const Grant& grant);
 
-/// ProofCheck finds the grant whose secret one question shows. Each `find` returns null if there is
-/// none. A grant that it returns may have expired.
+/// ProofCheck finds the grant that a presented credential belongs to. Each `find` returns null if
+/// there is none. The grant that it returns may have expired.
 struct ProofCheck {
   const GrantLog& log;
   const CredentialKey& key;
@@ -23,7 +23,7 @@ struct ProofCheck {
   [[nodiscard]] const Grant* find(const VerifyPassword& password) const;
   [[nodiscard]] const Grant* find(const VerifyItemId& id) const;
 
-  /// Whether `grant`, which may be null, is of this kind and holds for the caller at their place.
+  /// Whether `grant` is not null, has this kind, and is usable by the caller from its network.
   [[nodiscard]] bool fits(const Grant* grant, GrantKind kind) const;
 };
 

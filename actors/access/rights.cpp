@@ -6,10 +6,10 @@ namespace hearth::home {
 
 namespace {
 
-/// The schema lacks this number, so no record and no peer can claim it.
+/// The schema has no such value, so neither a stored record nor a peer can claim this kind.
 constexpr GrantKind local_token_kind{255};
 
-/// The stored format names the owner by leaving out both the account and the person.
+/// A stored grant belongs to the owner if it names neither an account nor a person.
 UserKind holder_of(const Grant& grant) {
   if (!grant.account.is_zero()) {
     return UserKind::guest;

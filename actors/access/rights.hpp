@@ -8,7 +8,7 @@
 namespace hearth::home {
 
 enum class UserKind : std::uint8_t {
-  stranger,  ///< Has shown nothing that opens the library.
+  stranger,  ///< Has presented no valid credential.
   link,      ///< Has the URL of a share link.
   screen,    ///< A TV of the household. It browses, plays and records progress.
   guest,     ///< A friend with an account of their own, with whom folders are shared.
@@ -17,7 +17,6 @@ enum class UserKind : std::uint8_t {
   local,     ///< The holder of the local token, who is the owner at the machine itself.
 };
 
-/// Rights is what a user may do. The default value allows nothing.
 struct Rights {
   UserKind kind = UserKind::stranger;
   bool is_app = false;  ///< An app password opens only the Subsonic API, and manages only links.
@@ -31,14 +30,14 @@ struct Rights {
   friend bool operator==(const Rights&, const Rights&) = default;
 };
 
-/// Returns the grant that stands for the local token. It is never stored or sent, and has no id.
+/// Returns the pseudo-grant of the local token's holder. It has no id and is never stored or sent.
 [[nodiscard]] Grant local_token();
 
 /// Returns the rights of whoever holds `grant`, which the caller has verified.
 [[nodiscard]] Rights rights_of(const Grant& grant);
 
 struct Item;
-/// A photo, or a video that belongs to no film or series. Its texts may tell where it was taken.
+/// Whether `item` is a photo, or a video of no film or series. Its texts may reveal a location.
 [[nodiscard]] bool is_own_recording(const Item& item);
 
 }  // namespace hearth::home

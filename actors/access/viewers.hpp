@@ -24,12 +24,12 @@ namespace hearth::home {
   return is_viewer(grant) ? grant.item : GrantId{};
 }
 
-// Each of these returns the viewers of the TV as they are afterwards. Errors: `not_allowed`,
+// The three functions below return the TV's viewers after the call. Errors: `not_allowed`,
 // `not_found`.
 
 [[nodiscard]] Result<std::vector<Grant>> list_viewers(const GrantId& tv, const AccessCaller& caller,
                                                       const GrantLog& log);
-/// `drafted` is a new grant of the caller's. Without it, the error is `value_invalid`.
+/// Stores `drafted`, a new grant, as the caller's consent. Error: `value_invalid` if it is empty.
 [[nodiscard]] Result<std::vector<Grant>> add_viewer(const GrantId& tv, const AccessCaller& caller,
                                                     std::optional<Grant> drafted, GrantLog& log,
                                                     AccessMachine::Appends& appends);
