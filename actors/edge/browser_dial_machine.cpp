@@ -61,8 +61,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Inst
   return out;
 }
 
-/// Super-peers report the short address to all directories. Where a server is of an earlier
-/// release, a directory knows it only for as long as the session lasts that told it.
+/// Keeps directory sessions open while needed. Super-peers report the short address to all
+/// directories, but with an older server, a directory knows it only while the home's session lasts.
 void BrowserDialMachine::keep_directories(Effects& out) {
   const bool is_relayed = !has_met_older_ && std::ranges::all_of(servers_, [](const auto& each) {
     return relays_names(each.second);
@@ -108,7 +108,7 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerDown& down, Insta
     if (takes_parked(server->second)) {
       out.commands.emplace_back(link::ParkingWish{down.node, {}});
     }
-    if (server->second.role == Role::super_peer) {  // One that drains still carries them.
+    if (server->second.role == Role::super_peer) {  // A draining one still relays browsers.
       out.commands.emplace_back(WindDownBrowsers{down.node});
     }
     servers_.erase(server);
@@ -132,8 +132,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const TimerFired& fired, In
   return out;
 }
 
-/// Directories also wake homes when the domain or the CAs have changed. Each of them does, so the
-/// home waits a moment and asks once.
+/// Directories also send `AccountChanging` when the domain or the CAs change. Every directory sends
+/// one, so the home waits a moment and asks once.
 BrowserDialMachine::Effects BrowserDialMachine::step(const AccountChanging& /*news*/,
                                                      Instant /*now*/) {
   Effects out;
@@ -144,7 +144,7 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const AccountChanging& /*ne
   return out;
 }
 
-/// A directory that is cut off must not undo a change that it has missed.
+/// A directory that is cut off from the majority must not revert a change that it has missed.
 bool BrowserDialMachine::may_be_outdated(const EdgeDescribed& described) const {
   const bool renames = !described.service.domain.empty() && described.service != service_;
   return described.is_unconfirmed && !service_.domain.empty() &&
@@ -212,7 +212,7 @@ void BrowserDialMachine::ask_again(bool has_edge, Effects& out) {
 
 // ---- browsers ----
 
-/// Only a browser with a credential is use, so that strangers cannot make a home park.
+/// Called only for a browser with a credential, so strangers cannot make a home park connections.
 void BrowserDialMachine::wish_parking(const PeerInfo& super_peer, Effects& out) const {
   const auto* listed = nodes_.find(super_peer.node);
   if (listed != nullptr && takes_parked(super_peer)) {

@@ -24,13 +24,13 @@ struct TakeName {
   bool is_on = false;
 };
 
-/// The browser of this pair has shown a valid credential.
+/// Reports that the browser on the relayed connection `pair` has presented a valid credential.
 struct Vouch {
   NodeId super_peer;
   std::uint64_t pair = 0;
 };
 
-/// Connect to `data`, prove `key` and name the order's pair. The browser's connection follows.
+/// Tells the node to connect to `data` with `key`, and to serve the browser of the pair in `order`.
 struct DialBrowser {
   NodeId super_peer;
   std::vector<seal::Endpoint> data;
@@ -38,16 +38,16 @@ struct DialBrowser {
   OrderBrowserDial order;
 };
 
-/// These browsers' connections are to end once their running answers have, so that the next
-/// requests take another way.
+/// Tells the node to close browsers' connections once their current responses are complete, so that
+/// their next requests take another route.
 struct WindDownBrowsers {
   NodeId super_peer;
-  std::uint64_t pair = 0;  ///< Zero: all that came through it.
+  std::uint64_t pair = 0;  ///< Zero: all connections through `super_peer`.
 };
 
-/// BrowserDialMachine is the actor "browsers" of a home. While it is enabled, it asks directories
-/// for the service's domain and takes the super-peers' orders to dial. It uses the sessions that
-/// the home machine keeps, and stores nothing.
+/// BrowserDialMachine, a home's actor "browsers", decides whether to accept a super-peer's command
+/// to dial out for a browser, and when to ask directories for the service's domain. It stores
+/// nothing, and relies on the sessions that `HomeMachine` keeps open.
 class BrowserDialMachine {
  public:
   using External = std::variant<EnableBrowsers, Vouch, TakeName, CertificateOrder>;
@@ -56,8 +56,8 @@ class BrowserDialMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "browsers";
 
-  /// The pause between questions doubles from the first to the second while there is no edge, and
-  /// is the third when there is one.
+  /// While the service has no edge, the polling interval doubles from `pause_first` up to
+  /// `pause_without_edge_max`. Once it has one, the interval is `pause_with_edge`.
   static constexpr Millis pause_first{1000};
   static constexpr Millis pause_without_edge_max{60'000};
   static constexpr Millis pause_with_edge{600'000};
@@ -90,17 +90,17 @@ class BrowserDialMachine {
   NodeId self_;
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
-  std::vector<CertificateOrder> untold_;  ///< Oldest first. Each goes with one question.
-  bool tells_order_ = false;              ///< The question under way has the first of them.
-  CertificatePolicy policy_;              ///< As the node was told last.
-  EdgeService service_;                   ///< The last one with a domain.
+  std::vector<CertificateOrder> untold_;  ///< Not yet reported, oldest first. One per request.
+  bool tells_order_ = false;              ///< The pending request carries `untold_.front()`.
+  CertificatePolicy policy_;              ///< The last policy passed to the node.
+  EdgeService service_;                   ///< The last answer that had a domain.
   bool is_enabled_ = false;
   bool takes_name_ = false;
-  bool has_met_older_ = false;  ///< The directory that it met last lacks `feature_names`.
+  bool has_met_older_ = false;  ///< The directory connected last lacks `feature_names`.
   bool is_asking_ = false;
-  bool is_answered_ = false;        ///< Since the owner last turned it on.
-  bool keeps_directories_ = false;  ///< As the link was told.
-  std::uint32_t last_timer_ = 0;    ///< Earlier timers are void.
+  bool is_answered_ = false;        ///< A directory has answered since the last enabling.
+  bool keeps_directories_ = false;  ///< The last `KeepDirectories` sent to the link.
+  std::uint32_t last_timer_ = 0;    ///< Earlier timers are ignored.
   std::size_t questions_ = 0;
   Millis pause_ = pause_first;
 };

@@ -9,7 +9,7 @@
 
 namespace hearth::edge {
 
-/// All that an edge reads of a TLS connection.
+/// The fields of a TLS ClientHello that an edge needs. It reads nothing else of a connection.
 struct ClientHello {
   std::string server_name;  ///< Lower case, without a final dot. Empty: the hello names none.
   bool is_acme = false;     ///< It offers the ALPN protocol acme-tls/1 (RFC 8737).
@@ -21,7 +21,7 @@ struct ClientHello {
 class ClientHelloReader {
  public:
   static constexpr std::size_t hello_bytes_max = 16U << 10U;
-  /// With the headers of the records.
+  /// The limit on all bytes received, including the headers of the TLS records.
   static constexpr std::size_t received_bytes_max = 20U << 10U;
 
   /// Takes at most `room()` bytes, and returns the hello once it is complete. Call it no more after
@@ -35,7 +35,7 @@ class ClientHelloReader {
  private:
   Bytes received_;
   std::size_t parsed_ = 0;  ///< Bytes of `received_` in complete records.
-  Bytes message_;           ///< The contents of those records.
+  Bytes message_;           ///< The payloads of the complete records, joined.
 };
 
 }  // namespace hearth::edge

@@ -9,7 +9,7 @@ namespace hearth::edge {
 
 namespace {
 
-/// A fatal alert, which needs no keys this early. Source: RFC 8446, 6.
+/// Returns a fatal TLS alert, which is unencrypted this early. Source: RFC 8446, 6.
 Bytes alert_for(Refusal why) {
   constexpr std::uint8_t access_denied = 49;
   constexpr std::uint8_t decode_error = 50;
@@ -74,8 +74,8 @@ EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& sour
   return out;
 }
 
-/// Old pending connections give way first, so a flood of silent ones keeps nobody out. A joined one
-/// gives way only if the edge is full and its source has clearly more than the newcomer's.
+/// Evicts old pending connections first, so that a flood of silent ones keeps nobody out. Evicts a
+/// spliced one only if the edge is full and that source has clearly more connections than `source`.
 bool EdgeEngineMachine::make_room(const std::string& source, std::size_t spare, EdgeEffects& out) {
   const auto own_pending = pending_.count_of(source);
   const bool is_source_full = all_.count_of(source) >= limits_.browsers_per_source;
@@ -95,7 +95,7 @@ bool EdgeEngineMachine::make_room(const std::string& source, std::size_t spare, 
   return true;
 }
 
-/// Call it for a connection that is no health check. Returns false if it is refused.
+/// Counts a connection other than a health check against the limit. Returns false if it is refused.
 bool EdgeEngineMachine::leave_spare_room(ConnectionId id, EdgeEffects& out) {
   browsers_.at(id).is_admitted = true;
   if (++admitted_ <= limits_.browsers) {
@@ -199,7 +199,7 @@ void EdgeEngineMachine::pass_to_site(ConnectionId id, std::uint16_t port, Instan
     return refuse(id, Refusal::too_many, out);
   }
   browser.pending->is_for_site = true;
-  browser.pending->gives_up_at = now;  // There is no second place to try.
+  browser.pending->gives_up_at = now;  // The local site has no fallback to try.
   set_deadline(id, now + limits_.first_attempt_deadline);
   const auto& received = browser.pending->reader.received();
   const bool is_check = std::string(received.begin(), received.end()).starts_with("GET /healthz");
@@ -279,7 +279,7 @@ void EdgeEngineMachine::on(const SuperPeerLost& lost, Instant now, EdgeEffects& 
   out.emplace_back(link::ParkingWish{lost.super_peer, {}});
   std::vector<ConnectionId> stranded;
   for (const auto& [id, browser] : browsers_) {
-    // What a super-peer has sent in full must still reach a slow browser.
+    // If the super-peer has finished sending, its data must still reach a slow browser.
     const bool has_finished = browser.upstream != 0 && browser.drained == browser.upstream;
     if (browser.super_peer == lost.super_peer && !has_finished) {
       stranded.push_back(id);
@@ -323,14 +323,14 @@ EdgeEffects EdgeEngineMachine::refused(std::uint64_t attempt, ErrorCode why, Ins
   const auto found = browser_by_attempt_.find(attempt);
   if (found != browser_by_attempt_.end()) {
     auto& browser = browsers_.at(found->second);
-    // A later refusal may come from a home that has attached again, and is still starting.
+    // Only a super-peer's first refusal counts: on a retry, the home may be back but starting.
     if (auto& route = browser.pending->route;
         route && std::ranges::count(route->tried, browser.super_peer) == 1) {
       route->was_turned_away = route->was_turned_away || !shows_an_absent_home(why);
       route->was_cut_off = why == ErrorCode::unreachable;
     }
   }
-  // Another super-peer may not have heard yet of a used-up quota or of a suspension.
+  // A used-up quota or a suspension is final, because another super-peer may not know of it yet.
   if (found == browser_by_attempt_.end() ||
       (why != ErrorCode::quota_exceeded && why != ErrorCode::account_suspended)) {
     return connected(attempt, std::nullopt, now);
@@ -376,7 +376,7 @@ EdgeEffects EdgeEngineMachine::broken(ConnectionId id, Instant /*now*/) {
     return out;
   }
   auto& browser = browsers_.at(owner);
-  const bool abort = browser.drained != id;  // What a finished side has sent must still arrive.
+  const bool abort = browser.drained != id;  // Data from a finished side must still arrive.
   if (id == owner) {
     close_upstream(browser, abort, out);
     forget(owner);

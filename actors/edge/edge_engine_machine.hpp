@@ -24,24 +24,25 @@
 
 namespace hearth::edge {
 
-/// A source is an IPv4 address or an IPv6 /64. A browser is pending until it is joined to its home.
+/// Limits of an edge. A source is an IPv4 address or an IPv6 /64. A browser is pending until it is
+/// spliced to its home.
 struct EdgeLimits {
   std::size_t browsers = 8192;
   std::size_t browsers_per_source = 640;
   std::size_t pending = 2048;
   std::size_t pending_per_source = 128;
   std::uint32_t hellos_per_source_burst = 1000;
-  Millis hello_interval{10};  ///< Between the hellos of one source, beyond its burst.
+  Millis hello_interval{10};  ///< The interval between a source's hellos after its burst.
   Millis hello_deadline{10'000};
   Millis accept_lag{10};                ///< See `RoutingLimit`.
-  Millis first_attempt_deadline{3000};  ///< For a super-peer to bring the home.
-  Millis later_attempt_deadline{8000};  ///< Longer, because the home's own line may be slow.
-  Millis route_deadline{20'000};        ///< From the hello until no further attempt begins.
-  Millis linger_deadline{30'000};       ///< From the home's end to the browser's.
-  std::size_t spare = 0;  ///< Pending ones beyond `browsers`, so that health checks get in.
+  Millis first_attempt_deadline{3000};  ///< For a super-peer to connect the home.
+  Millis later_attempt_deadline{8000};  ///< Longer, because the home's uplink may be slow.
+  Millis route_deadline{20'000};        ///< From the hello to the last attempt's start.
+  Millis linger_deadline{30'000};       ///< For the browser to close after the home has.
+  std::size_t spare = 0;  ///< Pending connections allowed beyond `browsers`, for health checks.
 };
 
-/// The loopback ports at which the edge's own web site listens. 0: it does not.
+/// The loopback ports of the edge's own web site. A port of 0 means that it does not listen.
 struct SitePorts {
   std::uint16_t plain = 0;    ///< For every connection that speaks HTTP.
   std::uint16_t tls = 0;      ///< For the domain itself and its `www`.
@@ -49,7 +50,6 @@ struct SitePorts {
   std::uint16_t acme = 0;     ///< For a CA that validates the domain itself.
 };
 
-/// Why the edge closed a browser's connection.
 enum class Refusal : std::uint8_t {
   not_tls,
   name_unknown,
@@ -64,7 +64,7 @@ inline constexpr std::array<std::string_view, 8> refusal_names{
     "not_tls",          "name_unknown",   "too_slow",     "too_many",
     "home_unreachable", "quota_exceeded", "proxy_header", "overloaded"};
 
-/// The source of a connection from a trusted proxy, whose PROXY header then names the real one.
+/// The placeholder source of a trusted proxy's connection, until its PROXY header names the client.
 inline constexpr std::string_view proxy_source = "proxy";
 
 /// Connect to one of `endpoints`, and report the outcome to `connected`.
@@ -78,7 +78,7 @@ struct OpenData {
   std::uint64_t attempt = 0;
   link::DataRequest request;
 };
-/// The outcome of this attempt is no longer wanted.
+/// Tells the driver to cancel a `Connect` or an `OpenData`.
 struct Abandon {
   std::uint64_t attempt = 0;
 };
@@ -87,17 +87,17 @@ using EdgeEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, 
                                 link::ParkingWish, SuperPeerTried, CallsCounted>;
 using EdgeEffects = std::vector<EdgeEffect>;
 
-/// EdgeEngineMachine decides what happens to the connections of an edge, without any system call.
-/// It reads a browser's ClientHello, asks for a route, opens a data connection to that super-peer,
-/// and has the two joined. If the super-peer does not bring the home, it tries the next one.
+/// EdgeEngineMachine decides what happens to an edge's connections. It reads a browser's
+/// ClientHello, asks for a route, opens a data connection to that super-peer, and has the two
+/// spliced. If the super-peer cannot connect the home, it tries the next one.
 ///
-/// The driver's contract is that of `relay::RelayEngineMachine`: each connection gets exactly one
-/// `Close`, unless the driver reports it `broken`. One thread.
+/// It stores nothing, and relies on a single-threaded driver for all I/O. As with
+/// `relay::RelayEngineMachine`, each connection gets exactly one `Close`, unless reported `broken`.
 class EdgeEngineMachine {
  public:
   EdgeEngineMachine(std::string domain, const EdgeLimits& limits, SitePorts site = {});
 
-  /// Connection ids grow, and the ones given to `connected` are from the same series.
+  /// Connection ids must increase. The ids passed to `connected` come from the same sequence.
   [[nodiscard]] EdgeEffects accepted(ConnectionId id, const std::string& source, Instant now);
   void waited(Millis time) { routing_.on_accepted(time); }
   /// `upstream` is empty if the attempt failed.
@@ -114,25 +114,25 @@ class EdgeEngineMachine {
 
   /// `connections` counts browsers, and `unproven` the pending ones among them.
   [[nodiscard]] relay::EngineCounts counts() const;
-  /// From a hello until its home is joined. Any thread.
+  /// The times from a ClientHello until the splice to the home. Any thread may read them.
   [[nodiscard]] const Durations& routed() const { return *routed_; }
 
  private:
-  /// What a browser needs only until it is joined.
+  /// The state that a browser's connection needs only until it is spliced.
   struct Pending {
     ClientHelloReader reader;
-    std::optional<RouteWanted> route;  ///< Once the hello is complete.
+    std::optional<RouteWanted> route;  ///< Set once the hello is complete.
     bool is_acme = false;
     Instant gives_up_at{};
-    std::uint64_t attempt = 0;  ///< Not 0 while the driver connects.
+    std::uint64_t attempt = 0;  ///< Nonzero while the driver is connecting.
     bool is_for_site = false;
-    Bytes proxy_header = {};  ///< So far, while the source is `proxy_source`.
+    Bytes proxy_header = {};  ///< The part of the PROXY header received so far.
   };
   struct Browser {
     std::string source;
     std::unique_ptr<Pending> pending;
-    NodeId super_peer = {};     ///< Of the attempt under way, or of the joined connection.
-    ConnectionId upstream = 0;  ///< To that super-peer.
+    NodeId super_peer = {};     ///< Used by the current attempt or the spliced connection.
+    ConnectionId upstream = 0;  ///< The connection to `super_peer`.
     ConnectionId drained = 0;   ///< The side that has finished sending.
     std::optional<Instant> deadline = {};
     bool is_admitted = false;  ///< It counts against `EdgeLimits::browsers`.
@@ -157,7 +157,7 @@ class EdgeEngineMachine {
   void close(ConnectionId id, bool abort, EdgeEffects& out);
   void forget(ConnectionId id);
   void set_deadline(ConnectionId id, std::optional<Instant> deadline);
-  /// The browser that `id` is, or that it is the upstream of. 0: none.
+  /// Maps the id of a browser's or an upstream connection to the browser's id, or to 0 if unknown.
   [[nodiscard]] ConnectionId browser_of(ConnectionId id) const;
 
   std::string domain_;
@@ -174,7 +174,7 @@ class EdgeEngineMachine {
   std::map<ConnectionId, Browser> browsers_;
   std::map<ConnectionId, ConnectionId> browser_by_upstream_;
   std::map<std::uint64_t, ConnectionId> browser_by_attempt_;
-  std::map<std::uint64_t, NodeId> trials_;  ///< By attempt.
+  std::map<std::uint64_t, NodeId> trials_;  ///< The super-peer of each probe, by attempt.
   std::unique_ptr<Durations> routed_ = std::make_unique<Durations>();
   SourceTable all_;
   SourceTable pending_;

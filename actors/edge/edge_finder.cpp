@@ -9,7 +9,7 @@
 namespace hearth::edge {
 
 EdgeFinder::Effects EdgeFinder::step(const PeerUp& up, Instant /*now*/) {
-  // An older directory ends the session of a client that asks.
+  // A directory without this feature would close the session of a client that sends the request.
   if (up.peer.role != Role::directory || (up.peer.features & link::feature_films) == 0) {
     return {};
   }

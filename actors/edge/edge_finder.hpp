@@ -8,8 +8,9 @@
 
 namespace hearth::edge {
 
-/// EdgeFinder is the actor "edges" of a home or a gateway. It asks each new directory where the
-/// service's edges are, so that the node can still reach the servers when only port 443 is open.
+/// EdgeFinder, the actor "edges" of a home or gateway, asks each newly connected directory for the
+/// edges' address, so that the node can reach the servers when only port 443 is open. It stores
+/// nothing, and relies on other actors to connect to directories.
 class EdgeFinder {
  public:
   using External = std::monostate;
@@ -17,7 +18,7 @@ class EdgeFinder {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edges";
 
-  /// While the service has no edge, the pause between questions doubles from one to the other.
+  /// While the service has no edge, the retry interval doubles from `pause_first` to `pause_max`.
   static constexpr Millis pause_first{2000};
   static constexpr Millis pause_max{3'600'000};
 
@@ -37,8 +38,8 @@ class EdgeFinder {
   [[nodiscard]] Effects ask();
 
   NodeId self_;
-  NodeId directory_;             ///< The one that connected last. Zero if it is gone.
-  std::uint32_t questions_ = 0;  ///< Numbers the questions and their timers.
+  NodeId directory_;             ///< The directory that connected last. Zero if it is gone.
+  std::uint32_t questions_ = 0;  ///< Counts requests. Used as token and as timer id.
   Millis pause_ = pause_first;
 };
 

@@ -8,16 +8,16 @@ namespace hearth::edge {
 
 namespace {
 
-/// Those of TCP, of the handshake and of the order.
+/// One round trip each for TCP, the handshake and the command.
 constexpr int round_trips_of_a_trial = 3;
-/// Halves the peak of the calls in 17 s.
+/// The decay of the peak connection rate. It gives a half-life of 17 s.
 constexpr double calls_kept_per_tick = 0.99;
 
 constexpr std::size_t percent_of(std::size_t misses) {
   return 100 * misses / EdgeFitness::requests_judged;
 }
 
-/// Whether work has only just returned to a server that was late. One miss then suffices.
+/// Whether `server` has only just stopped counting as late. One miss then makes it late again.
 bool has_returned(const Lateness& lateness, const NodeId& server, Instant now) {
   return !lateness.is_late(server, now) && lateness.is_late(server, now - Lateness::late_for);
 }
@@ -41,13 +41,13 @@ void EdgeFitness::awaited(const NodeId& server, Millis so_far, Instant now) {
 void EdgeFitness::note(const NodeId& server, bool is_missed, Instant now) {
   auto& judged = servers_.at(server);
   if (is_missed && judged.misses.none()) {
-    doubt_all();  // The fault may be this edge's.
+    doubt_all();  // This edge may be at fault, so poll all servers more often.
   }
   judged.shares_doubt = false;
   judged.noted_at = now;
   judged.misses <<= 1U;
   judged.misses[0] = is_missed;
-  // `Lateness` finds a steady delay. This finds one that comes and goes, as on a lossy line.
+  // `Lateness` detects a steady delay. The code below detects an intermittent one, as from loss.
   int clean_majority = 0;
   for (const auto& [id, each] : servers_) {
     if (each.role != Role::none) {
@@ -92,12 +92,12 @@ std::vector<NodeId> EdgeFitness::tick(Instant now) {
   }
   const bool is_slow = trouble() == Trouble::late;
   const bool is_out = is_slow && is_withdrawn(now);
-  // A slow edge takes one trial at a time, or they would overwhelm it.
+  // A slow edge runs one probe at a time, because more would overload it.
   bool is_busy = std::ranges::any_of(servers_, [](auto& each) { return each.second.is_on_trial; });
   std::vector<NodeId> due;
   for (auto& [id, server] : servers_) {
     server.shares_doubt = server.shares_doubt || has_returned(lateness_, id, now);
-    // Trials stand in for the browsers that no longer come. A slow machine looks well without any.
+    // A slow machine looks healthy without load, so probes replace the browsers that have left.
     const bool lacks_browsers = server.role == Role::super_peer && (is_out || is_late(id, now));
     if ((server.is_suspected || lacks_browsers) && server.role != Role::none &&
         !server.is_on_trial && now >= server.trial_at && !(is_slow && is_busy)) {
@@ -116,11 +116,11 @@ void EdgeFitness::tried(const NodeId& server, bool has_worked, Instant now) {
   }
   auto& judged = found->second;
   if (!has_worked && !judged.has_failed) {
-    suspect_all(judged.role);  // The fault may be this edge's.
+    suspect_all(judged.role);  // This edge may be at fault, so probe the role's other servers.
   }
   judged.is_on_trial = false;
   judged.is_suspected = judged.has_failed = !has_worked;
-  // A prompt one would only water down the padded introductions.
+  // Only slow probes are recorded. Fast ones would dilute the samples from padded introductions.
   const auto took = std::chrono::ceil<Millis>(now - (judged.trial_at - trial_time));
   if (has_worked && lateness_.is_delayed(server, took, round_trips_of_a_trial)) {
     note(server, true, now);
@@ -132,7 +132,7 @@ void EdgeFitness::compare(const TroublesListed& listed, const NodeId& self, Inst
     if (each.edge == self && each.is_outdone && is_fault(trouble())) {
       withdraw(now);
     }
-    // An edge without browsers has not noticed yet whether it shares the fault.
+    // Another edge reports a new fault. Check for it here, since an idle edge would not notice it.
     if (!each.is_lasting && each.trouble == Trouble::no_directory) {
       suspect_all(Role::directory);
     } else if (!each.is_lasting && each.trouble == Trouble::few_super_peers) {
@@ -171,7 +171,7 @@ std::size_t EdgeFitness::missed_at(Role role, std::size_t rank) const {
   return percent_of(rank < misses.size() ? misses[rank] : requests_judged);
 }
 
-/// Any directory can name a home's super-peers, but those may be any, so the median one counts.
+/// One good directory suffices, but a home may be at any super-peer, so the median one counts.
 std::uint8_t EdgeFitness::missed_percent() const {
   const auto lookups = std::min<std::size_t>(missed_at(Role::directory, 0),
                                              knows_routes ? missed_without_directories : 100);

@@ -9,55 +9,55 @@
 
 namespace hearth::edge {
 
-/// EdgeFitness judges an edge and its servers by one thing: whether the edge's own requests work in
-/// time. Those are its introductions, and trials that take a browser's steps without any home.
+/// EdgeFitness decides whether an edge and its servers are healthy, by whether the edge's own
+/// requests succeed in time. These are its periodic `IntroduceEdge` requests (introductions), and
+/// probes (trials) that take a browser's steps without any home.
 ///
-/// A browser's failure proves nothing, because its home may be off, or its name made up. It only
-/// starts a trial. Failed trials are repeated, so an edge returns although no browser comes. Call
-/// `tick` four times a second. It is pure.
+/// A browser's failure only starts a trial, because its home may be off or its name made up. Failed
+/// trials are repeated, so an edge recovers without browsers. Call `tick` four times a second.
 class EdgeFitness {
  public:
-  /// How long a trial may take, and the least time between the starts of two at one server.
+  /// The timeout of a probe, and the minimum interval between two probes of one server.
   static constexpr Millis trial_time{2000};
-  /// The edge stays out for this long after it was last found worse than others.
+  /// The edge stays out of DNS for this long after it was last found worse than other edges.
   static constexpr Millis withdrawn_for{10'000};
-  /// A server is judged by its last requests, and is poor once so many of them were missed.
+  /// A server is faulty if `misses_of_a_fault` of its last `requests_judged` requests were late.
   static constexpr std::size_t requests_judged = 16;
   static constexpr std::size_t misses_of_a_fault = 6;
-  /// A server in doubt is asked this often, so that its last requests span only some seconds.
+  /// The polling interval for a suspect server, so that its last requests span only a few seconds.
   static constexpr Millis pause_in_doubt{500};
-  /// A slow edge looks well without its browsers, so it stands by its report for this long. The
-  /// time doubles when it is late again soon after its return.
+  /// A slow edge looks healthy once its browsers have left, so it keeps reporting its miss rate for
+  /// `hold_first`. The time doubles, up to `hold_most`, if it is slow again soon after returning.
   static constexpr Millis hold_first{60'000};
   static constexpr Millis hold_most{960'000};
 
-  /// Call it when a server has accepted an introduction, or has let one time out.
+  /// Records how long `server` took to accept an `IntroduceEdge`, or to let it time out.
   void timed(const NodeId& server, Role role, Millis took, Instant now);
-  /// An introduction is still unanswered. A long wait stands for the requests that it holds up.
+  /// Reports a pending `IntroduceEdge`. A long wait counts as a miss for each request it delays.
   void awaited(const NodeId& server, Millis so_far, Instant now);
-  /// Its misses are kept, because a bad line also ends sessions.
+  /// Marks `server` as disconnected. Its misses are kept, because a bad network also ends sessions.
   void lose(const NodeId& server);
   void suspect(const NodeId& server);
-  /// Returns the servers to try now. `tried` takes each outcome.
+  /// Returns the servers to probe now. Report each outcome with `tried`.
   [[nodiscard]] std::vector<NodeId> tick(Instant now);
   void tried(const NodeId& server, bool has_worked, Instant now);
   void count_calls(double per_s) { calls_per_s_ = std::max(calls_per_s_, per_s); }
   void compare(const TroublesListed& listed, const NodeId& self, Instant now);
 
-  /// The share of requests that are missed at the worst step of a browser's way.
+  /// The percentage of late or failed requests at the worse step: looking up a home, or joining it.
   [[nodiscard]] std::uint8_t missed_percent() const;
-  /// Names that step for the operator, if the share is a fault.
+  /// Classifies the edge's problem for the operator, if `missed_percent` amounts to a fault.
   [[nodiscard]] Trouble trouble() const;
-  /// The recent peak, because misses outlast the load that caused them.
+  /// The recent peak of connections per second, because misses outlast the load that caused them.
   [[nodiscard]] std::uint32_t calls_per_s() const {
     return static_cast<std::uint32_t>(calls_per_s_);
   }
   [[nodiscard]] bool is_withdrawn(Instant now) const { return now < withdrawn_until_; }
-  /// Whether it has left DNS so lately that browsers may still keep a connection to it.
+  /// Whether the edge left DNS so recently that browsers may still have connections to it.
   [[nodiscard]] bool has_just_withdrawn(Instant now) const {
     return is_withdrawn(now) && now < withdrawn_since_ + 2 * withdrawn_for;
   }
-  /// Whether the server should be asked more often, to find out.
+  /// Whether `server` should be polled more often, to find out if it is faulty.
   [[nodiscard]] bool is_in_doubt(const NodeId& server) const;
   [[nodiscard]] bool is_late(const NodeId& server, Instant now) const {
     return lateness_.is_late(server, now);
@@ -66,17 +66,17 @@ class EdgeFitness {
 
   std::size_t super_peers_listed = 0;
   bool is_crowded = false;
-  bool knows_routes = false;  ///< It can serve some homes without a directory.
+  bool knows_routes = false;  ///< It has cached routes, which work without a directory.
 
  private:
   struct Server {
-    Role role = Role::none;  ///< None while it is lost.
+    Role role = Role::none;  ///< `none` while it is disconnected.
     std::bitset<requests_judged> misses;
     Instant noted_at{};
-    bool shares_doubt = false;  ///< Until its next answer.
+    bool shares_doubt = false;  ///< Polled more often until its next answer.
     bool is_suspected = false;
     bool is_on_trial = false;
-    bool has_failed = false;  ///< Its last trial.
+    bool has_failed = false;  ///< Its last probe failed.
     Instant trial_at{};
   };
 
@@ -85,7 +85,7 @@ class EdgeFitness {
   void suspect_all(Role role);
   void withdraw(Instant now);
   [[nodiscard]] std::size_t working(Role role) const;
-  /// The percentage that the `rank`-th best server of `role` misses, counted from 0.
+  /// The miss percentage of the `rank`-th best server of `role`, where rank 0 is the best.
   [[nodiscard]] std::size_t missed_at(Role role, std::size_t rank) const;
 
   std::map<NodeId, Server> servers_;

@@ -15,12 +15,12 @@ namespace {
 constexpr Timer edge_tick{1, Millis{250}};
 constexpr Millis lookup_budget{1500};
 constexpr Millis introduction_pause{2000};
-/// A very slow edge must still hear that others do better.
+/// The timeout of an introduction. It is long, so that a very slow edge still learns it is slow.
 constexpr Millis verdict_budget{20'000};
 constexpr Millis domain_pause{1000};
-/// For this long, a super-peer that failed to bring a home is that home's last choice.
+/// For this long, a super-peer that failed to connect a home is the last choice for that home.
 constexpr Millis failure_memory{30'000};
-/// For this long, a late super-peer is told that the edge leaves, so that kept connections move.
+/// For this long, a late super-peer is told that the edge drains, so persistent connections move.
 constexpr Millis leave_late_for{12'000};
 
 bool has(const std::vector<NodeId>& nodes, const NodeId& node) {
@@ -76,7 +76,7 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
     fitness_.count_calls(calls->per_s);
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
-    // Every server must have it before the former signer leaves the node list.
+    // Every server must get the new permit before the old one's signer leaves the node list.
     for (auto& [id, server] : servers_) {
       server.introduce_at = server.introduction == 0 ? Instant{} : server.introduce_at;
     }
@@ -113,7 +113,7 @@ EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
   Effects out;
   const auto* listed = config_.nodes.find(up.peer.node);
   if (listed != nullptr && (up.peer.features & link::feature_edge) != 0) {
-    // The first directory or super-peer may have restarted, and its homes are not back yet.
+    // The only connected server of a role may have just restarted, and its homes are not back yet.
     const auto has_its_role = [&up](const auto& each) {
       return each.first != up.peer.node && each.second.info.role == up.peer.role;
     };
@@ -151,8 +151,8 @@ Header EdgeMachine::header_to(const PeerInfo& server) const {
   return header;
 }
 
-/// A server that has refused is asked again, because it may not have the newest node list yet. A
-/// super-peer is asked again in any case, and answers `stopping` while it drains.
+/// Sends `IntroduceEdge` where due. A server that refused is retried, as its node list may be old.
+/// A super-peer is always polled, and answers `stopping` while it drains.
 void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
     const bool compares = (server.info.features & link::feature_troubles) != 0;
@@ -167,7 +167,7 @@ void EdgeMachine::introduce(Instant now, Effects& out) {
       server.introduce_at = now;
       const bool is_late = fitness_.is_late(id, now);
       server.timely_at = is_late ? server.timely_at : now;
-      // Kept connections move away from a late super-peer, and from an edge that has left DNS.
+      // Persistent connections should leave a late super-peer, and an edge that has left DNS.
       const bool leaves = is_leaving_ || fitness_.has_just_withdrawn(now) ||
                           (is_late && now - server.timely_at < leave_late_for);
       const bool is_padded = server.info.role == Role::super_peer &&
@@ -205,8 +205,8 @@ EdgeMachine::Effects EdgeMachine::step(const Answered& answer, Instant now) {
   return out;
 }
 
-/// DNS leads phones here whatever this edge's own permit says. Older directories would answer with
-/// the first domain in alphabetical order, so they are not asked.
+/// Asks for the agreed domain, because DNS sends its traffic here whatever the edge's permit says.
+/// Older directories are not asked: they would answer with the alphabetically first domain.
 void EdgeMachine::ask_for_domain(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
     const bool knows = server.is_ready && server.info.role == Role::directory &&
@@ -255,7 +255,7 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
       server.is_draining = is(ErrorCode::stopping) || (server.is_draining && !answer.answer);
       server.is_ready = answer.answer.ok() || (server.is_ready && !server.is_refused);
       if (server.is_ready) {
-        // A server whose disk is behind refuses at once.
+        // A server whose disk lags refuses at once, which must count as a slow answer.
         fitness_.timed(id, server.info.role,
                        is(ErrorCode::overloaded) ? patience : std::chrono::ceil<Millis>(took), now);
       } else {
@@ -271,7 +271,7 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
   serve_waiting(std::nullopt, now, out);
 }
 
-/// Both kinds of trial ask for the edge itself, which is no home.
+/// Probes directories and super-peers by asking for the edge's own id, which no home has.
 void EdgeMachine::run_trials(Instant now, Effects& out) {
   for (const auto& id : fitness_.tick(now)) {
     const auto& server = servers_.at(id);
@@ -357,7 +357,7 @@ bool EdgeMachine::serve(const RouteWanted& wanted, Instant now, Effects& out) {
   if (held_.hold(wanted, *route, now)) {
     return true;
   }
-  // A super-peer that was not tried may be about to connect.
+  // Keep waiting while the route has an untried super-peer, whose session may be about to start.
   if (std::any_of(route->super_peers.begin(), route->super_peers.end(),
                   [&wanted](const NodeId& id) { return !has(wanted.tried, id); })) {
     return false;
@@ -396,7 +396,7 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
       best = server;
     }
   }
-  // One late packet makes a home decline. Asking once more beats a server that is known to be poor.
+  // One late packet can make a home decline, so a retry is better than a server known to be slow.
   const auto first = wanted.was_cut_off && wanted.tried.size() == 1
                          ? servers_.find(wanted.tried.front())
                          : servers_.end();
@@ -468,7 +468,7 @@ void EdgeMachine::take_location(const Lookup& lookup, const Answered& answer, In
     fitness_.knows_routes = true;
     return serve_waiting(lookup.label, now, out);
   }
-  // A directory that is cut off from the super-peers knows no home, so the next one gets a turn.
+  // A directory that is cut off from the super-peers knows no homes, so prefer another next time.
   if (const auto directory = servers_.find(lookup.directory); directory != servers_.end()) {
     directory->second.failed_at = now;
   }

@@ -18,7 +18,7 @@
 
 namespace hearth::edge {
 
-/// A region's servers, as far as this edge can tell.
+/// The numbers of a region's servers in each state, as this edge sees them.
 struct RegionStatus {
   std::size_t listed = 0;
   std::size_t reached = 0;
@@ -27,18 +27,18 @@ struct RegionStatus {
   friend bool operator==(const RegionStatus&, const RegionStatus&) = default;
 };
 
-/// How many servers have accepted the edge's permit in their present session.
+/// The edge's state. The first two fields count the connected servers that accepted its permit.
 struct EdgeStatus {
   std::size_t directories = 0;
   std::size_t super_peers = 0;
   bool is_refused = false;  ///< A server has refused the permit, and none has accepted it.
   std::map<std::string, RegionStatus> regions = {};
-  EdgeService service = {};  ///< What the directories have agreed on. No domain: not known.
+  EdgeService service = {};  ///< As agreed by the directories. An empty domain means unknown.
   Trouble trouble = Trouble::none;
-  bool is_withdrawn = false;  ///< It has a fault, and other edges do better.
+  bool is_withdrawn = false;  ///< The edge has left DNS, because other edges do better.
   std::size_t servers_late = 0;
 
-  /// Why DNS should not give this edge to the phones of `region`. Empty if it should.
+  /// Returns why DNS should not send clients in `region` to this edge, or "" if it should.
   [[nodiscard]] std::string_view objection(const std::optional<std::string>& region) const;
   friend bool operator==(const EdgeStatus&, const EdgeStatus&) = default;
 };
@@ -48,7 +48,7 @@ struct NewPermit {
   Bytes permit;
 };
 
-/// The edge drains. Super-peers hear of it with each introduction, and pass it on to the homes.
+/// Reports that the edge is draining. It tells the super-peers, which tell the homes.
 struct EdgeLeaving {};
 
 /// Whether the edge is near its limit on connections.
@@ -56,9 +56,9 @@ struct EdgeCrowded {
   bool is_crowded = false;
 };
 
-/// EdgeMachine is the actor "edge". It keeps a session with every directory and super-peer, shows
-/// them its permit, and tells the engine through which super-peer a home can be reached. It stores
-/// nothing.
+/// EdgeMachine, the actor "edge", decides through which super-peer the engine reaches a home. It
+/// stores nothing, and caches routes in memory. It relies on a session with every directory and
+/// super-peer, in which it presents the edge's permit.
 class EdgeMachine {
  public:
   using External = std::variant<RouteWanted, NewPermit, NameWanted, EdgeLeaving, EdgeCrowded,
@@ -67,9 +67,9 @@ class EdgeMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edge";
 
-  /// An older route is still used, and looked up again meanwhile.
+  /// A route that is older than this is still used, but is refreshed in the background.
   static constexpr Millis route_fresh{10'000};
-  /// A label is looked up at most this often.
+  /// The minimum interval between two lookups of one home's DNS label.
   static constexpr Millis lookup_pause{1000};
   /// How long a browser waits for a directory's answer or for a session with a super-peer.
   static constexpr Millis patience{4000};
@@ -93,7 +93,7 @@ class EdgeMachine {
   [[nodiscard]] Effects step(const PeerDown& down, Instant now);
   [[nodiscard]] Effects step(const TimerFired& fired, Instant now);
   [[nodiscard]] Effects step(const NodesListed& listed, Instant now);
-  /// No role may send it anything.
+  /// No node may send requests to this actor.
   [[nodiscard]] static Effects step(const Delivered& /*message*/, Instant /*now*/) { return {}; }
 
  private:
@@ -102,12 +102,12 @@ class EdgeMachine {
     bool is_ready = false;  ///< It has accepted the permit.
     bool is_refused = false;
     bool is_draining = false;
-    std::uint64_t introduction = 0;     ///< The token of the one under way.
-    Instant introduce_at{};             ///< When that one left, or the last one ended.
-    Instant timely_at{};                ///< When it was last not late.
-    std::uint64_t domain_question = 0;  ///< Of a directory: the token of the one under way.
+    std::uint64_t introduction = 0;     ///< The token of the pending `IntroduceEdge`, or 0.
+    Instant introduce_at{};             ///< When the last `IntroduceEdge` was sent or answered.
+    Instant timely_at{};                ///< The last time that the server was not late.
+    std::uint64_t domain_question = 0;  ///< The token of the pending `DescribeEdge`, or 0.
     Instant ask_domain_at{};
-    Instant failed_at{};  ///< Of a directory: when it last gave no answer, or knew no home.
+    Instant failed_at{};  ///< When this directory last failed to answer or to find a home.
     std::vector<seal::Endpoint> data = {};
     std::string region = {};
   };
@@ -122,7 +122,7 @@ class EdgeMachine {
 
   void introduce(Instant now, Effects& out);
   void ask_for_domain(Instant now, Effects& out);
-  /// Returns false if `answer` is to another question.
+  /// Returns false if `answer` is not the reply to a `DescribeEdge`.
   [[nodiscard]] bool take_domain(const Answered& answer, Effects& out);
   void take_introduction(const Answered& answer, Instant now, Effects& out);
   void take_location(const Lookup& lookup, const Answered& answer, Instant now, Effects& out);
@@ -154,7 +154,7 @@ class EdgeMachine {
   EdgeStatus shown_;
   EdgeService agreed_;
   bool is_leaving_ = false;
-  bool is_confirmed_ = false;  ///< By a directory that heard a majority.
+  bool is_confirmed_ = false;  ///< `agreed_` came from a directory in touch with a majority.
 };
 
 }  // namespace hearth::edge

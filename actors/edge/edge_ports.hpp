@@ -1,6 +1,6 @@
 #pragma once
-// What the edge machine, which finds homes, and the engine, which owns the connections, say to each
-// other. Neither waits for the other.
+// The messages between `EdgeMachine`, which finds homes, and `EdgeEngineMachine`, which owns the
+// connections. Neither blocks on the other.
 
 #include "actors/relay/relay_ports.hpp"
 #include "messages/edge/home_name.hpp"
@@ -15,13 +15,13 @@ namespace hearth::edge {
 
 using relay::ConnectionId;
 
-/// A browser needs a way to its home. The answer is one `RouteFound` or `NoRoute`.
+/// Requests a route from a browser to its home. The answer is one `RouteFound` or `NoRoute`.
 struct RouteWanted {
   ConnectionId browser = 0;
   HomeLabel label;
   std::vector<NodeId> tried = {};  ///< The super-peers that have failed this browser, in order.
-  bool was_turned_away = false;    ///< One of them gave a reason that waiting does not cure.
-  bool was_cut_off = false;        ///< The last one lost a connection, as when a home declines.
+  bool was_turned_away = false;    ///< A super-peer refused for a reason that waiting cannot fix.
+  bool was_cut_off = false;  ///< The last attempt lost its connection, as if the home declined.
 };
 
 struct RouteFound {
@@ -30,24 +30,24 @@ struct RouteFound {
   NodeId super_peer;
   std::vector<seal::Endpoint> data;
   seal::DataKey key;
-  bool may_park = false;  ///< The super-peer takes parked connections, and does not drain.
+  bool may_park = false;  ///< The super-peer accepts parked connections, and is not draining.
 };
 
 struct NoRoute {
   ConnectionId browser = 0;
 };
 
-/// The link to this super-peer is lost. If it fell silent, nothing else would end its connections.
+/// The session with this super-peer has ended. If it hangs, only this closes its data connections.
 struct SuperPeerLost {
   NodeId super_peer;
 };
 
-/// The directories have agreed on this domain. The edge serves it beside that of its own permit.
+/// The directories have agreed on this domain. The edge serves it as well as its permit's domain.
 struct ServeDomain {
   std::string domain;
 };
 
-/// Open a data connection for a home that does not exist. The answer is one `SuperPeerTried`.
+/// Probes a super-peer by opening a stream to a nonexistent home. `SuperPeerTried` answers it.
 struct TrySuperPeer {
   RouteFound route;
   Millis budget{0};
@@ -58,7 +58,7 @@ struct SuperPeerTried {
   bool has_worked = false;
 };
 
-/// How many connections the edge has lately accepted in a second, refused ones included.
+/// The recent rate of incoming connections, including those that the edge then refused.
 struct CallsCounted {
   double per_s = 0;
 };

@@ -11,25 +11,25 @@
 
 namespace hearth::edge {
 
-/// HeldBrowsers are those whose home was there a moment ago and is probably on its way back, after
-/// a restart or because its router forgot its connections. Each tries the home's super-peers again
-/// after a pause. `EdgeLimits::route_deadline` bounds the whole wait. It is pure.
+/// HeldBrowsers queues the browsers whose home was online a moment ago and is probably
+/// reconnecting, after a restart or a lost NAT mapping. Each browser retries the home's super-peers
+/// after a pause. `EdgeLimits::route_deadline` bounds the whole wait.
 class HeldBrowsers {
  public:
-  /// A home is expected for so long after a directory last knew of it.
+  /// A home is expected to reconnect for this long after a directory last knew of it.
   static constexpr Millis expected_for{3000};
-  /// After the servers' restart, no directory knows which homes there are. Homes dial at least
-  /// every 5 s.
+  /// After the servers restart, no directory knows any home, so every home is expected for this
+  /// long. Homes redial at least every 5 s.
   static constexpr Millis all_expected_for{7000};
   static constexpr Millis pause{500};
-  /// Every try costs a super-peer a handshake.
+  /// The queue is bounded, because every retry costs a super-peer a handshake.
   static constexpr std::size_t held_max = 512;
   static constexpr std::size_t held_per_home_max = 64;
 
   /// Call it when the servers may have just started.
   void expect_all(Instant now) { all_expected_until_ = now + all_expected_for; }
 
-  /// Call it when no connected super-peer of `route` is left to try. Returns whether it is held.
+  /// Call it when no connected super-peer of `route` is left. Returns true if it queued `wanted`.
   [[nodiscard]] bool hold(const RouteWanted& wanted, const Route& route, Instant now) {
     const bool is_missing = !wanted.tried.empty() || route.super_peers.empty();
     const bool is_expected =
@@ -41,7 +41,7 @@ class HeldBrowsers {
     return true;
   }
 
-  /// Returns those whose pause is over, each with no super-peer marked as tried.
+  /// Removes and returns the requests that are due for a retry, each with `tried` cleared.
   [[nodiscard]] std::vector<RouteWanted> take_due(Instant now) {
     std::vector<RouteWanted> due;
     for (; !held_.empty() && held_.front().until <= now; held_.pop_front()) {

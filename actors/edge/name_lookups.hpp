@@ -18,11 +18,11 @@ struct NameWanted {
 
 struct NameFound {
   std::uint64_t visitor = 0;
-  std::optional<NodeId> home = {};  ///< None for a name that is off, and for one that nobody has.
+  std::optional<NodeId> home = {};  ///< Empty if the name is unknown or its use is turned off.
 };
 
-/// NameLookups gathers the directories' answers about names. All of them are asked, because only
-/// those that have a session with the home know that it takes its account's name. Pure.
+/// NameLookups gathers the directories' answers to lookups of DOMAIN/NAME. All directories are
+/// asked, because only one that has a session with the home knows that it uses its account's name.
 class NameLookups {
  public:
   static constexpr std::size_t questions_max = 512;
@@ -34,7 +34,7 @@ class NameLookups {
     ++unanswered_[visitor];
   }
 
-  /// Returns the outcome at the first home, or after the last answer. Precondition: `has(token)`.
+  /// Returns a result for the first answer with a home, or else the last. Requires `has(token)`.
   [[nodiscard]] std::optional<NameFound> answered(std::uint64_t token,
                                                   const std::optional<NodeId>& home) {
     const auto visitor = visitors_.extract(token).mapped();
@@ -47,7 +47,7 @@ class NameLookups {
   }
 
  private:
-  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< By the token of a question.
+  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< By request token.
   std::map<std::uint64_t, std::size_t> unanswered_;  ///< By visitor.
 };
 

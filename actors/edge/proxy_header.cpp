@@ -27,7 +27,7 @@ bool is_port_text(std::string_view text) {
   return error == std::errc() && end == last;
 }
 
-/// `AddressRange` alone would also take ranges, brackets and spaces.
+/// Checks the characters first, as `AddressRange::parse` also accepts ranges, brackets and spaces.
 std::optional<AddressRange> proxied_address(std::string_view text, bool is_ipv6) {
   const auto* characters = is_ipv6 ? "0123456789abcdefABCDEF:." : "0123456789.";
   const bool is_plain = text.find_first_not_of(characters) == std::string_view::npos;
@@ -72,8 +72,8 @@ std::optional<AddressRange> binary_address(BytesView address) {
   return AddressRange::parse(text);
 }
 
-/// The signature, a command, a transport and a length. Then come both addresses, both ports, and
-/// extensions, which are skipped.
+/// A version 2 header has a signature, a command, a transport and a length. Then come both
+/// addresses, both ports, and extensions, which are skipped.
 ParsedHeader parse_proxy_v2(BytesView bytes) {
   constexpr std::size_t fixed_bytes = 16;
   constexpr std::uint8_t command_local = 0x20;

@@ -15,7 +15,7 @@ namespace hearth::edge {
 inline constexpr std::size_t proxy_header_bytes_max = 4096;
 
 struct ProxyHeader {
-  std::size_t size = 0;  ///< In bytes. What follows is the client's.
+  std::size_t size = 0;  ///< The header's length in bytes. The client's data follows it.
   /// Nothing for the proxy's own connection, such as a health check, and for a client without an IP
   /// address.
   std::optional<AddressRange> client;

@@ -13,7 +13,7 @@ namespace hearth::edge {
 /// RateLimit is a token bucket for each source. A source whose bucket is full takes no memory.
 class RateLimit {
  public:
-  /// While so many buckets are in use, further sources are not limited.
+  /// While this many buckets are in use, further sources are not limited.
   static constexpr std::size_t sources_max = 65'536;
 
   /// A source may take `burst` tokens at once, and one more for each `interval`.

@@ -13,26 +13,25 @@
 namespace hearth::edge {
 
 struct Route {
-  NodeId home = {};  ///< Zero: no directory has known the label.
+  NodeId home = {};  ///< Zero if no directory has resolved the label.
   std::vector<NodeId> super_peers = {};
-  Instant heard_at{};  ///< When a directory last answered about it.
-  Instant seen_at{};   ///< When one last said that the home is attached, or has only just left.
-  NodeId failed = {};  ///< The super-peer that last failed to bring the home.
+  Instant heard_at{};  ///< When a directory last answered a lookup of this label.
+  Instant seen_at{};   ///< When a directory last reported the home as attached or just gone.
+  NodeId failed = {};  ///< The super-peer that last failed to connect the home.
   Instant failed_at{};
 };
 
-/// RouteCache remembers where homes were. A route stays until it is the oldest and room is needed,
-/// so browsers keep playing while no directory answers. Unknown labels have a bound of their own,
-/// so a stranger who makes them up displaces no route.
+/// RouteCache remembers each home's super-peers. A route is evicted only when it is the oldest in a
+/// full cache, so playback continues while no directory answers. Unknown labels have a separate
+/// limit, so that made-up labels cannot evict real routes.
 class RouteCache {
  public:
   static constexpr std::size_t routes_max = 200'000;
   static constexpr std::size_t unknown_max = 4096;
 
-  /// Null if nothing was heard of `label`.
   [[nodiscard]] Route* find(const HomeLabel& label);
-  /// Takes a directory's answer. Without a place, the last known one is kept, because a directory
-  /// that has just started knows of no home yet.
+  /// Records a directory's answer. If it names no super-peers, the last known ones are kept,
+  /// because a directory that has just started knows no homes yet.
   void heard(const HomeLabel& label, std::optional<HomeLocated> located, Instant now);
 
  private:

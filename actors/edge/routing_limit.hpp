@@ -12,13 +12,13 @@
 
 namespace hearth::edge {
 
-/// RoutingLimit keeps an overloaded edge from beginning more browsers than it finishes.
+/// RoutingLimit sheds load, so that an overloaded edge starts no more browsers than it finishes.
 ///
-/// The edge is overloaded if it is late in accepting, and either falls behind or has begun to need
-/// long for its browsers. One of these signs alone may be a pause, or a slow home. It then routes
-/// only a share of those that it has joined within `routing_time` at a time, so that each takes
-/// that share of the time (Little's law). The queue must be short, because a phone's first answer
-/// passes it several times. Pure.
+/// The edge is overloaded if it accepts connections late, and either falls behind or routes slowly.
+/// One sign alone may be a pause or a slow home. When overloaded, it limits concurrent routing to a
+/// fraction of the connections joined in the last `routing_time`, so that each takes that fraction
+/// of the time (Little's law). The queue must be short, because a phone's first response passes
+/// through it several times.
 class RoutingLimit {
  public:
   static constexpr Millis routing_time{500};
@@ -34,7 +34,7 @@ class RoutingLimit {
     for (auto* times : {&joins_, &refusals_}) {
       times->erase(times->begin(), std::ranges::lower_bound(*times, now - routing_time));
     }
-    // Those wait for their homes, and not for the edge.
+    // Browsers older than `memory` are waiting for their homes, not for the edge, so drop them.
     while (!routing_.empty() && now - routing_.begin()->second > memory) {
       routing_.erase(routing_.begin());
     }
@@ -71,8 +71,8 @@ class RoutingLimit {
     mean += (std::min<Instant::duration>(sample, routing_time) - mean) / samples;
   }
 
-  /// A queue bridges the gaps between browsers, so it shrinks with the share that is refused. Far
-  /// homes still get the time that they need.
+  /// The concurrency limit. A queue only has to bridge gaps between arrivals, so it shrinks as more
+  /// browsers are refused. It stays large enough for the round trips to distant homes.
   [[nodiscard]] std::size_t at_once() const {
     const auto joins = joins_.size();
     const auto for_gaps = joins * joins / (joins + refusals_.size() + 1);
@@ -84,8 +84,8 @@ class RoutingLimit {
     return (joins_.empty() ? now - routing_.begin()->second : last_took_) > routing_time;
   }
 
-  /// Whether the lag keeps rising while the joins get fewer. A pause raises it only once, and a
-  /// burst brings more joins. Waiting until joins are slow would let seconds of work in.
+  /// Whether the accept lag keeps rising while fewer browsers are joined. A pause raises the lag
+  /// only once, and a burst brings more joins. Waiting for slow joins would admit seconds of work.
   [[nodiscard]] bool falls_behind(Instant now) {
     const bool rises = std::exchange(lag_before_, lag_) < lag_ && 3 * lag_ > lag_max_;
     if (rises && now - std::exchange(risen_at_, now) > 2 * routing_time) {
@@ -98,14 +98,14 @@ class RoutingLimit {
 
   Millis lag_max_;
   Instant::duration lag_{0};
-  Instant::duration usual_{0};  ///< Until a join, while the edge is not late.
+  Instant::duration usual_{0};  ///< The mean time to join while the edge is not late.
   Instant::duration last_took_{0};
   Instant::duration lag_before_{0};
   Instant risen_at_{};
   Instant rises_since_{};
   std::size_t joins_then_ = 0;
   Instant sheds_until_{};
-  std::map<ConnectionId, Instant> routing_;  ///< Since when.
+  std::map<ConnectionId, Instant> routing_;  ///< When each browser's routing began.
   std::deque<Instant> joins_;
   std::deque<Instant> refusals_;
 };
