@@ -11,12 +11,12 @@ namespace hearth::events {
 
 /// Source names the server that emits events.
 struct Source {
-  std::string node;  ///< The start of its id.
+  std::string node;  ///< A prefix of the server's node id.
   std::string role;
   std::string region;
 };
 
-/// Stamp is what the spool gives to an event when it accepts it.
+/// Stamp holds the time and the sequence number that the spool assigns to an accepted event.
 struct Stamp {
   WallTime at;
   std::uint64_t boot = 0;
@@ -26,8 +26,8 @@ struct Stamp {
 /// The UTC day of `time`, such as "2026-12-25".
 [[nodiscard]] std::string day_of(WallTime time);
 
-/// A JSON object and a line feed. Texts are identifiers: they are cut to 64 bytes, and every byte
-/// but letters, digits, '.', '-' and '_' becomes '_'.
+/// Returns a JSON object and a line feed. Strings are cut to 64 bytes, and every byte other than
+/// letters, digits, '.', '-' and '_' becomes '_'.
 [[nodiscard]] std::string line_of(const TelemetryEvent& event, const Source& source,
                                   const Stamp& stamp);
 

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t hash_bytes = 16;
 
-/// Takes what comes before `end` off the front of `rest`, and `end` too. Empty without an `end`.
+/// Removes the text up to and including `end` from `rest`, and returns it without `end`, or "".
 std::string take_until(std::string_view& rest, std::string_view end) {
   const auto at = rest.find(end);
   if (at == std::string_view::npos) {
@@ -77,7 +77,7 @@ Coverage coverage_of(std::vector<ObjectName> names) {
     return std::tie(a.node, a.boot, a.first, a.last) < std::tie(b.node, b.boot, b.first, b.last);
   });
   Coverage coverage;
-  std::uint64_t covered = 0;  // The highest number so far, of the node and boot before.
+  std::uint64_t covered = 0;  // The highest event number so far in the previous object's boot.
   for (std::size_t i = 0; i < names.size(); ++i) {
     const auto& name = names[i];
     const bool is_same_node = i > 0 && names[i - 1].node == name.node;

@@ -13,7 +13,7 @@
 
 namespace hearth::events {
 
-/// What the keys of all event objects begin with. The day follows, so keys sort by day.
+/// The prefix of every event object's key. The day follows it, so keys sort by day.
 inline constexpr std::string_view key_prefix = "events/day=";
 /// The most NDJSON that one object holds, before compression.
 inline constexpr std::size_t object_bytes_max = std::size_t{1} << 20U;
@@ -35,15 +35,15 @@ struct ObjectName {
 [[nodiscard]] std::string hash_of_lines(std::string_view lines);
 
 [[nodiscard]] std::string key_of(const ObjectName& name);
-/// Nothing if `key` is not exactly what `key_of` gives for some name.
+/// Parses an object's key. Returns nothing unless `key_of` would produce exactly `key`.
 [[nodiscard]] std::optional<ObjectName> name_in(std::string_view key);
 
-/// Checks that `lines` are what the server shipped under that name. Errors: `message_malformed`.
+/// Checks `lines` against the hash in `name`. Errors: `message_malformed`.
 [[nodiscard]] Result<void> verify_lines(const ObjectName& name, std::string_view lines);
 
-/// Coverage is what the names of all objects say about their completeness.
+/// Coverage reports the gaps and overlaps in the event numbers of the stored objects.
 struct Coverage {
-  /// Events between two objects of one node that are in neither: the store has lost an object.
+  /// The number of events in the gaps between one node's objects, which the store has lost.
   std::uint64_t missing = 0;
   /// Two objects share an event, because a server was started from a copy of its data folder.
   bool has_overlap = false;

@@ -16,10 +16,9 @@ constexpr std::uint8_t spool_format = 1;
 constexpr std::size_t number_bytes = 8;
 constexpr std::size_t state_bytes = 1 + 5 * number_bytes;
 constexpr std::size_t row_head_bytes = 2 * number_bytes + 1;
-/// How long to wait for an event that is not on the disk yet.
+/// The polling interval while the oldest event is not on disk yet.
 constexpr Millis disk_pause{20};
 
-/// SpooledEvent is the row of one event.
 struct SpooledEvent {
   WallTime at;
   std::uint64_t boot = 0;
@@ -100,7 +99,7 @@ Result<void> SpoolMachine::recover(const storage::LogReader& log) {
   return status_.head > status_.next ? spool_damaged() : find_oldest();
 }
 
-/// The clock keeps boots apart even if the log is new, or a copy of an earlier one.
+/// The boot number is at least the wall time, so it is unique even with a new or copied log.
 SpoolMachine::Effects SpoolMachine::start(Instant now) {
   Effects out;
   const auto clock_ms = std::max<std::int64_t>(clock_.now().time_since_epoch().count(), 0);
@@ -132,7 +131,7 @@ SpoolMachine::Effects SpoolMachine::step(const TimerFired& fired, Instant now) {
   return out;
 }
 
-/// After a long stop the store gets one chance before the age of what is left refuses anything.
+/// The age limit applies only after the first upload attempt, as a long downtime ages all events.
 bool SpoolMachine::is_full(std::size_t line_bytes) const {
   const bool has_tried = status_.shipped + status_.failed_puts > 0;
   const bool is_old = status_.events() > 0 && clock_.now() - status_.oldest >= limits_.age;
@@ -184,7 +183,7 @@ void SpoolMachine::on(const PutEnded& ended, Instant now, Effects& out) {
   status_.is_refusing = false;
   sealed_end_ = 0;
   write(std::move(shipped), out);
-  // Flushes and backlogs do not wait, and must not make later events wait longer than the spacing.
+  // Flushes and backlogs bypass the rate limit, and must not delay later events beyond one spacing.
   burst_refilled_at_ = std::min(std::max(burst_refilled_at_, now) + limits_.object_spacing,
                                 now + burst_objects * limits_.object_spacing);
   // After an outage the backlog goes out at once.
@@ -232,7 +231,7 @@ void SpoolMachine::ship(Instant now, Effects& out) {
   }
 }
 
-/// An object ends with the day, the boot or its size. One that was sealed keeps its events.
+/// An object ends at a new day, a new boot or the size limit. A retried one keeps the same events.
 Result<std::optional<PutObject>> SpoolMachine::gather() {
   const bool is_sealed = sealed_end_ != 0;
   ObjectName object;

@@ -16,7 +16,7 @@ namespace {
 
 constexpr Timer absence_tick{1, Millis{1000}};
 
-/// A member has the root changes from its download, and older releases could not read them.
+/// Strips the root key changes, which a member has already downloaded and old releases cannot read.
 Bytes list_for_member(BytesView signed_list) {
   const auto plain = seal::split_root_changes(signed_list).list;
   return {plain.begin(), plain.end()};
@@ -62,7 +62,7 @@ FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant 
   return with_owed({});
 }
 
-/// The link's list may be older than an amendment that is still on its way there.
+/// Keeps the newer list, because the link may not have received this machine's last amendment yet.
 void FleetMachine::adopt(Bytes signed_list) {
   auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
   if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
@@ -111,7 +111,7 @@ FleetMachine::Effects FleetMachine::step(const Delivered& request, Instant /*now
   return with_owed(std::move(out));
 }
 
-/// A member may leave although its token has been replaced.
+/// Leaving needs only the member's key, because its join token may have been replaced since.
 bool FleetMachine::is_proven(const ChangeFleet& change, const NodeId& client) const {
   const auto& keys = config_.tokens.keys;
   const bool has_token = std::any_of(keys.begin(), keys.end(), [&](const auto& key) {
@@ -145,7 +145,7 @@ Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeI
   if (!amended) {
     return amended.error();
   }
-  if (change.action == Action::add_super_peer) {  // Leaving takes no token, and so proves none.
+  if (change.action == Action::add_super_peer) {  // A request to leave proves no token.
     unproven_.erase(id);
   }
   return FleetChanged{list_for_member(signed_list_), {}};
@@ -190,11 +190,11 @@ void FleetMachine::evict_unproven(Instant now, Effects& out) {
       late.push_back(id);
     }
   }
-  // A concurrent amendment can bring a member back, so its duty ends only once the directories have
-  // had a whole tick to agree. It must end, because a member joins again at one directory only.
+  // A concurrent amendment can restore a removed member, so it owes its proof until the directories
+  // have had a whole tick to agree. The debt must end, as a member rejoins at one directory only.
   std::erase_if(unproven_, [](const auto& each) { return each.second.ticks_unlisted >= 2; });
   if (!late.empty()) {
-    // It fails only where this directory has been removed itself.
+    // This fails only if this directory has itself been removed from the list.
     (void)amend(without_members(list_, root_list_, late), {Outcome::struck, late}, out);
   }
 }
@@ -222,7 +222,7 @@ FleetMachine::Effects FleetMachine::step(const TimerFired& /*fired*/, Instant no
     }
   }
   if (!vanished.empty()) {
-    // It fails only where this directory has been struck itself.
+    // This fails only if this directory has itself been removed from the list.
     (void)amend(without_members(list_, root_list_, vanished), {Outcome::struck, vanished}, out);
   }
   return out;

@@ -19,29 +19,29 @@ struct AcceptedTokens {
 
 enum class Outcome : std::uint8_t { added, removed, struck, permitted, refused, proofs_changed };
 
-/// The members that have yet to prove their token under the root's list with `serial`.
+/// The members that must still prove their join token for the root-signed node list with `serial`.
 struct OwedProofs {
   std::uint64_t serial = 0;
   std::set<NodeId> members = {};
   friend bool operator==(const OwedProofs&, const OwedProofs&) = default;
 };
 
-/// What a directory has done, for its link, its log and its metrics.
+/// Reports a change to the fleet, or a refusal, to the directory's link, log and metrics.
 struct FleetNews {
   Outcome outcome = Outcome::refused;
   std::vector<NodeId> members = {};
-  Bytes signed_list = {};  ///< The amendment that the link is to spread. Empty: no change.
-  OwedProofs owed = {};    ///< Of `proofs_changed`: to be stored for the next start.
+  Bytes signed_list = {};  ///< The amended node list to distribute. Empty: no change.
+  OwedProofs owed = {};    ///< Set for `proofs_changed`. The node must store it for its next start.
 };
 
-/// FleetMachine is the actor "fleet" of a directory that accepts join tokens. It amends the
-/// delegated node list for super-peers that join and leave, strikes those that have vanished, and
-/// signs the permits of edges.
+/// FleetMachine, a directory's actor "fleet", decides which super-peers are added to the delegated
+/// node list by join token, removes those that leave or vanish, and signs the permits of edges. A
+/// member that is carried over to a new root-signed list must prove its token to every directory
+/// again.
 ///
-/// A member that a root's new list has taken over must prove its token to every directory again.
-///
-/// It needs no quorum. Of two concurrent amendments one is lost; the super-peer
-/// that it added finds itself refused and joins again.
+/// It stores nothing itself: it relies on the link for the list, and on the node for `OwedProofs`.
+/// It needs no quorum. Of two concurrent amendments one is lost, and its super-peer is refused and
+/// joins again.
 class FleetMachine {
  public:
   using External = AcceptedTokens;
@@ -49,10 +49,10 @@ class FleetMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "fleet";
 
-  /// A member repeats a failed proof after 8 s at most, so this leaves it two attempts.
+  /// The time for a member to prove its token. It retries within 8 s, so it gets two attempts.
   static constexpr Millis proof_timeout{25'000};
-  /// Proofs may not reach a directory that is overloaded or hears no majority, so its deadline
-  /// starts only when that ends. A thief could cause either, so it waits this long at most.
+  /// Proofs may not reach a directory that is overloaded or cut off from the majority, so the
+  /// timeout waits until that ends. A token thief could cause either state, hence this limit.
   static constexpr Millis proof_timeout_max{600'000};
 
   struct Config {
@@ -60,10 +60,10 @@ class FleetMachine {
     std::vector<SigningKey> roots;
     std::function<Bytes()> signed_list;  ///< Returns the link's current list.
     AcceptedTokens tokens;
-    /// A member is struck after this long without a session, while a majority of the directories
-    /// has one. A directory that is cut off therefore strikes nobody.
+    /// A member is removed after this long without a session, counted only while this directory
+    /// reaches a majority of directories. A directory that is cut off therefore removes nobody.
     Millis strike_after{0};
-    /// As last stored. Nothing: no member owes a proof for the list at the start.
+    /// The stored `OwedProofs`. Without a value, no member owes a proof for the initial list.
     std::optional<OwedProofs> owed = {};
     std::function<bool()> is_overloaded = [] { return false; };
   };
@@ -78,7 +78,6 @@ class FleetMachine {
   [[nodiscard]] Effects step(const PeerUp& up, Instant now);
   [[nodiscard]] Effects step(const PeerDown& down, Instant now);
   [[nodiscard]] Effects step(const TimerFired& fired, Instant now);
-  /// It asks nothing.
   [[nodiscard]] static Effects step(const Answered& /*answer*/, Instant /*now*/) { return {}; }
 
  private:
@@ -88,7 +87,7 @@ class FleetMachine {
   };
 
   struct Duty {
-    std::optional<Instant> since = {};  ///< The next tick sets both.
+    std::optional<Instant> since = {};  ///< The next tick sets `since` and `deadline`.
     Instant deadline{};
     int ticks_unlisted = 0;
   };
@@ -108,8 +107,8 @@ class FleetMachine {
   seal::NodeList list_;
   seal::NodeList root_list_;
   std::vector<NodeId> members_;
-  std::map<NodeId, Server> servers_;        ///< Those with a session.
-  std::map<NodeId, Instant> absent_since_;  ///< Of members.
+  std::map<NodeId, Server> servers_;        ///< The connected servers.
+  std::map<NodeId, Instant> absent_since_;  ///< For each disconnected member.
   std::map<NodeId, Duty> unproven_;         ///< The members that owe a proof.
 };
 

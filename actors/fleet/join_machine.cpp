@@ -13,7 +13,7 @@ namespace {
 
 constexpr Millis answer_budget{3000};
 
-/// A directory that has accepted the token knows more than one that has not.
+/// Ranks errors by how informative they are. Those that follow an accepted token rank highest.
 int weight_of(ErrorCode code) {
   switch (code) {
     case ErrorCode::wrong_role:

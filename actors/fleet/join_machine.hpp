@@ -9,19 +9,18 @@
 
 namespace hearth::fleet {
 
-/// A directory's answer, verified.
 struct Joined {
   Bytes signed_list;
   seal::NodeList list;
   Bytes permit;
 };
 
-/// JoinMachine sends one `ChangeFleet` to one directory after the other, until one grants it. It
-/// emits exactly one command. All members try the directories in the same order, which makes
-/// concurrent amendments rare.
+/// JoinMachine sends one `ChangeFleet` to each directory in turn until one grants it, and emits
+/// exactly one result. It stores nothing, and relies on `Config::roots` to verify the answer. All
+/// members try the directories in the same order, which makes concurrent amendments rare.
 ///
-/// Errors: the refusal that says most, or `unreachable`. A directory that is too old or accepts no
-/// tokens gives `actor_unknown`, and one whose list is older than ours `sequence_moved`.
+/// Errors: the most informative refusal, or `unreachable`. A directory that is too old or accepts
+/// no tokens gives `actor_unknown`, and one with an older node list gives `sequence_moved`.
 class JoinMachine {
  public:
   using External = std::monostate;
@@ -31,11 +30,11 @@ class JoinMachine {
 
   /// How long a directory may take to connect before a later one is asked in its place.
   static constexpr Millis turn{1000};
-  /// No directory is waited for after this time.
+  /// The overall timeout for directories to connect.
   static constexpr Millis patience{4000};
 
   struct Config {
-    NodeId self;  ///< The throw-away client that the proofs name.
+    NodeId self;  ///< The temporary client identity that the proofs in `request` are bound to.
     std::vector<SigningKey> roots;
     seal::NodeList nodes;
     ChangeFleet request;
@@ -48,7 +47,7 @@ class JoinMachine {
   [[nodiscard]] Effects step(const PeerUp& up, Instant now);
   [[nodiscard]] Effects step(const Answered& answer, Instant now);
   [[nodiscard]] Effects step(const TimerFired& fired, Instant now);
-  /// A lost session fails the request that is under way. Nobody may send it anything.
+  /// These inputs need no action. A lost session also fails the pending request, as `Answered`.
   [[nodiscard]] static Effects step(const PeerDown& /*down*/, Instant /*now*/) { return {}; }
   [[nodiscard]] static Effects step(const Delivered& /*message*/, Instant /*now*/) { return {}; }
   [[nodiscard]] static Effects step(const External& /*input*/, Instant /*now*/) { return {}; }

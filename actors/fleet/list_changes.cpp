@@ -104,7 +104,8 @@ Bytes keep_members(BytesView signed_before, const seal::NodeList& before, const 
   return amended ? amended.value() : signed_next;
 }
 
-/// `not_after` breaks ties. It moves to the next millisecond whose remainder is the signer's rank.
+/// `not_after` breaks ties between concurrent amendments. It moves to the next millisecond whose
+/// remainder, modulo the number of directories, is the signer's rank among them.
 seal::NodeList next_revision(seal::NodeList changed, const NodeId& directory) {
   Millis::rep directories = 0;
   Millis::rep rank = 0;

@@ -1,5 +1,5 @@
 #pragma once
-// When a super-peer or edge that has joined by token asks again, and when it may exit. Pure.
+// Timers for a super-peer or edge that joined by token: when it rejoins, and when it may exit.
 
 #include "messages/base/types.hpp"
 
@@ -7,7 +7,7 @@
 
 namespace hearth::fleet {
 
-/// RejoinTimer spaces the attempts of a member that seems to have lost its place.
+/// RejoinTimer backs off the rejoin attempts of a member that seems to have been removed.
 class RejoinTimer {
  public:
   static constexpr Millis pause_min{2000};

@@ -29,7 +29,7 @@ RosterMachine::RosterMachine(const NodeId& self, seal::NodeList nodes, const Kno
   }
 }
 
-/// An edge whose permit has ended runs this machine alone, so nobody else would dial.
+/// An edge whose permit is no longer valid runs only this machine, so it must dial by itself.
 RosterMachine::Effects RosterMachine::start(Instant /*now*/) {
   Effects out;
   for (const auto& node : nodes_.nodes) {
@@ -56,7 +56,7 @@ void RosterMachine::note_edges() {
       known.noted_at = std::max(now, known.noted_at + 1);
     }
   }
-  // What this directory accepts right now outranks whatever it was told.
+  // A permit that this directory has accepted overrides what other directories have reported.
   std::set<NodeId> connected;
   for (const auto& [issuer, id, service] : facts_.accepted) {
     connected.insert(id);
@@ -68,7 +68,7 @@ void RosterMachine::note_edges() {
     }
     known.renews_itself = known.renews_itself || facts_.of_servers.contains(id);
   }
-  // An edge that has left on purpose is not missed. If it returns, its token admits it again.
+  // Forget an edge that left on purpose. If it returns, its join token admits it again.
   for (auto& [id, known] : edges) {
     const auto load = state_.loads.find(id);
     if (load != state_.loads.end() && load->second.is_leaving && !connected.contains(id)) {
@@ -184,7 +184,7 @@ RosterMachine::Effects RosterMachine::step(const PeerDown& down, Instant /*now*/
   std::erase_if(directories_, [&down](const auto& each) {
     return each.first == down.node && each.second.session == down.session;
   });
-  // An edge keeps its load, which alone says in which region it is missing.
+  // An edge's last load is kept, because it is the only record of the edge's region.
   const auto loads_ended = state_.edges.contains(down.node) ? 0 : state_.loads.erase(down.node);
   return loads_ended + state_.disk_problems.erase(down.node) == 0 ? Effects{} : shown({});
 }

@@ -14,34 +14,35 @@
 
 namespace hearth::fleet {
 
-/// What a server knows outside its actors. Only a directory has more than the first two fields.
+/// The node's input to `RosterMachine`. Only a directory sets more than `now` and `own`.
 struct RosterFacts {
   WallTime now = {};
   ReportServer own = {};
-  std::vector<seal::EdgePermit> accepted = {};  ///< Of the edges that are connected.
-  std::set<NodeId> of_servers = {};             ///< The edges that belong to a `hearth serve`.
-  std::map<NodeId, Bytes> signed_anew = {};     ///< By the operator. Empty: forget that edge.
-  std::uint64_t term = 0;                       ///< See `ServerReported`.
+  std::vector<seal::EdgePermit> accepted = {};  ///< The permits of the connected edges.
+  std::set<NodeId> of_servers = {};             ///< Edges that are part of a `hearth serve`.
+  /// Permits that the operator has renewed. An empty one means: forget that edge.
+  std::map<NodeId, Bytes> signed_anew = {};
+  std::uint64_t term = 0;  ///< A Raft term that the directory has reached.
 };
 
 struct RosterState {
   std::map<NodeId, KnownEdge> edges = {};
-  std::map<NodeId, std::string> disk_problems = {};  ///< Of the servers that are connected.
-  /// Of the listed servers that are connected, and the last one of each known edge.
+  std::map<NodeId, std::string> disk_problems = {};  ///< Reported by the connected servers.
+  /// The load of each connected listed server, and the last reported load of each known edge.
   std::map<NodeId, ServerLoad> loads = {};
-  Bytes permit = {};               ///< The last valid one that a directory has handed to this edge.
-  edge::EdgeService service = {};  ///< Of that permit.
-  /// What a directory last told of the super-peers that take homes. An older one says 0.
+  Bytes permit = {};               ///< The last valid permit that a directory sent to this edge.
+  edge::EdgeService service = {};  ///< The domain and port in `permit`.
+  /// The last reported number of super-peers that accept homes. An older directory reports 0.
   std::optional<std::uint32_t> open_super_peers = {};
-  std::uint64_t term = 0;  ///< The highest that a directory has told.
+  std::uint64_t term = 0;  ///< The highest Raft term that a directory has reported.
   friend bool operator==(const RosterState&, const RosterState&) = default;
 };
 
-/// RosterMachine is the actor "roster" of every server, and reports to each directory. At a
-/// directory it remembers the edges beyond their sessions, and hands over the permits that the
-/// operator has signed anew. It signs nothing itself, and no stranger gets into its state.
-///
-/// Give it the facts at least every second, because it has no timer. It shows each new state.
+/// RosterMachine, every server's actor "roster", decides when to report to each directory. At a
+/// directory it also tracks the edges, connected or not, and delivers the permits that the operator
+/// has renewed. It signs nothing, and records no unknown client. It emits each new state, and
+/// relies on the node to store the edges and, as it has no timer, to supply `RosterFacts` at least
+/// every second.
 class RosterMachine {
  public:
   using External = RosterFacts;
@@ -49,14 +50,14 @@ class RosterMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "roster";
 
-  /// An edge reports more often, because the operator waits until it has fetched its permit.
+  /// Edges report more often than other servers, as the operator waits for them to fetch permits.
   static constexpr Millis edge_period{900};
   static constexpr Millis server_period{5000};
-  /// A changed load is reported this often at most, because a busy server's changes all the time.
+  /// The minimum interval between reports of a changed load, which on a busy server always changes.
   static constexpr Millis news_period{900};
-  /// A connected edge is noted anew this seldom, so that the file is seldom written.
+  /// How often a connected edge's `noted_at` is refreshed. It is long, to keep disk writes rare.
   static constexpr std::chrono::seconds note_period = std::chrono::hours(1);
-  /// Long enough for an edge that is switched off for a month.
+  /// How long an absent edge is remembered. It covers an edge that is switched off for a month.
   static constexpr std::chrono::seconds memory = std::chrono::days(45);
 
   RosterMachine(const NodeId& self, seal::NodeList nodes, const KnownEdges& stored);
@@ -76,7 +77,7 @@ class RosterMachine {
     std::uint64_t session = 0;
     Instant report_at{};
     ServerLoad told = {};
-    Instant news_at{};  ///< From then on, another load is reported at once.
+    Instant news_at{};  ///< From this time on, a changed load is reported at once.
   };
 
   [[nodiscard]] bool is_edge() const { return nodes_.find(self_) == nullptr; }
@@ -93,15 +94,14 @@ class RosterMachine {
   std::uint64_t last_token_ = 0;
 };
 
-/// Whether a permit can be signed for it. A file or another directory may say anything.
+/// Whether a permit can be signed for `known`, which may come from a file or another directory.
 [[nodiscard]] inline bool is_valid(const KnownEdge& known) {
   return edge::is_domain(known.service.domain) && known.service.port != 0;
 }
 
-/// The unit of `KnownEdge::noted_at`.
+/// Converts `time` to the unit of `KnownEdge::noted_at`.
 [[nodiscard]] std::uint64_t seconds_since_1970(WallTime time);
 
-/// The edges of `state`, as they are stored and sent.
 [[nodiscard]] KnownEdges edges_of(const RosterState& state);
 
 }  // namespace hearth::fleet

@@ -1,6 +1,6 @@
 #pragma once
-// The kinds of findings, which Prometheus alert covers each, and what its runbook says. A test
-// holds the table to deploy/monitoring/alerts.yml. Whether an alert fires, only Prometheus can say.
+// The kinds of findings, with the Prometheus alert and the runbook of each. A test checks the table
+// against deploy/monitoring/alerts.yml. Only Prometheus decides whether an alert fires.
 
 #include <cstdint>
 #include <span>
@@ -9,8 +9,7 @@
 
 namespace hearth::health {
 
-/// Check is the kind of a finding. Those that name a cause stand before those that show its
-/// effects.
+/// Check is the kind of a finding. Causes are listed before their symptoms.
 enum class Check : std::uint8_t {
   region,
   node_list,
@@ -42,9 +41,9 @@ enum class Check : std::uint8_t {
 
 struct CheckInfo {
   Check check = Check::other;
-  std::string_view name;   ///< In JSON and metrics. Both checks of exports are "export".
+  std::string_view name;   ///< Used in JSON and metrics. Both export checks are named "export".
   std::string_view alert;  ///< Empty if only `hearth cluster check` has the finding.
-  /// What the alert's rule reads, if that is not the check's own gauge.
+  /// The metric that the alert's rule reads, unless it reads the check's own gauge.
   std::string_view metric = {};
 };
 

@@ -19,7 +19,7 @@ void add_partial_members(const ClusterHealth& cluster, std::vector<Finding>& fou
   std::map<std::string, std::size_t> groups_by_member;
   for (const auto& group : cluster) {
     if (group.leader == nullptr) {
-      return;  // Its members are not known.
+      return;  // Without a leader, the group's members are unknown.
     }
     for (const auto& each : group.each) {
       groups_by_member[replication::label_of(*each.report)] += each.member ? 1U : 0U;

@@ -1,5 +1,5 @@
 #pragma once
-// What `hearth cluster check` makes of the servers' answers. Pure.
+// Pure functions that turn the servers' answers into the findings of `hearth cluster check`.
 
 #include "actors/health/alerts.hpp"
 #include "actors/replication/group_health.hpp"
@@ -19,17 +19,16 @@ struct Finding {
   std::string text;  ///< A cause and a remedy.
 };
 
-/// One finding for each problem of `checks`.
 [[nodiscard]] std::vector<Finding> findings_in(const HealthChecks& checks);
 
-/// All groups, from the first on; at least one, and every one of the same directories.
+/// The health of every Raft group, in order. It is not empty, and all have the same directories.
 using ClusterHealth = std::vector<replication::GroupHealth>;
 
-/// What is wrong in whichever group. What is wrong in all of them is said once.
+/// The problems of all Raft groups. A problem that several groups share is reported once.
 [[nodiscard]] std::vector<Finding> group_findings(const ClusterHealth& cluster);
 [[nodiscard]] HealthCheck quorum_check(std::uint32_t groups, std::uint32_t with_quorum);
 
-/// What a directory or super-peer tells any client of itself and of the edges.
+/// The overload and the edge troubles that a directory or super-peer reports to any client.
 struct ServerTroubles {
   Role role = Role::none;
   bool is_overloaded = false;
@@ -39,13 +38,12 @@ struct ServerTroubles {
 [[nodiscard]] std::vector<Finding> trouble_findings(const std::map<NodeId, ServerTroubles>& servers,
                                                     const seal::NodeList& list);
 
-/// What the operator should know of drained super-peers.
 struct DrainFindings {
-  std::vector<std::string> problems;  ///< No super-peer takes homes.
-  std::vector<std::string> warnings;  ///< Some are drained, and others take their homes.
+  std::vector<std::string> problems;  ///< Set if all super-peers are drained.
+  std::vector<std::string> warnings;  ///< Set if only some super-peers are drained.
 };
 
-/// `is_drained` has the super-peers that run.
+/// `is_drained` has an entry for each running super-peer.
 [[nodiscard]] DrainFindings drain_findings(const std::map<NodeId, bool>& is_drained,
                                            const seal::NodeList& list);
 

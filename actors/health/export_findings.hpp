@@ -1,5 +1,5 @@
 #pragma once
-// What the outcome of a directory's exports means for its operator. Pure.
+// Pure functions that turn the outcome of a directory's exports into findings for the operator.
 
 #include "messages/base/types.hpp"
 
@@ -11,22 +11,22 @@
 namespace hearth::health {
 
 inline constexpr const char* last_export_file = "last_export";
-/// Four runs of the usual timer. An older export is a warning.
+/// An export older than this gives a warning. It is four periods of the usual export timer.
 inline constexpr std::chrono::hours export_late_after{1};
-/// A daily timer stays within it. An older export is a finding.
+/// An export older than this gives a finding. It leaves room for a daily export timer.
 inline constexpr std::chrono::hours export_overdue_after{26};
 
 struct LastExport {
-  WallTime time;  ///< Of the newest good export or, before there is one, of the first attempt.
+  WallTime time;  ///< When the last export succeeded or, if none has, when the first was tried.
   bool has_succeeded = false;
   std::string failure = {};  ///< Why the last attempt failed, in one line. Empty if it did not.
 };
 
-/// The problem, with its remedy, of a directory whose exports have stopped.
+/// Returns the problem and its remedy if a directory's exports have stopped.
 [[nodiscard]] std::optional<std::string> export_finding(const std::optional<LastExport>& last,
                                                         WallTime now);
 
-/// What is worth saying, but is no reason to hold up an upgrade or a drill.
+/// Returns the export problems that are too minor to hold up an upgrade or a drill.
 [[nodiscard]] std::vector<std::string> export_warnings(const std::optional<LastExport>& last,
                                                        WallTime now);
 

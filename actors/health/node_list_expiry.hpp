@@ -8,13 +8,13 @@
 
 namespace hearth {
 
-/// Long enough before the end to sign the next list at ease.
+/// How long before a node list expires the warnings begin, leaving time to sign the next list.
 inline constexpr std::chrono::days renewal_margin{7};
 
 /// Whether `list` has expired at `now`, or should have been renewed by then.
 [[nodiscard]] bool wants_renewal(const seal::NodeList& list, WallTime now);
 
-/// The date and the remedy if `wants_renewal`, worded for households and operators alike.
+/// If `wants_renewal`, returns the expiry date and the remedy, for households and operators alike.
 [[nodiscard]] std::optional<std::string> expiry_warning(const seal::NodeList& list, WallTime now);
 
 }  // namespace hearth

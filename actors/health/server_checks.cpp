@@ -78,7 +78,7 @@ HealthChecks link_checks(const LinkFacts& facts) {
   // Homes and gateways go by the time of the service, whatever their own clock says.
   const auto now = facts.now - (link::is_listed(facts.role) ? Millis{0} : facts.clock_ahead);
   if (auto warning = expiry_warning(facts.list, now)) {
-    // Clocks that are all wrong in the same way fail no other check.
+    // If all clocks are wrong by the same amount, no other check reveals it.
     const bool may_be_the_clock = link::is_listed(facts.role) && now > facts.list.not_after;
     expiry.problems.push_back(
         *warning +
@@ -91,7 +91,7 @@ HealthChecks link_checks(const LinkFacts& facts) {
   }
   HealthChecks all{
       expiry, facts.role == Role::directory ? check_super_peers(facts) : check_directory(facts)};
-  if (facts.role == Role::super_peer) {  // A directory's clock is a finding about its groups.
+  if (facts.role == Role::super_peer) {  // `group_findings` checks a directory's clock.
     auto& clock = all.emplace_back(HealthCheck{"clock"});
     if (is_clock_off(facts.clock_ahead)) {
       clock.problems.push_back(clock_problem(facts.clock_ahead));
@@ -116,7 +116,7 @@ void LoadChecks::look(const Facts& facts, Instant now) {
   session_load_ = static_cast<double>(facts.sessions) / static_cast<double>(facts.sessions_max);
   is_overloaded_ = now < facts.overloaded_until;
   syncs_.look(facts.syncs, 0, now);
-  if (facts.does_sync_hang) {  // The check must not pass between two syncs that hang.
+  if (facts.does_sync_hang) {  // Keep the check failing between two hanging syncs.
     hang_shown_until_ = now + DelayTrend::window;
   }
   has_sync_hung_ = now < hang_shown_until_;
@@ -133,7 +133,7 @@ HealthChecks LoadChecks::checks() const {
   }
   HealthChecks all{overload_check(name_of(role_), is_overloaded_),
                    capacity_check("sessions", session_load_, "sessions"), syncs};
-  if (role_ == Role::directory) {  // A super-peer's answers wait for homes.
+  if (role_ == Role::directory) {  // A super-peer's latency depends on its homes.
     all.insert(all.end(), {requests_.check(), homes_.check()});
   }
   return all;
@@ -141,7 +141,7 @@ HealthChecks LoadChecks::checks() const {
 
 bool has_hanging_sync(const LogDoor& log, Instant now) {
   constexpr Millis hangs_after{3000};
-  // The oldest write that waits now had closed the door so long ago.
+  // Admission control rejects writes while the oldest is overdue. Test whether it did 3 s ago.
   return !log.open(now - hangs_after);
 }
 
@@ -168,16 +168,16 @@ HealthChecks relay_checks(const relay::RelayCounts& counts, double load) {
   return {capacity_check("capacity", load, "homes, streams or bandwidth"), line};
 }
 
-/// An absent home and a greedy source are no failures of the service.
+/// Counts only the service's own failures, not an offline home or a source that exceeds its limit.
 void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
   constexpr Millis overload_shown_for{30'000};
   if (why == edge::Refusal::overloaded) {
     overloaded_until = now + overload_shown_for;
   }
-  // This is also true of an edge that has heard from no server since its start.
+  // An edge that has heard from no server since its start also has no usable super-peer.
   const bool has_no_way = std::ranges::none_of(
       status.regions, [](const auto& each) { return each.second.super_peers_open > 0; });
-  // A late edge still finds homes, so the names that it refuses may be a stranger's inventions.
+  // A late edge still finds homes, so the names that it refuses may simply be made up.
   const bool is_cut_off = has_no_way || (is_fault(status.trouble) && !is_late());
   if (why == edge::Refusal::overloaded ||
       (why == edge::Refusal::too_many && load >= crowded_share) ||
@@ -189,7 +189,7 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
 HealthChecks edge_checks(const EdgeFacts& facts, Instant now) {
   const auto& status = facts.status;
   HealthCheck accepted{"super_peers", {}, true};
-  // Kubernetes gives phones to every pod that is ready.
+  // A withdrawn edge must fail readiness, because Kubernetes sends traffic to every ready pod.
   HealthCheck serving{"serving", {}, status.is_withdrawn};
   if (status.is_refused) {
     accepted.problems.push_back(fmt::format("the servers refuse the permit: {}", permit_remedy));

@@ -17,7 +17,7 @@
 
 namespace hearth::health {
 
-/// From this share of a limit on, a server warns.
+/// A server warns when it uses this fraction of a limit or more.
 inline constexpr double crowded_share = 0.8;
 inline constexpr std::string_view permit_remedy =
     "sign a new one with `hearth cluster edges --keep-edge` or `hearth cluster permit-edge`";
@@ -25,30 +25,30 @@ inline constexpr std::string_view permit_remedy =
 struct LinkFacts {
   Role role = Role::none;
   const seal::NodeList& list;
-  const std::map<NodeId, Role>& servers;  ///< Those with which it has a session.
+  const std::map<NodeId, Role>& servers;  ///< The connected servers.
   WallTime now;
   Millis clock_ahead{0};
   bool is_struck = false;
   bool needs_no_directory = false;
 };
 
-/// Whether the node list lasts, and whether the servers that the role needs are connected.
+/// Checks the node list's expiry, and that the servers that this role needs are connected.
 [[nodiscard]] HealthChecks link_checks(const LinkFacts& facts);
 [[nodiscard]] std::string clock_problem(Millis ahead);
 
-/// LoadChecks has the checks that say how a directory or super-peer copes with its work, for one
-/// life of its process. They never gate readiness, because taking the server away would burden the
-/// others. Call `look` about once a second.
+/// LoadChecks holds the load checks of a directory or super-peer since its process started. They
+/// never affect readiness, because taking the server away would burden the other servers. Call
+/// `look` about once a second.
 class LoadChecks {
  public:
   struct Facts {
-    const Durations& served;  ///< The users' requests, apart from those that have `failed`.
+    const Durations& served;  ///< The durations of the users' requests that did not fail.
     std::uint64_t failed = 0;
     const Durations& syncs;
     Instant overloaded_until;
     std::size_t sessions = 0;
     std::size_t sessions_max = 0;
-    std::size_t homes_online = 0;  ///< Of a directory.
+    std::size_t homes_online = 0;  ///< Only a directory sets this.
     bool does_sync_hang = false;   ///< See `has_hanging_sync`.
   };
 
@@ -56,7 +56,7 @@ class LoadChecks {
 
   void look(const Facts& facts, Instant now);
   [[nodiscard]] HealthChecks checks() const;
-  /// The share in use of the limit on sessions.
+  /// The fraction of the session limit that is in use.
   [[nodiscard]] double session_load() const { return session_load_; }
 
  private:
@@ -70,23 +70,23 @@ class LoadChecks {
   HomeTrend homes_;
 };
 
-/// Whether a write to the log has been waiting for some seconds. No histogram has it until it ends.
+/// Whether a log write has been pending for some seconds. Histograms show it only once it ends.
 [[nodiscard]] bool has_hanging_sync(const LogDoor& log, Instant now);
 
 [[nodiscard]] std::string overload_remedy(std::string_view role);
 
-/// The largest share in use of a super-peer's limits on homes and streams.
+/// A super-peer's utilisation: the largest used fraction of its limits on homes and streams.
 [[nodiscard]] double relay_load(const relay::RelayCounts& counts, const relay::RelayLimits& limits);
 [[nodiscard]] HealthChecks relay_checks(const relay::RelayCounts& counts, double load);
 
 struct EdgeFacts {
   edge::EdgeStatus status = {};
-  double load = 0;           ///< The share in use of the limit on connections.
-  std::uint64_t failed = 0;  ///< Browsers that were refused by the service's fault.
+  double load = 0;           ///< The used fraction of the connection limit.
+  std::uint64_t failed = 0;  ///< Browsers that were refused through the service's fault.
   Instant overloaded_until = Instant::min();
   DelayTrend requests = DelayTrend::of_requests();
 
-  /// Its only trouble is that the servers answer late. It still brings phones to their homes.
+  /// True if the edge's only trouble is that servers answer late. It still connects browsers.
   [[nodiscard]] bool is_late() const { return status.trouble == edge::Trouble::late; }
 
   void on_refused(edge::Refusal why, Instant now);
@@ -95,7 +95,7 @@ struct EdgeFacts {
 };
 
 [[nodiscard]] HealthChecks edge_checks(const EdgeFacts& facts, Instant now);
-/// A cause and a remedy that continue the name of an edge. Empty if there is nothing to say.
+/// Returns a cause and a remedy, worded to follow an edge's name. Empty if there is no trouble.
 [[nodiscard]] std::string_view trouble_text(edge::Trouble trouble);
 
 [[nodiscard]] HealthCheck events_check(const events::SpoolStatus& status);

@@ -82,7 +82,7 @@ void find_other_setting(const ServiceState& state, const ServerNames& server_nam
                       own.text == agreed.text ? same_words : agreed.text, words.source));
     } else if (const bool is_own_folder = own.is_default && words.which == &ServiceSettings::store;
                !is_own_folder && std::ranges::any_of(state.directories, differs)) {
-      // Default folders always differ from each other, so they are nobody's mistake.
+      // Default folders always differ between servers, so they are not reported.
       problems.push_back(fmt::format(
           "server {} differs from others in {}: it has {}. Give every server the same {}", server,
           words.noun, own.text, words.source));
@@ -95,7 +95,7 @@ void find_other_setting(const ServiceState& state, const ServerNames& server_nam
 ServiceFindings service_findings(const ServiceState& state, const ServerNames& server_named) {
   ServiceFindings found;
   find_other_domains(state, server_named, found.problems);
-  // The setup leaves servers so, and only avatars, packages and events suffer.
+  // Setup leaves servers without a shared store, which affects only avatars, packages and events.
   const bool has_no_store =
       state.record.settings.store.value.empty() || state.record.settings.store.is_default;
   std::vector<std::string> without_store;

@@ -1,5 +1,5 @@
 #pragma once
-// Which servers disagree about the service's settings. Pure.
+// Finds the servers whose settings differ from those of the service.
 
 #include "actors/directory/service_view.hpp"
 
@@ -14,7 +14,7 @@ struct ServiceFindings {
   std::vector<std::string> warnings;
 };
 
-/// Returns what the operator calls a directory's server.
+/// Returns the name by which the operator knows a directory's server.
 using ServerNames = std::function<std::string(const NodeId&)>;
 
 [[nodiscard]] ServiceFindings service_findings(const directory::ServiceState& state,

@@ -1,5 +1,5 @@
 #pragma once
-// The health checks that judge a change over time. They see what users feel, whatever the cause.
+// Health checks over a time window. They detect symptoms that users notice, whatever the cause.
 
 #include "actors/runtime/durations.hpp"
 #include "messages/base/health_check.hpp"
@@ -12,8 +12,8 @@
 
 namespace hearth::health {
 
-/// DelayTrend is a check that fails while more than one piece of work in twenty has failed or was
-/// late. Call `look` about once a second.
+/// DelayTrend is a check that fails while more than 5 % of recent operations failed or were late.
+/// Call `look` about once a second.
 class DelayTrend {
  public:
   static constexpr Millis window{15'000};
@@ -23,7 +23,7 @@ class DelayTrend {
   /// The check `syncs` of a directory or a super-peer.
   [[nodiscard]] static DelayTrend of_syncs();
 
-  /// Both counts are totals since the process started.
+  /// `served` and `failed` are totals since the process started.
   void look(const Durations& served, std::uint64_t failed, Instant now);
   [[nodiscard]] HealthCheck check() const;
 
@@ -45,13 +45,13 @@ class DelayTrend {
   std::deque<Totals> looks_;
 };
 
-/// HomeTrend is the check `homes` of a directory. Servers that reach each other cannot tell in any
-/// other way that households do not reach them. Call `look` about once a second.
+/// HomeTrend is a directory's check `homes`, which fails if most homes go offline at once. Nothing
+/// else shows servers that households cannot reach them. Call `look` about once a second.
 class HomeTrend {
  public:
-  /// Homes that are switched off for the night do not halve within this time.
+  /// Short enough that homes being switched off for the night do not halve the count within it.
   static constexpr Millis window{60'000};
-  /// After this time, the homes that are left count as the usual number.
+  /// After this time, the reduced number of homes counts as normal.
   static constexpr Millis memory{3'600'000};
   static constexpr std::size_t lost_least = 4;
 
@@ -65,15 +65,15 @@ class HomeTrend {
   };
   [[nodiscard]] bool has_fallen() const;
 
-  std::deque<Count> peaks_;  ///< Of the window, falling. The last is the newest look.
+  std::deque<Count> peaks_;  ///< The window's maxima, descending. The last is the newest sample.
 };
 
-/// The check `restarts` judges this many starts, and so one crash fewer.
+/// The check `restarts` looks at this many process starts, which have one crash fewer between them.
 inline constexpr std::size_t starts_judged = 4;
 
-/// The check `restarts` of a server. `ages` say how long ago its process has started since the last
-/// clean stop, with the present start last. It fails after three crashes in quick succession, until
-/// the process has outlived each of those runs.
+/// The check `restarts`. `ages` are the times since each start that followed the last clean stop,
+/// with the current start last. The check fails after three crashes in quick succession, until the
+/// process has run for longer than each of those runs.
 [[nodiscard]] HealthCheck restart_check(std::span<const Millis> ages);
 
 }  // namespace hearth::health
