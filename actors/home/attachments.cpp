@@ -10,7 +10,7 @@ namespace hearth::home {
 
 void Attachments::up(const PeerInfo& peer, Instant now) {
   up_.insert_or_assign(peer.node, peer);
-  // A slow super-peer is busy with few homes.
+  // An overloaded super-peer counts as busy even if it reports a low load.
   const bool is_overloaded = (peer.features & link::sign_of_overload) != 0;
   const auto load = is_overloaded ? std::max(peer.load, SuperPeerChoice::load_busy) : peer.load;
   choice_.met(peer.node, peer.round_trip, load, now);

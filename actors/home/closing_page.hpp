@@ -6,15 +6,15 @@
 
 namespace hearth::home {
 
-/// The alarm of a home that is told of a closing that it cannot verify.
+/// The alarm text for a reported account deletion that the home cannot verify.
 inline constexpr const char* unverified_closing =
     "a directory says that the account was deleted, which this home cannot verify";
 
-/// Whether `page` says that its account was deleted, be that verifiable or not.
+/// Whether `page` says that its account was deleted, verifiably or not.
 ///
-/// A closing erases the events before it, so a home that has not heard of its signer can never
-/// verify it, nor learn whom those events revoked. Such a home adds the account to its
-/// `UnconfirmedAccounts`. A directory that lies stops it only until a page says otherwise.
+/// A deletion erases the earlier events, so a home that does not know its signer can never verify
+/// it, nor learn whom those events revoked. The home then adds the account to
+/// `UnconfirmedAccounts`. A lying directory thus blocks it only until another page says otherwise.
 [[nodiscard]] inline bool tells_of_closing(const directory::ChainPage& page) {
   if (page.events.empty()) {
     return false;

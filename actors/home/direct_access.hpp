@@ -10,30 +10,30 @@
 
 namespace hearth::home {
 
-/// DirectAccess is the home machine's record of direct paths: the addresses, the sessions whose
-/// keys the door accepts, and the clients that may have direct streams. Call `review` whenever a
-/// session may have ended, and every few seconds while `is_waiting`. It is pure.
+/// DirectAccess tracks the connections that bypass super-peers: the home's addresses, the session
+/// keys that its listener accepts, and the clients that may have direct streams. Call `review`
+/// whenever a session may have ended, and every few seconds while `is_waiting`.
 class DirectAccess {
  public:
   using Commands = std::vector<HomeCommand>;
 
-  /// Super-peers enforce a suspension by refusing sessions. A client's streams therefore end when
-  /// it has had no session for so long although the home is attached to a super-peer.
+  /// Super-peers enforce a suspension by refusing sessions. A client's direct streams therefore end
+  /// when it has had no session for this long while the home is attached to a super-peer.
   static constexpr Millis session_lease{40'000};
 
   explicit DirectAccess(const ExchangeKey& home) : home_(home) {}
 
   void set(const SetDirectAddresses& input, Commands& out);
   [[nodiscard]] bool carries_sessions() const { return addresses_.carries_sessions; }
-  /// Whether the door takes sessions from the home's subnets, and whether it says so there.
+  /// Sets whether the listener accepts sessions from the home's subnets, and broadcasts beacons.
   void take_sessions(bool takes, bool announces, Commands& out);
-  /// Answers `ShowAddresses`, and makes the door accept the key of that session.
+  /// Answers `ShowAddresses`, and makes the direct listener accept the key of `session`.
   [[nodiscard]] AddressesShown show(const ClientSessions& sessions, std::uint64_t session,
                                     Commands& out);
-  /// A direct stream of `client` begins.
+  /// Call it when a direct stream of `client` begins.
   void served(const NodeId& client) { absent_since_[client].reset(); }
   void review(const ClientSessions& sessions, bool is_attached, Instant now, Commands& out);
-  /// Whether the lease of some client is running out.
+  /// Whether `session_lease` is running for a client that has lost its session.
   [[nodiscard]] bool is_waiting() const;
 
  private:
@@ -44,7 +44,7 @@ class DirectAccess {
   bool takes_sessions_ = false;
   bool announces_ = false;
   std::map<std::uint64_t, DoorKey> keys_;  ///< By session.
-  /// By client that was served directly. Empty while it has a session or cannot have one.
+  /// Since when each directly served client has had no session. Empty if it has one or cannot.
   std::map<NodeId, std::optional<Instant>> absent_since_;
 };
 

@@ -36,7 +36,7 @@ std::optional<NodeId> DirectorySchedule::nearest_passed_over() const {
   return wanted_.front();
 }
 
-/// A directory that is connected may be cut off from its leaders, and then tells of no revocation.
+/// Fails over, since a connected directory that is cut off from its leaders misses revocations.
 void DirectorySchedule::turn_from(const NodeId& directory) {
   if (const auto rank = rank_of(directory); rank < wanted_.size()) {
     turn_ = rank + 1;
@@ -51,7 +51,7 @@ void DirectorySchedule::chain_asked(bool is_idle, Instant now) {
   chain_due_ = now + (is_idle ? chain_period_idle : chain_period);
 }
 
-/// Ten thousand homes that nobody has enrolled yet must not keep a directory busy.
+/// Backs off, so that ten thousand homes that are not enrolled yet cannot keep a directory busy.
 void DirectorySchedule::failed(Question question, const NodeId& directory, ErrorCode why,
                                Instant now) {
   ask_at(question, now + std::min(retry_most, retry_first * (1U << std::min(failures_, 6U))));

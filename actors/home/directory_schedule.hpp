@@ -13,22 +13,23 @@
 
 namespace hearth::home {
 
-/// DirectorySchedule decides which directory a home asks, and when it asks for its certificate and
-/// for its account's chain. The home asks the nearest connected directory until that one fails, and
-/// then the next. Failures in a row double the pause, from `retry_first` up to `retry_most`.
+/// DirectorySchedule decides which directory a home asks, and when it requests its certificate and
+/// its account's chain. The home uses the nearest connected directory until that fails, and then
+/// the next. Consecutive failures double the backoff, from `retry_first` up to `retry_most`.
 ///
-/// Report connections with `up` and `down`. Send `current` whatever is due, and report how that
-/// went with `answered` or `failed`. It is pure.
+/// Report connections with `up` and `down`. Send each request that is due to `current()`, and
+/// report the outcome with `answered` or `failed`.
 class DirectorySchedule {
  public:
   enum class Question : std::uint8_t { certificate, chain };
 
-  /// A revocation is heard within this time while a directory is in contact (P3 allows 60 s).
+  /// The polling interval for the account's chain. While a directory answers, the home learns of a
+  /// revocation within this time (promise P3 allows 60 s).
   static constexpr Millis chain_period{5000};
-  /// Likewise where nobody has asked for anything for a while.
+  /// The polling interval for the account's chain while the home is idle.
   static constexpr Millis chain_period_idle{30'000};
   static constexpr std::chrono::hours certificate_renewal{10 * 24};
-  /// Until a home whose certificate is refused asks for another.
+  /// The delay before a home whose certificate was refused requests a new one.
   static constexpr Millis certificate_patience{2000};
   static constexpr Millis retry_first{500};
   static constexpr Millis retry_most{15'000};
@@ -42,12 +43,12 @@ class DirectorySchedule {
   void down(const PeerDown& peer);
   [[nodiscard]] bool is_connected() const { return !up_.empty(); }
   [[nodiscard]] bool is_connected_without_detour() const;
-  /// Whether `directory` is connected, and tells dormant homes that their account changes.
+  /// Whether `directory` is connected and can notify dormant homes of changes to their accounts.
   [[nodiscard]] bool wakes_homes(const NodeId& directory) const;
 
   /// The directory to ask, if any is connected.
   [[nodiscard]] std::optional<NodeId> current() const;
-  /// The nearest directory, if it is connected and the home has turned from it.
+  /// Returns the nearest directory if it is connected but the home has failed over to another.
   [[nodiscard]] std::optional<NodeId> nearest_passed_over() const;
   void turn_from(const NodeId& directory);
   void turn_to(const NodeId& directory) { turn_ = rank_of(directory); }
@@ -61,14 +62,14 @@ class DirectorySchedule {
   void ask_by(Question question, Instant when) { ask_at(question, std::min(due(question), when)); }
   void chain_asked(bool is_idle, Instant now);
   void certified(Instant now) { certificate_due_ = now + certificate_renewal; }
-  /// Whoever signed it may have been struck; or the super-peer knows the signer not yet.
+  /// Renews the certificate soon. Its signer may be removed, or not yet known to the super-peer.
   void certificate_refused(Instant now) {
     ask_by(Question::certificate, now + certificate_patience);
   }
 
   void answered() { failures_ = 0; }
   void failed(Question question, const NodeId& directory, ErrorCode why, Instant now);
-  /// No question has failed since the last answer.
+  /// True if no request has failed since the last answer.
   [[nodiscard]] bool is_answering() const { return failures_ == 0; }
 
  private:
@@ -77,7 +78,7 @@ class DirectorySchedule {
 
   std::vector<NodeId> wanted_;
   std::map<NodeId, PeerInfo> up_;
-  std::size_t turn_ = 0;  ///< In `wanted_`: the one to ask if it is connected.
+  std::size_t turn_ = 0;  ///< The index in `wanted_` of the preferred directory.
   unsigned failures_ = 0;
   Instant chain_due_{};
   Instant certificate_due_{};

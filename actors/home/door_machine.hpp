@@ -14,36 +14,36 @@
 
 namespace hearth::home {
 
-using DoorId = std::uint64_t;  ///< A connection at the door. Ids grow with time, and none is 0.
+using DoorId = std::uint64_t;  ///< Identifies an incoming direct connection. Ids increase from 1.
 
-/// DoorEffects are to be done in the order of the members.
+/// The driver must carry out DoorEffects in the order of the fields.
 struct DoorEffects {
-  /// A few dozen bytes each. A driver that cannot send them at once reports `closed`.
+  /// Each message is a few dozen bytes. A driver that cannot send one at once reports `closed`.
   std::vector<std::pair<DoorId, Bytes>> sends;
   std::vector<DoorId> closes;
-  std::vector<OpenDirect> opens;  ///< For the home machine.
-  /// Connections that are the link's from now on, each with the bytes that were read from it.
+  std::vector<OpenDirect> opens;  ///< Stream requests to pass to `HomeMachine`.
+  /// Connections to hand over to the link, each with the bytes already read from it.
   std::vector<std::pair<DoorId, Bytes>> sessions = {};
   std::vector<Beacon> beacons = {};  ///< To be broadcast.
 };
 
 struct DoorCounts {
-  std::size_t waiting = 0;    ///< Connections whose preface is not over.
-  std::uint64_t streams = 0;  ///< Connections that were handed over.
+  std::size_t waiting = 0;    ///< Connections that are still in the data preface.
+  std::uint64_t streams = 0;  ///< Connections that were handed over to a stream.
   std::uint64_t refused = 0;  ///< Connections that were closed before they had proven a key.
 };
 
-/// DoorMachine is the responder of the data preface at a home's direct port. It owns a connection
-/// from `accepted` until it is closed or handed over, and sends nothing to a peer without a key.
-/// The home machine decides on each stream, and on whether sessions are passed on to the link. See
-/// docs/dev/formats/direct_path.md. It is pure.
+/// DoorMachine decides which connections a home's direct listener keeps, and runs their handshake
+/// (the data preface, docs/dev/formats/direct_path.md). It sends nothing to a peer without a key.
+/// It stores nothing, and owns a connection from `accepted` until it is closed or handed over. It
+/// relies on `HomeMachine` to authorise each stream, and to say whether sessions go to the link.
 class DoorMachine {
  public:
-  /// Beyond this, the source with the most unproven connections loses its oldest.
+  /// Beyond this many unauthenticated connections, the source with the most loses its oldest.
   static constexpr std::size_t unproven_max = 128;
-  /// Beyond this, a client loses its oldest parked connection.
+  /// A client with more parked connections than this loses its oldest one.
   static constexpr std::size_t parked_per_client_max = 8;
-  /// Orders that wait for the home machine. Further ones are refused with `limit_reached`.
+  /// The limit on stream requests that await `HomeMachine`. Further ones get `limit_reached`.
   static constexpr std::size_t asking_max = 256;
   static constexpr Millis proof_patience{3000};
   static constexpr Millis answer_patience{5000};
@@ -56,14 +56,14 @@ class DoorMachine {
   [[nodiscard]] std::size_t wants(DoorId id) const;
   /// Takes 1 to `wants(id)` bytes.
   [[nodiscard]] DoorEffects received(DoorId id, BytesView bytes, Instant now);
-  /// The connection has failed, and the driver closes it.
+  /// Reports that the connection has failed. The driver closes it by itself.
   void closed(DoorId id);
   [[nodiscard]] DoorEffects refuse(const RefuseDirect& order);
   /// Gives the connection to a stream, and returns the frame to send ahead of it. Returns nothing
   /// if the connection is gone.
   [[nodiscard]] std::optional<Bytes> hand_over(DoorId id);
   [[nodiscard]] DoorEffects tick(Instant now);
-  /// When `tick` must come, at the latest.
+  /// The latest time at which `tick` must be called.
   [[nodiscard]] std::optional<Instant> next_tick() const;
 
   /// The client of each connection that has proven its key.
@@ -78,7 +78,7 @@ class DoorMachine {
     link::DataResponder preface = {};
     State state = State::unproven;
     NodeId client = {};
-    Bytes first = {};  ///< What was read of the prelude.
+    Bytes first = {};  ///< The first bytes read, up to the length of a prelude.
   };
 
   [[nodiscard]] bool admits_session(const AddressRange& source) const;

@@ -11,28 +11,28 @@
 
 namespace hearth::home {
 
-/// Dormancy is the state of a home that serves nobody and therefore does not follow its account.
-/// What it knows is stale from `doze` on, and nobody may come in by it. After `wake`, requests are
-/// held until a directory has answered, or for `wait_max`; then the offline grace applies. See
-/// docs/dev/decisions/0040-an-unused-home-is-dormant.md. It is pure.
+/// Dormancy decides when an unused home stops polling its account's chain. From `doze` on, its
+/// knowledge is stale and must admit nobody. After `wake`, requests are held until a directory has
+/// answered, or for `wait_max`; then the offline grace applies. It stores nothing. See
+/// docs/dev/decisions/0040-an-unused-home-is-dormant.md.
 class Dormancy {
  public:
   using Request = std::variant<Delivered, LocalQuestion, LocateStream>;
 
   static constexpr Millis unused_after{60'000};
   static constexpr Millis wait_max{3000};
-  /// For a change to be committed, and to show in what directories answer from their replicas.
+  /// The time allowed for an account change to commit and to reach the directories' replicas.
   static constexpr Millis news_within{20'000};
   static constexpr std::size_t held_max = 1024;
 
   void use(Instant now) { used_at_ = now; }
   [[nodiscard]] bool is_unused(Instant now) const { return now - used_at_ >= unused_after; }
-  /// The account may change soon, or may have changed unseen.
+  /// Call it when the account may change soon, or may have changed unnoticed. It delays dormancy.
   void expect_news(Instant now) {
     must_hear_after_ = now + news_within;
     is_in_step_ = false;
   }
-  /// A directory has told the account's whole history. `wakes_homes`: it announces changes.
+  /// Call it when a directory has sent the whole chain. `wakes_homes`: it announces later changes.
   void heard(bool wakes_homes, Instant now) {
     is_fresh_ = true;
     is_in_step_ = wakes_homes && now >= must_hear_after_;
@@ -45,7 +45,7 @@ class Dormancy {
     state_ = State::dormant;
     dozed_at_ = wall;
   }
-  /// By the wall clock, which also runs while the computer is suspended.
+  /// When the home became dormant, by the wall clock, which also runs during a suspend.
   [[nodiscard]] WallTime dozed_at() const { return dozed_at_; }
   void wake(Instant now) {
     state_ = State::waking;
@@ -57,7 +57,7 @@ class Dormancy {
   [[nodiscard]] bool is_waking() const { return state_ == State::waking; }
   [[nodiscard]] bool is_stale() const { return state_ != State::awake; }
 
-  /// Returns false if the request is to be answered now.
+  /// Queues `input` while the home is waking. Returns false if it must be answered now.
   template <class Input>
   [[nodiscard]] bool hold(const Input& input) {
     const bool holds = is_waking() && held_.size() < held_max;
@@ -66,7 +66,7 @@ class Dormancy {
     }
     return holds;
   }
-  /// Ends the waking if it is time, and then returns what was held, oldest first.
+  /// If the wait after `wake` has ended, becomes awake and returns the held requests, oldest first.
   [[nodiscard]] std::optional<std::vector<Request>> release(bool are_guests_known, Instant now) {
     if (!is_waking() || (now < wait_ends_ && !(is_fresh_ && are_guests_known))) {
       return std::nullopt;
@@ -84,7 +84,7 @@ class Dormancy {
   Instant wait_ends_{};
   WallTime dozed_at_{};
   bool is_fresh_ = false;    ///< A directory has answered since `wake`.
-  bool is_in_step_ = false;  ///< Its answer had all changes so far, and later ones are announced.
+  bool is_in_step_ = false;  ///< The chain is up to date, and later changes will be announced.
   std::vector<Request> held_;
 };
 

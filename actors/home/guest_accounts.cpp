@@ -13,8 +13,7 @@ bool GuestAccounts::follow(const TrustMachine::Shares& shares, Instant now) {
   return followed_.size() > before;
 }
 
-/// Shares come, go and expire; and a chain that nobody has told anything of for too long is good
-/// for nothing.
+/// Shares are added, removed and expire. A chain that is older than the offline grace gives none.
 bool GuestAccounts::review(const AccountId& account, const TrustMachine::Shares& shares,
                            bool is_confirmed, Instant now) {
   auto& followed = followed_.at(account);
@@ -45,7 +44,7 @@ GivenFolders<FolderId> GuestAccounts::folders_of(const AccountId& account,
       if (!chain::is_live(share.granted, time)) {
         continue;
       }
-      // The signed chain writes the whole library as the folder zero.
+      // In the signed chain, a folder id of zero means the whole library.
       if (share.granted.folder.is_zero()) {
         given.is_everything = true;
       } else {
@@ -56,7 +55,7 @@ GivenFolders<FolderId> GuestAccounts::folders_of(const AccountId& account,
   return given;
 }
 
-/// The one that has been due for longest goes first, or a few could keep all others waiting.
+/// The longest overdue account goes first, so that a few accounts cannot starve the rest.
 std::optional<AccountId> GuestAccounts::next_due(Instant now) const {
   const auto is_asked = [](const auto& entry) { return entry.second.token != 0; };
   const auto due = [&](const auto& entry) {

@@ -11,19 +11,19 @@
 
 namespace hearth::home {
 
-/// GuestAccounts are the accounts that a home is shared with. It decides which shares each of them
-/// may use now, and when the home asks a directory for its chain. An account has no shares while it
-/// is unconfirmed, or once no directory has told its chain for the offline grace.
+/// GuestAccounts tracks the accounts that a home is shared with. It decides which shares each may
+/// use now, and when the home polls a directory for its chain. An account has no shares while it is
+/// unconfirmed, or once no directory has sent its chain for the offline grace.
 ///
 /// Whenever the shares may have changed, call `follow` and then `review` for each of `accounts`.
-/// Ask about `next_due` and call `asked`, until none is due. Pass each answer's token to
-/// `answered`, and then report a page that was of use with `heard` or `closed`. It is pure.
+/// Send a request for `next_due` and call `asked`, until none is due. Pass each answer's token to
+/// `answered`, and then report a usable page with `heard` or `closed`.
 class GuestAccounts {
  public:
-  /// A device that its account revoked is cut within this time while a directory is in contact.
+  /// The polling interval. A guest's revoked device is cut off within it, if a directory answers.
   static constexpr Millis period{20'000};
   static constexpr Millis retry{5000};
-  /// A stranger who knocks must not keep directories busy.
+  /// The minimum polling interval, so that connection attempts cannot keep directories busy.
   static constexpr Millis pause_least{2000};
   static constexpr std::ptrdiff_t asked_at_once_max = 8;
 
@@ -42,39 +42,39 @@ class GuestAccounts {
                             bool is_confirmed, Instant now);
   [[nodiscard]] bool empty() const { return followed_.empty(); }
   [[nodiscard]] std::vector<AccountId> accounts() const;
-  /// What `account` may see. See `chain::is_live` for `time`.
+  /// The folders that `account` may see. Shares that have expired at `time` are left out.
   [[nodiscard]] GivenFolders<FolderId> folders_of(const AccountId& account,
                                                   std::optional<WallTime> time) const;
 
-  /// Returns nothing while `asked_at_once_max` questions are under way.
+  /// The next account to poll. Returns nothing while `asked_at_once_max` requests are pending.
   [[nodiscard]] std::optional<AccountId> next_due(Instant now) const;
   void asked(const Question& question, std::uint64_t token, Instant now);
-  /// Returns the question that has `token`, if any. It is repeated within `retry`.
+  /// Completes and returns the request with `token`, if any. It is due again within `retry`.
   [[nodiscard]] std::optional<Question> answered(std::uint64_t token, Instant now);
-  /// The directory knew as much of the chain as the home, or more.
+  /// Call it when a directory's answer had at least as much of the chain as the home knows.
   void heard(const AccountId& account, Instant now);
-  /// The account was deleted, so it has no devices and there is no hurry.
+  /// Call it for a deleted account. That has no devices, so it needs no early retry.
   void closed(const AccountId& account, Instant now) { followed_.at(account).due = now + period; }
   void ask_at(const AccountId& account, Instant when) { followed_.at(account).due = when; }
   void ask_all_at(Instant when);
-  /// Makes each due `pause_least` after its last question: a device may just have been enrolled.
+  /// Polls every account `pause_least` after its last request, as a device may just have enrolled.
   void hasten();
 
-  /// After an answer about `account`: it is due again, or others may be waiting for their turn.
+  /// After an answer about `account`: whether it is due again, or other accounts may be queued.
   [[nodiscard]] bool has_more_to_ask(const AccountId& account, Instant now) const;
-  /// The last question about each was answered, and a moment ago.
+  /// Whether the last request about every account was answered, and recently.
   [[nodiscard]] bool are_known(Instant now) const;
-  /// Whether the last question about any account went to `directory`.
+  /// Whether the last request about any account went to `directory`.
   [[nodiscard]] bool rely_on(const NodeId& directory) const;
 
  private:
   struct Followed {
     Instant due{};
-    Instant heard{};  ///< When a directory last told of its devices.
+    Instant heard{};  ///< When a directory last sent its chain.
     Instant asked{};
-    std::vector<directory::Share> shares = {};  ///< That its devices see.
-    std::uint64_t token = 0;                    ///< Of the question under way; 0: none.
-    NodeId directory = {};                      ///< That was asked last.
+    std::vector<directory::Share> shares = {};  ///< The shares that it may use now.
+    std::uint64_t token = 0;                    ///< Of the pending request, or 0.
+    NodeId directory = {};                      ///< The directory that was asked last.
   };
 
   Millis grace_;

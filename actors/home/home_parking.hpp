@@ -10,17 +10,17 @@
 
 namespace hearth::home {
 
-/// HomeParking tells a home's pool where the streams of each client session will arrive, and when
-/// that session is in use. A client's primary is the super-peer of its tunnel.
+/// HomeParking tells a home's connection pool at which super-peers to park connections for each
+/// client, and when the client is active. A client's primary super-peer is the one of its tunnel.
 class HomeParking {
  public:
   using SuperPeers = std::vector<std::pair<NodeId, link::DataPlace>>;
 
-  /// The home has accepted a tunnel of `client` through `super_peer`.
+  /// Call it when the home has accepted a tunnel of `client` through `super_peer`.
   void offered(const NodeId& client, const NodeId& super_peer);
-  /// `client` has sent a request. Those that programs repeat by themselves are no use.
+  /// Records a request of `client`. Kinds that programs send periodically do not count as activity.
   void asked(const NodeId& client, MessageKind kind);
-  /// `super_peers` are those where the home is attached and may park.
+  /// Returns updates for the pool. `super_peers` are those where the home is attached and may park.
   [[nodiscard]] std::vector<link::ParkingWish> changes(const std::vector<PeerInfo>& clients,
                                                        const SuperPeers& super_peers, Instant now);
 

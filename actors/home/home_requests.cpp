@@ -22,7 +22,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the only id in `within`, which may be that of a link, or zero.
+/// Returns the id in `within` if there is exactly one, or else zero. It may be a share link's id.
 GrantId sole_id(const std::vector<ItemId>& within) {
   return within.size() == 1 ? within.front() : GrantId{};
 }
@@ -39,7 +39,8 @@ GrantId sole_id(const LibraryQuestion& question) {
       question);
 }
 
-/// What they may see of it is for the library to say. Even a share of everything shows no scan.
+/// Whether a guest may send `question`. The library filters the results. Even a guest with whom
+/// everything is shared may not ask about scans.
 bool is_for_guests(const LibraryQuestion& question) {
   if (const auto* find = std::get_if<FindFolder>(&question)) {
     return !find->folder.is_zero();
@@ -96,7 +97,7 @@ void HomeMachine::work(Instant now, HomeEffects& effects) {
   schedule_work(effects);
 }
 
-/// Each scope takes memory, so the lists of further persons are made when they ask.
+/// Prepares the lists of the first few persons. Each takes memory, so the rest are built on demand.
 void HomeMachine::warm_persons(Instant now) {
   constexpr std::size_t warm_persons_max = 4;
   auto persons = access_.persons();
@@ -108,14 +109,14 @@ void HomeMachine::warm_persons(Instant now) {
 
 void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effects) {
   stay_awake(now, effects);
-  // The home judges last, whatever tickets said: only keys that it trusts, only end to end.
+  // Whatever a ticket said, the home accepts only trusted keys, and only end-to-end sessions.
   if ((!peer.tunnelled && !lan_.is_open()) || !is_trusted(peer.keys, now)) {
     HEARTH_PROBE(true, "home: a stranger is turned away");
     effects.link.emplace_back(DropPeer{peer.node, peer.session});
     return;
   }
   sessions_.add(peer);
-  if (!peer.tunnelled) {  // Its streams have no other way than the door.
+  if (!peer.tunnelled) {  // Its streams can use only the direct listener.
     static_cast<void>(direct_.show(sessions_, peer.session, effects.commands));
   }
 }
@@ -210,7 +211,7 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
                     answered.value());
 }
 
-/// How large the library is, a guest must not see in its scan.
+/// A guest gets no scan progress, because that would reveal the size of the library.
 Result<Envelope> HomeMachine::describe(const Header& header, bool is_guest) const {
   auto described = library_->describe();
   described.account_sequence = trust_.chain().length();
@@ -246,7 +247,7 @@ Result<Envelope> HomeMachine::on_tunnel(const Asker& asker, const Header& header
     return offer.error();
   }
   if (!may_come_in(offer.value().client, now)) {
-    // It may have been enrolled a moment ago: ask at the next tick.
+    // The device may have been enrolled a moment ago, so poll the chain at the next tick.
     directories_.ask_at(Question::chain, {});
     guests_.hasten();
     wake_within(tick_busy, now, effects);
@@ -316,7 +317,7 @@ void HomeMachine::on_direct(const OpenDirect& input, Instant now, HomeEffects& e
 
 // ---- who asks the library ----
 
-/// A home that has not heard the service's time, such as a standalone one, goes by its own clock.
+/// A home that has not received the service's time, such as a standalone one, uses its own clock.
 AccessContext HomeMachine::access_context(Instant now) const {
   const auto find_item = [this](const ItemId& id) -> Result<Item> {
     const auto page = library_->linked(id).answer(ShowItem{id});
@@ -381,7 +382,7 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   return AccessCaller::of(held.value());
 }
 
-/// What the owner asks at the home depends on no directory, unless it is about a grant.
+/// The owner's local requests need no directory, so only those that involve a grant wake the home.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
   const bool manages = std::holds_alternative<AccessQuestion>(*input.question);
   if (manages || !input.grant.is_zero() || access_.is_link(sole_id(*input.question))) {
@@ -397,7 +398,7 @@ void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& eff
   auto answered =
       caller ? answer_caller(caller.value(), *input.question, now, effects) : caller.error();
   if (answered && manages) {
-    on_use(now, effects);  // A home in use hears sooner that a grant's device was revoked.
+    on_use(now, effects);  // An active home learns sooner that a grant's device was revoked.
   }
   effects.commands.emplace_back(LocalAnswer{input.id, std::move(answered)});
 }

@@ -6,7 +6,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The row is in the stream of trust, because the catalogue's rows count only once it has entries.
+/// The row is in the trust stream, because the catalogue's rows are ignored until it has entries.
 constexpr const char* id_salt_key = "id_salt";
 
 }  // namespace

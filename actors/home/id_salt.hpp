@@ -1,6 +1,6 @@
 #pragma once
-// A restore or repair takes the catalogue back, but links, shares and limits may name the ids of
-// folders that it has forgotten. So it draws a salt, and no later folder gets one of those ids.
+// A restore or repair rolls the catalogue back, but links, shares and limits may still name the ids
+// of folders that it has lost. It therefore draws a new salt, so that no later folder reuses an id.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
@@ -13,7 +13,7 @@ namespace hearth::home {
 /// Makes the home use the random `salt` from its next start on.
 [[nodiscard]] storage::Append store_id_salt(const ItemId& salt);
 
-/// Empty if the catalogue was never replaced. Errors: those of the log.
+/// Returns the salt, which is empty if the catalogue was never restored or repaired.
 [[nodiscard]] Result<std::string> read_id_salt(const storage::LogReader& log);
 
 }  // namespace hearth::home

@@ -15,7 +15,7 @@ namespace hearth::home {
 /// a request into a `ReadObject`, and `finish` turns the node's `ObjectRead` into the reply. Pure.
 class ObjectRequests {
  public:
-  /// Each may hold `object_bytes_max`, so a home holds at most 32 MiB.
+  /// Each request may hold `object_bytes_max` bytes, so a home holds at most 32 MiB.
   static constexpr std::size_t open_max = 128;
   static constexpr std::size_t open_per_client_max = 32;
 

@@ -5,16 +5,16 @@
 
 namespace hearth::home {
 
-/// PlaylistLinks applies the rules between playlists and the share links that give them away. It
-/// lives for one question.
+/// PlaylistLinks applies the rules between playlists and the share links that expose them. It lives
+/// for one request.
 struct PlaylistLinks {
   LibraryMachine& library;
   AccessMachine& access;
   AccessContext context;
 
-  /// Has the library answer `question`, which holds a `PersonalChange`. What the owner adds to a
-  /// playlist is chosen, so its links are given that in the same step.
-  /// Errors: those of the library, and `not_allowed` as `PersonalChange::spares_links` says.
+  /// Has the library answer `question`, which holds a `PersonalChange`. Items that the owner adds
+  /// to a playlist are deliberate, so they are approved for its links in the same step. Errors:
+  /// those of the library, and `not_allowed` as `PersonalChange::spares_links` says.
   [[nodiscard]] Result<LibraryAnswer> change(const LibraryQuestion& question,
                                              const LibraryCaller& asker,
                                              const LibraryEffects& effects) const;

@@ -15,26 +15,25 @@ class HomeMachine;
 enum class Obstacle : std::uint8_t {
   none,
   account_closed,
-  not_in_account,  ///< It was revoked, or never paired.
-  no_super_peer,   ///< None is connected.
-  refused,         ///< A super-peer is connected, but did not attach it.
-  not_registered,  ///< It still waits for its certificate, its devices or its attachment.
-  grace_over,      ///< It has heard no directory for too long, and lets nobody in.
+  not_in_account,  ///< The home was revoked, or never paired.
+  no_super_peer,   ///< No super-peer is connected.
+  refused,         ///< A super-peer is connected, but refused to attach the home.
+  not_registered,  ///< The home still waits for its certificate, devices or attachment.
+  grace_over,      ///< No directory has answered for too long, so the home admits nobody.
 };
 
 struct Reachability {
   Obstacle obstacle = Obstacle::no_super_peer;
   ErrorCode refusal = ErrorCode::none;  ///< The last answer of a super-peer.
   std::size_t attachments = 0;  ///< Super-peers that have confirmed that the home is attached.
-  std::uint64_t time_corrections = 0;  ///< Steps of the service time beyond `clock_error_max`.
+  std::uint64_t time_corrections = 0;  ///< Jumps of the service time beyond `clock_error_max`.
   Millis last_correction{0};           ///< Negative if the time went back.
   friend bool operator==(const Reachability&, const Reachability&) = default;
 };
 
-/// ReachabilityTracker follows the inputs and effects of a HomeMachine to tell why it cannot be
-/// reached. It changes nothing that the machine does. Pure.
-///
-/// For each step call `observe` with the input, then `assess` with the effects.
+/// ReachabilityTracker watches the inputs and effects of a `HomeMachine`, without affecting it, to
+/// find out why the home cannot be reached. For each step, call `observe` with the input, and then
+/// `assess` with the effects.
 class ReachabilityTracker {
  public:
   explicit ReachabilityTracker(const NodeId& home) : home_(home) {}
@@ -55,9 +54,9 @@ class ReachabilityTracker {
 
   NodeId home_;
   ServerTime time_;
-  std::map<NodeId, std::uint64_t> super_peers_;  ///< The session with each connected one.
-  std::map<std::uint64_t, Role> asked_;          ///< By the token of each open request.
-  bool is_unknown_ = false;                      ///< To the directory that answered last.
+  std::map<NodeId, std::uint64_t> super_peers_;  ///< The session of each connected super-peer.
+  std::map<std::uint64_t, Role> asked_;          ///< The peer's role, by request token.
+  bool is_unknown_ = false;                      ///< The last directory said `device_unknown`.
   Reachability state_;
 };
 

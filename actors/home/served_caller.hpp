@@ -1,5 +1,5 @@
 #pragma once
-// Whose personal data a question to the library concerns.
+// Functions that decide whose personal data a request to the library concerns.
 
 #include "actors/access/access_machine.hpp"
 #include "actors/library/entries/library_caller.hpp"
@@ -7,15 +7,14 @@
 
 namespace hearth::home {
 
-/// Returns nothing for a guest, who is of no family here. `access` outlives the result.
+/// Returns a lookup of family names, which is empty for a guest. `access` must outlive it.
 [[nodiscard]] FamilyNames family_of(const AccessCaller& caller, const AccessMachine& access);
 
-/// Returns the caller, or the person for whom the owner imports.
-/// Errors: `not_allowed`, `not_found`.
+/// Returns the caller, or the person on whose behalf the owner imports data. Errors: `not_allowed`,
+/// `not_found`.
 [[nodiscard]] Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller caller,
                                              const AccessMachine& access);
 
-/// What is in both scopes.
 [[nodiscard]] LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other);
 
 }  // namespace hearth::home

@@ -9,11 +9,11 @@
 
 namespace hearth::home {
 
-/// UnconfirmedAccounts are those whose history at this home may lack revocations, so that none of
-/// their devices comes in until a directory has told all of it. That is so after a closing that the
-/// home cannot verify, and after a restore from a backup. The zero id is the home's own account.
+/// UnconfirmedAccounts lists the accounts whose chain at this home may lack revocations, as after
+/// an unverifiable deletion or a restore from backup. Their devices are refused until a directory
+/// has sent the whole chain. The zero id stands for the home's own account.
 ///
-/// They are rows of the trust stream, and so outlast a restart. Call `recover` first. It is pure.
+/// The list is stored in rows of the trust stream, so it survives a restart. Call `recover` first.
 class UnconfirmedAccounts {
  public:
   using Appends = std::vector<storage::Append>;
@@ -24,13 +24,13 @@ class UnconfirmedAccounts {
   [[nodiscard]] bool contains(const AccountId& account) const {
     return accounts_.contains(account) || (is_restored_ && account.is_zero());
   }
-  /// The home was restored, and no directory has confirmed its own account since.
+  /// Whether the home was restored from a backup, and no directory has confirmed its account since.
   [[nodiscard]] bool is_restored() const { return is_restored_; }
-  /// The home's own account is said to be closed, which also suspends the grants made at the home.
+  /// Whether the home's own account is reported deleted, which also suspends locally made grants.
   [[nodiscard]] bool may_be_closed() const { return accounts_.contains({}); }
 
   void add(const AccountId& account, Appends& out);
-  /// A directory has told the whole history of `account`, or the home has forgotten that account.
+  /// Call it when a directory has sent the whole chain of `account`, or the home has dropped it.
   void remove(const AccountId& account, Appends& out);
 
  private:
@@ -38,7 +38,7 @@ class UnconfirmedAccounts {
   bool is_restored_ = false;
 };
 
-/// What a restore appends to a home's log. The caller sets `expected`.
+/// The append by which a restore marks the home's account unconfirmed. The caller sets `expected`.
 [[nodiscard]] storage::Append await_directory_after_restore();
 
 }  // namespace hearth::home

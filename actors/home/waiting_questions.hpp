@@ -12,18 +12,18 @@
 
 namespace hearth::home {
 
-/// WaitingQuestions holds the questions whose answers take more than one step, and gives them a
-/// step each in turn. A question is taken anew for each step, so its caller is checked again. Pure.
+/// WaitingQuestions queues the requests whose answers take several steps, and gives them one step
+/// each in round-robin order. Each step handles the request afresh, so its caller is checked again.
 class WaitingQuestions {
  public:
   using Request = std::variant<Delivered, LocalQuestion>;
 
-  /// Beyond either limit, a question is answered in one step. A scan can undo steps without end.
+  /// Beyond either limit a request is answered in one step, since a scan can undo steps forever.
   static constexpr std::size_t questions_max = 1024;
   static constexpr std::uint32_t steps_max = 5000;
 
-  /// Keeps the request, unless `prepare` says that it can be answered now. `changes` is the account
-  /// whose data it would change: the changes of one account stay in their order.
+  /// Queues `input` and returns true, unless `prepare` says that it can be answered now. `changes`
+  /// is the account whose data it would change, because one account's changes must stay in order.
   template <class Input>
   [[nodiscard]] bool hold(const Input& input, std::optional<AccountId> changes,
                           const std::function<bool()>& prepare) {
@@ -35,7 +35,7 @@ class WaitingQuestions {
   }
 
   [[nodiscard]] bool is_empty() const { return waiting_.empty(); }
-  /// Hands the question whose turn it is to `take`, which may `hold` it again.
+  /// Passes the next queued request to `take`, which may `hold` it again.
   void resume(const std::function<void(const Request&)>& take);
 
  private:

@@ -15,32 +15,32 @@
 namespace hearth {
 
 struct DirectorySettings {
-  std::optional<std::size_t> accounts_held = {};  ///< In place of that of `AccountGroup`.
-  std::optional<std::size_t> presence_part = {};  ///< In place of that of `PresenceTable`.
+  std::optional<std::size_t> accounts_held = {};  ///< Overrides the account cache's size.
+  std::optional<std::size_t> presence_part = {};  ///< Overrides `PresenceTable`'s part size.
   replication::GroupOptions group = {};
-  directory::AvatarPort avatars = {};                    ///< Empty: the directory has no store.
-  std::shared_ptr<directory::ServiceView> service = {};  ///< Empty: it stores no record.
+  directory::AvatarPort avatars = {};                    ///< Empty without an object store.
+  std::shared_ptr<directory::ServiceView> service = {};  ///< If null, no service record is kept.
 };
 
-/// The operator's way to a directory's replicas and back.
+/// The callbacks that connect the operator's commands to a directory's replicas.
 struct OperatorDoor {
   std::function<void(replication::OperatorReply)> answer;  ///< Must not block.
-  std::function<void(caf::actor)> spawned;                 ///< Takes `OperatorRequest`.
-  std::function<Millis()> clock_ahead;                     ///< See `PeerClocks::ahead`.
-  /// Takes the telemetry of what this directory has committed as a leader. Must not block.
+  std::function<void(caf::actor)> spawned;  ///< Gets the actor for `OperatorRequest`s.
+  std::function<Millis()> clock_ahead;      ///< See `PeerClocks::ahead`.
+  /// Receives a telemetry event for what this directory commits as a leader. Must not block.
   std::function<void(TelemetryEvent)> emit = {};
-  /// Is handed, for each group, a function that names its leader or zero, on any thread.
+  /// Called for each Raft group with a thread-safe function that returns its leader, or zero.
   std::function<void(std::function<NodeId()>)> watch_leader = {};
 };
 
-/// Works on passwords outside of the actors. Must not block; calls back from any thread, or not at
-/// all when the node ends.
+/// Hashes passwords outside the actors. It must not block. It may call back from any thread, or
+/// never if the node is stopping.
 using PasswordPort =
     std::function<void(directory::DerivePassword, std::function<void(directory::PasswordDerived)>)>;
 
-/// The replicas of a directory, and the accounts that they replicate. A founder forms the groups
-/// with the others, where it has not been in any yet (see `founding_members`); who is none waits
-/// until an operator adds it. `clock` outlives the actors.
+/// Returns a directory's actors: its Raft replicas and the accounts that they replicate. A founder
+/// that is in no group yet forms the groups with the other founders (see `founding_members`). Any
+/// other directory waits until an operator adds it. `clock` must outlive the actors.
 [[nodiscard]] std::vector<NodeActor> directory_actors(const Membership& member,
                                                       const WallClock& clock, OperatorDoor door,
                                                       PasswordPort passwords,

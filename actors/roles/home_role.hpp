@@ -11,7 +11,7 @@
 namespace hearth {
 
 struct HomeSettings {
-  std::string name;                        ///< As its household sees it.
+  std::string name;                        ///< The home's display name.
   std::vector<std::string> media_folders;  ///< Absolute.
   home::LibraryLimits library = {};
   Millis offline_grace = home::offline_grace_default;
@@ -24,11 +24,11 @@ struct HomeSettings {
 /// Called on the home's actor whenever its reachability has changed. Must not block.
 using ReachabilityPort = std::function<void(const home::Reachability&)>;
 
-/// Called on the home's actor whenever somebody looks into the library. Must not block.
+/// Called on the home's actor whenever somebody browses the library. Must not block.
 using BrowsePort = std::function<void()>;
 
-/// The actor of `home_actor`, which also tells its node whether the home can be reached, and when
-/// it is used.
+/// Like `home_actor`, but the actor also reports to its node whether the home can be reached, and
+/// when it is browsed.
 [[nodiscard]] NodeActor watched_home_actor(
     const Membership& member, HomeSettings settings, const WallClock& clock,
     MachineDoor<home::HomeCommand> door, ReachabilityPort report, BrowsePort browsed = [] {});

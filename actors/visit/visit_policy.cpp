@@ -127,7 +127,7 @@ Result<std::string> VisitPolicy::address_of(std::string_view name) const {
   return Error{ErrorCode::value_invalid, detail};
 }
 
-/// The computer may have moved, and only a MAC address would recognize these devices.
+/// Forgets the devices without a known MAC address, as the computer may now be in another LAN.
 void VisitPolicy::drop_unbound_allowances() {
   std::erase_if(devices_, [](const Device& each) { return each.mac.empty(); });
 }

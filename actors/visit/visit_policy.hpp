@@ -15,13 +15,13 @@ namespace hearth::visit {
 
 inline constexpr std::size_t devices_max = 64;
 
-/// Two clocks that both advance during suspend. Only `wall` can be set.
+/// The time on two clocks that both advance during a suspend. Only `wall` can jump.
 struct Moment {
   Millis since_boot = {};
   WallTime wall = {};
 };
 
-/// What tells one LAN from another. An empty text is unknown.
+/// The properties that distinguish one LAN from another. An empty string means unknown.
 struct Network {
   std::string subnet = {};  ///< "192.168.1.0/24". Empty while the interface has no address.
   std::string router_mac = {};
@@ -30,14 +30,15 @@ struct Network {
 struct Device {
   std::string address = {};
   std::string mac = {};   ///< Empty until it is known.
-  std::string name = {};  ///< As the device states it.
+  std::string name = {};  ///< The name that the device reports.
   bool is_allowed = false;
 };
 
 enum class EndReason : std::uint8_t { command, expired, revoked, network_changed };
 
-/// VisitPolicy decides which devices one visit serves, and when the visit is over. It is pure: the
-/// caller reports the time, the network and the homes with the `observe` functions.
+/// VisitPolicy decides which LAN devices a visit (a temporary media server) serves, and when it
+/// ends. It stores nothing, and relies on the `observe` calls for the time, the network and the
+/// homes.
 ///
 /// An allowance is bound to the device's IP and MAC address. It therefore does not pass to the next
 /// holder of a DHCP lease, or to a device with the same address in another LAN.
@@ -52,9 +53,9 @@ class VisitPolicy {
   void observe_network(const Network& network);
   void observe_homes(const Result<client::HomesView>& view);
 
-  /// Whether the device is served. If not, it is listed as waiting.
+  /// Returns whether the device is served. If it is not, it is listed as waiting.
   [[nodiscard]] bool admit(const Device& seen);
-  /// The device need not have made a request yet. Error: `limit_reached`.
+  /// Allows a device, which need not have made a request yet. Error: `limit_reached`.
   [[nodiscard]] Result<void> allow(const std::string& address);
   /// Replaces the name that a listed device gave in its requests.
   void rename(const std::string& address, const std::string& name);
@@ -69,7 +70,7 @@ class VisitPolicy {
  private:
   void end(EndReason reason) { ended_ = ended_.value_or(reason); }
   void drop_unbound_allowances();
-  /// Adds the address if it is new. Null if all places are taken by allowed devices.
+  /// Finds or adds the entry for `address`. Returns null if the table is full of allowed devices.
   Device* entry_for(const std::string& address);
 
   Moment deadline_;
