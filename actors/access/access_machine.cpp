@@ -298,9 +298,9 @@ class AccessMachine::Impl {
     }
     const auto kind = waiting->is_app ? GrantKind::app_password : GrantKind::login;
     auto login = draft(kind, step.caller, step);
-    const auto made = answer_request(waiting->grant, command.lifetime_s, login);
-    const auto given = made ? give_to(command.holder, login, step) : made.error();
-    const auto added = given ? add(login, step, given.value()) : given.error();
+    HEARTH_TRY(answer_request(waiting->grant, command.lifetime_s, login));
+    HEARTH_TRY_VALUE(new_persons, give_to(command.holder, login, step));
+    const auto added = add(login, step, new_persons);
     waiting->login = added ? login.id : GrantId{};
     return only(added);
   }
@@ -312,9 +312,9 @@ class AccessMachine::Impl {
     auto link = draft(GrantKind::link, step.caller, step);
     link.expires_at_ms = expiry_of(link, command.lifetime_s);
     link.hides_originals = command.hides_originals;
-    const auto item = step.context.find_item(command.item);
-    const auto pointed = item ? point_at(item.value(), link) : item.error();
-    return pointed ? create(step.context.updated(link, true), {}, step) : pointed.error();
+    HEARTH_TRY_VALUE(item, step.context.find_item(command.item));
+    HEARTH_TRY(point_at(item, link));
+    return create(step.context.updated(link, true), {}, step);
   }
 
   Result<Grants> decide(const AmendLink& command, const AccessStep& step) {

@@ -1,6 +1,8 @@
 #include "actors/edge/browser_dial_machine.hpp"
 
+#include "actors/edge/unpack_answer.hpp"
 #include "actors/runtime/answer_header.hpp"
+#include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
@@ -179,8 +181,7 @@ void BrowserDialMachine::ask_directory(Effects& out) {
 BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Instant /*now*/) {
   Effects out;
   is_asking_ = false;
-  const auto described =
-      answer.answer ? unpack<EdgeDescribed>(answer.answer.value()) : answer.answer.error();
+  const auto described = unpack_answer<EdgeDescribed>(answer.answer);
   if (described && tells_order_) {
     untold_.erase(untold_.begin());
   }
@@ -231,28 +232,21 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const Delivered& message, I
 }
 
 Result<Envelope> BrowserDialMachine::take_order(const Delivered& message, Effects& out) const {
-  const auto header = header_of(message.envelope);
-  if (header && header.value().kind == relay::LeaveRelay::kind) {
-    const auto leave = unpack<relay::LeaveRelay>(message.envelope);
-    if (!leave) {
-      return leave.error();
-    }
-    out.commands.emplace_back(WindDownBrowsers{message.from, leave.value().pair});
-    return pack(answer_header(header.value()), Accepted{});
+  HEARTH_TRY_VALUE(header, header_of(message.envelope));
+  if (header.kind == relay::LeaveRelay::kind) {
+    HEARTH_TRY_VALUE(leave, unpack<relay::LeaveRelay>(message.envelope));
+    out.commands.emplace_back(WindDownBrowsers{message.from, leave.pair});
+    return pack(answer_header(header), Accepted{});
   }
-  auto order = header ? unpack<OrderBrowserDial>(message.envelope) : header.error();
-  if (!order) {
-    return order.error();
-  }
+  HEARTH_TRY_VALUE(order, unpack<OrderBrowserDial>(message.envelope));
   const auto* listed = nodes_.find(message.from);
   const auto server = servers_.find(message.from);
   if (!is_enabled_ || listed == nullptr || server == servers_.end()) {
     return Error{ErrorCode::not_allowed, "this home takes no browsers from that super-peer"};
   }
   out.commands.emplace_back(DialBrowser{message.from, listed->data,
-                                        seal::data_key(server->second.exported),
-                                        std::move(order.value())});
-  return pack(answer_header(header.value()), Accepted{});
+                                        seal::data_key(server->second.exported), std::move(order)});
+  return pack(answer_header(header), Accepted{});
 }
 
 }  // namespace hearth::edge

@@ -1,5 +1,6 @@
 #include "actors/edge/edge_finder.hpp"
 
+#include "actors/edge/unpack_answer.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/link/features.hpp"
@@ -39,8 +40,7 @@ EdgeFinder::Effects EdgeFinder::ask() {
 
 EdgeFinder::Effects EdgeFinder::step(const Answered& answer, Instant /*now*/) {
   Effects out;
-  const auto described =
-      answer.answer ? unpack<EdgeDescribed>(answer.answer.value()) : answer.answer.error();
+  const auto described = unpack_answer<EdgeDescribed>(answer.answer);
   if (described && !described.value().service.domain.empty()) {
     out.commands.push_back(described.value().service);
   } else if (answer.token == questions_) {

@@ -1,5 +1,6 @@
 #include "actors/edge/edge_machine.hpp"
 
+#include "actors/edge/unpack_answer.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/link/features.hpp"
@@ -192,8 +193,7 @@ EdgeMachine::Effects EdgeMachine::step(const Answered& answer, Instant now) {
   if (const auto lookup = lookups_.extract(answer.token)) {
     take_location(lookup.mapped(), answer, now, out);
   } else if (names_.has(answer.token)) {
-    const auto located =
-        answer.answer ? unpack<HomeLocated>(answer.answer.value()) : answer.answer.error();
+    const auto located = unpack_answer<HomeLocated>(answer.answer);
     if (const auto found = names_.answered(
             answer.token, located ? std::optional(located.value().home) : std::nullopt)) {
       out.commands.emplace_back(*found);
@@ -229,8 +229,7 @@ bool EdgeMachine::take_domain(const Answered& answer, Effects& out) {
     return false;
   }
   server->second.domain_question = 0;
-  const auto told =
-      answer.answer ? unpack<EdgeDescribed>(answer.answer.value()) : answer.answer.error();
+  const auto told = unpack_answer<EdgeDescribed>(answer.answer);
   if (!told || told.value().service.domain.empty() ||
       (is_confirmed_ && told.value().is_unconfirmed)) {
     return true;
@@ -261,8 +260,7 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
       } else {
         fitness_.lose(id);
       }
-      if (const auto listed = answer.answer ? unpack<TroublesListed>(answer.answer.value())
-                                            : answer.answer.error()) {
+      if (const auto listed = unpack_answer<TroublesListed>(answer.answer)) {
         fitness_.compare(listed.value(), config_.self, now);
       }
     }
@@ -454,8 +452,7 @@ void EdgeMachine::look_up(const NameWanted& wanted, Effects& out) {
 
 void EdgeMachine::take_location(const Lookup& lookup, const Answered& answer, Instant now,
                                 Effects& out) {
-  const auto located =
-      answer.answer ? unpack<HomeLocated>(answer.answer.value()) : answer.answer.error();
+  const auto located = unpack_answer<HomeLocated>(answer.answer);
   const bool is_unanswered = !located && located.error().code == ErrorCode::timed_out;
   if (lookup.label == label_of(config_.self)) {
     return fitness_.tried(lookup.directory, !is_unanswered, now);

@@ -3,6 +3,7 @@
 #include "actors/fleet/list_changes.hpp"
 #include "actors/link/link_self.hpp"
 #include "actors/runtime/answer_header.hpp"
+#include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/edge_permit.hpp"
 #include "messages/seal/join_token.hpp"
@@ -100,8 +101,7 @@ FleetMachine::Effects FleetMachine::step(const Delivered& request, Instant /*now
   if (!request.reply_to || !header) {
     return out;
   }
-  const auto change = unpack<ChangeFleet>(request.envelope);
-  const auto done = change ? decide(change.value(), request.from, out) : change.error();
+  const auto done = decide(request.envelope, request.from, out);
   if (done) {
     out.replies.push_back({*request.reply_to, pack(answer_header(header.value()), done.value())});
   } else {
@@ -121,8 +121,9 @@ bool FleetMachine::is_proven(const ChangeFleet& change, const NodeId& client) co
          seal::verify_member(change.keys.signing, client, change.key_proof);
 }
 
-Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeId& client,
+Result<FleetChanged> FleetMachine::decide(const Envelope& request, const NodeId& client,
                                           Effects& out) {
+  HEARTH_TRY_VALUE(change, unpack<ChangeFleet>(request));
   if (!is_proven(change, client)) {
     return Error{ErrorCode::not_allowed, "the join token or the member's key is not proven"};
   }
@@ -142,9 +143,7 @@ Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeI
       change.action == Action::add_super_peer
           ? amend(with_member(list_, root_list_, member, is_connected), {Outcome::added, {id}}, out)
           : amend(without_members(list_, root_list_, {id}), {Outcome::removed, {id}}, out);
-  if (!amended) {
-    return amended.error();
-  }
+  HEARTH_TRY(amended);
   if (change.action == Action::add_super_peer) {  // A request to leave proves no token.
     unproven_.erase(id);
   }

@@ -95,7 +95,7 @@ class FleetMachine {
   [[nodiscard]] Effects with_owed(Effects out);
   void adopt(Bytes signed_list);
   void evict_unproven(Instant now, Effects& out);
-  [[nodiscard]] Result<FleetChanged> decide(const ChangeFleet& change, const NodeId& client,
+  [[nodiscard]] Result<FleetChanged> decide(const Envelope& request, const NodeId& client,
                                             Effects& out);
   [[nodiscard]] bool is_proven(const ChangeFleet& change, const NodeId& client) const;
   [[nodiscard]] Result<void> amend(const Result<seal::NodeList>& changed, FleetNews news,

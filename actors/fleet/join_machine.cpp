@@ -1,6 +1,7 @@
 #include "actors/fleet/join_machine.hpp"
 
 #include "actors/fleet/fleet_machine.hpp"
+#include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/link/features.hpp"
 #include "messages/seal/edge_permit.hpp"
@@ -105,28 +106,22 @@ JoinMachine::Effects JoinMachine::advance(Instant now) {
 }
 
 Result<Joined> JoinMachine::verified(const Result<Envelope>& answer) const {
-  auto changed = answer ? unpack<FleetChanged>(answer.value()) : answer.error();
-  auto list = changed
-                  ? seal::verify_node_list(changed.value().signed_list, config_.roots, WallTime{})
-                  : changed.error();
-  if (!list) {
-    return list.error();
-  }
-  if (list.value().version() < config_.nodes.version()) {
+  HEARTH_TRY_VALUE(envelope, answer);
+  HEARTH_TRY_VALUE(changed, unpack<FleetChanged>(envelope));
+  HEARTH_TRY_VALUE(list, seal::verify_node_list(changed.signed_list, config_.roots, WallTime{}));
+  if (list.version() < config_.nodes.version()) {
     return Error{ErrorCode::sequence_moved, "the directory has an older node list"};
   }
   const auto& request = config_.request;
   const auto member = seal::node_id_of(request.keys.signing);
-  const bool is_listed = list.value().find(member) != nullptr;
-  const bool is_granted =
-      request.action == Action::permit_edge
-          ? seal::verify_edge_permit(changed.value().permit, member, list.value()).ok()
-          : is_listed == (request.action == Action::add_super_peer);
+  const bool is_listed = list.find(member) != nullptr;
+  const bool is_granted = request.action == Action::permit_edge
+                              ? seal::verify_edge_permit(changed.permit, member, list).ok()
+                              : is_listed == (request.action == Action::add_super_peer);
   if (!is_granted) {
     return Error{ErrorCode::message_malformed, "the directory's answer lacks the change"};
   }
-  return Joined{std::move(changed.value().signed_list), std::move(list.value()),
-                std::move(changed.value().permit)};
+  return Joined{std::move(changed.signed_list), std::move(list), std::move(changed.permit)};
 }
 
 void JoinMachine::note(const Error& error) {

@@ -115,6 +115,10 @@ RosterMachine::Effects RosterMachine::step(const Delivered& request, Instant /*n
     return out;
   }
   const auto told = unpack<ReportServer>(request.envelope);
+  if (!told) {
+    out.replies.push_back({*request.reply_to, told.error()});
+    return out;
+  }
   const auto known = state_.edges.find(request.from);
   const bool is_known_edge = known != state_.edges.end() && !known->second.is_forgotten;
   ServerReported answer{.term = facts_.term};
@@ -130,9 +134,8 @@ RosterMachine::Effects RosterMachine::step(const Delivered& request, Instant /*n
       ++answer.open_super_peers;
     }
   }
-  out.replies.push_back({*request.reply_to, told ? pack(answer_header(header.value()), answer)
-                                                 : Result<Envelope>(told.error())});
-  if (!told || (!is_known_edge && request.role == Role::client)) {
+  out.replies.push_back({*request.reply_to, pack(answer_header(header.value()), answer)});
+  if (!is_known_edge && request.role == Role::client) {
     return out;
   }
   if (is_known_edge && told.value().has_join_token) {
@@ -147,8 +150,10 @@ RosterMachine::Effects RosterMachine::step(const Delivered& request, Instant /*n
 }
 
 RosterMachine::Effects RosterMachine::step(const Answered& answer, Instant /*now*/) {
-  const auto told =
-      answer.answer ? unpack<ServerReported>(answer.answer.value()) : answer.answer.error();
+  if (!answer.answer) {
+    return {};
+  }
+  const auto told = unpack<ServerReported>(answer.answer.value());
   if (!told) {
     return {};
   }

@@ -9,6 +9,7 @@
 #include "actors/library/lists/linked_item.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/library_question.hpp"
 #include "messages/link/features.hpp"
@@ -200,15 +201,9 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
   if (is_guest && !trust_.find_guest(asker.node)) {
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
-  const auto question = unpack_question(header.kind, request);
-  const auto answered = question
-                            ? answer_caller(caller_of(asker.node), question.value(), now, effects)
-                            : question.error();
-  if (!answered) {
-    return answered.error();
-  }
-  return std::visit([&](const auto& body) { return pack(answer_header(header), body); },
-                    answered.value());
+  HEARTH_TRY_VALUE(question, unpack_question(header.kind, request));
+  HEARTH_TRY_VALUE(answered, answer_caller(caller_of(asker.node), question, now, effects));
+  return std::visit([&](const auto& body) { return pack(answer_header(header), body); }, answered);
 }
 
 /// A guest gets no scan progress, because that would reveal the size of the library.
@@ -392,11 +387,14 @@ void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& eff
     }
   }
   const auto caller = caller_with(input.grant, now);
-  if (caller && must_wait(input, caller.value(), *input.question, now, effects)) {
+  if (!caller) {
+    effects.commands.emplace_back(LocalAnswer{input.id, caller.error()});
     return;
   }
-  auto answered =
-      caller ? answer_caller(caller.value(), *input.question, now, effects) : caller.error();
+  if (must_wait(input, caller.value(), *input.question, now, effects)) {
+    return;
+  }
+  auto answered = answer_caller(caller.value(), *input.question, now, effects);
   if (answered && manages) {
     on_use(now, effects);  // An active home learns sooner that a grant's device was revoked.
   }
@@ -435,18 +433,13 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (!caller.rights.is_owner() && !is_for_guests(question)) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
-  const auto served = served_by(question, caller, access_);
-  if (!served) {
-    return served.error();
-  }
-  const auto asker = library_caller(served.value(), now);
+  HEARTH_TRY_VALUE(served, served_by(question, caller, access_));
+  const auto asker = library_caller(served, now);
   if (const auto id = sole_id(question);
       caller.rights.is_owner() && asker.scope.is_all() && access_.is_link(id)) {
-    const auto link = access_.holding(id, access_context(now));
-    const auto linked = link
-                            ? library_->open_link(link.value(), caller.knows_cards, family_scopes())
-                            : link.error();
-    return linked ? library_answer(linked.value().answer(question)) : linked.error();
+    HEARTH_TRY_VALUE(link, access_.holding(id, access_context(now)));
+    HEARTH_TRY_VALUE(linked, library_->open_link(link, caller.knows_cards, family_scopes()));
+    return library_answer(linked.answer(question));
   }
   if (std::holds_alternative<PersonalChange>(question)) {
     return PlaylistLinks{*library_, access_, access_context(now)}.change(question, asker, effects);
@@ -471,8 +464,10 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
     return library_->find(request, scope, knows_cards);
   }
   const auto link = access_.holding(id, access_context(now));
-  const auto linked =
-      link ? library_->open_link(link.value(), knows_cards, family_scopes()) : link.error();
+  if (!link) {
+    return refusal(link.error());
+  }
+  const auto linked = library_->open_link(link.value(), knows_cards, family_scopes());
   if (!linked) {
     return refusal(linked.error());
   }

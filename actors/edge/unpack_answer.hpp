@@ -1,0 +1,14 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/envelope/codec.hpp"
+
+namespace hearth::edge {
+
+/// Decodes the answer to a request, or returns the error with which the request failed.
+template <class Message>
+[[nodiscard]] Result<Message> unpack_answer(const Result<Envelope>& answer) {
+  return answer ? unpack<Message>(answer.value()) : answer.error();
+}
+
+}  // namespace hearth::edge
