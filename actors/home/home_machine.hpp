@@ -179,12 +179,15 @@ class HomeMachine {
 
   void on_client(const PeerInfo& peer, Instant now, HomeEffects& effects);
   void take(const Delivered& input, Instant now, HomeEffects& effects);
-  Result<Envelope> answer(const Asker& asker, const Envelope& request, Instant now,
+  /// `question` is `request` as `take` has decoded it. Only a request to the library needs it.
+  Result<Envelope> answer(const Asker& asker, const Envelope& request,
+                          const Result<LibraryQuestion>& question, Instant now,
                           HomeEffects& effects);
   Result<Envelope> answer_super_peer(const Asker& asker, const Header& header,
                                      const Envelope& request, Instant now, HomeEffects& effects);
   Result<Envelope> answer_client(const Asker& asker, const Header& header, const Envelope& request,
-                                 Instant now, HomeEffects& effects);
+                                 const Result<LibraryQuestion>& question, Instant now,
+                                 HomeEffects& effects);
   [[nodiscard]] Result<Envelope> describe(const Header& header, bool is_guest) const;
   Result<Envelope> new_ticket(const Asker& asker, const Header& header, Instant now);
   Result<Envelope> on_tunnel(const Asker& asker, const Header& header, const Envelope& request,

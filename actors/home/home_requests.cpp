@@ -137,25 +137,28 @@ void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects
       return;
     }
   }
-  if (header && header.value().kind == FetchObject::kind && input.reply_to &&
-      sessions_.has(input.from)) {
+  const bool is_from_client = header && sessions_.has(input.from);
+  if (is_from_client && header.value().kind == FetchObject::kind && input.reply_to) {
     objects_.take(input, header.value(), object_locator(now), effects);
     return;
   }
-  if (header && input.reply_to && sessions_.has(input.from)) {
-    const auto question = unpack_question(header.value().kind, input.envelope);
-    if (question && must_wait(input, caller_of(input.from), question.value(), now, effects)) {
-      return;
-    }
+  // A question can hold 10,000 ids, so only a client's is decoded, and `answer` reuses it.
+  const auto question = is_from_client ? unpack_question(header.value().kind, input.envelope)
+                                       : Error{ErrorCode::not_allowed, ""};
+  if (question && input.reply_to &&
+      must_wait(input, caller_of(input.from), question.value(), now, effects)) {
+    return;
   }
-  auto result = answer({input.from, input.role, input.session}, input.envelope, now, effects);
+  auto result =
+      answer({input.from, input.role, input.session}, input.envelope, question, now, effects);
   wish_parking(now, effects);
   if (input.reply_to) {
     effects.replies.push_back({*input.reply_to, std::move(result)});
   }
 }
 
-Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request, Instant now,
+Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request,
+                                     const Result<LibraryQuestion>& question, Instant now,
                                      HomeEffects& effects) {
   const auto header = header_of(request);
   if (!header) {
@@ -168,7 +171,7 @@ Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
   parking_.asked(asker.node, header.value().kind);
-  return answer_client(asker, header.value(), request, now, effects);
+  return answer_client(asker, header.value(), request, question, now, effects);
 }
 
 Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header& header,
@@ -184,7 +187,8 @@ Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header
 }
 
 Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& header,
-                                            const Envelope& request, Instant now,
+                                            const Envelope& request,
+                                            const Result<LibraryQuestion>& question, Instant now,
                                             HomeEffects& effects) {
   const bool is_guest = trust_.find(asker.node) == nullptr;
   if (is_guest && header.kind == HandEvents::kind) {
@@ -201,8 +205,8 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
   if (is_guest && !trust_.find_guest(asker.node)) {
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
-  HEARTH_TRY_VALUE(question, unpack_question(header.kind, request));
-  HEARTH_TRY_VALUE(answered, answer_caller(caller_of(asker.node), question, now, effects));
+  HEARTH_TRY(question);
+  HEARTH_TRY_VALUE(answered, answer_caller(caller_of(asker.node), question.value(), now, effects));
   return std::visit([&](const auto& body) { return pack(answer_header(header), body); }, answered);
 }
 
