@@ -18,7 +18,7 @@ std::uint64_t CreditWindow::taken(std::uint64_t bytes, Instant now) {
     period_began_ += periods * period_;
   }
   in_this_period_ += bytes;
-  // The last period counts as far as it overlaps a period that ends now.
+  // The previous period is weighted by its overlap with a sliding window that ends now.
   const auto overlap = std::chrono::duration_cast<Millis>(period_began_ + period_ - now);
   const auto recent = in_this_period_ + in_last_period_ *
                                             static_cast<std::uint64_t>(overlap.count()) /

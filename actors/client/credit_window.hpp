@@ -6,11 +6,11 @@
 
 namespace hearth::client {
 
-/// Credit, and thus memory, for a consumer that takes nothing, and for one that takes all. The
-/// latter is four times what 100 Mbit/s carry in 150 ms: a lost segment holds up two or three.
+/// Bounds of a stream's flow-control credit in bytes, and thus of its memory. The maximum is four
+/// times what 100 Mbit/s carry in 150 ms, because a lost segment stalls two or three round trips.
 inline constexpr std::uint64_t credit_min = 1U << 20U;
 inline constexpr std::uint64_t credit_max = 8U << 20U;
-/// A home keeps this much of a transcode's output for a listener whose connection breaks.
+/// A home keeps this many bytes of a transcode's output for a listener whose connection breaks.
 inline constexpr std::uint64_t transcode_credit_max = 4U << 20U;
 
 /// CreditWindow says how many bytes a stream may be ahead of its consumer: twice what the consumer
@@ -24,7 +24,7 @@ class CreditWindow {
   static constexpr Millis period_max{1500};
 
   CreditWindow() = default;
-  /// `round_trip` is from the client to the home and back. It may be too long, but not too short.
+  /// `round_trip` is between client and home. An overestimate is harmless, an underestimate is not.
   CreditWindow(Instant::duration round_trip, std::uint64_t bytes_max, Instant now);
 
   /// Records that the consumer took `bytes`, and returns the window.

@@ -14,7 +14,7 @@ struct HeldTicket {
   Bytes bytes;
   Instant since{};
   std::vector<NodeId> super_peers;
-  std::vector<NodeId> named_before;  ///< By the ticket that this one replaced.
+  std::vector<NodeId> named_before;  ///< The super-peers of the previous ticket.
 
   /// Returns false, and changes nothing, if `next` is no ticket for `home`.
   [[nodiscard]] bool replace(Bytes next, const NodeId& home, Instant now) {
@@ -32,7 +32,8 @@ struct HeldTicket {
   [[nodiscard]] bool names(const NodeId& super_peer) const {
     return std::ranges::count(super_peers, super_peer) > 0;
   }
-  /// The home has just attached there, so that this is no trace of a connection that has died.
+  /// Whether this ticket names `super_peer` and the previous one did not. The home has then just
+  /// attached there, so the entry is not left over from a dead connection.
   [[nodiscard]] bool adds(const NodeId& super_peer) const {
     return !named_before.empty() && names(super_peer) &&
            std::ranges::count(named_before, super_peer) == 0;

@@ -70,7 +70,7 @@ std::uint64_t features_for(const Question& question) {
 
 Envelope pack_question(const Header& header, const Question& question, const HomeSession& session) {
   if (std::holds_alternative<AskAddresses>(question)) {
-    // An older home is asked something that it knows, which still measures the round trip.
+    // A home without direct paths gets `DescribeHome`, which still measures the round trip.
     return has_direct_paths(session) ? pack(header, home::ShowAddresses{})
                                      : pack(header, home::DescribeHome{});
   }

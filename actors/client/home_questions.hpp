@@ -6,7 +6,7 @@
 
 namespace hearth::client {
 
-// None of these functions takes a `ShowHomes`, and the last two take no `PlanStream`.
+// No function here accepts `ShowHomes`. `pack_question` and `read_answer` accept no `PlanStream`.
 
 [[nodiscard]] const NodeId& home_of(const Question& question);
 

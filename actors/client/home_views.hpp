@@ -1,5 +1,4 @@
 #pragma once
-// What a user interface shows of the homes that it can reach.
 
 #include "messages/base/ids.hpp"
 #include "messages/directory/share_messages.hpp"
@@ -19,10 +18,10 @@ struct HomeView {
   std::string name;
   bool online = false;
   home::ScanProgress scan;
-  std::uint64_t account_sequence = 0;  ///< Up to which it is known to have the account's history.
-  AccountId owner = {};                ///< Zero: this client's account.
-  std::string owner_name = {};         ///< As a directory says; empty likewise.
-  /// Of another account's home: what is shared of it, with this client's account.
+  std::uint64_t account_sequence = 0;  ///< How much account history the home is known to have.
+  AccountId owner = {};                ///< Zero if this client's account owns the home.
+  std::string owner_name = {};         ///< From a directory. Empty for the account's own home.
+  /// For another account's home, the shares that it has granted to this client's account.
   std::vector<directory::Share> shares = {};
 };
 
@@ -37,7 +36,7 @@ enum class PathReason : std::uint8_t {
   ipv6,
   port_mapped,
   no_server,
-  // The rest explain the relay.
+  // The values below say why streams are relayed.
   home_outdated,
   turned_off,
   turned_off_here,
@@ -53,7 +52,7 @@ enum class PathReason : std::uint8_t {
   too_slow,
 };
 
-/// PathView is what people are told about the path to one home.
+/// PathView describes the network path to one home, for display to the user.
 struct PathView {
   home::PathKind path = home::PathKind::local;
   PathReason reason = PathReason::local;

@@ -15,25 +15,25 @@ class HomesSchedule {
   static constexpr Millis period_in_use{30'000};
   static constexpr Millis period_idle{300'000};
   static constexpr Millis unused_after{30'000};
-  /// How long a question waits for a new list: enough to find one directory silent and to hear the
-  /// next.
+  /// How long a question waits for a new list: enough for one directory to time out and the next
+  /// one to answer.
   static constexpr Millis patience{1000};
 
-  /// Call it for every question of a user.
+  /// Call it whenever the user makes a request.
   void used(Instant now) {
     used_at_ = now;
     is_idle_ = false;
     ask_by(polled_at_ + period_in_use);
   }
-  /// The question depends on the list. `is_listed_promptly`: the last poll was answered.
+  /// Call it when a request needs the list. `is_listed_promptly` says the last poll was answered.
   void list_needed(bool is_listed_promptly, Instant now) {
     hurry();
     if (is_listed_promptly && now >= polled_at_ + period_least) {
       awaited_until_ = now + patience;
     }
   }
-  /// Something is missing that the next list may bring. An idle client keeps its pace, or a
-  /// super-peer's loss would send all its clients to the directories at once.
+  /// Brings the next poll forward, because the next list may supply something missing. An idle
+  /// client does not hurry, or a lost super-peer would send all its clients to the directories.
   void hurry() {
     if (!is_idle_) {
       ask_by(polled_at_ + period_least);
@@ -51,7 +51,7 @@ class HomesSchedule {
   /// Whether questions that depend on the list wait for the poll under way.
   [[nodiscard]] bool is_awaited(Instant now) const { return now < awaited_until_; }
 
-  /// When one of the three above next changes. `can_poll`: a poll that is due would be sent.
+  /// When `is_due`, `is_unused` or `is_awaited` next changes. A due poll counts only if `can_poll`.
   [[nodiscard]] Instant wake_at(bool can_poll, Instant now) const {
     return std::min({can_poll ? due_ : Instant::max(),
                      is_unused(now) ? Instant::max() : used_at_ + unused_after + Millis{1},
@@ -63,7 +63,7 @@ class HomesSchedule {
   Instant polled_at_{};
   Instant due_{};
   Instant awaited_until_{};
-  bool is_idle_ = false;  ///< It was at the last poll, and nobody has asked since.
+  bool is_idle_ = false;  ///< Idle at the last poll, with no user request since.
 };
 
 }  // namespace hearth::client

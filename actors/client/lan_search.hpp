@@ -12,26 +12,26 @@
 
 namespace hearth::client {
 
-/// LanSearch dials homes in the client's own network while they have no session: when their beacon
-/// is heard, and at the address that they last told while somebody waits for them. The latter
-/// passes a firewall that drops beacons. It does nothing before `set_subnets` has named a network.
-/// It is pure, and part of the client machine.
+/// LanSearch dials homes on the client's LAN while they have no session. It dials when it hears a
+/// home's beacon and, since a firewall may drop beacons, at the home's last known address while a
+/// request waits. It does nothing before `set_subnets` has named a network. It is pure, and part of
+/// the client machine.
 class LanSearch {
  public:
-  /// The relay has so long to bring a session before a remembered address is dialled.
+  /// How long the relay gets to establish a session before a remembered address is dialled.
   static constexpr Millis guess_after{1000};
   /// The least time between two dials of one home.
   static constexpr Millis dial_pause{2000};
 
-  /// The addresses are rows of `stream`.
+  /// Remembered addresses are stored as rows of the log stream `stream`.
   explicit LanSearch(storage::StreamId stream) : stream_(stream) {}
 
   /// Errors: `log_corrupt`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   void set_subnets(std::vector<AddressRange> subnets) { subnets_ = std::move(subnets); }
-  /// Takes any datagram; it may be another home's, or no beacon at all.
+  /// Dials the home if `beacon` is its own. Other homes' beacons and stray datagrams are ignored.
   void heard(HomeSession& session, const home::Beacon& beacon, Instant now, ClientEffects& effects);
-  /// The home has told its addresses in `session`.
+  /// Remembers the LAN address, if any, among those that the home has reported in `session`.
   void listed(const HomeSession& session, const home::AddressesShown& shown,
               ClientEffects& effects);
   void forget(const NodeId& home, ClientEffects& effects);

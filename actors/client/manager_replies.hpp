@@ -1,5 +1,4 @@
 #pragma once
-// Decodes what directories answer to a manager.
 
 #include "actors/client/account_wishes.hpp"
 #include "messages/envelope/codec.hpp"
@@ -14,7 +13,7 @@ Result<AccountReply> reply_in(const Envelope& envelope) {
   return message ? Result<AccountReply>(std::move(message.value())) : message.error();
 }
 
-/// AnswerReader decodes `answer` as the reply to the question that it visits.
+/// AnswerReader visits a manager's request and decodes `answer`, a directory's reply to it.
 struct AnswerReader {
   const Envelope& answer;
 

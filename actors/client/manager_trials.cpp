@@ -1,4 +1,4 @@
-// ManagerMachine: how a command ends, above all one that was tried for as long as it may be.
+// ManagerMachine: how a command ends, especially one that was retried until its deadline.
 
 #include "actors/client/manager_machine.hpp"
 #include "messages/base/probe.hpp"
@@ -10,14 +10,14 @@ namespace hearth::client {
 
 namespace {
 
-/// How much a reason says about why nothing came of a command.
+/// Ranks the errors of a command's attempts. The highest is the most informative, and is reported.
 int weight_of(ErrorCode why) {
   return why == ErrorCode::outcome_unknown ? 2 : why == ErrorCode::no_quorum ? 1 : 0;
 }
 
 }  // namespace
 
-/// Whatever only reads has not happened.
+/// Records a failed attempt. Without an answer a change has an unknown outcome; a read timed out.
 void ManagerMachine::Trial::hindered_by(const Error& error, bool is_change) {
   const bool is_silence =
       error.code == ErrorCode::timed_out || error.code == ErrorCode::outcome_unknown;
@@ -26,7 +26,7 @@ void ManagerMachine::Trial::hindered_by(const Error& error, bool is_change) {
   why = weight_of(code) >= weight_of(why) ? code : why;
 }
 
-/// What is still under way for them is heard by nobody.
+/// Fails the commands whose deadline has passed. Answers that still arrive for them are ignored.
 void ManagerMachine::end_late(Instant now, Effects& effects) {
   std::vector<std::pair<std::uint64_t, Error>> late;
   for (const auto& waiting : wishes_) {
@@ -55,7 +55,7 @@ void ManagerMachine::end_late(Instant now, Effects& effects) {
 void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effects& effects) {
   const auto waiting = std::find_if(wishes_.begin(), wishes_.end(),
                                     [id](const auto& each) { return each.id == id; });
-  // Less than an earlier life has verified must not take its place.
+  // A chain that is behind the pin of an earlier run must not replace that pin.
   const bool has_pin = known_.chain() != nullptr && !known_.is_behind_pin();
   const auto pin = has_pin ? std::optional(known_.pin()) : std::nullopt;
   effects.commands.push_back({id, std::max(waiting->appends, 1U), std::move(answer), pin});

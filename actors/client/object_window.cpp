@@ -46,8 +46,8 @@ void ObjectWindow::settle(const Reservation& reservation, const std::optional<Ou
   measure(reservation, outcome->making, now);
 }
 
-/// What arrived during one request is a lower bound of the path's rate. It says that the path is no
-/// faster than that only if the answer has waited in a queue.
+/// The bytes received during one request give a lower bound of the path's rate. They count as an
+/// upper bound, and shrink the window, only if the answer was delayed by queueing.
 void ObjectWindow::measure(const Reservation& reservation, Millis making, Instant now) {
   const auto elapsed = std::max(std::chrono::ceil<Millis>(now - reservation.at), Millis{1});
   const auto on_the_way = std::max(elapsed - making, Millis{0});

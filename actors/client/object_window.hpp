@@ -14,7 +14,7 @@ namespace hearth::client {
 class ObjectWindow {
  public:
   static constexpr Millis queue_delay_max{250};
-  /// What was measured is forgotten when no bytes have come for so long.
+  /// The measurements are discarded when no bytes have arrived for this long.
   static constexpr Millis memory{30'000};
   static constexpr std::size_t requests_max = 16;
   static constexpr std::uint64_t bytes_min = 32U << 10U;
@@ -28,18 +28,18 @@ class ObjectWindow {
   };
 
   struct Outcome {
-    std::uint64_t size = 0;      ///< Of the object, even if it was not sent.
-    std::uint64_t received = 0;  ///< Bytes of it in the answer.
-    Millis making{0};            ///< The time that the home spent on it.
+    std::uint64_t size = 0;      ///< The object's size in bytes, even if it was not sent.
+    std::uint64_t received = 0;  ///< The bytes of the object that the answer carried.
+    Millis making{0};            ///< The time that the home took to produce the object.
   };
 
   /// Reserves room for an object of `size` bytes, or of the usual size if that is unknown. Returns
   /// nothing while the window is full. An empty window always has room.
   [[nodiscard]] std::optional<Reservation> reserve(std::optional<std::uint64_t> size, Instant now);
-  /// Frees the room. `outcome` is empty if the request failed.
+  /// Releases `reservation`. `outcome` is empty if the request failed.
   void settle(const Reservation& reservation, const std::optional<Outcome>& outcome, Instant now);
 
-  /// A larger object would hold up the session for too long, and needs a stream.
+  /// An object above this size would hold up the session for too long, and needs a stream.
   [[nodiscard]] std::uint64_t object_bytes_max() const;
   /// Starts afresh if the measurements are too old. Call it before the other methods.
   void expire(Instant now);
@@ -49,7 +49,7 @@ class ObjectWindow {
 
   std::uint64_t window_bytes_ = bytes_first;
   std::uint64_t usual_bytes_ = 32U << 10U;  ///< A maximum of recent sizes that decays.
-  Millis round_trip_{500};                  ///< The least that was seen.
+  Millis round_trip_{500};                  ///< The shortest round trip seen.
   std::uint64_t reserved_bytes_ = 0;
   std::size_t requests_ = 0;
   std::uint64_t received_bytes_ = 0;

@@ -13,7 +13,7 @@ namespace {
 using home::PathKind;
 using home::PathObstacle;
 
-/// Lower is better.
+/// Ranks the kinds of path by preference. Lower is better.
 int rank_of(PathKind kind) {
   if (kind == PathKind::lan) {
     return 0;
@@ -45,7 +45,7 @@ bool may_dial(const home::DirectAddress& address, const std::vector<AddressRange
          parsed->is_public();
 }
 
-// ---- the race ----
+// ---- probing ----
 
 bool PathChoice::is_in_use(Instant now) const {
   return used_at_ && now - *used_at_ < use_lasts;
@@ -119,7 +119,7 @@ void PathChoice::listed(const std::optional<HomeAddresses>& answer, Instant now)
   }
 }
 
-/// Keeps what is known of the addresses that remain, and has all of them probed.
+/// Rebuilds the candidates from the home's list, keeping their history, and schedules their probes.
 void PathChoice::take_addresses(Instant now) {
   auto before = std::exchange(candidates_, {});
   for (const auto& address : home_.shown.addresses) {
@@ -138,7 +138,7 @@ void PathChoice::take_addresses(Instant now) {
   choose();
 }
 
-/// No address is used before a probe that begins after now has succeeded.
+/// Stops using every address until a new probe of it succeeds. None begins before `probe_at`.
 void PathChoice::doubt_all(Instant probe_at) {
   for (auto& each : candidates_) {
     each.works_since.reset();
@@ -161,8 +161,8 @@ void PathChoice::probed(std::uint64_t id, std::optional<std::chrono::microsecond
   choose();
 }
 
-/// Among equal kinds the choice changes only for half the round trip, because each change replaces
-/// the parked connections.
+/// Among paths of equal rank, the choice changes only for one with less than half the round trip,
+/// because each change replaces the parked connections.
 void PathChoice::choose() {
   const auto* best = chosen();
   for (const auto& each : candidates_) {
@@ -207,7 +207,7 @@ void PathChoice::route(StreamPlan& plan, Instant now) {
     return;
   }
   if (seal::data_key(plan.context.master).name != home_.key.name) {
-    // The door knows the key of a new session only when the home has been asked in it.
+    // The home's listener learns a new session's key only once we ask for addresses in it.
     doubt_all(now + ask_again_after);
     ask_at_ = now;
     return;
@@ -231,7 +231,7 @@ bool PathChoice::is_better_than(const StreamRoute& route, Instant now) const {
 }
 
 void PathChoice::broke(const StreamRoute& route, const StreamBroken& broken, Instant now) {
-  // These come from a busy home, or from a stream that leaves on purpose.
+  // These errors mean a busy home or a stream that moves on purpose, and not a broken path.
   const auto code = broken.error.code;
   if (!broken.resumable || code == ErrorCode::overloaded || code == ErrorCode::limit_reached) {
     return;
@@ -245,7 +245,7 @@ void PathChoice::broke(const StreamRoute& route, const StreamBroken& broken, Ins
   failed->broke_at = now;
   failed->held_until = now + std::min<Millis>(hold_most, hold_first * (1U << failed->breaks) / 2);
   failed->trouble = PathReason::broke;
-  doubt_all(now + doubt_lasts);  // They may all share one cable.
+  doubt_all(now + doubt_lasts);  // All addresses may share the link that failed.
   ask_at_ = now;
 }
 
@@ -258,7 +258,7 @@ void PathChoice::was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, I
     doubt_all(now + doubt_lasts);
     return;
   }
-  // If the relay is hardly faster, the line of the home or of the player is the limit.
+  // If the relay is hardly faster, the bottleneck is the home's or the player's own connection.
   for (auto& each : candidates_) {
     if (!route.direct && each.trouble == PathReason::too_slow && now < each.held_until &&
         bytes_per_s <= each.slow_rate + each.slow_rate / 4) {
@@ -268,7 +268,7 @@ void PathChoice::was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, I
   }
 }
 
-// ---- what people see ----
+// ---- status for the user ----
 
 PathKind PathChoice::path(Instant now) const {
   const auto* best = usable(now);
@@ -309,8 +309,8 @@ PathReason PathChoice::why_relayed() const {
       return each.trouble;
     }
   }
-  // Two households often use the same private subnet, so a silent address there explains less than
-  // the router does.
+  // Two households often use the same private subnet, so the router's trouble is a better
+  // explanation than a LAN address that does not answer.
   switch (home_.shown.mapped) {
     case PathObstacle::searching: return PathReason::searching;
     case PathObstacle::no_router: return PathReason::no_router;

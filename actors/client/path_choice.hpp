@@ -24,41 +24,41 @@ struct PathProbe {
 };
 
 struct PathOrders {
-  bool asks = false;  ///< Put `AskAddresses` to the client machine, and its answer to `listed`.
+  bool asks = false;  ///< Send `AskAddresses` to the client machine; pass its answer to `listed`.
   std::vector<PathProbe> probes = {};
-  /// If set, the direct places to park at from now on: one, or none.
+  /// If set, where to keep parked (idle, ready) direct connections from now on: one place, or none.
   std::optional<std::vector<link::DataPlace>> park_at = {};
 };
 
-/// PathChoice decides whether the streams from one home go direct, and where. A stream goes direct
-/// only to an address whose last probe succeeded, so it never waits for the race. Call `advance`
-/// after every other call that is not const, and at `wake_at`. It is pure.
+/// PathChoice decides whether the streams from one home go direct, and to which address. A stream
+/// goes direct only to an address whose last probe succeeded, so it never waits for a probe. Call
+/// `advance` after every other call that is not const, and at `wake_at`. It is pure.
 /// docs/dev/formats/direct_path.md has the rules.
 class PathChoice {
  public:
-  /// The home is asked and probed at this period, until it has not been used for `use_lasts`.
+  /// The home's addresses are fetched and probed this often, until it is unused for `use_lasts`.
   static constexpr Millis ask_period{10'000};
   static constexpr Millis use_lasts{30'000};
-  /// The period for a home that has direct paths turned off, or is too old for them.
+  /// Replaces `ask_period` for a home that has direct paths turned off, or is too old for them.
   static constexpr Millis ask_period_off{60'000};
   static constexpr Millis ask_again_after{2000};
-  /// How long a probe is believed, a slow path is avoided, and breaks are remembered.
+  /// How long a probe's result is valid, a slow path is avoided, and breaks are remembered.
   static constexpr Millis memory{600'000};
-  /// The pause before a broken path is probed doubles with each break, from the first to the last.
+  /// The backoff before a broken path is probed doubles with each break, up to `hold_most`.
   static constexpr Millis hold_first{2000};
   static constexpr Millis hold_most{64'000};
-  /// After a break the other addresses are probed so much later, so that the resume is relayed.
+  /// After a break, probes of the other addresses wait this long, so the stream resumes by relay.
   static constexpr Millis doubt_lasts{500};
 
   /// If `is_allowed` is false, all streams keep to the relay and only `refresh` asks the home.
   explicit PathChoice(bool is_allowed = true) : is_allowed_(is_allowed) {}
 
-  /// A request or a stream of this home is under way.
+  /// Records that a request or a stream of this home is under way.
   void used(Instant now) { used_at_ = now; }
   [[nodiscard]] bool is_in_use(Instant now) const;
-  /// The networks of the device's interfaces. Give them before `listed`, and when use begins.
+  /// Sets the subnets of the device's interfaces. Call it before `listed`, and when use begins.
   void set_subnets(std::vector<AddressRange> subnets, Instant now);
-  /// Somebody wants to see the path: measures it again. `view` is current once `is_settled`.
+  /// Measures the path again for display. `view` is current once `is_settled` returns true.
   void refresh(Instant now);
 
   [[nodiscard]] PathOrders advance(Instant now);
@@ -72,7 +72,7 @@ class PathChoice {
   void route(StreamPlan& plan, Instant now);
   /// Whether a new plan would take a better kind of path than `route`.
   [[nodiscard]] bool is_better_than(const StreamRoute& route, Instant now) const;
-  /// Takes every break of a stream.
+  /// Call it whenever a stream breaks, on any route.
   void broke(const StreamRoute& route, const StreamBroken& broken, Instant now);
   /// A stream leaves `route`, direct or not, because it carried less than its media needs.
   void was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, Instant now);
@@ -80,7 +80,7 @@ class PathChoice {
   /// The kind of path that a stream would take now.
   [[nodiscard]] home::PathKind path(Instant now) const;
   [[nodiscard]] bool is_settled() const;
-  /// It has no rate. Returns nothing until the home has answered once.
+  /// Returns the path for display, without `bytes_per_s`, or nothing until the home has answered.
   [[nodiscard]] std::optional<PathView> view(Instant now) const;
 
  private:
@@ -88,14 +88,14 @@ class PathChoice {
     home::DirectAddress address;
     std::optional<Instant> works_since = {};  ///< When its last probe succeeded.
     std::chrono::microseconds round_trip{0};
-    std::uint64_t probe = 0;  ///< That is under way, and whose result counts.
+    std::uint64_t probe = 0;  ///< The id of the pending probe whose result counts, or 0.
     std::optional<Instant> probe_at = {};
     Instant held_until{};
     PathReason trouble = PathReason::unreachable;
     unsigned breaks = 0;
     Instant broke_at{};
     std::uint64_t slow_rate = 0;
-    Instant stay_until{};  ///< The relay was no faster, so streams stay however slow they are.
+    Instant stay_until{};  ///< Until then even slow streams stay, as the relay was no faster.
   };
 
   void take_addresses(Instant now);

@@ -15,7 +15,7 @@ StreamRoute RelayChoice::choose(std::vector<NodeId> candidates, const PlanStream
     marks_[slow->super_peer] = {slow->bytes_per_s, now,
                                 now + (slow->bytes_per_s == 0 ? memory_of_silence : memory)};
   }
-  // Unmarked ones come first, then the one that was left longest ago.
+  // Super-peers not marked as slow come first, then the one that was marked longest ago.
   const auto left_at = [this](const NodeId& id) {
     const auto found = marks_.find(id);
     return found == marks_.end() ? Instant::min() : found->second.at;
@@ -24,7 +24,8 @@ StreamRoute RelayChoice::choose(std::vector<NodeId> candidates, const PlanStream
                    [&left_at](const auto& a, const auto& b) { return left_at(a) < left_at(b); });
   const auto turn = question.slow ? 0 : question.attempt % candidates.size();
   StreamRoute route{candidates[turn]};
-  // A single candidate is left once too: an idle client connects to the standby only for a stream.
+  // A stream may leave even a sole candidate once, since only that makes an idle client connect to
+  // the standby super-peer.
   const auto next = marks_.find(candidates[candidates.size() > 1 ? 1 : 0]);
   if (turn > 0) {
     route.stay_for = stay_after_failure;

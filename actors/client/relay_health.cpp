@@ -5,9 +5,9 @@
 namespace hearth::client {
 namespace {
 
-/// Nobody notices a shorter detour.
+/// Users do not notice less extra latency than this, so it is no reason to change super-peers.
 constexpr Millis detour_least{40};
-/// A super-peer repeats its request to be left every minute, and takes up to half of one to do so.
+/// A draining super-peer repeats its request to leave every minute, and takes up to 30 s to do so.
 constexpr Millis leave_life{100'000};
 
 }  // namespace

@@ -11,23 +11,23 @@ namespace hearth::client {
 using SuperPeersUp = std::map<NodeId, PeerInfo>;
 
 /// RelayHealth is what a client has learned about super-peers since their handshakes: which are
-/// silent, which ask to be left, and how far away they are now. It is pure.
+/// silent, which ask their clients to move away, and their current round trips. It is pure.
 class RelayHealth {
  public:
   void report(const PeerHealth& health) { reports_[health.node] = health; }
   void leave(const NodeId& super_peer, Instant now) { leaving_[super_peer] = now; }
   /// Call when the connection to the super-peer has ended.
   void forget(const NodeId& super_peer);
-  /// Forgets requests to leave that were not repeated.
+  /// Forgets the requests to move away that a super-peer has not repeated in time.
   void expire(Instant now);
 
   [[nodiscard]] bool is_silent(const NodeId& super_peer) const;
-  /// It has asked to be left, or it is late.
+  /// Whether the super-peer has asked its clients to move away, or answers abnormally late.
   [[nodiscard]] bool is_leaving(const NodeId& super_peer) const;
   [[nodiscard]] bool is_avoided(const NodeId& super_peer) const {
     return is_leaving(super_peer) || is_silent(super_peer);
   }
-  /// Returns those of `named` that are up, in their order. Avoided ones are the last resort.
+  /// Returns the super-peers in `named` that are up, in order; avoided ones only if no other is up.
   [[nodiscard]] std::vector<const PeerInfo*> usable(const std::vector<NodeId>& named,
                                                     const SuperPeersUp& up) const;
   /// Whether moving a tunnel would at least halve its round trip, by the latest measurements.
@@ -43,8 +43,8 @@ class RelayHealth {
 [[nodiscard]] bool share_a_region(const seal::NodeList& nodes, const NodeId& one,
                                   const NodeId& other);
 
-/// Whether `via` is far more distant than one of `others`. It compares their handshakes, so that a
-/// super-peer that has become congested does not pass for a distant one.
+/// Whether `via` is far more distant than one of `others`. It compares the round trips of their
+/// handshakes, so that a super-peer that has become congested is not mistaken for a distant one.
 [[nodiscard]] bool is_a_detour(const PeerInfo& via, const std::vector<const PeerInfo*>& others);
 
 }  // namespace hearth::client
