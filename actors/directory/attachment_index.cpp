@@ -8,7 +8,7 @@
 namespace hearth::directory {
 namespace {
 
-/// An insertion moves half of a leaf, which is about 1 kB.
+/// An insertion shifts half of a leaf on average, which is about 1 kB at this size.
 constexpr std::size_t leaf_rows = 64;
 
 /// The first eight bytes, as a number that sorts like them.
@@ -18,7 +18,7 @@ std::uint64_t sort_prefix(const NodeId& id) {
   return std::endian::native == std::endian::little ? __builtin_bswap64(prefix) : prefix;
 }
 
-/// Ids are hashes, so their first bytes nearly always decide.
+/// Compares ids as `memcmp` does. They are hashes, so the first eight bytes nearly always decide.
 inline bool precedes(const NodeId& a, const NodeId& b) {
   const auto first = sort_prefix(a);
   const auto second = sort_prefix(b);

@@ -12,11 +12,11 @@
 
 namespace hearth::directory {
 
-/// Attachment says that a home is at a super-peer.
+/// Attachment records that a home is connected to a super-peer.
 struct Attachment {
   NodeId home;
   const NodeId* super_peer = nullptr;  ///< Compared by address.
-  std::uint32_t round = 0;  ///< Of the super-peer's full reports, the last that named it.
+  std::uint32_t round = 0;  ///< The last of the super-peer's full reports that named the home.
   bool takes_name = false;
 };
 
@@ -28,9 +28,9 @@ class AttachmentIndex {
  public:
   /// Returns the row of `home` at `super_peer`, and whether it was added.
   std::pair<Attachment*, bool> find_or_add(const NodeId& home, const NodeId* super_peer);
-  /// Precondition: `row` is one of this index.
+  /// Precondition: `row` refers to an element of this index.
   void erase(const Attachment& row);
-  /// Looks at every row. `is_gone` is called once for each.
+  /// Erases the rows for which `is_gone` is true. It is called exactly once for each row.
   template <class Predicate>
   void erase_if(const Predicate& is_gone) {
     for (auto leaf = leaves_.begin(); leaf != leaves_.end();) {
@@ -64,11 +64,11 @@ class AttachmentIndex {
   using Leaves = std::map<NodeId, Leaf, Less>;
 
   [[nodiscard]] static std::size_t homes_in(const Leaf& leaf);
-  /// Returns the next leaf.
+  /// Erases `leaf` if it is empty and not the first. Returns the next leaf.
   Leaves::iterator drop_if_empty(Leaves::iterator leaf);
   void split(Leaves::iterator leaf);
 
-  /// By the lowest id that each may hold. The rows of one home are in one leaf.
+  /// Keyed by the lowest home id that the leaf may hold. All rows of one home are in one leaf.
   Leaves leaves_{{NodeId{}, {}}};
   std::size_t homes_ = 0;
 };

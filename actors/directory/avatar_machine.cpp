@@ -56,7 +56,7 @@ AvatarMachine::Effects AvatarMachine::step(const Delivered& input, Instant now) 
   }
   auto request = header ? decide(input, header.value(), now) : header.error();
   if (!request) {
-    // A replica that cannot be read stops the node by itself, and another directory can answer.
+    // An unreadable replica stops the node anyway, and the client can ask another directory.
     const bool is_fatal = kind_of(request.error().code) == ErrorKind::fatal;
     effects.replies.push_back(
         {*input.reply_to, is_fatal ? Error{ErrorCode::stopping, {}} : request.error()});
@@ -168,7 +168,7 @@ void AvatarMachine::on_listed(const AvatarStoreAnswer& page, Instant now, Effect
   sweep_due_ = now + page_pause;
   if (page.error != ErrorCode::none) {
     if (kind_of(page.error) != ErrorKind::transient) {
-      cursor_.clear();  // The store may no longer accept it.
+      cursor_.clear();  // The store may no longer accept the cursor.
     }
     return;
   }
@@ -190,7 +190,7 @@ void AvatarMachine::on_listed(const AvatarStoreAnswer& page, Instant now, Effect
   }
 }
 
-/// The pictures of unknown accounts stay: a cluster that is about to be restored knows none.
+/// Avatars of unknown accounts are kept, because a cluster that awaits a restore knows no account.
 bool AvatarMachine::is_garbage(const StoredAvatar& stored, Instant now) {
   RecentView view(config_, known_, now);
   const auto named = view.avatar_of(stored.key.account);

@@ -14,9 +14,9 @@
 namespace hearth::directory {
 
 /// AvatarMachine decides who may store and fetch avatars, and erases those that no profile names.
-/// It is an actor of its own and writes no log, so no account command ever waits for the store.
-///
-/// After the store has timed out, requests are refused at once until a listing succeeds again.
+/// It keeps its state in memory only, and relies on this directory's replicas and the object store.
+/// It is an actor of its own, so no account command ever waits for the store. After the store has
+/// timed out, requests are refused at once until a listing succeeds again.
 class AvatarMachine {
  public:
   using External = AvatarStoreAnswer;
@@ -26,9 +26,10 @@ class AvatarMachine {
 
   static constexpr std::size_t uploads_per_account_max = 20;  ///< Within `GuessLimit::window`.
   static constexpr std::size_t under_way_max = 64;
-  /// A newer picture may still be about to be named. This also covers the store's clock error.
+  /// An avatar that no profile names is kept this long, as its profile may be about to change. This
+  /// also covers the store's clock error.
   static constexpr std::chrono::hours unnamed_grace{1};
-  static constexpr Millis page_pause{5'000};  ///< Also after a failure.
+  static constexpr Millis page_pause{5'000};  ///< Between two listings, even failed ones.
   static constexpr Millis sweep_pause{30'000};
 
   /// `clock` and the rows of the groups outlive the machine.
@@ -64,7 +65,7 @@ class AvatarMachine {
   std::map<std::uint64_t, UnderWay> under_way_;  ///< By token.
   std::uint64_t token_last_ = 0;
   bool is_store_down_ = false;
-  std::uint64_t sweep_token_ = 0;  ///< Of the listing or removal under way; 0 if there is none.
+  std::uint64_t sweep_token_ = 0;  ///< The token of the pending listing or removal, or 0.
   bool is_removing_ = false;
   Instant sweep_due_ = {};
   std::string cursor_;

@@ -1,6 +1,6 @@
 #pragma once
-// What the avatar machine asks of the object store. The port works on threads of its own, and
-// answers every request once, unless the node ends.
+// The avatar machine's requests to the object store, and their answers. The port works on threads
+// of its own, and answers every request once, unless the node shuts down.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
@@ -30,19 +30,19 @@ struct AvatarStoreRequest {
   std::uint64_t token = 0;
   Verb verb = Verb::get;
   std::vector<AvatarKey> keys = {};  ///< One to put or get; any number to remove.
-  Bytes image = {};                  ///< To put.
-  std::string cursor = {};           ///< To list from.
+  Bytes image = {};                  ///< Only for `put`.
+  std::string cursor = {};           ///< Where a `list` continues.
 };
 
 struct AvatarStoreAnswer {
   std::uint64_t token = 0;
-  ErrorCode error = ErrorCode::none;  ///< One of `store::ObjectStore`.
+  ErrorCode error = ErrorCode::none;  ///< An error code of `store::ObjectStore`.
   Bytes image = {};
   std::vector<StoredAvatar> listed = {};
   std::string cursor = {};  ///< Empty after the last page.
 };
 
-/// Must not block. Calls back from any thread.
+/// The port must not block. It may run the callback on any thread.
 using AvatarPort = std::function<void(AvatarStoreRequest, std::function<void(AvatarStoreAnswer)>)>;
 
 }  // namespace hearth::directory

@@ -17,8 +17,8 @@ constexpr unsigned handover_looks = 5;
 
 }  // namespace
 
-/// Orders sent after the connection broke would wait in the link for a leader that may never
-/// come back.
+/// Fails the requests pending at a disconnected directory and marks it as gone. Requests sent later
+/// would otherwise wait in the link for a leader that may never come back.
 Effects<ToGroup> DirectoryMachine::step(const PeerDown& input, Instant /*now*/) {
   edges_.forget(input.node, input.session);
   agreement_.directory_down(input.node, input.session);
@@ -36,8 +36,8 @@ Effects<ToGroup> DirectoryMachine::step(const PeerDown& input, Instant /*now*/) 
   return effects;
 }
 
-/// An order that was sent is never repeated here, because only its client knows whether that is
-/// safe. The client asks again, and that request waits for the new leader.
+/// Fails the requests pending at a silent directory. They are never resent here, because only the
+/// client knows whether that is safe. The client's retry then waits for the new leader.
 Effects<ToGroup> DirectoryMachine::step(const PeerHealth& input, Instant /*now*/) {
   Effects<Command> effects;
   agreement_.set_silent(input.node, input.is_silent);
@@ -51,7 +51,8 @@ Effects<ToGroup> DirectoryMachine::step(const PeerHealth& input, Instant /*now*/
   return effects;
 }
 
-/// A leader that only hands over still answers, and has until the next look to do so.
+/// Fails the requests whose directory has not led their group at two checks in a row, and retries
+/// parked ones. The second check gives a leader that is only handing over time to answer.
 Effects<ToGroup> DirectoryMachine::watch_leaders(std::uint32_t timer) {
   Effects<Command> effects;
   if (timer == election_timer) {
@@ -94,9 +95,9 @@ void DirectoryMachine::end_errands(const IsLost& is_lost, Effects<Command>& effe
   }
 }
 
-/// While most directories answer, and its last leader does, a group has no leader only for the few
-/// round trips of a handover. A refusal would send the client to a distant directory for the next
-/// ten seconds.
+/// Whether a request may wait for its group's next leader. While a majority and the last leader
+/// answer, a group is leaderless only for the few round trips of a handover. A refusal would send
+/// the client to a distant directory for the next ten seconds.
 bool DirectoryMachine::may_wait_for_handover(UnderWay& errand) const {
   const auto is_missed = [this](const auto& session) {
     return is_gone(session.first) && config_.nodes.find(session.first) != nullptr;

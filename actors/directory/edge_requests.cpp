@@ -23,7 +23,7 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
     const auto policy =
         request.role == Role::home ? agreement_.view().certificates() : edge::CertificatePolicy{};
     const auto is_bound = [](const edge::Authority& each) { return !each.eab_key.empty(); };
-    // Anybody can call as a home, but only one with an account is attached.
+    // Anybody can connect as a home, but only an attached one surely has an account.
     const bool is_attached = !presence.super_peers_of(request.from).empty();
     if (std::ranges::any_of(policy.authorities, is_bound) && !is_attached) {
       return Error{ErrorCode::home_offline, "the home is attached to no super-peer"};
@@ -31,7 +31,7 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
     if (told && is_attached) {
       note(told.value().order, policy);
     }
-    // Without an edge a CA could not reach the home, so it is told of no domain.
+    // Without an edge a CA could not reach the home, so the home is given no domain.
     const auto service = edges_.empty() ? edge::EdgeService{} : agreement_.edges();
     return pack(answer_header(header),
                 edge::EdgeDescribed{service, policy, !agreement_.hears_majority()});

@@ -14,16 +14,15 @@
 namespace hearth::directory {
 
 /// EdgeRequests answers the requests of edge_messages.hpp at a directory. They need no account and
-/// no quorum, and all that it knows ends with the session that told it. Pure.
+/// no quorum. What it learns from a peer is forgotten when that peer's session ends. It is pure.
 class EdgeRequests {
  public:
   /// Returns the devices of the account with this name. There are none if it is not known here.
   using HomesNamed = std::function<std::vector<NodeId>(const std::string& name)>;
 
-  /// `agreement` outlives it.
   explicit EdgeRequests(const ServiceAgreement& agreement) : agreement_(agreement) {}
 
-  /// Precondition: its header can be read.
+  /// Precondition: the header of `request` is valid.
   /// Errors: those that edge_messages.hpp names at each request.
   [[nodiscard]] Result<Envelope> answer(const Delivered& request, const seal::NodeList& nodes,
                                         const PresenceTable& presence,
@@ -44,7 +43,7 @@ class EdgeRequests {
   const ServiceAgreement& agreement_;
   std::vector<TelemetryEvent> events_;
   EdgeSessions edges_;
-  std::map<NodeId, std::uint64_t> taking_names_;  ///< The sessions of homes that have said so.
+  std::map<NodeId, std::uint64_t> taking_names_;  ///< Sessions of homes that set `takes_name`.
 };
 
 }  // namespace hearth::directory

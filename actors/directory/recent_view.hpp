@@ -18,7 +18,7 @@ class RecentView {
   RecentView(const DirectoryMachine::Config& config, RecentAccounts& cache, Instant now)
       : config_(config), cache_(cache), now_(now) {}
 
-  /// Null if there is none. A closed account is returned.
+  /// Returns the account, even if it is closed, or null if it does not exist.
   [[nodiscard]] Result<Account> account(const AccountId& id);
   /// The open account that `device` is a member of. Errors: `device_unknown`, `account_closed`.
   [[nodiscard]] Result<Account> account_of(const NodeId& device);
@@ -26,7 +26,7 @@ class RecentView {
   [[nodiscard]] Result<BlobId> avatar_of(const AccountId& id) const;
   /// Errors: `account_suspended`.
   [[nodiscard]] Result<void> require_unsuspended(const AccountId& id) const;
-  /// Lists group by group, and by id within a group.
+  /// Returns a page of the suspended accounts that follow `after`, ordered by group and then by id.
   [[nodiscard]] Result<SuspendedListed> suspended(const AccountId& after);
 
  private:

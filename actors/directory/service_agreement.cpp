@@ -9,7 +9,7 @@ namespace hearth::directory {
 
 namespace {
 
-/// What the setting is to be, given the `voices` of some of the `listed` directories.
+/// Returns the new value of one setting, given the votes (`voices`) of the `listed` directories.
 ServiceSetting elect_setting(ServiceSetting ServiceSettings::*which, const ServiceSetting& agreed,
                              const std::map<NodeId, CompareService>& voices, std::size_t listed) {
   const auto votes_for = [&](const Bytes& value) {
@@ -20,7 +20,7 @@ ServiceSetting elect_setting(ServiceSetting ServiceSettings::*which, const Servi
     const auto& wanted = voice.own.*which;
     // Servers that join without a setting must not outvote the one that has it.
     const auto needed = wanted.is_default && !agreed.value.empty() ? listed : listed / 2 + 1;
-    // The servers may name one store by several paths. The agreed path stays while one has it.
+    // Servers may spell one store's path differently. The agreed spelling stays while any uses it.
     const bool is_agreed_still = std::ranges::any_of(
         voices, [&](const auto& each) { return each.second.own.*which == agreed; });
     if (!wanted.value.empty() && votes_for(wanted.value) >= needed) {
@@ -30,7 +30,7 @@ ServiceSetting elect_setting(ServiceSetting ServiceSettings::*which, const Servi
   return agreed;
 }
 
-/// The edges of the domain that more of them have than any other. None if two domains are level.
+/// Returns the edges of the domain that has the most edges, or none if there is a tie.
 std::vector<seal::EdgePermit> leading_edges(const std::vector<seal::EdgePermit>& edges) {
   std::map<std::pair<std::string, std::uint16_t>, std::vector<seal::EdgePermit>> by_domain;
   for (const auto& edge : edges) {
@@ -90,7 +90,7 @@ Result<void> ServiceAgreement::take(const Delivered& message) {
       (!edge::is_domain(theirs.edges.domain) || theirs.edges.port == 0)) {
     return Error{ErrorCode::message_malformed, "the domain is no DNS name with a port"};
   }
-  // Two directories may have changed different things at once. What is lost is decided again.
+  // Concurrent records of one version are ordered by their bytes. A lost change is decided again.
   if (theirs.version > record_.version ||
       (theirs.version == record_.version && encode(theirs) > encode(record_))) {
     record_ = theirs;
@@ -197,7 +197,7 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
   }
   const bool is_first = record_.edges.domain.empty();
   if (listed_ > 1) {
-    // A directory that has not spoken may have a record, or be of a release that keeps none.
+    // A directory not yet heard from may have a record, or run a release that keeps none.
     if (is_first) {
       return after(heard.size() == listed_ ? settle_time : settle_time_in_doubt);
     }
@@ -209,7 +209,7 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
     return alone == record_.sole_edge || is_of_the_only_server_with_one ? after(settle_time)
                                                                         : std::nullopt;
   }
-  // A single server goes by its own edge. A single directory cannot tell which edges it has.
+  // A single server follows its own edge. A lone directory without one cannot know all its edges.
   if (!own_.own_edge.is_zero()) {
     return alone == own_.own_edge ? after(Millis{0}) : std::nullopt;
   }

@@ -20,26 +20,26 @@ namespace hearth::directory {
 /// changes at a directory that is cut off from the majority. docs/dev/formats/service.md has the
 /// rules.
 ///
-/// Pass on every session and `CompareService` of a directory. Call `review` after each of them,
-/// after an edge's introduction, and every second. It is pure but for the view.
+/// Report every session and `CompareService` of another directory. Call `review` after each, after
+/// an edge's introduction, and every second. Its only side effect is to update `ServiceView`.
 class ServiceAgreement {
  public:
-  /// A new domain must be wanted for so long, because edges connect one after the other.
+  /// A new domain is adopted only after this delay, because edges connect one after the other.
   static constexpr Millis settle_time{2000};
-  /// The same, if servers or edges are missing that may be about to connect.
+  /// Replaces `settle_time` while servers or edges are missing that may be about to connect.
   static constexpr Millis settle_time_in_doubt{15'000};
-  /// An edge that has been alone for so long, while every directory runs, is the sole one.
+  /// An edge that is alone for this long, while every directory runs, is recorded as `sole_edge`.
   static constexpr Millis alone_time{600'000};
-  /// A tell can get lost.
+  /// `CompareService` is resent at this period, because one-way messages can get lost.
   static constexpr Millis repeat_period{10'000};
 
-  /// A directory's place among those that take part in the agreement and answer.
+  /// A directory's index among the directories that take part in the agreement and are not silent.
   struct Place {
     std::size_t number = 0;  ///< From 0, in the order of their ids.
     std::size_t of = 1;
   };
 
-  /// Without a view it has no settings of its own, and starts without a record.
+  /// If `view` is null, this directory has no settings of its own, and starts without a record.
   ServiceAgreement(const NodeId& self, std::shared_ptr<ServiceView> view);
 
   void directory_up(const PeerInfo& peer);
@@ -48,15 +48,15 @@ class ServiceAgreement {
   /// Errors: `not_allowed`, `message_malformed`.
   [[nodiscard]] Result<void> take(const Delivered& message);
 
-  /// Changes the record as the rules allow, and tells it to the other directories. `edges` are
-  /// those that are connected. Returns whether what homes are told has changed since the last call.
+  /// Changes the record as the rules allow, and sends it to the other directories. `edges` are the
+  /// connected edges. Returns whether the settings given to homes have changed since the last call.
   [[nodiscard]] bool review(std::vector<seal::EdgePermit> edges, const seal::NodeList& nodes,
                             Instant now, std::vector<Tell>& tells);
 
   [[nodiscard]] const edge::EdgeService& edges() const { return record_.edges; }
   [[nodiscard]] const ServiceView& view() const { return *view_; }
   [[nodiscard]] Place place() const;
-  /// If not, the others may have a newer record.
+  /// Whether this directory reaches a majority. If not, other directories may have a newer record.
   [[nodiscard]] bool hears_majority() const { return 2 * linked() > listed_; }
 
  private:
@@ -64,10 +64,10 @@ class ServiceAgreement {
     std::uint64_t session = 0;
     bool can_compare = false;
     bool is_silent = false;
-    bool is_told = false;  ///< Of `own_`.
+    bool is_told = false;  ///< Whether `own_` has been sent in this session.
     std::optional<CompareService> said = {};
   };
-  /// A change of the domain or of the sole edge, which is made when it has been wanted for `wait`.
+  /// A change of the domain or of the sole edge. It takes effect once it has stood for `wait`.
   struct Proposal {
     edge::EdgeService edges;
     NodeId sole_edge;
@@ -92,7 +92,7 @@ class ServiceAgreement {
   Instant proposed_at_{};
   Instant repeat_at_{};
   std::pair<edge::EdgeService, edge::CertificatePolicy> for_homes_;  ///< As of the last review.
-  bool has_news_ = true;                                             ///< For the view.
+  bool has_news_ = true;  ///< Whether `view_` needs an update.
 };
 
 }  // namespace hearth::directory

@@ -8,7 +8,7 @@
 
 namespace hearth::directory {
 
-/// The value is the policy as homes are told it.
+/// The setting's value is the encoded `EdgeDescribed` in which homes receive the policy.
 ServiceSetting certificates_setting(const edge::CertificatePolicy& policy) {
   std::string text;
   for (const auto& authority : policy.authorities) {
@@ -21,7 +21,6 @@ ServiceSetting certificates_setting(const edge::CertificatePolicy& policy) {
           policy == edge::CertificatePolicy{}};
 }
 
-/// The value is the number in decimal digits.
 ServiceSetting quota_setting(std::uint64_t bytes) {
   const auto digits = std::to_string(bytes);
   return {Bytes(digits.begin(), digits.end()), bytes == 0 ? "no limit" : digits + " bytes",

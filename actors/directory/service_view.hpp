@@ -14,26 +14,26 @@
 
 namespace hearth::directory {
 
-/// What a directory knows of the service's settings, and of who wants which.
+/// A directory's knowledge of the agreed service settings, and of what each directory proposes.
 struct ServiceState {
   ServiceRecord record = {};
-  /// What this directory and those that it hears have last said.
+  /// The latest `CompareService` of this directory and of each directory that it reaches.
   std::map<NodeId, CompareService> directories = {};
-  std::vector<seal::EdgePermit> edges = {};  ///< Those that are connected.
+  std::vector<seal::EdgePermit> edges = {};  ///< The connected edges.
   seal::NodeList nodes = {};
 };
 
 /// A policy without authorities and without an early renewal is the default.
 [[nodiscard]] ServiceSetting certificates_setting(const edge::CertificatePolicy& policy);
-/// `bytes` are a month's; 0 means no limit, and is the default.
+/// Encodes a monthly quota as decimal digits. 0 means no limit, and is the default.
 [[nodiscard]] ServiceSetting quota_setting(std::uint64_t bytes);
 
 /// ServiceView is shared by a directory's node and its machines. The node sets what its flags and
-/// files say, and stores the record. `ServiceAgreement` shows what the directories have agreed on.
+/// files say, and stores the record. `ServiceAgreement` publishes the agreed state through `show`.
 /// With a `Lock`, any thread may call any method.
 class ServiceView {
  public:
-  /// Its result keeps other threads out while it lives. The simulator has none, and needs none.
+  /// Returns a guard that excludes other threads while it lives. The simulator needs no lock.
   using Lock = std::function<std::shared_ptr<const void>()>;
 
   /// `stored` is the record of the directory's last run.
@@ -45,15 +45,15 @@ class ServiceView {
   void show(ServiceState state);
   void show_homes_online(std::size_t homes);
 
-  /// Its record is empty.
+  /// Returns this directory's own settings. The `record` of the result is empty.
   [[nodiscard]] CompareService own() const;
   [[nodiscard]] ServiceState state() const;
   [[nodiscard]] ServiceRecord record() const;
   [[nodiscard]] std::size_t homes_online() const;
 
-  /// What is agreed, or else this directory's own.
+  /// Returns the agreed certificate policy, or this directory's own if none is agreed.
   [[nodiscard]] edge::CertificatePolicy certificates() const;
-  /// Nothing: none is agreed.
+  /// Returns the agreed default quota, or nothing if none is agreed.
   [[nodiscard]] std::optional<std::uint64_t> quota_bytes() const;
 
  private:

@@ -2,7 +2,7 @@
 
 namespace hearth::directory {
 
-/// The edges get a moment to learn a new domain before a CA calls them by it.
+/// The first round waits one tick, so that the edges know a new domain before a CA connects to it.
 void WakeRounds::begin() {
   rounds_left_ = 2;
   ticks_to_wait_ = 1;
@@ -18,12 +18,12 @@ void WakeRounds::tick(const PresenceTable& presence, ServiceAgreement::Place pla
     --ticks_to_wait_;
     return;
   }
-  // So few homes need no dividing, and then none of them depends on a single directory.
+  // With this few homes every directory wakes them all, so that none depends on one directory.
   const auto directories = presence.home_count() <= homes_per_tick ? 1 : place.of;
   const auto count = homes_per_tick * directories;
   const auto homes = presence.homes_after(last_woken_, count);
   for (const auto& home : homes) {
-    // The order of the ids goes by their first bytes, so the last ones are as good as random.
+    // Ids are sorted by their first bytes, so their last two bytes are as good as random.
     const auto lot = std::size_t{home.bytes.rbegin()[1]} * 256 + home.bytes.back();
     const bool is_ours = (lot + place.number + rounds_left_) % directories == 0;
     if (const auto via = presence.super_peers_of(home); is_ours && !via.empty()) {

@@ -16,7 +16,7 @@ namespace hearth::directory {
 class WakeRounds {
  public:
   static constexpr std::size_t pause_ticks = 15;
-  /// A woken home calls two directories, so this costs each of them about a quarter of a core.
+  /// A woken home calls two directories, so this rate costs each about a quarter of a core.
   static constexpr std::size_t homes_per_tick = 100;
 
   void begin();
