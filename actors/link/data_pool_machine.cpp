@@ -9,9 +9,9 @@ namespace hearth::link {
 namespace {
 
 constexpr DataJob declines_above = DataJob{1} << 63U;
-/// A handshake that lost a packet says little about the round trip.
+/// Caps the measured round trip, which is far too long if the handshake lost a packet.
 constexpr Millis round_trip_most{1000};
-/// A job whose order is in doubt waits so long, and four round trips, for another connection.
+/// After an unacknowledged order, a job waits this long plus four round trips for a new connection.
 constexpr Millis doubt_patience{1000};
 
 Millis whole(std::chrono::microseconds round_trip) {
@@ -69,7 +69,7 @@ PoolEffects DataPoolMachine::forget(DataJob job, Instant now) {
   return out;
 }
 
-/// A job that must wait gets a dial of its own, and takes whichever is ready first.
+/// Uses a parked connection, or else dials. A waiting job takes the first one that is ready.
 void DataPoolMachine::find_connection(DataJob id, Instant now, PoolEffects& out) {
   auto& job = jobs_.at(id);
   auto& site = sites_.at(job.place);
@@ -167,7 +167,7 @@ void DataPoolMachine::release(DataJob id, Instant now) {
 
 // ---- orders that may be lost ----
 
-/// Whatever killed this connection has probably killed those that were parked with it.
+/// Handles an unacknowledged order. Connections parked before it are probably dead too, and close.
 void DataPoolMachine::doubt(DataId id, bool is_closed, Instant now, PoolEffects& out) {
   auto& connection = connections_.at(id);
   auto& site = sites_.at(connection.place);
@@ -194,7 +194,7 @@ void DataPoolMachine::doubt(DataId id, bool is_closed, Instant now, PoolEffects&
   find_connection(job, now, out);
 }
 
-/// Returns whether a job that waits in doubt has had its order acknowledged after all.
+/// Ends a job's wait for a second connection, and returns true, if its order was acknowledged late.
 bool DataPoolMachine::settle_doubt(DataJob id, Instant now, PoolEffects& out) {
   auto& job = jobs_.at(id);
   if (job.dial == 0 || job.ordered == 0 || !is_delivered_(job.ordered)) {

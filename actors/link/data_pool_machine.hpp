@@ -16,13 +16,14 @@
 
 namespace hearth::link {
 
-/// DataPoolMachine owns the data connections of an initiator until their preface is complete. It
-/// dials, shakes hands, parks as `ParkingPolicy` says, and sends orders. Sockets and the simulator
-/// drive it alike. See docs/dev/formats/data_connection.md.
+/// DataPoolMachine decides when an initiator dials data connections, parks them (keeps them idle
+/// and ready, as `ParkingPolicy` says) and sends on them the order that starts a stream. It holds
+/// each in memory until its preface is complete, and relies on a driver, real or simulated, for all
+/// I/O. See docs/dev/formats/data_connection.md.
 ///
 /// An order on a parked connection must be acknowledged by TCP within two round trips and
-/// `ack_slack`. If it is not, a client repeats it on a new connection. A home, whose stream has
-/// begun and cannot be sealed twice, declines the pair there, so that the client asks again.
+/// `ack_slack`. If it is not, a client repeats it on a new connection. A home cannot encrypt a
+/// begun stream twice, so it sends `DeclinePair` on the new connection, and the client asks again.
 class DataPoolMachine {
  public:
   /// Whether the other end has acknowledged any byte of the last `SendData` of a connection.
@@ -32,9 +33,9 @@ class DataPoolMachine {
   static constexpr Millis client_connect_timeout{3000};
   static constexpr Millis home_connect_timeout{10'000};
   static constexpr Millis handshake_patience{5000};
-  /// A parked connection that the other end closes sooner counts as refused.
+  /// A parked connection that the peer closes within this time counts as refused.
   static constexpr Millis refusal_window{10'000};
-  /// A flooded super-peer may close a connection before it has seen the key. A home dials again.
+  /// A home redials this many times, as a flooded super-peer may close unauthenticated connections.
   static constexpr unsigned redials_max = 8;
 
   struct Config {
@@ -45,21 +46,20 @@ class DataPoolMachine {
   DataPoolMachine(const Config& config, IsDelivered is_delivered);
 
   [[nodiscard]] PoolEffects want(ParkingWish wish, Instant now);
-  /// `job` is greater than all before. It gets one `HandOverData` or `FailData`, perhaps at once.
+  /// `job` must exceed all earlier ids. It gets one `HandOverData` or `FailData`, perhaps at once.
   /// Errors: `unreachable`, `timed_out`, those of `DataInitiator::feed`.
   [[nodiscard]] PoolEffects open(DataJob job, DataRequest request, Instant now);
-  /// Abandons a job, or reports that its stream is over. An unknown job is ignored.
+  /// Abandons a job, or reports that its stream has ended. An unknown job is ignored.
   [[nodiscard]] PoolEffects forget(DataJob job, Instant now);
 
   [[nodiscard]] PoolEffects connected(DataId id, Instant now);
-  /// How many bytes may be read from the connection now. 0: it is not the pool's to read.
+  /// How many bytes the driver may read from the connection now. 0 if the pool must not read it.
   [[nodiscard]] std::size_t wants(DataId id) const;
   /// Takes 1 to `wants(id)` bytes.
   [[nodiscard]] PoolEffects bytes(DataId id, BytesView bytes, Instant now);
-  /// The dial or the connection has failed. The answer includes its `CloseData`.
+  /// Reports that a dial or a connection has failed. The effects include its `CloseData`.
   [[nodiscard]] PoolEffects closed(DataId id, Instant now);
   [[nodiscard]] PoolEffects tick(Instant now);
-  /// When `tick` must come, at the latest.
   [[nodiscard]] std::optional<Instant> next_tick() const;
 
   [[nodiscard]] PoolCounts counts() const;
@@ -70,27 +70,27 @@ class DataPoolMachine {
     PlaceId place;
     DataInitiator preface;
     State state = State::dialling;
-    DataJob job = 0;  ///< That it was dialled for, or whose order it carries.
-    Instant since{};  ///< In this state.
+    DataJob job = 0;  ///< The job that it was dialled for, or whose order it carries.
+    Instant since{};  ///< When it entered `state`.
     std::optional<Instant> deadline = {};
     std::chrono::microseconds round_trip{0};
     bool was_parked = false;
-    std::uint64_t pair = 0;  ///< While it is watched.
+    std::uint64_t pair = 0;  ///< The relay's pair id, while the state is `watched`.
   };
   struct Job {
     DataRequest request;
     PlaceId place;
     Instant deadline{};
-    DataId dial = 0;     ///< Its own, while it waits.
-    DataId ordered = 0;  ///< Carries its order. If it waits as well, that one is in doubt.
+    DataId dial = 0;     ///< The connection dialled for this job, while the job waits.
+    DataId ordered = 0;  ///< Carries the order, which may be lost if `dial` is set too.
     unsigned redials = 0;
-    bool is_retry = false;  ///< Its order was in doubt once. That happens no second time.
+    bool is_retry = false;  ///< Whether the order went unacknowledged. It is retried only once.
   };
   struct Site {
     DataPlace place;
     std::size_t target = 0;
-    std::size_t connections = 0;  ///< In any state.
-    std::set<DataJob> waiting;    ///< With an order.
+    std::size_t connections = 0;  ///< Counts connections in any state.
+    std::set<DataJob> waiting;    ///< The jobs that have an order and wait for a connection.
     std::set<DataId> spare;       ///< Dials without a job.
     std::set<DataId> parked;
   };
@@ -120,8 +120,8 @@ class DataPoolMachine {
   ParkingPolicy policy_;
   std::optional<Instant> policy_changes_;
   std::map<DataId, Connection> connections_;
-  std::map<DataJob, Job> jobs_;        ///< Until they are answered.
-  std::map<DataJob, NodeId> streams_;  ///< Until they fail or are forgotten.
+  std::map<DataJob, Job> jobs_;        ///< The jobs that are not answered yet.
+  std::map<DataJob, NodeId> streams_;  ///< The peer of each stream, until it fails or is forgotten.
   std::map<PlaceId, Site> sites_;
   std::set<std::pair<Instant, DataId>> deadlines_;
   std::set<std::pair<Instant, DataJob>> job_deadlines_;

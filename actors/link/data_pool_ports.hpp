@@ -1,5 +1,5 @@
 #pragma once
-// What a pool of data connections is asked for, and what it has its driver do.
+// The requests to a pool of data connections, and the effects that its driver carries out.
 
 #include "actors/link/data_preface.hpp"
 #include "actors/link/parking_wish.hpp"
@@ -20,10 +20,10 @@ using DataJob = std::uint64_t;  ///< A request to a pool. Never 0, never reused.
 /// DataRequest asks for a connection whose preface is complete.
 struct DataRequest {
   DataPlace place;
-  NodeId peer;  ///< As in `ParkingWish`. It is in use until the job is forgotten.
+  NodeId peer;  ///< As in `ParkingWish`. The peer counts as in use until the job is forgotten.
   /// Without an order the request is a probe: it makes a new handshake, and reports its round trip.
   std::optional<DataOrder> order;
-  Millis patience{5000};  ///< For a connection, and once more for the answer to a client's order.
+  Millis patience{5000};  ///< The timeout for connecting, and again for a client order's answer.
 };
 
 // ---- effects, to be done in their order ----
@@ -33,13 +33,13 @@ struct DialData {
   DataId id = 0;
   std::vector<seal::Endpoint> endpoints;
 };
-/// At most 8 KiB. A driver that cannot send them at once reports `closed`.
+/// Send `bytes`, at most 8 KiB. A driver that cannot send them at once reports `closed`.
 struct SendData {
   DataId id = 0;
   Bytes bytes;
 };
-/// Close the connection, or abandon its dial. Of a watched connection, `abort` ends the stream too;
-/// otherwise only the watch ends.
+/// Close the connection, or abandon its dial. For one handed over with `is_watched`, `abort` ends
+/// its stream too; without `abort` the driver only stops reporting on it.
 struct CloseData {
   DataId id = 0;
   bool abort = false;
@@ -48,13 +48,12 @@ struct CloseData {
 struct HandOverData {
   DataJob job = 0;
   DataId id = 0;                            ///< 0 for a probe.
-  std::chrono::microseconds round_trip{0};  ///< Of the handshake.
+  std::chrono::microseconds round_trip{0};  ///< Measured in the handshake.
   bool was_parked = false;
-  /// Until `CloseData`, go on answering `IsDelivered`, and report a reset as `closed`.
+  /// If set, the driver keeps answering `IsDelivered` and reports resets until `CloseData`.
   bool is_watched = false;
   Instant ordered_at{};
 };
-/// The job is over.
 struct FailData {
   DataJob job = 0;
   Error error;

@@ -10,8 +10,8 @@
 namespace hearth::link {
 
 /// DetourPolicy decides when a home that cannot reach a directory calls it through each of its
-/// super-peers in turn, and which such calls a super-peer carries. The channel is that of a
-/// connection of its own, so a super-peer can neither read nor change what the directory says.
+/// super-peers in turn (a detour), and which detours a super-peer carries. The channel is encrypted
+/// end to end, so a super-peer can neither read nor change what the directory says.
 ///
 /// A home calls `on_dial` for each direct try. When one fails it opens `next_tunnel`, calls
 /// `on_detour` for the new session, and then `remove` for the failed one. It is pure.
@@ -25,12 +25,12 @@ class DetourPolicy {
   void on_detour(std::uint64_t session) { calls_.insert(session); }
   void remove(std::uint64_t session) { calls_.erase(session); }
 
-  /// For any unproven session. A try that nobody answers ends early if a super-peer can carry the
-  /// next one.
+  /// Returns the deadline of any unauthenticated session. An unanswered dial times out early if a
+  /// super-peer can carry the next attempt.
   [[nodiscard]] Instant handshake_deadline(const LinkSession& session) const;
-  /// The tunnel for the table's next session, if the try that has `failed` is to go on.
+  /// Returns the tunnel for the next attempt after `failed`, or nothing if no detour is left.
   [[nodiscard]] std::optional<TunnelEnd> next_tunnel(const LinkSession& failed) const;
-  /// A detour that is to end, so that the direct way is tried again.
+  /// Returns a detour session that is old enough to close, so that a direct dial is tried again.
   [[nodiscard]] std::optional<std::uint64_t> expired(Instant now) const;
 
   /// Whether a super-peer lets a home open one more detour, at `end`.

@@ -43,8 +43,8 @@ void FailureDetector::remove(std::uint64_t session) {
   }
 }
 
-/// A client's user waits for directories, for tunnels and for their pages. Tickets are renewed in
-/// the background, which is no reason to probe.
+/// Marks a session as in use, and so to be probed, if a user waits for it: for a directory, a
+/// tunnel or a page in a tunnel. Tickets are renewed in the background, so they do not count.
 void FailureDetector::on_request(LinkSession& session, const RequestTable::Departure& request,
                                  Instant now) {
   if (session.peer->role == Role::directory) {
@@ -85,18 +85,18 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
 }
 
 void FailureDetector::review_own_lines(Instant now) {
-  // All fall silent for a moment when the whole network slows down.
+  // Silence counts only after `late_after`, as all peers pause when the whole network slows down.
   const auto is_silent = [this, now](const auto& each) {
     return now - Lateness::late_after >= silent_at(sessions_.at(each.first), each.second);
   };
-  // One is enough: commands for its groups pass that line, and a late directory blames nobody.
+  // One complaint is enough: that peer's groups need this link, and a late peer blames nobody.
   const auto blames_us = [this](const auto& each) {
     return sessions_.at(each.first).finds_us_late;
   };
   const bool stays_poor = is_poorly_connected(now) && lateness_[Role::directory].are_all_delayed();
   const bool is_poor = stays_poor || std::ranges::any_of(probes_, blames_us) ||
                        2 * std::ranges::count_if(probes_, is_silent) > std::ssize(probes_);
-  // Once all sessions have ended, nothing calls this, and the last verdict stands.
+  // Once all sessions have ended, this function is no longer called, so the last verdict stands.
   poorly_connected_until_ =
       is_poor ? Instant::max()
               : std::min<Instant>(poorly_connected_until_, now + Lateness::late_for);
@@ -114,7 +114,7 @@ FailureDetector::Finding FailureDetector::check(const LinkSession& session, bool
       // Pings that are nearly due go now, so that one wake-up serves all sessions.
       .needs_ping = probe_due(session, probe, is_at_rest) <= now + limits_.probe_period / 4,
       .needs_batches = role_ == Role::directory && probe.round_trip() >= limits_.slow_round_trip,
-      // Spares are opened on a healthy line, because during a fault their handshakes take too long.
+      // Spare connections are opened in advance, because during a fault handshakes take too long.
       .needs_spares = session.dialled && probe.round_trip() >= limits_.spare_round_trip,
   };
 }
@@ -125,7 +125,7 @@ Instant FailureDetector::wake_at(bool is_at_rest) const {
     const auto& session = sessions_.at(number);
     const auto due = probe_due(session, probe, is_at_rest);
     wake = std::min({wake, due, session.batch_at.value_or(Instant::max())});
-    // A client at rest does not wake up to judge its keep-alives.
+    // An idle client does not wake up just to check whether a keep-alive was answered.
     const bool is_judged = !is_at_rest || due != Instant::max();
     if (is_judged && !probe.is_silent()) {
       wake = std::min(wake, silent_at(session, probe));
@@ -157,8 +157,8 @@ Instant FailureDetector::probe_due(const LinkSession& session, const PeerProbe& 
   return is_in_use ? std::min(quiet_since + limits_.probe_period, busy_due) : Instant::max();
 }
 
-/// Only a pong shows a directory that both directions work. To a client any byte shows it, because
-/// servers send it little but answers, and a pong may queue behind a large page.
+/// When the peer counts as silent. A directory needs a pong, which proves both directions. A client
+/// accepts any byte, as servers send it little but answers, and a pong may queue behind a big page.
 Instant FailureDetector::silent_at(const LinkSession& session, const PeerProbe& probe) const {
   if (role_ != Role::directory) {
     return probe.overdue_at(limits_.client_patience, session.heard);

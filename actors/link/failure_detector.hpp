@@ -13,9 +13,8 @@ namespace hearth::link {
 
 /// FailureDetector probes the sessions that a failover depends on: those between directories, and
 /// those of a client with the servers that it is using. It reports an overdue pong long before
-/// `KeepAlive` closes the session. The link calls `add` and `remove` as proven sessions come and
-/// go, the `on_` methods for their traffic, and `check` for each of `probes` at `wake_at`. It is
-/// pure.
+/// `KeepAlive` closes the session. Call `add` and `remove` for authenticated sessions, the `on_`
+/// methods for their traffic, and `check` for each of `probes` at `wake_at`. It is pure.
 class FailureDetector {
  public:
   FailureDetector(Role role, const LinkLimits& limits, SessionTable& sessions,
@@ -33,22 +32,22 @@ class FailureDetector {
   [[nodiscard]] std::optional<PeerHealth> on_pong(LinkSession& session, const FrameHeader& pong,
                                                   Instant now);
 
-  /// Of a directory: whether lately most of the others were silent, or one has found it late.
-  /// A narrow line looks well for a moment whenever its sessions begin anew.
+  /// Whether this directory recently found most other directories silent, or one found it late. The
+  /// verdict lingers, because a congested link looks healthy briefly after each reconnect.
   [[nodiscard]] bool is_poorly_connected(Instant now) const {
     return now < poorly_connected_until_;
   }
 
   struct Finding {
-    std::optional<PeerHealth> health;  ///< Set if it has changed.
+    std::optional<PeerHealth> health;  ///< Set only if the peer's health has changed.
     bool needs_ping = false;
     bool needs_batches = false;
     bool needs_spares = false;
   };
   [[nodiscard]] Finding check(const LinkSession& session, bool is_at_rest, Instant now);
-  /// By session.
+  /// Keyed by session number.
   [[nodiscard]] const std::map<std::uint64_t, PeerProbe>& probes() const { return probes_; }
-  /// When a ping, a verdict or the batch of a probed session is due.
+  /// When the next ping, silence check or batch of a probed session is due.
   [[nodiscard]] Instant wake_at(bool is_at_rest) const;
 
  private:

@@ -12,15 +12,15 @@
 
 namespace hearth::link {
 
-/// FrameSender is the flow control of a link. It seals what waits in a session's outbox as far as
-/// the window allows, hands it to the wire or to the session that carries the tunnel, and pauses
-/// reading from a peer that takes too little. A session begins with `hello` or `welcome`, and
-/// `send` may follow once it is proven. `on_written` opens the window of a connection, and
+/// FrameSender is the flow control of a link. It encrypts what waits in a session's outbox as far
+/// as the window allows, hands it to the wire or to the session that carries the tunnel, and pauses
+/// reading from a peer that reads too slowly. A session begins with `hello` or `welcome`, and
+/// `send` may follow once it is authenticated. `on_written` opens the window of a connection, and
 /// `on_pong` that of a tunnel. The windows are kept in the sessions, to save each frame a look-up.
 /// It never ends a session, and it is pure.
 class FrameSender {
  public:
-  /// All of these outlive the sender. What it wants done is appended to `outputs`.
+  /// All arguments must outlive the sender, which appends its effects to `outputs`.
   FrameSender(const LinkLimits& limits, SessionTable& sessions, TunnelTable& tunnels,
               SpareTable& spares, std::vector<LinkOutput>& outputs)
       : limits_(limits),
@@ -32,14 +32,13 @@ class FrameSender {
   void hello(LinkSession& session, const std::optional<SessionTag>& spare_of = std::nullopt);
   /// Does nothing for a session that we dialled.
   void welcome(LinkSession& session, const LinkTime& at);
-  /// Sends bytes as they are, past the outbox and the window.
+  /// Sends `bytes` unchanged, bypassing the outbox and the window.
   void transmit(LinkSession& session, Bytes bytes);
 
   void send(LinkSession& session, OutFrame frame);
-  /// Sends a frame that has no body.
   void send_control(LinkSession& session, FrameKind kind, std::uint64_t correlation,
                     TrafficClass traffic = TrafficClass::command);
-  /// Tells the neighbour at `end`, if it is still there, that the tunnel is over.
+  /// Notifies the peer at `end`, if it is still connected, that the tunnel is closed.
   void say_closed(const TunnelEnd& end);
   /// Sends what waits in the outbox, unless it is to wait for the next batch.
   void flush(LinkSession& session);
@@ -63,7 +62,7 @@ class FrameSender {
   std::vector<LinkOutput>& outputs_;
 };
 
-/// A frame of kind `tunnel` or `detour`. Both have one class, so neither overtakes the other.
+/// Builds a `tunnel` or `detour` frame. Both use one traffic class, so neither overtakes the other.
 [[nodiscard]] OutFrame tunnel_frame(FrameKind kind, std::uint64_t tunnel, BytesView body);
 
 }  // namespace hearth::link

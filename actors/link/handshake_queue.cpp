@@ -10,12 +10,12 @@ namespace hearth::link {
 namespace {
 
 constexpr std::int64_t samples_max = 64;
-/// Many do not come at their time, because another server has taken them.
+/// Retry slots are overbooked by this factor, because many callers go to another server instead.
 constexpr int overbooking = 2;
 constexpr Millis return_after_least{200};
 constexpr Millis long_return{1000};
 constexpr std::size_t many_refusals = 100;
-/// Longer than anybody is sent away for, and than the time between two scrapes of the metrics.
+/// This exceeds the longest retry delay, and the time between two scrapes of the metrics.
 constexpr Millis overload_shown_for{30'000};
 
 std::size_t line_of(Role role) {
@@ -24,8 +24,7 @@ std::size_t line_of(Role role) {
 
 }  // namespace
 
-/// Queued callers are not authenticated yet, so they may take half of the limit on such
-/// connections.
+/// Queued callers may take only half of the limits on unauthenticated connections.
 std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
   const auto rank = line_of(caller.role);
   auto& line = lines_.at(rank);
@@ -39,7 +38,7 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
       (ahead > per_source &&
        std::cmp_greater(std::ranges::count(line.callers, caller.source, &Caller::source),
                         per_source));
-  // Servers are few, and a directory that sends a super-peer away learns of its homes late.
+  // Servers (rank 0) may wait long: they are few, and refusing a super-peer delays its homes' news.
   const bool would_wait_long =
       rank > 0 && static_cast<std::int64_t>(ahead) * interval_ > limits_->hello_wait;
   if (has_no_room || would_wait_long) {
@@ -50,7 +49,7 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
 }
 
 std::optional<HandshakeQueue::Turn> HandshakeQueue::next(Instant now) {
-  // A listener's first page passes a server a dozen times, and each time waits for these hellos.
+  // Slow handshakes run one at a time: a first page load waits behind them a dozen times.
   const bool is_long =
       static_cast<std::int64_t>(working_ + 1) * interval_ > limits_->hello_wait / 2;
   const bool is_free = working_ < (is_long ? 1 : limits_->hellos_at_once);
@@ -86,7 +85,8 @@ void HandshakeQueue::on_answered(Instant now) {
   --working_;
 }
 
-/// Homes of earlier releases call again whatever they are told, and would book ever later times.
+/// Returns the delay until the next free retry slot. The slots wrap around, because homes of older
+/// releases ignore the delay, call again, and would book ever later slots.
 Millis HandshakeQueue::book(Line& line, Instant now) {
   HEARTH_PROBE(true, "link: a caller is told when to return");
   line.booked_until = std::max<Instant>(line.booked_until, now + return_after_least) +

@@ -17,41 +17,41 @@ namespace hearth::link {
 /// HandshakeQueue is a server's admission control. It decides whose hello is answered next, and
 /// does the load shedding: a refused caller is told to retry after some time.
 ///
-/// Only a few hellos are worked on at a time, so the server begins handshakes as fast as it ends
-/// them, and has time for those who are connected. Servers go first, then clients, then homes. A
-/// client or home that would wait too long costs no cryptography. It is told when to return, by the
-/// measured pace and the number of those who were told before it.
+/// Only a few hellos are processed at a time, so the server begins handshakes as fast as it ends
+/// them, and has time for connected peers. Servers go first, then clients, then homes. A client or
+/// home that would wait too long is refused before any cryptography. Its retry delay follows from
+/// the measured pace and the number of callers refused before it.
 ///
 /// After `add` and `on_answered`, and now and then, call `next` until it returns nothing. Pure.
 class HandshakeQueue {
  public:
-  /// A caller gives up after 5 s, and needs the rest for its introduction.
+  /// A caller queued for longer is refused: it gives up after 5 s, and must still introduce itself.
   static constexpr Millis gone_after{3000};
 
   struct Caller {
     std::uint64_t connection = 0;
     Role role = Role::home;
     std::string source = {};
-    Instant since{};  ///< When its call reached this machine.
+    Instant since{};  ///< When the connection reached this host.
   };
   struct Turn {
     std::uint64_t connection = 0;
-    std::optional<Millis> return_after = {};  ///< It is refused.
+    std::optional<Millis> return_after = {};  ///< The retry delay, if the caller is refused.
   };
 
   /// `limits` outlive the queue.
   explicit HandshakeQueue(const LinkLimits& limits) : limits_(&limits) {}
 
-  /// Whether callers need only one of two servers at first, so that even more miss their time.
+  /// Set it if callers can use a second server instead. Retry slots are then overbooked further.
   void set_rivalled(bool is_rivalled) { is_rivalled_ = is_rivalled; }
-  /// Returns when the caller is to return, or nothing if it waits.
+  /// Queues `caller` and returns nothing, or refuses it and returns its retry delay.
   [[nodiscard]] std::optional<Millis> add(Caller caller, Instant now);
   [[nodiscard]] std::optional<Turn> next(Instant now);
-  /// Call for a turn whose caller is still there.
+  /// Call it when the handshake of a `Turn` begins, which needs the caller to be still connected.
   void on_begun(Instant now);
   void on_answered(Instant now);
 
-  /// It has sent many callers away, or some for long, and shows that until then.
+  /// Until when the server reports overload, after many refusals or a long retry delay.
   [[nodiscard]] Instant overloaded_until() const { return overloaded_until_; }
 
  private:
@@ -70,7 +70,7 @@ class HandshakeQueue {
   Instant::duration interval_ = std::chrono::microseconds(500);
   std::int64_t samples_ = 4;
   Instant answered_at_{};
-  std::size_t refusals_ = 0;  ///< Since the last pause between two.
+  std::size_t refusals_ = 0;  ///< Counted since the last pause longer than `long_return`.
   Instant refused_at_{};
   Instant overloaded_until_{};
 };

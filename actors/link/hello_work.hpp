@@ -13,7 +13,7 @@ namespace hearth::link {
 struct HelloWork {
   seal::NoiseHandshake handshake;
   Bytes hello;
-  std::optional<Bytes> answer = {};  ///< After `run`, unless the hello was wrong.
+  std::optional<Bytes> answer = {};  ///< Set by `run`, unless the hello was invalid.
   std::uint64_t connection = 0;
 
   void run() {

@@ -9,10 +9,10 @@
 
 namespace hearth::link {
 
-/// IdlePolicy decides what the link of an unused home leaves out. Such a home sends its super-peers
-/// beats in place of pings, and while it is dormant its directories are parked: their dials are
-/// deferred, like those of nodes that are not listed yet. After `set`, `keep_directories` or a new
-/// node list, the link tries each of `take_deferred` again. It is pure.
+/// IdlePolicy decides which traffic an unused home saves. Such a home sends its super-peers beats
+/// (empty frames) in place of pings. While it is dormant its directories are parked: their dials
+/// are deferred, like those of nodes not listed yet. After `set`, `keep_directories` or a new node
+/// list, the link tries each of `take_deferred` again. It is pure.
 class IdlePolicy {
  public:
   IdlePolicy(const seal::NodeList& nodes, const LinkLimits& limits)
@@ -43,12 +43,12 @@ class IdlePolicy {
     const auto* listed = idle_.is_dormant && !keeps_directories_ ? nodes_.find(node) : nullptr;
     return listed != nullptr && listed->role == Role::directory;
   }
-  /// The link has left a parked directory.
+  /// Call it when the link has disconnected from a directory because the home is dormant.
   void on_parked(const NodeId& node) {
     defer(node);
     needs_no_directory_ = true;
   }
-  /// The link has reached a directory, or has failed to.
+  /// Call it when a dial of a directory has succeeded or failed.
   void on_directory_tried() { needs_no_directory_ = false; }
   [[nodiscard]] bool needs_no_directory() const { return needs_no_directory_; }
 

@@ -9,15 +9,15 @@ namespace hearth::link {
 namespace {
 
 constexpr Millis check_period_least{1000};
-/// A look at all sessions takes time. When thousands fall silent, one look must serve for many.
+/// A sweep visits every session, so sweeps are spaced out when thousands fall silent at once.
 constexpr std::size_t sessions_per_millisecond_of_pause = 500;
 
-/// Of sessions that owe answers, or take too little.
+/// The sweep period while a session has unanswered requests or a large backlog.
 Millis check_period(const LinkLimits& limits) {
   return std::max(check_period_least, limits.ping_after / 4);
 }
 
-/// Of all others. All that are silent are then asked together, so that a node at rest seldom wakes.
+/// The usual sweep period. All silent peers are pinged together, so that an idle node seldom wakes.
 Millis look_period(const LinkLimits& limits) {
   return limits.ping_after * 4 / 3;
 }
@@ -25,7 +25,7 @@ Millis look_period(const LinkLimits& limits) {
 /// Longer than any process runs.
 constexpr Millis never = std::chrono::hours(24 * 36'500);
 
-/// Nobody waits for a word of a client; of a home only where others look for it, at super-peers.
+/// Whether `role` may ping `with` seldom. A home must stay reachable only at its super-peers.
 bool may_rest(Role role, Role with) {
   return role == Role::client || (role == Role::home && with == Role::directory);
 }
@@ -101,11 +101,11 @@ KeepAlive::Due KeepAlive::sweep(Instant now) {
   return due;
 }
 
-/// Who has dialled asks: it has few sessions, and the other then hears of it. A tunnel needs nobody
-/// who asks while it rests: it ends with either of the connections that carry it.
+/// The side that dialled sends the pings, because it has few sessions, and both sides see them. An
+/// idle tunnel needs no pings, because it ends with either of the connections that carry it.
 KeepAlive::Watch KeepAlive::watch_of(const LinkSession& session) const {
   if (session.beats) {
-    // The super-peer waits no longer for a late beat, and meanwhile nobody reaches the home.
+    // The super-peer drops a home whose beat is this late, so the home must notice just as soon.
     const auto unanswered = limits_.beat_period + limits_.silence_max / 2;
     return {never, session.dialled ? unanswered : limits_.beat_silence_max, never};
   }
@@ -120,13 +120,13 @@ KeepAlive::Watch KeepAlive::watch_of(const LinkSession& session) const {
   if (session.via) {
     return {never, never, never};
   }
-  // Those that are nearly due are asked with the first one that is: a radio wakes once for all.
+  // Pings that are nearly due go out with the first one that is due, so the radio wakes only once.
   return session.dialled
              ? Watch{ping_at_rest_ * 3 / 4, ping_at_rest_ + limits_.silence_max, ping_at_rest_}
              : Watch{never, limits_.silence_at_rest, never};
 }
 
-/// When `session` has to be looked at again, at the latest.
+/// The latest time at which a sweep must check `session` again.
 Instant KeepAlive::check_due(const LinkSession& session, const Watch& watch, Instant now) const {
   if (session.inbound.size() > 0 || session.backlog() > limits_.backlog_high) {
     return now + check_period(limits_);
@@ -135,7 +135,7 @@ Instant KeepAlive::check_due(const LinkSession& session, const Watch& watch, Ins
                   session.heard + watch.silence_max + Millis{1});
 }
 
-/// Of somebody whose silence was no sign: from now on it is, after half as long as else.
+/// Starts to time the silence of a peer that was allowed to be quiet, with half the usual timeout.
 void KeepAlive::expect_word(LinkSession& session, Instant now) const {
   session.heard = std::max<Instant>(session.heard, now - limits_.silence_max / 2);
 }

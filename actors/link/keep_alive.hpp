@@ -10,8 +10,8 @@
 
 namespace hearth::link {
 
-/// KeepAlive decides which proven sessions are pinged, and which are closed because their peer is
-/// silent or takes nothing. A node at rest pings seldom. The link calls `start` when it gets its
+/// KeepAlive decides which authenticated sessions are pinged, and which are closed because the peer
+/// is silent or does not read. An idle node ("at rest") pings seldom. The link calls `start` at its
 /// first session, the `on_` methods as things happen, and `sweep` at `wake_at`. It is pure.
 class KeepAlive {
  public:
@@ -26,11 +26,11 @@ class KeepAlive {
   void start(Instant now);
   void on_proven(Instant now);
   void on_request(LinkSession& session, Instant now);
-  /// The session no longer carries beats, so pings must show that its peer is there.
+  /// Call it when an idle home's heartbeats stop, so that pings must again show the peer is alive.
   void on_beats_ended(LinkSession& session, Instant now);
   void on_closed(const LinkSession& session);
 
-  /// The end of a rest makes a sweep due at once.
+  /// Sets whether the node is idle. Becoming active makes a sweep due at once.
   void set_at_rest(bool is_at_rest, Instant now);
   [[nodiscard]] bool is_at_rest() const { return is_at_rest_; }
 
@@ -38,16 +38,16 @@ class KeepAlive {
     std::vector<std::uint64_t> pings;
     std::vector<std::pair<std::uint64_t, Rejection>> closes;
   };
-  /// The same pass expires the requests that actors have left unanswered.
+  /// Returns the sessions to ping or close, and expires requests that actors have left unanswered.
   [[nodiscard]] Due sweep(Instant now);
   [[nodiscard]] Instant wake_at() const { return sessions_.empty() ? Instant::max() : next_check_; }
 
  private:
-  /// How closely it is watched whether the peer of a session is still there.
+  /// The keep-alive timeouts of one session, measured from when its peer was last heard.
   struct Watch {
     Millis ping_after;
     Millis silence_max;
-    Millis look_after;  ///< Of silence; before that there is nothing to see.
+    Millis look_after;  ///< A shorter silence needs no check.
   };
 
   [[nodiscard]] Watch watch_of(const LinkSession& session) const;
@@ -60,7 +60,7 @@ class KeepAlive {
   SessionTable& sessions_;
   const RequestTable& requests_;
   Millis ping_at_rest_;
-  bool is_at_rest_ = false;  ///< Nobody uses this node.
+  bool is_at_rest_ = false;  ///< Whether the node is idle.
   Instant next_check_{};
 };
 

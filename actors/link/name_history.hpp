@@ -11,7 +11,7 @@
 
 namespace hearth::link {
 
-/// How long a lookup may take before the addresses that the name had last are tried too.
+/// How long a DNS lookup may take before the name's last known addresses are tried too.
 inline constexpr Millis name_lookup_patience{500};
 
 /// NameHistory holds the last answer for each host name, so that a node keeps reaching its peers

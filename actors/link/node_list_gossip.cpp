@@ -155,7 +155,7 @@ std::vector<std::pair<std::uint64_t, OutFrame>> NodeListGossip::take_frames(Inst
     const auto session = behind_.extract(behind_.begin()).value();
     auto& peer = peers_.at(session);
     peer.sent = rank_;
-    // The chain travels only to those who lack a change and can read it.
+    // The chain of root key changes is sent only to peers that lack a change and can read it.
     const auto list = peer.generation.value_or(rank_.first) < rank_.first
                           ? BytesView(signed_list())
                           : seal::split_root_changes(signed_list()).list;

@@ -23,10 +23,10 @@ class NodeListGossip {
   /// A server with thousands of sessions sends a new list in bursts of this size and period.
   static constexpr std::size_t burst_bytes = std::size_t{4} << 20U;
   static constexpr Millis burst_period{250};
-  /// A super-peer tells the directories its census at most this often, however many homes come.
+  /// A super-peer sends the directories its `RootCensus` at most this often.
   static constexpr Millis report_period{1000};
 
-  /// `signed_list` has been verified, and has `version`.
+  /// Precondition: `signed_list` has been verified, and `version` is its version.
   NodeListGossip(std::vector<SigningKey> roots, seal::SignedListBytes signed_list,
                  seal::NodeListVersion version);
 
@@ -46,26 +46,25 @@ class NodeListGossip {
   [[nodiscard]] std::vector<std::pair<std::uint64_t, OutFrame>> take_frames(Instant now);
   [[nodiscard]] Instant wake_at() const;
 
-  /// In a directory: the servers that it hears, and the homes that the super-peers report.
+  /// In a directory, counts the connected servers and the homes that super-peers have reported.
   [[nodiscard]] RootCensus census() const;
 
-  /// The answer to a `list_request`.
   [[nodiscard]] Bytes download() const;
   [[nodiscard]] const Bytes& signed_list() const { return signed_list_; }
 
  private:
-  /// The number of root changes, then the version.
+  /// Orders node lists: first by the number of root key changes, then by version.
   using Rank = std::pair<std::uint64_t, seal::NodeListVersion>;
 
   struct Peer {
     Role role = Role::none;
     bool has_announced = false;
-    std::optional<std::uint64_t> generation = {};  ///< None in a release before root changes.
-    Rank sent = {};                                ///< Of the last list that it was sent.
-    RootCensus reported = {};                      ///< By a super-peer.
+    std::optional<std::uint64_t> generation = {};  ///< Root key changes; empty in old releases.
+    Rank sent = {};                                ///< The rank of the last list sent to the peer.
+    RootCensus reported = {};  ///< The peer's own census, if it is a super-peer.
   };
 
-  /// Adds `peer` to the counts if `sign` is 1, and takes it out if that is -1.
+  /// Adds `peer` to the counts if `sign` is 1, and subtracts it if `sign` is -1.
   void tally(const Peer& peer, std::int64_t sign);
   [[nodiscard]] OutFrame version_frame(std::uint64_t session) const;
 
@@ -78,7 +77,7 @@ class NodeListGossip {
   Instant burst_end_{};
   std::size_t burst_sent_ = 0;
   RootCensus attached_;  ///< The homes that have a session with this node.
-  RootCensus heard_;     ///< The sum of the reports, and the servers.
+  RootCensus heard_;     ///< The sum of the super-peers' reports, plus the connected servers.
   std::int64_t super_peers_ = 0;
   std::set<std::uint64_t> to_report_;  ///< The sessions of directories, in a super-peer.
   RootCensus reported_;

@@ -13,11 +13,11 @@
 
 namespace hearth::link {
 
-/// Equal for equal places. It holds no secret.
+/// A key that is equal for equal `DataPlace`s. It holds no secret.
 using PlaceId = std::string;
 [[nodiscard]] PlaceId id_of(const DataPlace& place);
 
-/// ParkingPolicy decides how many data connections wait at each place, and for how long.
+/// ParkingPolicy decides how many idle data connections are kept open at each place, and how long.
 ///
 /// A peer is in use while a stream with it is open, and for `use_lasts` after its last request or
 /// stream. Nothing is parked for other peers. A place that several peers share gets the highest of
@@ -28,12 +28,12 @@ class ParkingPolicy {
   static constexpr std::size_t under_load = 4;
   static constexpr std::size_t at_standby = 1;
   static constexpr Millis use_lasts{90'000};
-  /// Two streams at one place within this time are load, for as long again. A client also keeps its
-  /// standby for this time after a stream, so that a seek does not close it.
+  /// Two streams at one place within this time raise its target to `under_load` for this long. A
+  /// client also keeps its standby this long after a stream, so that a seek does not close it.
   static constexpr Millis load_window{10'000};
   static constexpr Millis life_least = std::chrono::minutes{13};
   static constexpr Millis life_most = std::chrono::minutes{17};
-  /// The pause before a place that failed is dialled again doubles from the first to the second.
+  /// The backoff before a failed place is dialled again doubles from `pause_first` to `pause_most`.
   static constexpr Millis pause_first{250};
   static constexpr Millis pause_most{30'000};
 
@@ -43,21 +43,20 @@ class ParkingPolicy {
     bool may_dial = true;  ///< False during the pause after a failure.
   };
 
-  /// A home always parks at its standby, and a client only around streams. `seed` is for jitter.
+  /// A home always parks at its standby place, a client only around streams. `seed` is for jitter.
   ParkingPolicy(Role role, std::uint64_t seed) : role_(role), random_(seed) {}
 
   void want(ParkingWish wish, Instant now);
   /// Each `stream_began` is followed by one `stream_ended` with the same peer.
   void stream_began(const NodeId& peer, const PlaceId& place, Instant now);
   void stream_ended(const NodeId& peer, Instant now);
-  /// A connection could not be parked, or was closed soon after.
+  /// Starts the backoff, after a connection could not be parked or was closed soon afterwards.
   void failed(const PlaceId& place, Instant now);
-  /// A parked connection has carried an order, or has lasted.
+  /// Resets the backoff, after a parked connection has carried an order or stayed open long enough.
   void worked(const PlaceId& place);
 
-  /// The places that are to have parked connections now.
   [[nodiscard]] std::map<PlaceId, Target> targets(Instant now) const;
-  /// When `targets` may change without a call.
+  /// When the result of `targets` may next change merely because time passes.
   [[nodiscard]] std::optional<Instant> next_change(Instant now) const;
   /// Draws how long a connection stays parked.
   [[nodiscard]] Millis draw_life();
@@ -68,7 +67,7 @@ class ParkingPolicy {
     std::size_t streams = 0;
     Instant used_until{};
     Instant streamed_until{};
-    PlaceId last_place;  ///< Of its last stream. It counts as a primary.
+    PlaceId last_place;  ///< Where the peer's last stream ran. It counts as a primary place.
   };
   struct Place {
     DataPlace place;
@@ -84,8 +83,8 @@ class ParkingPolicy {
 
   Role role_;
   std::minstd_rand random_;
-  std::map<NodeId, Peer> peers_;     ///< With places or streams.
-  std::map<PlaceId, Place> places_;  ///< That a wish names.
+  std::map<NodeId, Peer> peers_;     ///< Only the peers that have places or streams.
+  std::map<PlaceId, Place> places_;  ///< Only the places that a `ParkingWish` names.
 };
 
 }  // namespace hearth::link

@@ -12,7 +12,7 @@
 
 namespace hearth::link {
 
-/// DataPlace is where data connections go, and the key that they prove there.
+/// DataPlace is a destination of data connections, and the key that authenticates them there.
 struct DataPlace {
   std::vector<seal::Endpoint> endpoints;
   seal::DataKey key;
@@ -21,28 +21,28 @@ struct DataPlace {
   }
 };
 
-/// ParkingWish tells a pool where the streams with `peer` will run. It replaces the last wish with
-/// the same peer and path. The pool parks there only while that peer is in use.
+/// ParkingWish asks a pool to keep idle connections where the streams with `peer` will run, while
+/// that peer is in use. It replaces the previous request with the same peer and path.
 struct ParkingWish {
   enum class Path : std::uint8_t { relay, direct };
 
   NodeId peer;                    ///< A client's home, a home's client, or an edge's super-peer.
-  std::vector<DataPlace> places;  ///< The primary first. Empty: the session is over.
-  bool is_use = false;            ///< Somebody has just asked for something.
+  std::vector<DataPlace> places;  ///< The primary comes first. Empty if the session has ended.
+  bool is_use = false;            ///< Whether a user has just made a request.
   Path path = Path::relay;
 };
 
-/// ParkingWishes turns the state of a machine into few wishes: one when the places of a peer
-/// change, and one every `use_period` while that peer is used. Call `use` for each request of a
-/// person, and then `changes`.
+/// ParkingWishes limits how often a machine sends a `ParkingWish`: when the places of a peer
+/// change, and every `use_period` while the peer is used. Call `use` for each request of a user,
+/// and then `changes`.
 class ParkingWishes {
  public:
   using Places = std::map<NodeId, std::vector<DataPlace>>;
   static constexpr Millis use_period{5000};
 
   void use(const NodeId& peer) { used_.insert(peer); }
-  /// `current` has the places of each peer with a session. The use of a peer that is listed without
-  /// places is kept until it has some, and that of a peer that is not listed is dropped.
+  /// `current` has the places of each peer with a session. A recorded `use` is kept while its peer
+  /// has no places in `current`, and is dropped if the peer is missing from `current`.
   [[nodiscard]] std::vector<ParkingWish> changes(const Places& current, Instant now);
 
  private:

@@ -19,7 +19,7 @@ class PeerProbe {
   explicit PeerProbe(Millis handshake) : samples_{handshake}, round_trip_(handshake) {}
 
   void sent(std::uint64_t correlation, Instant now);
-  /// Pongs come in order, so one also settles the pings before it.
+  /// Records a pong. Pongs arrive in order, so all earlier pings count as answered too.
   void answered(std::uint64_t correlation, Instant now);
 
   /// The median of the last samples, or the smaller of the last two if that is larger. It follows
@@ -31,8 +31,8 @@ class PeerProbe {
   [[nodiscard]] Instant overdue_at(Millis patience, Instant not_before) const;
 
   [[nodiscard]] bool is_silent() const { return is_silent_; }
-  /// Records the verdict. Returns whether it, or the round trip, has changed enough since the last
-  /// such return to tell the node's actors.
+  /// Records `is_silent`. Returns true if it has changed, or the round trip has changed enough,
+  /// since the last true result. The link then notifies the node's actors.
   [[nodiscard]] bool update(bool is_silent);
 
  private:

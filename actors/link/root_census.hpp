@@ -4,11 +4,11 @@
 
 namespace hearth::link {
 
-/// RootCensus counts who is connected now, by whether they have the newest root keys.
+/// RootCensus counts the connected nodes by whether they have the newest root keys.
 struct RootCensus {
-  std::int64_t following = 0;  ///< Homes that have every change. Not counted before the first.
-  std::int64_t behind = 0;     ///< Homes that lack a change.
-  std::int64_t too_old = 0;    ///< Homes of a release that cannot follow one.
+  std::int64_t following = 0;  ///< Homes that have every root key change; 0 before any change.
+  std::int64_t behind = 0;     ///< Homes that lack a root key change.
+  std::int64_t too_old = 0;    ///< Homes whose release cannot follow a root key change.
   std::int64_t servers = 0;    ///< Directories and super-peers that are behind or too old.
   friend bool operator==(const RootCensus&, const RootCensus&) = default;
 };

@@ -96,8 +96,8 @@ bool SessionTable::expects(const NodeId& peer) const {
                      [&](std::uint64_t number) { return at(number).expected == peer; });
 }
 
-/// An honest handshake takes a few round trips, so the stranger that has been here longest is the
-/// one least likely to be honest: it goes, and newcomers are let in even under attack.
+/// An honest handshake takes a few round trips, so the oldest unauthenticated session is the least
+/// likely to be honest. Evicting it lets newcomers in even under attack.
 std::optional<std::uint64_t> SessionTable::stranger_to_evict(const std::string& source) const {
   const bool crowd = strangers_.size() >= limits_.strangers;
   if (!crowd && count_of_source(strangers_by_source_, source) < limits_.strangers_per_source) {
@@ -109,7 +109,7 @@ std::optional<std::uint64_t> SessionTable::stranger_to_evict(const std::string& 
   return oldest == strangers_.end() ? std::nullopt : std::optional(*oldest);
 }
 
-/// A peer that comes back is let in: its old session, dead perhaps, makes room.
+/// A peer that reconnects is always admitted, because it replaces its old, perhaps dead, session.
 bool SessionTable::is_crowded(const LinkSession& fresh, const NodeId& peer) const {
   if (fresh.dialled || fresh.via || by_peer_.contains(peer)) {
     return false;

@@ -14,19 +14,19 @@
 namespace hearth::link {
 
 /// SessionTable owns the sessions of a link, finds them by number and by peer, and limits how many
-/// there are, in all and from one source. After `add`, a session is either a stranger
-/// (`mark_stranger`) or one that we asked for (`mark_expected`), until `prove`. It ends with
-/// `remove`, and a proven one then needs `release_peer`. Iteration is oldest first. It is pure.
+/// there are, in all and from one source. After `add`, a session is inbound (`mark_stranger`) or
+/// one that we asked for (`mark_expected`), until `prove` marks it as authenticated. It ends with
+/// `remove`, and then needs `release_peer` if authenticated. Iteration is oldest first. It is pure.
 class SessionTable {
  public:
   explicit SessionTable(const LinkLimits& limits) : limits_(limits) {}
 
-  /// The session stays at its address until `remove`.
+  /// The returned reference stays valid until `remove`.
   LinkSession& add(ChannelMachine channel, Instant now);
   void mark_stranger(LinkSession& session, const std::string& source);
-  /// Without `peer`, no request waits for the session.
+  /// Marks a session that we asked for. Requests to `peer`, if that is given, wait for it.
   void mark_expected(LinkSession& session, const std::optional<NodeId>& peer);
-  /// From now on `of_peer` finds this session.
+  /// Marks the session as authenticated. From now on `of_peer` finds it.
   void prove(LinkSession& session, PeerInfo peer);
   std::optional<LinkSession> remove(std::uint64_t number);
   /// Returns false if a newer session of the peer has taken the place of `removed`.
@@ -41,12 +41,12 @@ class SessionTable {
   [[nodiscard]] LinkSession* of_peer(const NodeId& peer);
   [[nodiscard]] bool expects(const NodeId& peer) const;
 
-  /// The stranger that must go before one more is accepted from `source`.
+  /// Returns the unauthenticated session, if any, to close before accepting one from `source`.
   [[nodiscard]] std::optional<std::uint64_t> stranger_to_evict(const std::string& source) const;
-  /// Whether there is no room for `fresh`, which has proven to be `peer`.
+  /// Whether the session limits leave no room for `fresh`, which has authenticated as `peer`.
   [[nodiscard]] bool is_crowded(const LinkSession& fresh, const NodeId& peer) const;
 
-  /// Returns numbers, because ending one session may end others.
+  /// Returns the matching sessions by number, because ending one session may end others.
   template <class Predicate>
   [[nodiscard]] std::vector<std::uint64_t> select(const Predicate& matches) const {
     std::vector<std::uint64_t> numbers;
@@ -57,7 +57,7 @@ class SessionTable {
     }
     return numbers;
   }
-  /// Like `select`, but looks only at the strangers and then at the expected sessions.
+  /// Like `select`, but only for unauthenticated sessions: `strangers` first, then `expected`.
   template <class Predicate>
   [[nodiscard]] std::vector<std::uint64_t> select_unproven(const Predicate& matches) const {
     std::vector<std::uint64_t> numbers;
@@ -84,11 +84,11 @@ class SessionTable {
   const LinkLimits& limits_;
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, LinkSession> sessions_;
-  /// Of `sessions_`, for servers with thousands; never iterated, since its order means nothing.
+  /// A hash index of `sessions_`, for busy servers. Never iterate it, since its order is arbitrary.
   std::unordered_map<std::uint64_t, LinkSession*> by_number_;
   std::map<NodeId, std::uint64_t> by_peer_;
-  std::set<std::uint64_t> strangers_;  ///< Accepted, not proven.
-  std::set<std::uint64_t> expected_;   ///< Ours, or of a tunnel, and not proven.
+  std::set<std::uint64_t> strangers_;  ///< Accepted sessions that are not authenticated yet.
+  std::set<std::uint64_t> expected_;   ///< Dialled or tunnelled sessions, until authenticated.
   std::map<std::string, std::size_t> strangers_by_source_;
   std::map<std::string, std::size_t> proven_by_source_;
 };

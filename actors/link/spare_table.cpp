@@ -10,7 +10,7 @@ namespace hearth::link {
 
 namespace {
 
-/// A spare that is so far behind gets no further copies until it has caught up.
+/// A spare connection with more unsent bytes than this gets no copies until it has caught up.
 constexpr std::size_t spare_unsent_max = 4 * SpareTable::copy_bytes_max;
 
 bool is_copy(const FrameReceived* frame) {
@@ -83,7 +83,7 @@ std::vector<SpareTable::Copy> SpareTable::received(std::uint64_t connection, Byt
   spare.heard = at.now;
   spare.channel.feed(bytes);
   std::vector<Copy> copies;
-  Bytes none;  // Only a handshake is answered.
+  Bytes none;  // Stays empty, because a channel writes replies only during its handshake.
   while (const auto event = spare.channel.next(at, none)) {
     const auto* frame = std::get_if<FrameReceived>(&*event);
     if (!is_copy(frame)) {

@@ -20,18 +20,17 @@ namespace hearth::link {
 /// handshake, and `end` when the session is over. Source: docs/dev/formats/link.md. Pure.
 class SpareTable {
  public:
-  static constexpr std::size_t spares_max = 3;  ///< Of one session.
-  /// What a session sends between two copies is left out if it is more than this.
+  static constexpr std::size_t spares_max = 3;  ///< The limit for each session.
+  /// If a session sends more bytes than this between two copies, those bytes are not copied.
   static constexpr std::size_t copy_bytes_max = std::size_t{16} << 10U;
 
-  /// Bytes of a session's stream, from `offset` on.
   struct Copy {
     std::uint64_t session = 0;
     std::uint64_t offset = 0;
     Bytes bytes;
   };
 
-  /// `limits` and `outputs` outlive the table. What it wants done is appended to `outputs`.
+  /// `limits` and `outputs` must outlive the table, which appends its effects to `outputs`.
   SpareTable(const LinkLimits& limits, std::vector<LinkOutput>& outputs)
       : limits_(limits), outputs_(outputs) {}
 
@@ -39,17 +38,17 @@ class SpareTable {
   [[nodiscard]] bool allows(std::uint64_t session) const { return sets_.contains(session); }
   void end(std::uint64_t session);
 
-  /// How many spares the link is to dial now. None while earlier ones may still be on their way.
+  /// Returns how many spares the link should dial now: 0 while earlier dials may be pending.
   [[nodiscard]] std::size_t claim_dials(std::uint64_t session, Instant now);
   /// Beyond `spares_max`, the spare that was silent longest is closed. Precondition: `allows`.
   void adopt(std::uint64_t session, std::uint64_t connection, ChannelMachine channel, Instant now);
 
   /// The session has sent `bytes`, which begin at `offset`. They are copied within a batch period.
   void sent(std::uint64_t session, std::uint64_t offset, BytesView bytes);
-  /// The session's next copy is due as soon as it has sent anything.
+  /// Makes the session's next copy due as soon as it sends anything, not after the batch period.
   void hurry(std::uint64_t session);
 
-  // From the wire. Connections that are no spares are ignored.
+  // These three take socket events, and ignore connections that are not spares.
   [[nodiscard]] std::vector<Copy> received(std::uint64_t connection, BytesView bytes,
                                            const LinkTime& at);
   void written(std::uint64_t connection, std::size_t unsent);

@@ -10,12 +10,12 @@ namespace hearth::link {
 /// StreamMerge joins copies of one stream of bytes that arrive on several connections.
 class StreamMerge {
  public:
-  /// What is new in the next `bytes` of the session's own connection, which carries all of them.
+  /// Returns the part of `bytes` not yet seen. They are the next bytes of the primary connection.
   [[nodiscard]] BytesView from_own(BytesView bytes) {
     return from_copy(std::exchange(own_, own_ + bytes.size()), bytes);
   }
 
-  /// What is new in `bytes`, which begin at `offset`. Nothing if there is a gap before them.
+  /// Returns the part not yet seen of `bytes`, which begin at `offset`, or nothing after a gap.
   [[nodiscard]] BytesView from_copy(std::uint64_t offset, BytesView bytes) {
     if (offset > merged_ || merged_ - offset >= bytes.size()) {
       return {};

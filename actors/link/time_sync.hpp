@@ -7,16 +7,17 @@
 
 namespace hearth::link {
 
-/// TimeSync decides when a home or client asks its servers for the time again. Their steady clock
-/// drifts and stands still during suspend, so the time of an introduction does not last. All
-/// servers are asked in one round, because old answers would outvote new ones. Pure.
+/// TimeSync decides when a home or client asks its servers for the time again. Its steady clock
+/// drifts and stands still during suspend, so the time learned in the handshake goes stale. All
+/// servers are asked in one round, because old answers would outvote new ones. It is pure.
 class TimeSync {
  public:
   static constexpr Millis period_in_use{10'000};
   static constexpr Millis period_at_rest{1'800'000};
-  /// A step of the wall clock against the steady one means a suspend, or a clock that was set.
+  /// If the wall clock jumps further than this against the steady clock, a round starts at once.
+  /// Such a jump means a suspend, or a clock that was set.
   static constexpr Millis step_max{500};
-  /// An answer that took longer says too little about the time.
+  /// An answer that takes longer than this is too imprecise, and is ignored.
   static constexpr Millis round_trip_max{2000};
 
   /// Starts a round if one is due, and returns the request for every server. It needs no timer of
@@ -27,7 +28,6 @@ class TimeSync {
   [[nodiscard]] std::optional<WallTime> read_answer(std::uint64_t round, BytesView body,
                                                     Instant now) const;
 
-  /// A server's answer to the request of `round`.
   [[nodiscard]] static OutFrame answer(std::uint64_t round, WallTime now);
 
  private:

@@ -10,20 +10,20 @@ namespace hearth::link {
 
 namespace {
 
-/// Ages are whole seconds, and some time on their way.
+/// Closer start times count as equal, because ages are sent in whole seconds and arrive delayed.
 constexpr std::chrono::seconds ages_differ_after{2};
-/// Who is the elder to others ends at once, so that by then it is told to nobody.
+/// How long the twin with the lower run number ignores refusals. A refused rival stops by then.
 constexpr Millis told_in_vain_for{5000};
 constexpr Millis word_forgotten_after{60'000};
 
-/// Where nobody can tell by their age, all who are asked say the same.
+/// Whether `one` started first. The run number breaks near ties, so that all servers agree.
 bool is_elder(const LinkSession& one, const LinkSession& other) {
   const bool is_close = one.started < other.started + ages_differ_after &&
                         other.started < one.started + ages_differ_after;
   return is_close ? one.run < other.run : one.started < other.started;
 }
 
-/// Whoever says it ends a node. Directories are asked by all; super-peers are where homes meet.
+/// Whether `judge` may stop this node. Every node calls directories; homes meet at super-peers.
 bool may_judge(Role judge, const LinkSelf& self) {
   return self.run != 0 &&
          (judge == Role::directory || (judge == Role::super_peer && self.role == Role::home));
@@ -46,7 +46,7 @@ std::string way_out_of(Role role) {
                    std::string(name_of(role)) + " is made with `hearth node init`";
 }
 
-/// Only of a listed node: where a home is, is not told to whoever has got hold of its keys.
+/// Returns the address only of a listed server, so that stolen keys do not reveal where a home is.
 std::string address_to_tell(const LinkSession& session, const seal::NodeList& nodes) {
   const auto* node = nodes.find(session.peer ? session.peer->node : session.waiting->node);
   if (node == nullptr) {
@@ -80,7 +80,7 @@ TwinArbiter::Verdict TwinArbiter::judge(LinkSession& old) {
   }
   HEARTH_PROBE(true, "link: two processes run with the same keys");
   if (is_elder(*fresh, old)) {
-    // If its word was long on the way, it may have ended before the other process came.
+    // If the new handshake was long delayed, its process may have ended before the other connected.
     return fresh->spoke < old.up_since ? Verdict::drop_fresh : Verdict::refuse_old;
   }
   old.heir = 0;
@@ -108,8 +108,8 @@ std::vector<std::uint64_t> TwinArbiter::overdue(Instant now) const {
   return gone;
 }
 
-/// Each judge measures ages for itself, so both twins may be told to end where they differ by just
-/// what counts. Then only the one with the larger number shall: the other one waits for that.
+/// Whether to ignore a refusal for now. Each server measures ages itself, so near the threshold
+/// both twins may be refused. The one with the lower run number then waits for the other to stop.
 bool TwinArbiter::may_outlive(std::uint64_t elder, Instant now) {
   if (self_.run >= elder) {
     return false;

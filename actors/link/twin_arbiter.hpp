@@ -10,12 +10,12 @@
 namespace hearth::link {
 
 /// TwinArbiter decides between two processes with the keys of one node, as after its data folder
-/// was copied. They must not throw each other out, as a newer connection does: the elder stays, and
-/// the other one is told to stop. A node that has started again is no twin: its process of before
-/// answers no more.
+/// was copied. A newer connection normally replaces the older, so twins would evict each other
+/// forever. Instead the older process stays, and the younger is told to stop. A restarted node is
+/// no twin, because its previous process no longer answers.
 ///
-/// If `hold` holds a fresh session, the link pings the old one. Its pong leads to `judge`; without
-/// one, `overdue` names it. The process that is refused calls `on_duplicate`. It is pure.
+/// If `hold` returns an old session, the link pings it. A pong leads to `judge`; without one,
+/// `overdue` returns the session. The process that is refused calls `on_duplicate`. It is pure.
 class TwinArbiter {
  public:
   TwinArbiter(const LinkSelf& self, const seal::NodeList& nodes, const LinkLimits& limits,
@@ -26,15 +26,15 @@ class TwinArbiter {
   [[nodiscard]] LinkSession* hold(LinkSession& fresh, const PeerProven& proven, Instant now);
 
   enum class Verdict : std::uint8_t { none, drop_fresh, refuse_old, refuse_fresh };
-  /// The process of `old` has answered, so both run. The fresh session is `old.heir`.
+  /// Call it when `old` has answered the ping, so both run. The new session is `old.heir`.
   [[nodiscard]] Verdict judge(LinkSession& old);
   /// The frame that tells the younger process about `elder`.
   [[nodiscard]] OutFrame refusal(const LinkSession& elder) const;
-  /// The old sessions whose process has neither answered nor gone in time, and so runs no more.
+  /// Returns the old sessions that have neither answered nor closed in time. Their process is dead.
   [[nodiscard]] std::vector<std::uint64_t> overdue(Instant now) const;
 
-  /// `judge` says that this process is the younger one, and its session ends in any case. Returns
-  /// `Rejected` if it may not say so, `IdentityTaken` if we must stop, or nothing if we ask again.
+  /// Handles the claim of `judge` that this process is the younger twin; the session ends anyway.
+  /// Returns `Rejected` for a bad claim, `IdentityTaken` if we must stop, or nothing to try again.
   [[nodiscard]] std::optional<LinkOutput> on_duplicate(const PeerInfo& judge,
                                                        const FrameReceived& frame, Instant now);
 
