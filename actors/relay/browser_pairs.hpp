@@ -15,19 +15,19 @@
 
 namespace hearth::relay {
 
-/// BrowserPairs keeps the pairs that edges opened for browsers. Anybody can open one, so a pair is
-/// a stranger's until its home vouches for it. Strangers displace only each other, and the home's
-/// account does not pay for them.
+/// BrowserPairs tracks the relayed connections (pairs) that edges opened for browsers. Anybody can
+/// open one, so a pair is a stranger's until its home vouches for it. Strangers displace only each
+/// other, and the home's account does not pay for them.
 ///
 /// Call `add` for a new pair, `charge` for each report of its bytes, and `end` after the last one.
 class BrowserPairs {
  public:
-  /// A home that sends a stranger more than this pays for the rest.
+  /// A home may send this many bytes to an unvouched browser for free. Its account pays the rest.
   static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
-  /// A short connection can end before the home's word for it arrives.
+  /// An ended pair is remembered this long, because the home's vouch for it may arrive afterwards.
   static constexpr Millis vouch_patience{10'000};
-  /// Browsers repeat a request that meets the end of a used connection, but not that of a new one.
-  /// A new pair therefore lasts this long even if its home moves to another super-peer.
+  /// Browsers retry a request when a reused connection closes, but not when a new one does. A new
+  /// pair therefore lasts this long even if its home moves to another super-peer.
   static constexpr Millis first_request_time{5000};
   /// A drain waits this long for a released pair that carries nothing, as under a paused player.
   /// A slow download can look the same for many seconds, while it empties the buffers behind us.
@@ -41,7 +41,7 @@ class BrowserPairs {
     AccountId account;
     std::string source;
   };
-  /// What a vouch makes due, and the pairs that must make room.
+  /// The result of `vouch`: the bytes that `account` must now pay, and the pairs to evict.
   struct Vouched {
     AccountId account;
     directory::UsageBytes bytes;
@@ -50,27 +50,27 @@ class BrowserPairs {
 
   explicit BrowserPairs(BrowserLimits limits) : limits_(limits) {}
 
-  /// Returns the pairs that must make room.
+  /// Returns the pairs to evict so that the new one fits.
   [[nodiscard]] std::vector<PairId> add(PairId pair, Opened opened);
   /// Records that the home has accepted the order to dial.
   void dialled(PairId pair, Instant now);
-  /// Only the pair's own home is heard.
+  /// Records that `home` accepts the pair's browser. It is ignored unless the pair is that home's.
   [[nodiscard]] Vouched vouch(PairId pair, const NodeId& home);
-  /// The part of `metered` that the account pays now. For a pair of no browser, that is all.
+  /// Returns the part of `metered` that the account pays now: all of it for a non-browser pair.
   [[nodiscard]] directory::UsageBytes charge(const PairMetered& metered);
   void note_use(const PairMetered& metered, Instant now);
   void end(PairId pair, Instant now);
 
   [[nodiscard]] bool has(PairId pair) const { return pairs_.contains(pair); }
   [[nodiscard]] bool has_listeners(const NodeId& home) const;
-  /// Makes the open pairs of a home or an edge overdue: at once, or new ones after their time.
+  /// Makes the open pairs of a home or edge overdue: at once, or at `new_until` if `spares_new`.
   void abandon(const NodeId& node, bool spares_new);
   /// Releases the open pairs of a home: each is overdue once it is unused for `unused_patience`.
   void release_home(const NodeId& home);
-  /// Likewise for an edge, but only pairs that are no longer new, because their homes must have
-  /// them by now. Returns those that were not released before.
+  /// Like `release_home`, for an edge's pairs. It skips new pairs, which may not have reached their
+  /// home yet. Returns the pairs that were not released before.
   [[nodiscard]] std::vector<PairId> release_edge(const NodeId& edge, Instant now);
-  /// Returns each overdue pair once.
+  /// Returns the pairs that are due to be closed, each only once.
   [[nodiscard]] std::vector<PairId> take_overdue(Instant now);
 
  private:
@@ -87,7 +87,7 @@ class BrowserPairs {
     SourceTable vouched;
   };
 
-  /// Takes the pair out of the tables that are limited, and returns it.
+  /// Removes the pair from the source tables that enforce the limits, and returns its id.
   PairId unlist(PairId pair);
 
   BrowserLimits limits_;

@@ -11,7 +11,7 @@ namespace {
 /// at most 20 ms of the account's rate.
 constexpr std::uint64_t capacity_turns_per_s = 200;
 constexpr std::uint64_t account_turns_per_s = 50;
-/// Each waiting stream gets about so many turns, because a client gives up on a silent one.
+/// Each waiting stream gets about this many turns a second, as a client gives up on a silent one.
 constexpr std::uint64_t stream_turns_per_s = 10;
 /// An account outlives its last stream, so that one short stream after another earns no new burst.
 constexpr Millis account_memory{1000};
@@ -96,7 +96,7 @@ void FairShares::want(ConnectionId id) {
 }
 
 void FairShares::make_ready(Account& account) {
-  account.virtual_time = std::max(account.virtual_time, virtual_time_);  // A pause earns nothing.
+  account.virtual_time = std::max(account.virtual_time, virtual_time_);  // Idling earns no credit.
   account.is_queued = true;
   ready_.emplace(account.virtual_time, &account);
 }
@@ -108,7 +108,7 @@ std::optional<FairShares::Turn> FairShares::next(Instant now) {
   while (!ready_.empty() && budget_.open_at() <= now) {
     auto& account = *ready_.extract(ready_.begin()).mapped();
     if (account.new_streams.empty() && account.old_streams.empty()) {
-      account.is_queued = false;  // What waited has been closed.
+      account.is_queued = false;  // Its waiting connections have all been closed.
     } else if (account.budget.open_at() > now) {
       throttled_until_.emplace(account.budget.open_at(), &account);
     } else {

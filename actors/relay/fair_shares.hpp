@@ -26,11 +26,11 @@ namespace hearth::relay {
 /// call. It is pure.
 class FairShares {
  public:
-  /// A stream is new until it has moved so much.
+  /// A stream counts as new until it has moved this many bytes.
   static constexpr std::uint64_t new_stream_bytes = 256U << 10U;
   static constexpr std::uint64_t turn_bytes_min = 256;
   static constexpr std::uint64_t turn_bytes_max = 2U << 20U;
-  /// What is saved up while nothing is sent, as a time at the limit's rate.
+  /// The depth of each token bucket, as a time at the limit's rate.
   static constexpr Millis capacity_burst{50};
   static constexpr Millis account_burst{250};
   /// A third of the time over which a client measures its pace, so a notice precedes its report.
@@ -38,7 +38,7 @@ class FairShares {
 
   struct Turn {
     ConnectionId connection = 0;
-    std::uint64_t bytes = 0;  ///< At most.
+    std::uint64_t bytes = 0;  ///< The most that the connection may send in this turn.
   };
   /// For how long the limits were exhausted so far. The times of several accounts add up.
   struct Throttled {
@@ -65,7 +65,7 @@ class FairShares {
   [[nodiscard]] std::optional<Instant> next_at() const;
 
   [[nodiscard]] const Throttled& throttled() const { return throttled_; }
-  /// With open streams, or remembered for a moment after their last.
+  /// Counts the accounts that have open streams, or had one a moment ago.
   [[nodiscard]] std::size_t accounts() const { return accounts_.size(); }
 
  private:
@@ -77,11 +77,12 @@ class FairShares {
     std::uint64_t virtual_time = 0;  ///< In bytes. The ready account with the lowest is next.
     Line new_streams;
     Line old_streams;
-    std::int64_t lead_of_new = 0;           ///< In bytes, while both lines wait.
-    std::chrono::nanoseconds throttled{0};  ///< By its own limit, since the last notice.
-    bool is_queued = false;                 ///< It is in `ready_` or `throttled_until_`.
-    bool is_expiring = false;               ///< It is in `expiring_`.
-    Instant closed_at{};                    ///< When a connection of it was last closed.
+    std::int64_t lead_of_new = 0;  ///< Bytes by which new streams lead old ones, while both wait.
+    /// How long its own limit has held it back since the last notice.
+    std::chrono::nanoseconds throttled{0};
+    bool is_queued = false;    ///< It is in `ready_` or `throttled_until_`.
+    bool is_expiring = false;  ///< It is in `expiring_`.
+    Instant closed_at{};       ///< When a connection of it was last closed.
   };
   struct Stream {
     Account* account = nullptr;
@@ -105,7 +106,7 @@ class FairShares {
   ShareLimits limits_;
   SendBudget budget_{capacity_burst};
   Throttled throttled_;
-  std::uint64_t virtual_time_ = 0;  ///< Of the account that had the last turn, before that turn.
+  std::uint64_t virtual_time_ = 0;  ///< Of the account served last, as it was before that turn.
   std::map<AccountId, Account> accounts_;
   std::unordered_map<ConnectionId, Stream> streams_;
   std::multimap<std::uint64_t, Account*> ready_;  ///< By virtual time.

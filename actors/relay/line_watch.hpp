@@ -8,8 +8,8 @@
 
 namespace hearth::relay {
 
-/// LineWatch tells a super-peer that its own line or processor is poor, by the times of its reports
-/// to the directories. Unlike its users, it needs no better super-peer to compare with. Pure.
+/// LineWatch detects that a super-peer's own network or CPU is slow, from the round trips of its
+/// reports to the directories. Unlike a client, it needs no other super-peer to compare with. Pure.
 class LineWatch {
  public:
   static constexpr std::size_t reports_judged = 8;
@@ -23,7 +23,7 @@ class LineWatch {
   }
   void lose(const NodeId& directory) { directories_.erase(directory); }
 
-  /// Whether every directory answers late again and again.
+  /// Whether every directory has answered several of the recent reports late.
   [[nodiscard]] bool is_poor() const {
     return !directories_.empty() && std::ranges::all_of(directories_, [](const auto& each) {
       return each.second.delays.count() >= delays_of_a_fault;

@@ -9,20 +9,20 @@
 
 namespace hearth::relay {
 
-/// ParkedTable holds the connections that have asked to be parked, by the peer whose key they have
-/// proven. One of them has a place only if its peer is allowed to park and both limits hold. The
-/// others are candidates, which the caller closes soon.
+/// ParkedTable holds the data connections that have asked to stay open while idle (parked), by
+/// their authenticated peer. One gets a slot only if its peer is allowed to park and both limits
+/// hold. The others are candidates, which the caller closes soon.
 class ParkedTable {
  public:
   ParkedTable(std::size_t per_peer, std::size_t in_all) : per_peer_(per_peer), in_all_(in_all) {}
 
-  /// Returns whether the connection has a place.
+  /// Returns whether the connection got a slot, and is not merely a candidate.
   bool add(const NodeId& peer, ConnectionId id);
   /// An unknown connection is ignored.
   void remove(ConnectionId id);
-  /// Returns the candidates of `peer` that have a place now.
+  /// Lets `peer` park, and returns its waiting connections that get a slot as a result.
   [[nodiscard]] std::vector<ConnectionId> allow(const NodeId& peer);
-  /// Returns the connections of `peer` that have a place. The caller closes and removes them.
+  /// Stops `peer` from parking. The caller closes and removes the connections that are returned.
   [[nodiscard]] std::vector<ConnectionId> forbid(const NodeId& peer);
 
   [[nodiscard]] std::size_t size() const { return size_; }

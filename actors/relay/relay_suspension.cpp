@@ -1,5 +1,5 @@
-// How the relay machine enforces suspensions. It goes by the parties of a stream and not by their
-// ticket, so a ticket that a home issues itself is no way around it.
+// How the relay machine enforces suspensions. It checks a stream's client and home, and not their
+// ticket, so a home cannot evade a suspension by issuing a ticket itself.
 
 #include "actors/relay/relay_machine.hpp"
 #include "messages/envelope/codec.hpp"
@@ -36,11 +36,11 @@ void RelayMachine::on(const SuspensionsAsked& /*asked*/, const Answered& answer,
   const auto page = answer.answer ? unpack<directory::SuspendedListed>(answer.answer.value())
                                   : answer.answer.error();
   for (const auto& account : suspended_.answered(page, now)) {
-    usage_.forget_used_up(account, this_month());  // Its bills were refused for the suspension.
+    usage_.forget_used_up(account, this_month());  // Its bills were refused while suspended.
   }
   if (page && suspended_.accounts() > 0) {
     cut_suspended(out);
-    overdue_at_ = now;  // The next tick closes their parked connections.
+    overdue_at_ = now;  // The next tick closes suspended peers' parked connections.
   }
   ask_for_suspensions(now, out);
 }
@@ -61,7 +61,7 @@ bool RelayMachine::is_suspended(const ClientAndHome& parties) const {
          (home != nullptr && suspended_.has(home->account));
 }
 
-/// Homes stay attached, so that service resumes as soon as the suspension ends.
+/// Ends suspended streams and tunnels. Homes stay attached, so that service can resume at once.
 void RelayMachine::cut_suspended(Effects& out) {
   std::vector<PairId> pairs;
   for (const auto& [pair, each] : pairs_) {

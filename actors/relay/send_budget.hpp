@@ -16,8 +16,8 @@ class SendBudget {
 
   [[nodiscard]] Instant open_at() const { return open_at_; }
 
-  /// Returns the time that the bytes take at this rate if the budget is running out, and otherwise
-  /// zero. A rate of 0 is no limit.
+  /// Pays for `bytes`. Returns their sending time at `bytes_per_s` if the bucket is then less than
+  /// half full, and otherwise zero. A rate of 0 is no limit.
   /// Preconditions: `now` is not before `open_at`, and `bytes` is less than 2^32.
   std::chrono::nanoseconds spend(std::uint64_t bytes, std::uint64_t bytes_per_s, Instant now) {
     if (bytes_per_s == 0) {

@@ -12,14 +12,14 @@
 
 namespace hearth {
 
-/// What a splice loop does to its sockets. A function is called in its turn.
+/// An action of a splice loop on its sockets, or a callback that the loop runs in the same order.
 using SpliceEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, relay::ShutDown,
                                   relay::Close, std::function<void()>>;
 using SpliceEffects = std::vector<SpliceEffect>;
 
-/// SpliceRules is how a splice loop, real or simulated, sees the machine that judges its
-/// connections: that of a super-peer or of an edge. The functions are those of
-/// `relay::RelayEngineMachine`.
+/// SpliceRules is the interface from a splice loop, real or simulated, to the machine of a
+/// super-peer or edge that controls its connections. `relay::RelayEngineMachine` documents the
+/// calls.
 class SpliceRules {
  public:
   SpliceRules() = default;
@@ -29,7 +29,7 @@ class SpliceRules {
 
   virtual SpliceEffects accepted(relay::ConnectionId id, const std::string& source,
                                  Instant now) = 0;
-  /// Follows `accepted`, with the connection's time in the kernel's queue.
+  /// Called after `accepted`, with the time that the connection spent in the kernel's accept queue.
   virtual void waited(Millis /*time*/) {}
   virtual SpliceEffects bytes(relay::ConnectionId id, BytesView bytes, Instant now) = 0;
   virtual SpliceEffects drained(relay::ConnectionId id, Instant now) = 0;
@@ -43,8 +43,8 @@ class SpliceRules {
   [[nodiscard]] virtual relay::EngineCounts counts() const = 0;
 };
 
-/// MachineRules passes the calls that all engine machines share on to `Machine`. `Derived` has a
-/// function `carry_out` for each effect of the machine that is not the loop's.
+/// MachineRules forwards the calls that all engine machines share to `Machine`. `Derived` must have
+/// a `carry_out` overload for each effect of the machine that is not a `SpliceEffect`.
 template <class Derived, class Machine>
 class MachineRules : public SpliceRules {
  public:

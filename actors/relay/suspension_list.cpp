@@ -25,7 +25,7 @@ std::vector<AccountId> SuspensionList::answered(const Result<directory::Suspende
                                                 Instant now) {
   if (!page) {
     ++failures_;
-    due_at_ = now + retry_after;  // Every directory understands the same cursor.
+    due_at_ = now + retry_after;  // The cursor stays valid at any other directory.
     return {};
   }
   arriving_.add(page.value());

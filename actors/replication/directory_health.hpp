@@ -7,9 +7,9 @@
 
 namespace hearth::replication {
 
-/// DirectoryHealth pools what the groups of one node know about lines and disks. All groups share
-/// them, but an idle group writes nothing and would notice a slow disk only when a user waits for
-/// it. The node calls `learn_from` for every group and then `inform` for each. Pure.
+/// DirectoryHealth pools what the Raft groups of one node know about slow links and disks. All
+/// groups share them, but an idle group writes nothing and would notice a slow disk only when a
+/// user waits. The node calls `learn_from` for every group, then `inform` for each. It is pure.
 class DirectoryHealth {
  public:
   /// How long after a slow acknowledgement a directory is given no leadership.
@@ -18,10 +18,10 @@ class DirectoryHealth {
   static constexpr Millis avoid_self_for{1000};
 
   void take(const PeerHealth& line) { lines_[line.node] = line; }
-  /// The connection to `node` is lost. Returns whether its round trip was known.
+  /// Call it when the connection to `node` is lost. Returns whether its round trip was known.
   bool forget(const NodeId& node) { return lines_.erase(node) > 0; }
-  /// Whether most of the other directories find this one late. It cannot tell that by itself,
-  /// because to it, all of them are delayed, as they are when the whole network is slow.
+  /// Whether most other directories report this one as late. It cannot detect that itself, because
+  /// from its side a slow link of its own looks the same as a slow network.
   [[nodiscard]] bool is_found_late() const;
 
   void learn_from(const NodeId& self, const RaftMachine& raft, Instant now);

@@ -11,13 +11,13 @@ namespace hearth::replication {
 
 struct GroupOptions {
   RaftOptions raft;
-  /// What stays in the log behind what is applied, for followers that were away for a while; who
-  /// lacks more gets a snapshot. The log is trimmed when it has twice as much of either. All of it
-  /// is in memory, for each group, and read at the next start.
+  /// How many applied entries and bytes stay in the log for lagging followers; one that is further
+  /// behind gets a snapshot. The log is trimmed at twice either limit. Each group holds all of it
+  /// in memory, and reads it at the next start.
   std::uint64_t entries_kept = 10'000;
   std::size_t bytes_kept = std::size_t{8} << 20U;
-  /// No entry stays for more than twice as long, whoever lacks it: it tells what rows have
-  /// forgotten. Nor for more than an hour after the next start.
+  /// Entries are trimmed after at most twice this time, or an hour after a restart, even if a
+  /// follower lacks them, because they still reveal data that was erased from the rows.
   Millis entry_life = std::chrono::hours(24);
 };
 

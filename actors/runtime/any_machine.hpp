@@ -46,7 +46,7 @@ class AnyMachine {
   virtual AnyEffects step(const PeerUp& input, Instant now) = 0;
   virtual AnyEffects step(const PeerDown& input, Instant now) = 0;
   virtual AnyEffects step(const TimerFired& input, Instant now) = 0;
-  // A machine without a `step` for one of these six does nothing.
+  // If the machine has no `step` for one of the next six inputs, that input is ignored.
   virtual AnyEffects step(const NodesListed& input, Instant now) = 0;
   virtual AnyEffects step(const PeerTime& input, Instant now) = 0;
   virtual AnyEffects step(const PeerHealth& input, Instant now) = 0;

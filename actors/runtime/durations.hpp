@@ -9,7 +9,7 @@
 
 namespace hearth {
 
-/// Durations counts one kind of work by how long it took, for a histogram. Any thread.
+/// Durations is a histogram of how long one kind of work took. It is thread-safe.
 struct Durations {
   /// The buckets' upper bounds, in seconds. A further bucket takes the rest.
   static constexpr std::array bounds{0.005, 0.025, 0.1, 0.25, 0.5, 1.5, 5.0};

@@ -9,13 +9,13 @@ namespace hearth {
 
 namespace {
 
-/// Edges that share a fault differ by chance. One is worse if it misses half as many requests
-/// again as another, and this many percent more.
+/// Edges that share a fault differ by chance. One counts as worse only if it misses 1.5 times the
+/// other's share of requests, plus this many percentage points.
 constexpr int missed_by_chance = 20;
-/// Any healthy machine takes so many calls a second.
+/// Any healthy edge can handle this many calls a second.
 constexpr std::uint64_t calls_of_any_edge = 20;
 
-/// An older edge tells only its trouble.
+/// An edge of an older release reports no percentage, so one is estimated from its `trouble`.
 int missed_percent_of(const edge::IntroduceEdge& report) {
   if (report.missed_percent > 0 || !is_fault(report.trouble)) {
     return report.missed_percent;
@@ -23,8 +23,8 @@ int missed_percent_of(const edge::IntroduceEdge& report) {
   return report.trouble == edge::Trouble::no_directory ? edge::missed_without_directories : 100;
 }
 
-/// An edge that is late under twice the load of the other may be as good as that one. Its load
-/// would overwhelm the other too, and strangers can cause it.
+/// Whether `one` is clearly worse than `other`. Lateness under twice the other's load does not
+/// count, because that load would overwhelm the other too, and anybody can cause it.
 bool is_worse(const edge::IntroduceEdge& one, const edge::IntroduceEdge& other) {
   const bool is_loaded = one.calls_per_s > 2ULL * other.calls_per_s + calls_of_any_edge;
   return is_fault(one.trouble) && !other.is_leaving &&
@@ -45,7 +45,7 @@ Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeL
   auto& known = edges_[message.from];
   const bool is_same = known.session == message.session &&
                        is_fault(known.report.trouble) == is_fault(request.value().trouble);
-  // A very slow edge loses its sessions before its fault has lasted in any of them.
+  // A very slow edge reconnects before its fault counts as lasting, so the fault is backdated.
   const bool returns_late = known.session == message.session &&
                             known.report.trouble == edge::Trouble::untold &&
                             request.value().trouble == edge::Trouble::late;
@@ -100,7 +100,7 @@ edge::TroublesListed EdgeSessions::troubles(Instant now) const {
                               each.worse_since && has_lasted(*each.worse_since)});
     }
   }
-  // Late edges still serve, and their load must not make the rest late too.
+  // A late edge still serves, so it is not told to leave if its load would make the rest late.
   for (auto& each : listed.edges) {
     each.is_outdone = each.is_outdone && (each.trouble != Trouble::late || spare >= 0);
   }

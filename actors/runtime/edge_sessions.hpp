@@ -24,7 +24,7 @@ class EdgeSessions {
   /// Takes an `IntroduceEdge`. Errors: `message_malformed`, `certificate_invalid`.
   [[nodiscard]] Result<void> introduce(const Delivered& message, const seal::NodeList& nodes,
                                        Instant now);
-  /// The answer to a `ListTroubles`, or to an `IntroduceEdge` that was taken.
+  /// Returns the answer to a `ListTroubles`, or to an `IntroduceEdge` that `introduce` accepted.
   [[nodiscard]] Envelope answer(const NodeId& asker, const Header& request, Instant now) const;
   void forget(const NodeId& node, std::uint64_t session);
   /// Forgets the edges whose issuer is not in `nodes`, and drops their sessions.
@@ -41,7 +41,7 @@ class EdgeSessions {
     seal::EdgePermit permit;
     edge::IntroduceEdge report;
     Instant reported_at;
-    Instant same_since;                  ///< Since when it has had a fault, or has had none.
+    Instant same_since;                  ///< When the edge last changed between faulty and healthy.
     std::optional<Instant> worse_since;  ///< Since when another edge has done clearly better.
 
     [[nodiscard]] bool has_reported(Instant now) const {

@@ -13,23 +13,23 @@ namespace hearth {
 /// share is the observer's or the network's, and makes no peer late. It is pure.
 class Lateness {
  public:
-  /// An answer is delayed if it takes this much longer than the best one, and twice as long.
+  /// An answer is delayed if it exceeds the peer's best time by this much, and is twice as long.
   static constexpr Millis margin{200};
   /// Stands in for the best time of a peer that has been delayed from the start.
   static constexpr Millis best_max{300};
   static constexpr Millis late_after{2000};
   /// A peer stays late for this long after its last delayed answer, so that work does not flap.
   static constexpr Millis late_for{20'000};
-  /// That time doubles up to this while the peer is late again soon after work has returned.
+  /// `late_for` doubles, up to this limit, each time a peer is late again soon after recovering.
   static constexpr Millis late_for_most{640'000};
 
   void observe(const NodeId& peer, Millis took, Instant now);
-  /// The peer is no longer compared with. Its best time is kept for its return.
+  /// Leaves `peer` out of the comparison. Its best time is kept for its return.
   void lose(const NodeId& peer) { present_.erase(peer); }
-  /// The caller has found by its own means that the peer is late.
+  /// Marks `peer` as late, when the caller has found that out by other means.
   void find_late(const NodeId& peer, Instant now);
 
-  /// Whether an exchange of so many round trips took too long for this peer.
+  /// Whether `took` is too long for an exchange of `round_trips` round trips with this peer.
   [[nodiscard]] bool is_delayed(const NodeId& peer, Millis took, int round_trips = 1) const;
   [[nodiscard]] bool is_late(const NodeId& peer, Instant now) const;
   [[nodiscard]] bool are_all_delayed() const;

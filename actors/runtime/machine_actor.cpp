@@ -54,7 +54,7 @@ struct MachineActor::State {
   }
 
   void let_out(AnyEffects& effects) const {
-    if (ports.emit) {  // First, so that whoever has a reply finds its event.
+    if (ports.emit) {  // Events go first, so that each is recorded before its reply arrives.
       for (auto& event : effects.events) {
         ports.emit(std::move(event));
       }
@@ -104,7 +104,7 @@ struct MachineActor::State {
     release();
   }
 
-  /// Who waits for what may be lost hears that nobody knows: the same request may be sent again.
+  /// Drops the effects that await a commit. Their requesters get `outcome_unknown`, and may retry.
   void drop_held() {
     const Error unknown{ErrorCode::outcome_unknown, "leadership has changed: ask again"};
     while (auto effects = queue.drop()) {
@@ -132,7 +132,7 @@ struct MachineActor::State {
     run(machine->step(change, now()));
   }
 
-  /// Load is refused here and nowhere behind: once a machine has decided, its events are written.
+  /// Load is shed only here, before the step: once a machine has decided, its events are written.
   [[nodiscard]] bool refuse_load(const Delivered& request) const {
     if (!request.reply_to || ports.door == nullptr || ports.door->open(now())) {
       return false;

@@ -11,15 +11,15 @@
 
 namespace hearth {
 
-/// RedialPace decides how slowly a home or client returns to servers that it has lost and can do
-/// without, so that a returning server is not called by all its former callers at once. The spread
-/// grows with the size of the largest server that it has met, and is zero in a small service.
+/// RedialPace decides over how long a time (the spread) a home or client delays redials of lost
+/// servers that it can do without, so that a returning server is not called by everybody at once.
+/// The spread grows with the largest server that it has met, and is zero in a small service.
 ///
 /// Report every server with `met`. Call `review` whenever a server comes, goes or fails. It is pure
 /// and stores nothing.
 class RedialPace {
  public:
-  /// It doubles with each step of a server's size, which then gets 100 to 200 calls a second.
+  /// The spread doubles with each size class, so that a server gets 100 to 200 calls a second.
   static constexpr Millis spread_least{20'000};
   static constexpr Millis spread_most = std::chrono::minutes(10);
 
@@ -29,7 +29,7 @@ class RedialPace {
     }
   }
 
-  /// `has_enough`: the caller has all the working servers of `role` that it needs.
+  /// `has_enough` says that this node has all the working servers of `role` that it needs.
   void review(Role role, bool has_enough, std::vector<LinkOrder>& orders) {
     const auto spread = has_enough ? spread_ : Millis{0};
     if (std::exchange(told_[role], spread) != spread) {
@@ -39,7 +39,7 @@ class RedialPace {
 
  private:
   Millis spread_{0};
-  std::map<Role, Millis> told_;  ///< The link's present spreads.
+  std::map<Role, Millis> told_;  ///< The spread last sent to the link, for each role.
 };
 
 }  // namespace hearth

@@ -27,7 +27,7 @@ class SourceTable {
   /// The source with the most connections, or among equals the one with the oldest.
   /// Precondition: the table is not empty.
   [[nodiscard]] const std::string& heaviest() const;
-  /// The oldest connection of the heaviest source.
+  /// Returns the connection to close: the oldest one of the source with the most connections.
   [[nodiscard]] Id victim() const { return oldest_of(heaviest()); }
 
  private:

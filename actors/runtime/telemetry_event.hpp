@@ -14,7 +14,7 @@ struct TelemetryEvent {
   using Value = std::variant<std::int64_t, std::string>;
 
   std::string type;
-  /// The spool adds `ts`, `region`, `role`, `node`, `boot` and `number`.
+  /// The event spool adds the fields `ts`, `region`, `role`, `node`, `boot` and `number`.
   std::vector<std::pair<std::string, Value>> fields = {};
 
   friend bool operator==(const TelemetryEvent&, const TelemetryEvent&) = default;
