@@ -1,6 +1,7 @@
 #include "actors/directory/avatar_machine.hpp"
 
 #include "actors/runtime/answer_header.hpp"
+#include "messages/base/result.hpp"
 #include "messages/directory/avatar_image.hpp"
 
 #include <algorithm>
@@ -74,28 +75,25 @@ Result<AvatarStoreRequest> AvatarMachine::decide(const Delivered& input, const H
   const bool is_store_ready = !is_store_down_ && under_way_.size() < under_way_max;
   const Error unavailable{ErrorCode::store_unavailable, "the store is down or busy"};
   if (header.kind == PutAvatar::kind) {
-    auto request = is_store_ready ? unpack<PutAvatar>(input.envelope) : unavailable;
-    return request ? put(input.from, std::move(request.value()), now) : request.error();
+    if (!is_store_ready) {
+      return unavailable;
+    }
+    HEARTH_TRY_VALUE(upload, unpack<PutAvatar>(input.envelope));
+    return put(input.from, std::move(upload), now);
   }
-  const auto request = unpack<FetchAvatar>(input.envelope);
-  auto wanted = request ? fetch(input.from, request.value(), now) : request.error();
+  HEARTH_TRY_VALUE(request, unpack<FetchAvatar>(input.envelope));
+  auto wanted = fetch(input.from, request, now);
   return wanted && !is_store_ready ? unavailable : std::move(wanted);
 }
 
 Result<AvatarStoreRequest> AvatarMachine::put(const NodeId& device, PutAvatar request,
                                               Instant now) {
   RecentView view(config_, known_, now);
-  const auto account = view.account_of(device);
-  if (!account) {
-    return account.error();
-  }
-  const auto& id = account.value()->state().account;
-  auto allowed = account.value()->require_manager(device);
-  allowed = allowed ? view.require_unsuspended(id) : allowed;
-  allowed = allowed ? check_avatar(request.image) : allowed;
-  if (!allowed) {
-    return allowed.error();
-  }
+  HEARTH_TRY_VALUE(account, view.account_of(device));
+  const auto& id = account->state().account;
+  HEARTH_TRY(account->require_manager(device));
+  HEARTH_TRY(view.require_unsuspended(id));
+  HEARTH_TRY(check_avatar(request.image));
   if (!uploads_.may_guess(id, now)) {
     return Error{ErrorCode::too_many_attempts, "too many uploads: try again in ten minutes"};
   }

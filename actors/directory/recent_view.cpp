@@ -3,6 +3,7 @@
 #include "actors/directory/account_pages.hpp"
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/suspension_book.hpp"
+#include "messages/base/result.hpp"
 
 #include <algorithm>
 
@@ -28,33 +29,33 @@ Result<RecentView::Account> RecentView::account(const AccountId& id) {
 
 Result<RecentView::Account> RecentView::account_of(const NodeId& device) {
   const Error unknown{ErrorCode::device_unknown, "the device is enrolled in no account"};
-  const auto port = replica(group_of(device.view()));
-  const auto claim =
-      port ? cache_.claim(*port.value()->rows, claim_on_device(device)) : port.error();
-  if (!claim || !claim.value()) {
-    return claim ? unknown : claim.error();
+  HEARTH_TRY_VALUE(port, replica(group_of(device.view())));
+  HEARTH_TRY_VALUE(claim, cache_.claim(*port->rows, claim_on_device(device)));
+  if (!claim) {
+    return unknown;
   }
-  auto found = account(claim.value()->account);
-  if (!found || !found.value()) {
-    return found ? unknown : found.error();
+  HEARTH_TRY_VALUE(found, account(claim->account));
+  if (!found) {
+    return unknown;
   }
-  if (const auto open = found.value()->require_open(); !open) {
-    return open.error();
+  HEARTH_TRY(found->require_open());
+  if (found->find(device) == nullptr) {
+    return unknown;
   }
-  return found.value()->find(device) == nullptr ? unknown : std::move(found);
+  return std::move(found);
 }
 
 Result<BlobId> RecentView::avatar_of(const AccountId& id) const {
-  const auto port = replica(group_of(id.view()));
-  const auto page = port ? AccountPages::read(*port.value()->rows, id) : port.error();
-  return page ? Result<BlobId>(page.value().profile.avatar) : page.error();
+  HEARTH_TRY_VALUE(port, replica(group_of(id.view())));
+  HEARTH_TRY_VALUE(page, AccountPages::read(*port->rows, id));
+  return page.profile.avatar;
 }
 
 Result<void> RecentView::require_unsuspended(const AccountId& id) const {
-  const auto port = replica(group_of(id.view()));
-  const auto row = port ? SuspensionBook::read(*port.value()->rows, id) : port.error();
-  if (!row || row.value().is_suspended) {
-    return row ? Error{ErrorCode::account_suspended, "the account is suspended"} : row.error();
+  HEARTH_TRY_VALUE(port, replica(group_of(id.view())));
+  HEARTH_TRY_VALUE(row, SuspensionBook::read(*port->rows, id));
+  if (row.is_suspended) {
+    return Error{ErrorCode::account_suspended, "the account is suspended"};
   }
   return {};
 }
@@ -71,11 +72,9 @@ Result<std::vector<AccountId>> RecentView::suspended_in(GroupId group) const {
     }
     return {};
   };
-  const auto port = replica(group);
-  const auto read =
-      port ? port.value()->rows->rows(SuspensionBook::stream, {&suspension_prefix, 1}, take)
-           : port.error();
-  return read ? Result<std::vector<AccountId>>(std::move(accounts)) : read.error();
+  HEARTH_TRY_VALUE(port, replica(group));
+  HEARTH_TRY(port->rows->rows(SuspensionBook::stream, {&suspension_prefix, 1}, take));
+  return accounts;
 }
 
 Result<SuspendedListed> RecentView::suspended(const AccountId& after) {

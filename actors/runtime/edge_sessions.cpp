@@ -1,6 +1,7 @@
 #include "actors/runtime/edge_sessions.hpp"
 
 #include "actors/runtime/answer_header.hpp"
+#include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <utility>
@@ -36,25 +37,17 @@ bool is_worse(const edge::IntroduceEdge& one, const edge::IntroduceEdge& other) 
 
 Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeList& nodes,
                                      Instant now) {
-  const auto request = unpack<edge::IntroduceEdge>(message.envelope);
-  auto permit = request ? seal::verify_edge_permit(request.value().permit, message.from, nodes)
-                        : request.error();
-  if (!permit) {
-    return permit.error();
-  }
+  HEARTH_TRY_VALUE(report, unpack<edge::IntroduceEdge>(message.envelope));
+  HEARTH_TRY_VALUE(permit, seal::verify_edge_permit(report.permit, message.from, nodes));
   auto& known = edges_[message.from];
   const bool is_same = known.session == message.session &&
-                       is_fault(known.report.trouble) == is_fault(request.value().trouble);
+                       is_fault(known.report.trouble) == is_fault(report.trouble);
   // A very slow edge reconnects before its fault counts as lasting, so the fault is backdated.
   const bool returns_late = known.session == message.session &&
                             known.report.trouble == edge::Trouble::untold &&
-                            request.value().trouble == edge::Trouble::late;
+                            report.trouble == edge::Trouble::late;
   const auto worse_since = is_same ? known.worse_since.value_or(now) : now;
-  known = {message.session,
-           std::move(permit.value()),
-           request.value(),
-           now,
-           is_same ? known.same_since : now,
+  known = {message.session, std::move(permit), report, now, is_same ? known.same_since : now,
            std::nullopt};
   known.report.padding = Bytes();
   for (const auto& [id, other] : edges_) {
