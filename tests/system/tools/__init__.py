@@ -1,1 +1,1 @@
-"""The project's own scripts for linting and testing."""
+"""The project's own scripts for linting, testing and checking the pages."""
