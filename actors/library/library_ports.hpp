@@ -11,17 +11,17 @@
 namespace hearth::home {
 
 struct LibraryLimits {
-  /// The number of events after which the log is trimmed.
+  /// The catalogue's log is trimmed each time that this many events have been appended.
   std::uint64_t snapshot_after = 20'000;
   IndexPort index = {};
 };
 
-/// Reports a durable change of personal data to services outside the machine, such as scrobbling.
+/// Tells services outside the machine, such as scrobbling, of a play or of an erased person.
 struct PersonalNotice {
   enum class Kind : std::uint8_t { played, erased };
   Kind kind = Kind::played;
   AccountId account = {};  ///< Zero: the home's owner.
-  Item item = {};          ///< What was played. Imported history causes no notice.
+  Item item = {};          ///< The item that was played. Imported plays cause no notice.
   std::int64_t at_ms = 0;  ///< When the play was counted, or began if `is_beginning`.
   bool is_beginning = false;
 };

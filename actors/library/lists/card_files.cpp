@@ -28,7 +28,7 @@ Refs with_every_file(const LibraryItems& items, Refs cards) {
   return cards;
 }
 
-/// Returns the part of a multi-part film that holds the resume position.
+/// Returns the later part of the film `ref` that has a resume position, or else `ref` itself.
 Ref part_being_watched(const LibraryItems& items, Ref ref) {
   const auto parts = ref.is_entry() ? joined_parts(items, ref.slot()) : FilmVersion();
   const auto later = std::ranges::find_if(parts, [&](Slot part) {

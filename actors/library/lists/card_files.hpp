@@ -1,5 +1,4 @@
 #pragma once
-// Lists for gateways of earlier releases, which need each file of a film as a separate item.
 
 #include "actors/library/lists/library_lists.hpp"
 
@@ -7,8 +6,8 @@
 
 namespace hearth::home {
 
-/// Returns the sorted members of `list` with each film's card expanded into its files, or nothing
-/// if the list needs no change.
+/// Returns `list` for an older gateway: lists of films or episodes gain all versions and parts as
+/// separate items, and the resume list names the part being watched. Nothing if there is no change.
 [[nodiscard]] std::optional<Refs> files_of_cards(const LibraryItems& items, Ref container,
                                                  const OpenList& list);
 

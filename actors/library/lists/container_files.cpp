@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Bounds the work on containers that yield few files.
+/// Limits how many items `expand_containers` visits, since containers may yield few files.
 constexpr std::size_t expansion_steps_max = 10 * playlist_items_max;
 
 struct PendingRef {

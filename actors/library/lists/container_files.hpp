@@ -6,13 +6,12 @@
 
 namespace hearth::home {
 
-/// Whether `track` itself, and not only its album, belongs to the artist or genre `holder`.
+/// Whether the tags of `track` name `holder`, an artist or a genre that lists the track's album.
 [[nodiscard]] bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track);
 
-/// Replaces each container among `ids` by its files, recursively and in listing order. An artist or
-/// a genre yields only its own tracks of an album that it shares with others. Covers are left out.
-/// Errors: as `LibraryItems::look_up`, and `value_invalid` for more than `playlist_items_max`
-/// files.
+/// Replaces each container among `ids` by its files, recursively and in listing order, without
+/// cover pictures. An artist or a genre yields only the tracks whose tags name it. Errors: as
+/// `LibraryItems::look_up`, and `value_invalid` above `playlist_items_max` files or too much work.
 [[nodiscard]] Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
                                                             const std::vector<ItemId>& ids);
 

@@ -26,7 +26,7 @@ std::vector<std::string> season_poster_names(std::uint32_t season) {
   return {name + "-poster", name};
 }
 
-/// Uses a picture that the home has stored only if `picture`, from the media folder, is zero.
+/// If `picture` is zero, sets it to the picture that the home's data folder has for `video`.
 void fall_back_on_kept(ItemId& picture, const CatalogueStore& store, Slot video, KeptPicture kind) {
   picture = picture.is_zero() ? kept_picture_id(store, video, kind) : picture;
 }
@@ -88,7 +88,7 @@ void FilmDescriber::describe_photo(Slot slot, Item& item) {
   };
   context.motion = motion_id(photo);
   context.shot = seen_id(shots_.shown_for(photo));
-  // The files of one shot share a folder, so they need no further check of the scope.
+  // A shot's files (such as RAW and JPEG) share a folder, so the caller may see them all.
   for (const auto other : shots_.others(photo)) {
     context.other_files.push_back(store.at(other).id);
     if (auto& heart = item.context.marks.favourite_at_ms; heart == 0 && context.shot.is_zero()) {
@@ -163,7 +163,7 @@ const FilmDescriber::Pictures& FilmDescriber::pictures_of(Slot group) {
     if (own.is_zero() && first.lists->film->series.title != TextId::empty) {
       own = image(first.directory, posters);
     }
-    if (store.find(found.poster) == no_slot) {  // A poster file of the series beats a stored one.
+    if (store.find(found.poster) == no_slot) {  // The series has no poster in the media folder.
       fall_back_on_kept(own, store, groups.at(group).picture, KeptPicture::season_poster);
     }
     found.poster = own.is_zero() ? found.poster : own;
@@ -171,7 +171,7 @@ const FilmDescriber::Pictures& FilmDescriber::pictures_of(Slot group) {
     found = {image(folder->path, posters),
              image(folder->path, {"fanart", "backdrop", "background"})};
   } else if (first.lists->film->series.title != TextId::empty) {
-    found.poster = image(first.directory, posters);  // The scope has only the season's folder.
+    found.poster = image(first.directory, posters);  // The series' folder is outside the scope.
   }
   fall_back_on_kept(found.poster, store, groups.at(group).picture, KeptPicture::series_poster);
   fall_back_on_kept(found.backdrop, store, groups.at(group).picture, KeptPicture::backdrop);

@@ -12,9 +12,8 @@ class FilmDescriber {
  public:
   explicit FilmDescriber(const LibraryItems& items) : items_(items), shots_(items.store()) {}
 
-  /// Does nothing for an item that has no `FilmContext` to fill in.
   void describe(Ref ref, Item& item);
-  /// Whether `item` is an episode or a picture of the series or season `root`, or of its seasons.
+  /// Whether `item` is an episode, poster or backdrop of `root`, a series (any season) or season.
   [[nodiscard]] bool belongs_to(const ItemId& root, const ItemId& item);
 
  private:
@@ -28,7 +27,7 @@ class FilmDescriber {
   void describe_episode(Slot slot, Item& item);
   void describe_group(Slot slot, Item& item);
   const Pictures& pictures_of(Slot group);
-  /// Returns the id of `file`, or zero for `no_slot` and for a file outside the scope.
+  /// Returns the id of `file`, or zero for `no_slot` and for a file that the caller may not see.
   [[nodiscard]] ItemId seen_id(Slot file) const;
 
   const LibraryItems& items_;

@@ -26,7 +26,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The folder of the series that `ref` is or belongs to. Null for a film.
+/// The folder of the series that `ref` is or belongs to. Null if the caller sees no such folder.
 const StoredSeries* series_folder_for(const LibraryItems& items, Ref ref) {
   const auto& file =
       items.store().at(ref.is_group() ? items.groups().at(ref.slot()).picture : ref.slot());
@@ -63,7 +63,6 @@ bool has_wanted_name(const LibraryItems& items, Ref ref, const FilmFilter& wante
          (wanted.name_below.empty() || name < wanted.name_below);
 }
 
-/// Returns the album that `ref` is or belongs to, or `no_slot`.
 Slot album_at(const LibraryItems& items, Ref ref) {
   if (items.is_media(ref) && items.store().at(ref.slot()).kind == ItemKind::audio) {
     return items.groups().group_of(ref.slot());
@@ -71,8 +70,8 @@ Slot album_at(const LibraryItems& items, Ref ref) {
   return collection_of(items, ref) == Collection::album ? ref.slot() : no_slot;
 }
 
-/// Conditions holds the tests that an item must pass. Each `want` adds one, unless it is given no
-/// values. The tests refer to this object.
+/// Conditions holds the tests that an item must pass to be listed. Each `want` method adds tests
+/// for the values that it is given. The tests capture `this`, so the object cannot be copied.
 class Conditions {
  public:
   Conditions(const LibraryItems& items, const ListChoice& choice) : items_(items) {
@@ -198,7 +197,8 @@ class Conditions {
     }
   }
 
-  /// If `on_own_album` is set, it says whether the artist must or must not be the album artist.
+  /// Requires one of the artists `ids`. If `on_own_album` is true, that artist must be the album
+  /// artist, and if it is false, must not be.
   void want_artists(const std::set<ItemId>& ids, std::optional<bool> on_own_album) {
     const auto is_by = [this, on_own_album](Ref ref, const ItemId& id) {
       const auto slot = items_.groups().find(id);
@@ -248,7 +248,7 @@ class FacetTally {
       return;
     }
     auto& facet = facets_[caseless(name)];
-    // The smallest spelling is kept, so that the result does not depend on the order of slots.
+    // The spelling that sorts first is kept, so that the order of the calls does not matter.
     if (++facet.count == 1 || name < facet.name) {
       facet.name = name;
     }
@@ -355,7 +355,7 @@ OpenList filtered_list(const LibraryItems& items, const OpenList& whole, const L
     keep_wanted(items, choice, refs);
     return refs;
   };
-  // A change of the caller's marks invalidates the cached lists whose names begin with the account.
+  // The account prefix makes the cache drop this list when the caller's watched state changes.
   list.name = wanted.is_unwatched ? to_text(items.view().account()) + " unwatched " : "";
   for (const auto& part :
        {whole.name, wanted.genre, wanted.collection, std::to_string(wanted.person),

@@ -19,7 +19,6 @@ namespace hearth::home {
 
 namespace {
 
-/// Where to look for the extras of a film, a season or a series.
 struct ExtrasPlaces {
   std::vector<LibraryPlace> folders;
   std::vector<std::string> names;  ///< If there are any, an extra's name must begin with one.
@@ -62,7 +61,7 @@ ExtrasPlaces places_of_extras(const LibraryItems& items, Ref subject) {
   return {{folders.begin(), folders.end()}, {}};
 }
 
-/// Whether a subfolder between `film` and `extra` holds another film, which then owns the extra.
+/// Whether `extra` lies below a subfolder of `film`'s folder that holds another film or an episode.
 bool is_beside_other_film(const CatalogueStore& store, const StoredEntry& extra,
                           const StoredEntry& film) {
   for (auto folder = store.find(extra.parent);

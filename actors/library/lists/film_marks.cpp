@@ -15,7 +15,8 @@ namespace hearth::home {
 
 namespace {
 
-/// An id that shares marks, and the span of the whole film that its stored positions refer to.
+/// One of the ids that share a user's marks. For a later part of a film, the times give the part's
+/// span in the whole film, and its stored resume position counts from `start_ms`.
 struct MarkHolder {
   ItemId id;
   std::uint64_t start_ms = 0;
@@ -55,8 +56,8 @@ std::vector<MarkHolder> holders_of_group(const LibraryItems& items, Slot group) 
   return holders;
 }
 
-/// Returns all ids that share marks with `ref`, including its own. The result is empty if there is
-/// no other, as for a part that plays by itself.
+/// Returns all ids that share a user's marks with `ref`, including its own, such as the files of
+/// one film. The result is empty if there is no other id, as for a part that cannot be joined.
 std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   std::vector<MarkHolder> holders;
   if (ref.is_entry()) {
@@ -70,7 +71,7 @@ std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   return holders;
 }
 
-/// Merges the holders' marks. The position is the most recent one, on the whole film's timeline.
+/// Merges the user's marks of `holders`. The last played one's position wins, in whole-film time.
 PersonalMarks merged_marks(const PersonalData& data, const std::vector<MarkHolder>& holders) {
   PersonalMarks sum;
   for (const auto& holder : holders) {
@@ -99,7 +100,7 @@ PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
   return marks;
 }
 
-/// Replaces the change in `event` by the marks that result from applying it to `before`.
+/// Turns the command in `event` into a no-op, and stores its effect on `before` in `replaced`.
 void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   const auto& change = event.change;
   const auto id = change.target();
@@ -109,7 +110,7 @@ void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   event.change = neutral_change(change.id);
 }
 
-/// A photo is a favourite if any file of the same shot is, so removing the mark clears all of them.
+/// If `event` unfavourites a photo, makes it unfavourite the shot's other files (such as RAW) too.
 void unfavourite_shot(PersonalChanged& event, const LibraryItems& items) {
   const auto photo = items.store().find(event.change.target());
   if (!event.change.is<RemoveFavourite>() || photo == no_slot) {
@@ -174,7 +175,7 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
     return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
   };
   unfavourite_shot(event, items);
-  // Positions are not copied: they are saved every few seconds, and readers take the latest.
+  // Resume positions are not copied to other ids: they are saved often, and the latest one wins.
   if (const auto& change = event.change; event.replaced.empty() &&
                                          change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
                                          !holders_of(change.target()).empty()) {

@@ -1,6 +1,6 @@
 #pragma once
-// Marks (favourites, ratings, plays) are shared by a film's files, and by a series' or season's ids
-// from earlier releases. Each mark is stored under the id that got it, and merged when read.
+// A user's marks (favourite, rating, plays, position) are shared by the files of a film, and by the
+// current and former ids of a series or season. They are stored by id, and merged when read.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/personal_events.hpp"
@@ -12,17 +12,18 @@ namespace hearth::home {
 /// Returns the series or season that now holds the episodes of the former group `id`, or `no_slot`.
 [[nodiscard]] Slot group_formerly(const LibraryItems& items, const ItemId& id);
 
-/// Returns the audiobook whose single resume position `item` shares, or `no_slot`. Files with
-/// neither an album nor a track number are excluded, as they may be several books in one folder.
+/// Returns the audiobook that the file `item` is part of, or `no_slot`. A file with neither an
+/// album tag nor a track number is part of none, because its folder may hold several books.
 [[nodiscard]] Slot book_of(const LibraryItems& items, const ItemId& item);
 
-/// Returns the merged marks of `ref`, or nothing if it shares its marks with no other id.
+/// Returns a user's marks merged over all ids that share them with `ref`, or nothing if none does.
 [[nodiscard]] std::optional<PersonalMarks> shared_marks(const LibraryItems& items, Ref ref);
-/// Returns what lists such as the favourites show for `ref`: its film's card, or else `ref` itself.
+/// If `ref` is a secondary version or part that shares the user's marks (such as favourite) with
+/// its film, returns the file that represents the film in lists. Otherwise returns `ref`.
 [[nodiscard]] Ref listed_for_marks(const LibraryItems& items, Ref ref);
 
-/// Rewrites a change of marks so that it reaches all ids that share them. A film then keeps its
-/// marks whichever version is deleted, and no old mark outlives its removal.
+/// Extends a change of a user's marks to all ids that share them, such as a film's versions, so
+/// that deleting a version loses no mark and revives none. A plain position update is not copied.
 void spread_marks(PersonalChanged& event, const LibraryItems& items);
 
 }  // namespace hearth::home

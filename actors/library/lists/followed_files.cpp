@@ -19,7 +19,7 @@ const std::vector<std::string>& locations_in(const StoredEntry& playlist) {
   return playlist.lists ? playlist.lists->playlist : none;
 }
 
-/// Returns the stored playlist for the file, or null. It may describe an older version of the file.
+/// Returns the home's stored copy of the file `playlist`, which may be outdated, or null.
 const Playlist* stored_for(const LibraryView& view, const StoredEntry& playlist) {
   const auto& all = view.followed_files().playlists();
   const auto found = all.find(playlist.id);
@@ -32,8 +32,8 @@ bool describes_version(const Playlist* stored, const StoredEntry& playlist) {
          stored->locations.size() == stored->items.size();
 }
 
-/// Resolves an edited playlist file. Its entries keep their items, unless their path now names a
-/// file. An entry that has never had an item gets the hash of its location as its id.
+/// Resolves the paths of a new or edited playlist file. A path that names no file keeps the item
+/// that it had in `before`. If it had none, a hash of the path serves as its id.
 Playlist read_anew(const CatalogueStore& store, Slot slot, const Playlist* before) {
   const auto& file = store.at(slot);
   std::map<ItemId, std::pair<ItemId, EntryOrigin>> meant;
@@ -52,7 +52,7 @@ Playlist read_anew(const CatalogueStore& store, Slot slot, const Playlist* befor
   return playlist;
 }
 
-/// Makes a placeholder with only the file's name, because the rest of the path may be confidential.
+/// Makes a missing item for a playlist's path. It omits the folders, which may be confidential.
 CatalogueEntry entry_of_location(const ItemId& id, std::string_view location) {
   CatalogueEntry entry;
   entry.path = split_path(location).second;
@@ -85,7 +85,7 @@ FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* s
     const auto file =
         items.index().playlist_files().locate(store, items.view().scope(), slot, locations[i]);
     if (file != no_slot) {
-      // A similar path counts as a guess, unless it is the line's first match or an upgrade.
+      // Replacing a deleted item by a file that is no upgrade of it is recorded as a guess.
       if (const auto former = items.find_missing(id);
           former && !is_upgrade(items.view().known()->entry(former->slot()), store.entry(file))) {
         set_origin(followed.playlist, i,
@@ -157,7 +157,7 @@ Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing
     if (file != no_slot && !items.index().has({Ref::Table::entries, file})) {
       file = no_slot;
     }
-    // A narrower scope may hold a copy of the file that the entry names in the whole library.
+    // A caller who sees only some folders may have a copy of the entry's file in one of them.
     if (file == no_slot && (!is_followed || !scope.is_all())) {
       file = items.index().playlist_files().locate(store, scope, playlist, locations[i]);
     }

@@ -19,12 +19,12 @@ namespace hearth::home {
 
 namespace {
 
-/// Bounds the memory to a few megabytes. Further files of a scan need the owner's approval.
+/// Bounds a scan's record of new files to a few MB. Share links gain further ones only by approval.
 constexpr std::size_t arrivals_max = 100'000;
 constexpr std::uint32_t episodes_in_file_max = 8;
 
-/// What another file must share with this one to replace it: the id of a film, the series, season
-/// and number of an episode, or the tags of a song.
+/// Returns hashes, one of which another file must share to replace `entry`: of a film's database
+/// ids (such as IMDb), of each episode's series, season and number, or of a song's tags.
 std::vector<std::uint64_t> identities_of(const StoredEntry& entry, const Work& work) {
   std::vector<std::uint64_t> identities;
   if (work.name == 0) {
@@ -44,7 +44,7 @@ std::vector<std::uint64_t> identities_of(const StoredEntry& entry, const Work& w
   return identities;
 }
 
-/// Applies only the length check of `is_upgrade`.
+/// Whether two durations are close enough for `is_upgrade`. Its other checks are made to pass.
 bool have_upgrade_lengths(std::uint32_t former_ms, std::uint32_t heir_ms) {
   return is_upgrade(Work{.name = 1, .length_ms = former_ms}, Work{.name = 1, .length_ms = heir_ms});
 }
@@ -56,8 +56,8 @@ bool is_rival(const LinkReach& reach, const GivenFile& content) {
   });
 }
 
-/// Whether the content of `given` is now another episode, or lies only in other folders. The row
-/// may be out of date, because only the rows of files that a link shows are refreshed.
+/// Whether the content of `given` still exists, but only under other successor keys, say as another
+/// episode or in another folder. `given` may be stale: only files that are served are refreshed.
 bool has_left_its_key(const GivenFile& given, const CatalogueStore& store, std::uint64_t salt) {
   std::vector<Slot> copies;
   for (const auto slot : store.slots()) {
@@ -283,7 +283,8 @@ void Arrivals::note(const CatalogueEvent& event, const CatalogueStore& store) {
   }
 }
 
-/// Runs only when the first link needs it, because most homes have no links during a full scan.
+/// Indexes the noted files. This is deferred until `admit` updates a share link, because most homes
+/// have no share links when they scan all their files.
 void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
   for (auto arrival : std::exchange(noted_, {})) {
     arrival.slot = store.find(arrival.id);
@@ -301,7 +302,7 @@ void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
   by_key_.erase(0);  // Zero means that a key is unknown.
 }
 
-/// Whether exactly one file has the hash `content`, and no deleted or replaced file had it.
+/// Whether the hash `content` is zero, or belongs to one file and to no known removed content.
 bool Arrivals::is_first_of(std::uint64_t content, const CatalogueStore& store) {
   if (!counts_) {
     counts_.emplace();
@@ -331,10 +332,10 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
   const auto consider = [&](const GivenFile& given, const Arrival& arrival, bool has_its_key) {
     const auto found = content_of(store, arrival.slot);
     const bool is_retagged = given.sound != 0 && have_same_data(given, found);
-    // Two files that end in silence share `sound`, so only `proof` shows a new recording.
+    // Two songs that end in silence share the hash `sound`, so `proof` must tell them apart.
     const auto recording =
         found.sound == given.sound && found.sound != 0 ? found.proof : found.sound;
-    // A file that was changed in place is admitted only if its old content was given.
+    // A file that was overwritten is admitted only if its old content was that of `given`.
     if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
         have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
         !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&

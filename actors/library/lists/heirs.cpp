@@ -18,7 +18,6 @@ namespace hearth::home {
 
 namespace {
 
-/// The file whose heirs are sought, in the store that describes it.
 struct FormerFile {
   const CatalogueStore& store;
   Slot slot;
@@ -50,8 +49,8 @@ std::uint64_t start_of_part(const StoredEntry& part, std::uint64_t film_ms) {
   return is_last ? film_ms - std::min(film_ms, part.duration_ms) : (number - 1) * part.duration_ms;
 }
 
-/// Returns the heir in the first of `versions` that can replace `former`, and that version's
-/// length. The remaining parts of `former`'s own version cannot replace a lost part.
+/// Returns the file that replaces `former` in the first suitable one of a film's `versions`, and
+/// that version's length in ms. The other parts of `former`'s own version cannot replace it.
 std::optional<std::pair<Heir, std::uint64_t>> heir_among(const CatalogueStore& store,
                                                          const FilmCard& versions,
                                                          const StoredEntry& former) {
@@ -85,8 +84,8 @@ std::uint64_t episode_count(const Work& work) {
   return std::uint64_t{work.last} - work.first + 1;
 }
 
-/// Sets the offset and the flags of `heir`, which holds the episodes `held` and lasts `length_ms`,
-/// relative to the `former` file. The episodes in a file are assumed to be equally long.
+/// `heir` replaces the file `former`, holds the episodes `held` and lasts `length_ms`. Sets where
+/// `former` starts in it and which of the two ends first, assuming episodes of equal length.
 Heir placed_heir(Heir heir, const Work& held, std::uint64_t length_ms, const Work& former,
                  std::uint64_t former_ms) {
   const auto lead = std::int64_t{former.first} - held.first;
@@ -101,7 +100,7 @@ Heir placed_heir(Heir heir, const Work& held, std::uint64_t length_ms, const Wor
   return heir;
 }
 
-/// Makes a missing item for the episodes `rest` of the former file, which finds its heirs later.
+/// Makes a placeholder for `rest`, the episodes of `former` that no present file holds yet.
 CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, const Work& rest) {
   auto entry = former.store.entry(former.slot);
   auto& item = entry.item;
@@ -114,13 +113,13 @@ CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, con
   return entry;
 }
 
-/// Returns the card of the file that is now at the former path, if it may be another cut of `work`.
+/// Returns the versions of the film now at `former`'s path, if it may be another cut of `work`.
 std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile& former,
                                      Work work) {
   const auto& index = items.index().cards();
   const auto here =
       items.store().find(former.store.text(former.entry().folder), former.store.path(former.slot));
-  if (here == no_slot || former.entry().year == 0) {  // Editing programs reuse names like "Export".
+  if (here == no_slot || former.entry().year == 0) {  // Video editors reuse names like "Export".
     return {};
   }
   work.cut = ~work.cut;
@@ -131,7 +130,7 @@ std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile
 
 std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
                                                   const FormerFile& former) {
-  // Cards are named within the caller's scope, but a file outside it needs the whole library.
+  // A series' name depends on the visible folders. For a file outside them, use the whole library.
   const auto& own = items.view().scope();
   const auto work =
       work_of(former.store, former.store.is_in(own, former.slot) ? own : LibraryScope::all(),
@@ -207,13 +206,13 @@ std::optional<FoundSuccession> succession_of_video(const LibraryItems& items,
   return succession_of_work(items, {anew, anew.put(described_anew(former, items))});
 }
 
-/// Allows 2 %, because encoders pad each file, and the padding adds up over a book's files.
+/// Whether two audiobook lengths agree within 2 %. Encoders pad each file, which adds up.
 bool is_like_book_length(std::uint64_t one_ms, std::uint64_t other_ms) {
   const auto [shorter, longer] = std::minmax(one_ms, other_ms);
   return shorter != 0 && longer - shorter <= longer / 50;
 }
 
-/// Finds the chapter of a single-file `book` that matches `former` by title, or else by number.
+/// Finds the chapter of `book` that has the length of the file `former`, and its title or number.
 std::optional<Heir> heir_with_chapter(const StoredEntry& book, const StoredEntry& former) {
   if (!book.lists) {
     return std::nullopt;
@@ -250,7 +249,7 @@ std::optional<FoundSuccession> succession_of_book(const LibraryItems& items,
   if (files.size() == 1) {
     const auto heir = heir_with_chapter(items.store().at(files.front().slot()), entry);
     succession.heirs = {heir.value_or(Heir{})};
-    succession.is_guess = true;  // A link to one chapter must not get the whole book.
+    succession.is_guess = true;  // A chapter's share link must not get the whole book.
     return heir ? std::optional(std::move(succession)) : std::nullopt;
   }
   std::uint64_t start_ms = 0;
@@ -305,7 +304,7 @@ Succession present_heirs(const LibraryItems& items, const ItemId& former) {
   auto joined = *first;
   joined.heirs.clear();
   std::set<ItemId> reached;
-  // Each pending heir is paired with the revision at which it inherited.
+  // Each replacement still to visit is paired with the account's revision when it was recorded.
   for (std::vector<std::pair<Heir, std::uint64_t>> waiting{{{former}, 0}}; !waiting.empty();) {
     const auto [heir, since] = waiting.back();
     waiting.pop_back();

@@ -12,7 +12,7 @@
 
 namespace hearth::home {
 
-/// A succession that is not recorded yet. At least one of its heirs is a file.
+/// A replacement of a file by its heirs that is not recorded yet. At least one heir exists.
 struct FoundSuccession : Succession {
   /// Placeholders for the heirs that have no file yet: episodes that are still to arrive.
   std::vector<CatalogueEntry> awaited = {};
@@ -21,19 +21,19 @@ struct FoundSuccession : Succession {
 /// The keys are the ids of the replaced files.
 using Successions = std::map<ItemId, Succession>;
 
-/// Searches the caller's scope for the heirs of the file `former`, which is outside it. `known`
-/// describes the file if it is gone. Returns nothing if there are no heirs, or if it is no film,
-/// episode or book. `is_thorough` also identifies a missing video anew, which is too slow while
-/// answering a request.
+/// Searches the files that the caller sees for replacements of `former`, which they do not see.
+/// `known` describes `former` if it is deleted. Returns nothing if there are none, or if `former`
+/// is no film, episode or audiobook. `is_thorough` retries with a deleted video described as a scan
+/// would today, which is too slow while answering a request.
 [[nodiscard]] std::optional<FoundSuccession> find_succession(const LibraryItems& items,
                                                              const CatalogueStore* known,
                                                              const ItemId& former,
                                                              bool is_thorough);
-/// A quick test: whether a change of the entry `changed` may have given the video `former` an heir.
+/// A cheap filter: false if the new or changed file `changed` cannot replace the video `former`.
 [[nodiscard]] bool may_succeed(const StoredEntry& former, const StoredEntry& changed);
 
-/// Follows the caller's chain of recorded successions from `former` to the items that they see now.
-/// The result has no heirs if there are none, or if the caller sees `former` itself.
+/// Follows the recorded replacements of the item `former` to the items that the caller sees now.
+/// The result's `heirs` is empty if there are none, or if the caller still sees `former`.
 [[nodiscard]] Succession present_heirs(const LibraryItems& items, const ItemId& former);
 
 /// Returns `entries` with each replaced file exchanged for its heirs, and each with its index in

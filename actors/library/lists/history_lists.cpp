@@ -33,7 +33,8 @@ bool is_song(const LibraryItems& items, Ref ref) {
          !items.store().at(ref.slot()).is_audiobook;
 }
 
-/// Whether the queue stopped in a song without a resume position. Other items are listed directly.
+/// Whether the play queue stopped past its start, at a song with no resume position of its own. An
+/// item that has such a position is offered for resuming in place of the queue.
 bool is_queue_left_in_song(const LibraryItems& items) {
   const auto& queue = items.view().personal().queue();
   const auto song = queue.index < queue.items.size() && (queue.index != 0 || queue.position_ms != 0)
@@ -42,7 +43,7 @@ bool is_queue_left_in_song(const LibraryItems& items) {
   return song && is_song(items, *song) && items.marks(*song).position_ms == 0;
 }
 
-/// The files of books that the caller has played, the latest first.
+/// The audiobook files that the caller has played, the most recently played first.
 OpenList played_book_files(const LibraryItems& items) {
   auto source = marked_source(items, View::history, Missing::hidden);
   source.contains = [&items, is_played = source.contains](Ref ref) {
@@ -51,8 +52,8 @@ OpenList played_book_files(const LibraryItems& items) {
   return kept_list(items, "played book files", std::move(source));
 }
 
-/// Adds the file after the last played one to `uses`, if that was finished and no file has a resume
-/// position. All files of a book that was marked as finished have one date, so the last one counts.
+/// Adds to `uses` the file of `book` after the last played one, if that was finished, no file has a
+/// resume position and the book is not hidden. Of files played at one time, the last one counts.
 void add_next_file(const LibraryItems& items, Ref book, Uses& uses) {
   const auto list = open_list(items, {book});
   const auto& files = list.sorted();
@@ -127,7 +128,7 @@ Refs by_last_use(const Uses& uses) {
   return refs;
 }
 
-/// The id by which the caller knows `id`, or zero if they do not see it.
+/// Returns the id under which lists show the item `id`, or zero if the caller does not see it.
 ItemId id_for_caller(const LibraryItems& items, const ItemId& id) {
   const auto ref = id.is_zero() ? std::nullopt : items.find(id);
   return ref ? items.id(listed_for_marks(items, *ref)) : ItemId{};
@@ -166,7 +167,7 @@ Result<ItemsPage> history_page(const LibraryItems& items, const BrowseItems& que
   if (query.limit < 1 || query.limit > limits::page_items_max) {
     return Error{ErrorCode::value_invalid, "limit must be 1 to 500"};
   }
-  std::size_t to_skip = 0;  // The cursor counts the steps that were shown.
+  std::size_t to_skip = 0;  // The cursor counts the history entries of earlier pages.
   const auto* cursor_end = query.cursor.data() + query.cursor.size();
   if (std::from_chars(query.cursor.data(), cursor_end, to_skip).ptr != cursor_end) {
     return Error{ErrorCode::cursor_invalid, "this cursor was never given"};

@@ -1,5 +1,4 @@
 #pragma once
-// The caller's playback history, and the list of items to continue on their start screen.
 
 #include "actors/library/lists/library_lists.hpp"
 #include "messages/home/list_messages.hpp"
@@ -15,17 +14,17 @@ namespace hearth::home {
 
 /// Whether the caller's device may show `entry`. A TV shows only the entries that it made itself.
 [[nodiscard]] bool is_for_device(const LibraryItems& items, const HistoryEntry& entry);
-/// Returns nothing if the entry is not for the caller's device, or the caller does not see its
-/// item. A list or a file that the caller does not see is cleared in the result.
+/// Returns `entry` for the caller, with the id of an inaccessible list or file zeroed. Returns
+/// nothing if its item is inaccessible, or if the caller is a TV that did not make `entry`.
 [[nodiscard]] std::optional<HistoryStep> shown_step(const LibraryItems& items,
                                                     const HistoryEntry& entry);
 
-/// Answers `ListOptions::lists_history`. Errors: `value_invalid` and `cursor_invalid`.
+/// Returns a page of the caller's history, newest first. Errors: `value_invalid`, `cursor_invalid`.
 [[nodiscard]] Result<ItemsPage> history_page(const LibraryItems& items, const BrowseItems& query);
 
-/// The unfinished works come first: begun films and books, and the next episode or file of each
-/// series and book. Music follows: the albums and playlists from which queues were started, a begun
-/// queue, and long tracks with a resume position. Both parts are in the order of last use.
+/// Opens the start screen's list. Unless `only_music`, begun videos and books come first, with the
+/// next episode or file of each series and book. Then come the albums and playlists that started a
+/// queue, a begun queue, and songs with a resume position. Each part has the last used item first.
 [[nodiscard]] OpenList open_continue_list(const LibraryItems& items, bool only_music);
 
 }  // namespace hearth::home

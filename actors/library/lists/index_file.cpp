@@ -66,7 +66,7 @@ bool IndexFile::load(ImageStream& image, CatalogueMachine& catalogue, CatalogueI
 void IndexFile::save(const CatalogueLog& log, const CatalogueMachine& catalogue,
                      CatalogueIndex& index, const PersonalPart& personal) {
   const bool is_current = log.position() == saved_ && personal.stamp == saved_stamp_;
-  // The log does not record a missing drive, so an index built without one would not match the log.
+  // Nothing is saved while a drive is missing: the log does not record that, but the index would.
   if (port_.program.empty() || is_current || log.position().sequence == 0 ||
       catalogue.store().has_unavailable()) {
     return;

@@ -28,12 +28,11 @@ class IndexFile {
  public:
   explicit IndexFile(IndexPort port) : port_(std::move(port)) {}
 
-  /// Fills the empty `catalogue` and `index` from the file, or else from the log, and then rewrites
-  /// the file. Errors: those of `CatalogueLog::recover`.
+  /// Fills the empty `catalogue` and `index` from the file. If that is unusable, fills them from
+  /// the log and saves a new file. Errors: those of `CatalogueLog::recover`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& disk, CatalogueLog& log,
                                      CatalogueMachine& catalogue, CatalogueIndex& index,
                                      const PersonalPart& personal = {});
-  /// Does nothing if the file is up to date.
   void save(const CatalogueLog& log, const CatalogueMachine& catalogue, CatalogueIndex& index,
             const PersonalPart& personal = {});
 

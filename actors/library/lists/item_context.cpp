@@ -22,7 +22,8 @@ namespace hearth::home {
 
 namespace {
 
-/// If the playing entry is hidden, the next visible one takes its place, from its start.
+/// Describes the play queue. If the caller cannot see the playing entry, the next visible one (or
+/// else the last) takes its place, from its start.
 void describe_queue(const LibraryItems& items, ItemContext& context) {
   const auto& queue = items.view().personal().queue();
   context.marks.played_at_ms = queue.changed_at_ms;
@@ -36,8 +37,8 @@ void describe_queue(const LibraryItems& items, ItemContext& context) {
   context.marks.position_ms = items.find(queue.items[queue.index]) ? queue.position_ms : 0;
 }
 
-/// The version changes with the library and with the caller's favourites and ratings of artists.
-/// Unlike a page's revision it survives a play, so a gateway can cache what it made of the list.
+/// Returns a version of the artist list that changes with the library and the caller's favourites
+/// and ratings of artists. Playing does not change it, so a gateway can keep its cached list.
 ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
   std::uint64_t taste = 0;
   for (const auto artist : artists) {
@@ -49,7 +50,7 @@ ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
   return item_version_of(view_id(View::artists), items.index().revision(), 0, taste);
 }
 
-/// Hashes the picture's version. A cover or poster beside a file is an item with its own version.
+/// Hashes the version of the file `picture`, or of the cover file beside it if that is shown.
 std::uint16_t picture_stamp_of(const LibraryView& view, const ItemId& picture) {
   const auto& store = view.store();
   const auto file = picture.is_zero() ? no_slot : store.find(picture);
@@ -99,7 +100,8 @@ Item ItemDescriber::describe(Ref ref) {
   return item;
 }
 
-/// Only the owner gets absolute paths, and no caller gets the part of a path above their scope.
+/// Returns the file's name, or its path if `with_paths_`. Only the owner gets absolute paths, and a
+/// caller who sees only some folders gets a path that starts at such a folder.
 std::string ItemDescriber::name_of(const CatalogueStore& store, Slot file) const {
   if (!with_paths_) {
     return display_name(store.at(file).name());
@@ -181,7 +183,6 @@ void ItemDescriber::describe_list(Ref ref, Item& item) const {
   }
 }
 
-/// A group is unavailable if all its files are.
 bool ItemDescriber::is_unavailable(Slot group) const {
   const auto& store = items_.store();
   return std::ranges::all_of(items_.groups().files(group),

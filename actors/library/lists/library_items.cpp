@@ -43,7 +43,7 @@ Item group_item(const CatalogueStore& store, const LibraryGroup& group) {
 }
 
 /// Finds visible versions of the videos among `ids` that the caller cannot see. The caller's own
-/// data is relinked eventually, but a family member's playlist is not theirs to change.
+/// playlists are updated to those versions eventually, but a family member's are not.
 Successions seen_versions(const LibraryItems& items, const std::vector<ItemId>& ids,
                           bool with_missing) {
   const auto* known = with_missing ? nullptr : items.view().known();

@@ -15,7 +15,7 @@ namespace hearth::home {
 /// LibraryItems translates between ids, refs and items for one caller during one answer.
 class LibraryItems {
  public:
-  /// `index` is that of the view's scope. Both outlive this object.
+  /// `index` must be the index of `view.scope()`. Both arguments must outlive this object.
   LibraryItems(const LibraryView& view, ScopeIndex& index) : view_(view), index_(index) {}
 
   [[nodiscard]] const LibraryView& view() const { return view_; }
@@ -25,12 +25,13 @@ class LibraryItems {
 
   /// Finds any file or container that the caller may see, except the root.
   [[nodiscard]] std::optional<Ref> find(const ItemId& id) const;
-  /// Errors: as `LibraryView::look_up`.
+  /// Like `find`, but fails with `item_unknown`, or possibly with `item_gone` for a deleted file.
   [[nodiscard]] Result<Ref> look_up(const ItemId& id) const;
-  /// Finds a deleted item that personal data still names, if it was last in the caller's scope.
+  /// Finds the record of a deleted or imported item that has no file, if the caller may see it.
   [[nodiscard]] std::optional<Ref> find_missing(const ItemId& id) const;
-  /// Returns the media files among `ids` that the caller may see, in order and with repeats. A film
-  /// that they cannot see is replaced by a version that they can, unless it is listed as missing.
+  /// Returns the media files among `ids` that the caller may see, in order and with repeats. An
+  /// inaccessible film or episode is replaced by an accessible version. With `with_missing`, a
+  /// deleted item is returned as missing instead.
   [[nodiscard]] Refs files_among(const std::vector<ItemId>& ids, bool with_missing = false) const;
 
   [[nodiscard]] bool is_media(Ref ref) const {
@@ -53,10 +54,9 @@ class LibraryItems {
   ScopeIndex& index_;
 };
 
-/// Whether personal lists include their deleted items. See `ListOptions`.
+/// Which personal lists include deleted items: none, playlists and favourites, or all (to export).
 enum class Missing : std::uint8_t { hidden, shown, exported };
 
-/// Selects a list and its order.
 struct ListChoice {
   Ref container;
   std::vector<SortKey> sort = {};
@@ -79,8 +79,8 @@ struct ListChoice {
 struct OpenList {
   ListSource source;
   std::shared_ptr<SortedList> cached;
-  std::string name;  ///< The cache key in the scope. A personal list's starts with the account.
-  bool is_sequence = false;  ///< It may have repeats, so a key does not identify a position.
+  std::string name;  ///< The cache key. For a personal list, it starts with the account's id.
+  bool is_sequence = false;  ///< Items may repeat, so a cursor holds an index, not a sort key.
   bool by_track = false;
 
   [[nodiscard]] const Refs& members() const { return cached->members(source); }

@@ -81,7 +81,7 @@ ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool b
   return source;
 }
 
-/// The root of a guest holds the shared folders.
+/// The root list of a caller who sees only some folders: it holds those folders.
 ListSource shared_folders_source(const LibraryItems& items) {
   const auto candidates = [&items] {
     Refs roots;
@@ -171,7 +171,6 @@ ListSource groups_source(const LibraryItems& items, Collection collection) {
           key_of};
 }
 
-/// The albums of a genre, sorted by title.
 ListSource albums_source(const LibraryGroups& groups, const LibraryGroup& holder) {
   const auto candidates = [&holder] {
     Refs albums;
@@ -212,7 +211,7 @@ ListSource group_source(const LibraryItems& items, Slot group) {
     const auto& entry = store.at(ref.slot());
     ListKey key;
     if (zones == nullptr) {
-      // The tracks of one disc image stay together, whatever the image files are called.
+      // The cue tracks of one disc image stay together, whatever the disc images are called.
       const auto image = image_of(store, ref.slot());
       key.number(disc_of(store, entry)).ordinal(store.at(first_cue_track(store, image)).track);
       key.file_name(store.at(image).name()).number(entry.track);
@@ -338,7 +337,6 @@ class FieldKeys {
   LastCollated genres_;
 };
 
-/// Sorts `source` by `sort`. The list's default order breaks ties.
 void sort_by(const LibraryItems& items, const std::vector<SortKey>& sort, ListSource& source) {
   source.leading_key = field_keys(items, sort.front());
   source.key = [fields = FieldKeys(items, sort), own = source.key](Ref ref) mutable {
@@ -356,7 +354,7 @@ bool is_personal(Ref container) {
            (view >= View::mix && view != View::episodes)));
 }
 
-/// Returns `hidden` wherever `choice.missing` has no effect, so that equal lists are cached once.
+/// Returns `hidden` in some cases where `choice.missing` has no effect, so the list is cached once.
 Missing missing_in(const LibraryItems& items, const ListChoice& choice) {
   const auto container = choice.container;
   const bool shows_none = container.table() == Ref::Table::views &&
@@ -367,7 +365,8 @@ Missing missing_in(const LibraryItems& items, const ListChoice& choice) {
 
 ListCache& cache_for(const LibraryItems& items, const ListChoice& choice) {
   auto& lists = items.index().lists();
-  // A folder of artists is as costly to sort as a view, and browsing albums must not evict it.
+  // A large folder is as costly to sort as a library-wide list, so it goes in the cache for those,
+  // where browsing albums does not evict it.
   constexpr std::uint32_t short_folder_max = 1000;
   if (items.is_folder(choice.container) &&
       items.index().folders().child_count(items.store(), items.view().scope(),

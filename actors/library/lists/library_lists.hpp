@@ -1,5 +1,4 @@
 #pragma once
-// What each container holds, and in which order.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/list_options.hpp"
