@@ -15,12 +15,13 @@ namespace hearth::home {
 
 namespace {
 
-/// Whether the id alone identifies `ref`: ids of folders and stored playlists are never reused.
+/// Whether `ref` is a folder, stored playlist or `View`, whose id never names another item later.
 bool is_known_by_id(Ref ref, const LibraryItems& items) {
   return items.is_folder(ref) || (!ref.is_entry() && !ref.is_group());
 }
 
-/// Returns the folder that a link must cover to serve `file`, or `file` until that is scanned.
+/// Returns the entry of the folder that holds `file`, or of its series' folder if it has one. If no
+/// scan has listed that folder yet, it returns the entry of `file`.
 const StoredFields& folder_for_link(const CatalogueStore& store, Slot file) {
   const auto& entry = store.at(file);
   const auto folder = store.find(store.text(entry.folder), filing_folder(store, entry));
@@ -35,7 +36,7 @@ bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file) {
          });
 }
 
-/// Whether a file matches the link's content sample. A new or very old link has none, and passes.
+/// Whether one of `files` is in the share link's content sample, or the link has no sample yet.
 bool fits_link(const std::vector<Slot>& files, const Grant& link, const CatalogueStore& store) {
   return link.contents.empty() ||
          std::ranges::any_of(files, [&](Slot file) { return is_sampled(link, store, file); });
@@ -75,8 +76,8 @@ void sample_contents(const std::vector<Slot>& files, const CatalogueStore& store
   link.contents.resize(std::min(marks.size(), link_contents_max));
 }
 
-/// Releases before 0.6 did not store what a link may serve. For an album or a series, this infers
-/// the folders that held its files when the link was made.
+/// Releases before 0.6 did not store what a share link may serve. For an album, series or season,
+/// this infers the folders that held its files when the link was made.
 Grant with_known_reach(Grant link, const LibraryItems& items) {
   const auto& store = items.store();
   const auto ref = std::exchange(link.reach.is_known, true) ? std::nullopt : items.find(link.item);
@@ -86,7 +87,7 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
   }
   link.reach.is_series = items.groups().at(ref->slot()).collection == Collection::series;
   std::erase_if(files, [&](Slot file) {
-    // An episode may have inherited the date of one with its name, so its folder's date counts too.
+    // A new episode may inherit `added_at_ms` from one of the same name, so check its folder too.
     const auto& entry = store.at(file);
     const bool is_in_new_folder = entry.kind == ItemKind::video &&
                                   folder_for_link(store, file).added_at_ms > link.created_at_ms;
@@ -123,7 +124,7 @@ void point_at_file(Slot file, const CatalogueStore& store, Grant& link) {
   link.contents.clear();
 }
 
-/// Returns the files that qualify as upgrades of the link's file. That alone grants no access.
+/// Returns the possible better copies of a share link's file, even those that it may not serve.
 std::vector<Slot> upgrades_of(const Grant& link, const LibraryItems& items) {
   const auto& work = link.reach.work;
   if (work.name == 0) {
@@ -148,7 +149,7 @@ bool is_lost(const Grant& link, const LibraryItems& items) {
   return !items.find(link.item) || files_of_link(link, items).is_another_item;
 }
 
-/// If the link's file is lost, points the link at the replacement to offer to its owner, if any.
+/// If a share link's file is lost, points the link at a replacement to offer to its owner, if any.
 Grant with_offered_file(Grant link, const LibraryItems& items) {
   const auto ref = items.find(link.item);
   if (is_lost(link, items)) {
@@ -161,8 +162,8 @@ Grant with_offered_file(Grant link, const LibraryItems& items) {
   return link;
 }
 
-/// Points a link whose file is lost at an upgrade that it may already serve, or at the same file if
-/// that has another id after a move or a restore.
+/// Points a share link whose file is lost at a file that it may already serve: a better copy, or
+/// the same content under another id after a move or a restore.
 void follow_linked_file(Grant& link, const LibraryItems& items, const Arrivals& arrivals) {
   const auto& store = items.store();
   auto candidates = upgrades_of(link, items);
@@ -178,7 +179,8 @@ void follow_linked_file(Grant& link, const LibraryItems& items, const Arrivals& 
   }
 }
 
-/// Points a link whose album, series or season is gone at one whose files it may all serve already.
+/// Points a share link whose album, series or season is gone at the one that its folders hold now,
+/// provided that the link may already serve all of that one's files in these folders.
 void follow_renaming(Grant& link, const LibraryItems& items) {
   std::map<ItemId, std::vector<Slot>> by_group;
   for (const auto file : files_in_reach(link, items.store())) {
@@ -191,8 +193,8 @@ void follow_renaming(Grant& link, const LibraryItems& items) {
   }
 }
 
-/// If an album or a series has left all the link's folders, the link gains its new folders, but
-/// only those in which the link may already serve every file of it.
+/// If none of `files`, an album or a series, is left in a share link's folders, the link gains each
+/// new folder in which it may already serve all of `files` that lie there.
 void follow_move(Grant& link, const std::vector<Slot>& files, const CatalogueStore& store) {
   std::map<ItemId, std::vector<Slot>> by_folder;
   for (const auto file : files) {
@@ -228,8 +230,8 @@ void describe_item(Ref ref, const LinkedFiles& files, const LibraryItems& items,
   }
 }
 
-/// Fills `reach.files` of a new link, or one from an earlier release, with what it shows now and
-/// its playlist's missing files. Sets `has_earlier_heirs` if such a release had replaced an entry.
+/// Fills `reach.files` of a new or pre-0.7 share link with what it serves now and its playlist's
+/// missing files. Sets `has_earlier_heirs` if an entry had been replaced by unapproved content.
 void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
   const auto& store = with.items.store();
   const auto& view = with.items.view();
@@ -262,7 +264,7 @@ void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
     if (std::ranges::any_of(rows_of(with.known, {former}, with.salt), is_copy)) {
       continue;
     }
-    // A film may well have been upgraded, but a different picture is never a better copy.
+    // The replacement of a film may be a better copy, but a different photo never is.
     if (store.at(heir).kind == ItemKind::image) {
       std::erase(files, heir);
     } else {
@@ -273,7 +275,7 @@ void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
   give_files(store, files, with.salt, true, link.reach);
 }
 
-/// Fills `reach.files` if needed: releases before 0.7 stored only a sample of a link's content.
+/// Fills a share link's `reach.files` once. Releases before 0.7 stored only a content sample.
 Grant with_known_files(Grant link, const LinkUpdates& with) {
   if (link.reach.has_files) {
     return link;
@@ -398,7 +400,7 @@ Grant LinkUpdates::edited(Grant link, const std::vector<ItemId>& before) const {
 Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
   const auto& store = items.store();
   link = with_known_reach(std::move(link), items);
-  // A restore lowers the revisions, so numbers that the owner had approved would be used again.
+  // Restoring a backup lowers the revisions. Without this cap, later changes would seem approved.
   link.reach.personal_revision =
       std::min(link.reach.personal_revision, items.view().personal().revision());
   link.reach.files_revision =
@@ -431,7 +433,7 @@ Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
     describe_item(*ref, files, items, link);
   }
   if (arrivals != nullptr && is_closed(*ref, items)) {
-    // Refresh the rows of moved or retagged files. Files on a missing drive cannot be checked yet.
+    // Update `reach.files` for moved or retagged files, except for those on a missing drive.
     auto shown = files_shown(*ref, link, items);
     std::erase_if(shown, [&store](Slot file) { return store.is_unavailable(file); });
     std::erase_if(link.reach.files, [&store](const GivenFile& each) {
@@ -449,7 +451,7 @@ LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
   auto files = files_of_link(link, items);
   LinkDoubts doubts;
   if (ref && ref->is_group()) {
-    // The disc folders of an album share one parent, so several parents are suspicious.
+    // An album's disc folders share one parent. With several, some may never have been shared.
     std::set<ItemId> places;
     for (const auto file : files.given) {
       places.insert(folder_for_link(store, file).parent);

@@ -11,19 +11,20 @@
 
 namespace hearth::home {
 
-/// The files of a linked album, series or season. Both lists are empty for any other item.
+/// The files of a share link's album, series or season that the link may serve (`given`) and may
+/// not serve (`withheld`). Both lists are empty for a link to any other item.
 struct LinkedFiles {
   bool is_another_item = false;  ///< The link's id now names content that was never shared.
   std::vector<Slot> given = {};
   std::vector<Slot> withheld = {};
 };
 
-// In all functions of this header, `items` is the library as the link's owner sees it.
+// In all functions of this header, `items` is the library as the share link's owner sees it.
 
 [[nodiscard]] LinkedFiles files_of_link(const Grant& link, const LibraryItems& items);
-/// Returns a scope that has `files.given` and their covers, but not `files.withheld`.
+/// Returns a scope of `files.given`, their covers, and their folders that have no withheld file.
 [[nodiscard]] LibraryScope scope_of_given(const LinkedFiles& files, const CatalogueStore& store);
-/// Returns the album or season of `file`, or its series if the link is to a series. Zero if none.
+/// Returns the id of `file`'s album or season, or of its series if `link` shares a series, or zero.
 [[nodiscard]] ItemId linked_group(const Grant& link, Slot file, const LibraryItems& items);
 [[nodiscard]] LinkDoubts doubts_about(const Grant& link, const LibraryItems& items);
 
@@ -33,12 +34,12 @@ struct LinkUpdates {
   const CatalogueStore& known;  ///< Describes deleted items. See `KnownItems`.
   std::uint64_t salt = 0;       ///< Is hashed into each `GivenFile::successor_key`.
 
-  /// Returns `link` after its owner has approved everything that its item holds now.
+  /// Returns the share link after its owner has approved all that the shared item holds now.
   [[nodiscard]] Grant approved(Grant link) const;
-  /// Returns `link` after its owner has edited its playlist, which had the entries `before`.
+  /// Returns the share link after an edit of the shared playlist, which had the entries `before`.
   [[nodiscard]] Grant edited(Grant link, const std::vector<ItemId>& before) const;
-  /// Returns `link` after a scan, or before one if `arrivals` is null. The link follows an item
-  /// that changes gradually, is renamed or gets a better copy, and is kept while the item is gone.
+  /// Returns the share link after a scan, or before one if `arrivals` is null. It follows an item
+  /// that changes gradually, is renamed or gets a better copy, and survives while the item is gone.
   [[nodiscard]] Grant followed(Grant link, Arrivals* arrivals) const;
 };
 

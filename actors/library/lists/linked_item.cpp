@@ -54,7 +54,7 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (item == root_ || index_.lists(root_, item, view_)) {
     return true;
   }
-  // A link contains the video of its Live Photo, and the episodes and pictures of its series.
+  // A share link includes a Live Photo's video, and the episodes and pictures of a series.
   const auto still = slot == no_slot ? no_slot : still_of(store, store.at(slot));
   if (still != no_slot) {
     return contains(store.at(still).id);
@@ -72,7 +72,7 @@ Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
     const auto& item = show->item == alias_ ? root_ : show->item;
     auto page = contains(item) ? index_.show({item}, view_) : outside_the_link();
     if (page) {
-      page.value().items.front().id = show->item;  // An album may have several ids.
+      page.value().items.front().id = show->item;  // Keep the id asked for. It may be an alias.
     }
     return redacted(std::move(page));
   }
@@ -116,7 +116,7 @@ Result<ItemsPage> LinkedItem::redacted(Result<ItemsPage> page) const {
     }
     auto& film = item.context.film;
     film.progress = {};
-    // A link to a cropped photo does not give away its original.
+    // A share link to a cropped photo must not reveal the id of the uncropped original.
     std::erase_if(film.other_files, [this](const ItemId& id) { return !contains(id); });
     for (auto* id : {&film.series, &film.season, &film.next, &film.poster, &film.backdrop,
                      &film.shot, &film.motion, &item.card}) {

@@ -10,15 +10,15 @@ namespace hearth::home {
 /// what that contains, read-only, without its parents and without personal data.
 class LinkedItem {
  public:
-  /// `owner` is the owner's whole view. `index` must outlive this object. `alias` is the id by
-  /// which the link's holder knows `root`, which can differ if the view is narrower.
+  /// `owner` is the library view of the share link's owner. `index` must outlive this object. The
+  /// link's holder may know `root` as `alias`, because an album's id depends on the scope.
   LinkedItem(const CatalogueIndex& index, const LibraryView& owner, const ItemId& root,
              bool has_all_parts = false, const ItemId& alias = {});
 
   /// Answers `BrowseItems`, where the parent zero is the linked item, and `ShowItem`. Errors: those
   /// of `CatalogueIndex`, and `not_allowed` for any other question.
   [[nodiscard]] Result<ItemsPage> answer(const LibraryQuestion& question) const;
-  /// Returns the scope in which to open `item`. It is empty if the link does not contain the item.
+  /// Returns the scope in which to open `item`, which is empty if the share link lacks the item.
   [[nodiscard]] LibraryScope scope_for(const ItemId& item) const;
   [[nodiscard]] bool knows_cards() const { return view_.knows_cards(); }
   [[nodiscard]] const LinkApproval& approved() const { return view_.approved(); }

@@ -7,9 +7,9 @@
 
 namespace hearth::home {
 
-/// Whether a change of `playlist` could alter what links to the items `linked` serve: it is one of
-/// them, or their smart rules refer to it or could match its name or `new_name`. `playlist` is zero
-/// for a new playlist. `whole` is the whole library.
+/// Whether changing `playlist` could alter what the share links to the items `linked` serve: it is
+/// one of these, or their smart rules refer to it, even indirectly, or could match its name or
+/// `new_name`. `playlist` is zero for a new playlist. `whole` is the whole library.
 [[nodiscard]] bool feeds_links(const LibraryItems& whole, const std::vector<ItemId>& linked,
                                const ItemId& playlist, const std::string& new_name);
 

@@ -68,7 +68,7 @@ Refs ListSearch::ordered(bool forgives) const {
   return found;
 }
 
-/// Whether an entry outside the list matches. It is called only if no member of the list does.
+/// Whether the query matches a file or folder that is in the caller's scope but not in the list.
 bool ListSearch::scope_has_match() const {
   std::vector<std::uint8_t> hits(texts_.entries.slot_count(), 1);
   for (const auto ref : list_.members()) {
@@ -101,7 +101,6 @@ std::uint8_t ListSearch::place(Ref ref, std::size_t count) const {
   return std::ranges::binary_search(*titled, ref.slot()) ? 0 : UINT8_MAX;
 }
 
-/// This is a counting sort, which is stable.
 Refs ListSearch::ranked() const {
   auto found = ordered(false);
   if (found.empty() && !list_.members().empty() && !scope_has_match()) {

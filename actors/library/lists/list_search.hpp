@@ -25,10 +25,10 @@ class ListSearch {
 
   /// Returns the matches in the order of the list.
   [[nodiscard]] Refs matches() const { return ordered(false); }
-  /// Returns the best matches first, and ties in the order of the list. If nothing in the whole
-  /// scope matches, it returns the members that resemble the query.
+  /// Returns the best matches first, and ties in the order of the list. If no member and no other
+  /// file or folder in the caller's scope matches, it returns the members that match fuzzily.
   [[nodiscard]] Refs ranked() const;
-  /// Returns the first sort key byte of `ref`, which is among the `count` results of `ranked`.
+  /// Returns the relevance of `ref`, one of the `count` results of `ranked`. Lower sorts first.
   [[nodiscard]] std::uint8_t place(Ref ref, std::size_t count) const;
 
  private:

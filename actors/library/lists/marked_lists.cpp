@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the item's sort value in `view`, where the highest comes first, or zero if it is absent.
+/// Returns an item's sort value in the list `view`, highest first. Zero means that it is not in it.
 std::int64_t mark_rank(View view, const PersonalMarks& marks) {
   switch (view) {
     case View::favourites:
@@ -37,13 +37,13 @@ std::optional<Ref> find_marked(const LibraryItems& items, const ItemId& id, View
   return is_listed ? gone : items.find(id);
 }
 
-/// Whether `ref`, which may be a free slot, names an item that the view could list.
+/// Whether `ref`, which may be a free slot, is an item that the list `view` can hold at all.
 bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing) {
   switch (ref.table()) {
     case Ref::Table::entries: return items.index().has(ref) && listed_for_marks(items, ref) == ref;
     case Ref::Table::groups: return items.groups().at(ref.slot()).collection != Collection::folder;
     case Ref::Table::playlists:
-      return true;  // A change of playlists invalidates the lists that hold one.
+      return true;  // Never stale: a change of playlists drops the cached lists that hold one.
     case Ref::Table::missing:
       return missing != Missing::hidden && items.view().known() != nullptr &&
              items.view().known()->is_used(ref.slot()) &&
@@ -54,13 +54,13 @@ bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing)
 }
 
 ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
-  const auto& groups = items.groups();  // This call updates cached lists, so it comes first.
+  const auto& groups = items.groups();  // This may change cached lists, so it precedes their use.
   const auto candidates = [&items, &groups, view, missing] {
     Refs refs;
     for (const auto& [id, marks] : items.view().personal().marks()) {
       const auto ref =
           mark_rank(view, marks) == 0 ? std::nullopt : find_marked(items, id, view, missing);
-      // An album is also found by its former ids, whose marks are about to be relinked.
+      // Skip the marks under an album's former id. They are about to move to its current id.
       if (ref &&
           (!ref->is_group() || groups.at(ref->slot()).id == id || groups.find(id) == no_slot)) {
         refs.push_back(listed_for_marks(items, *ref));

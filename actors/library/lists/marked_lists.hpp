@@ -1,6 +1,6 @@
 #pragma once
-// The lists that are derived from the caller's marks. They may be as long as the library, so they
-// are cached and updated incrementally: a play moves only its song and its album.
+// The lists that follow from the caller's marks (favourites, ratings, plays, positions). They may
+// be as long as the library, so they are cached, and a play moves only its song and its album.
 
 #include "actors/library/lists/library_lists.hpp"
 #include "messages/home/views.hpp"
@@ -10,12 +10,11 @@
 
 namespace hearth::home {
 
-/// Whether `view` is one of the lists that `marked_source` provides.
 [[nodiscard]] bool is_marked_view(View view);
 [[nodiscard]] ListSource marked_source(const LibraryItems& items, View view, Missing missing);
 
-/// Opens an incrementally updated list of the caller's that is not a `View`. A file's membership
-/// and sort key may depend only on that file and its own marks.
+/// Opens a cached, incrementally updated list of the caller's that is not a `View`. A file's
+/// membership and sort key may depend only on the file and the caller's marks on it, such as plays.
 [[nodiscard]] OpenList kept_list(const LibraryItems& items, std::string_view name,
                                  ListSource source);
 [[nodiscard]] OpenList watched_episodes(const LibraryItems& items);

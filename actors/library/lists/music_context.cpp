@@ -17,7 +17,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A portrait is sought in up to three folders: the disc's, the album's and the artist's.
+/// An artist's picture is sought in a track's folder and the two above it: disc, album and artist.
 constexpr int portrait_levels = 3;
 
 }  // namespace
@@ -130,8 +130,8 @@ void MusicDescriber::describe_artist(Slot artist, Item& item) {
   }
 }
 
-/// Finds the artist's picture in a folder above `album` that has the artist's name. For the
-/// artist's own album, "artist.jpg" also counts in any folder not named after another artist.
+/// Finds the artist's picture in `album`'s folder or the two above, in one named after the artist.
+/// With `is_its_own`, "artist.jpg" also counts in any of them not named after another artist.
 Slot MusicDescriber::portrait_near(const LibraryGroup& album, const Item& artist, bool is_its_own) {
   const auto& store = items_.store();
   auto folder = store.find(store.at(album.witness).parent);

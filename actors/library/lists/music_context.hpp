@@ -25,10 +25,10 @@ class MusicDescriber {
   [[nodiscard]] Slot portrait_near(const LibraryGroup& album, const Item& artist, bool is_its_own);
 
   const LibraryItems& items_;
-  std::map<std::string, ItemId> artist_ids_;  ///< A cache by tags, as a page has few artists.
+  std::map<std::string, ItemId> artist_ids_;  ///< Caches `first_artist` by its arguments.
 };
 
-/// Replaces the album ids in `page`, which was listed for `narrow`, by their ids in `wide`.
+/// An album's id depends on the scope. This changes the ids in `page` from `narrow`'s to `wide`'s.
 void widen_album_ids(const LibraryItems& narrow, const LibraryItems& wide, ItemsPage& page);
 
 }  // namespace hearth::home

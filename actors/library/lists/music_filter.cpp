@@ -35,7 +35,7 @@ bool is_photo_album(const LibraryItems& items, Ref ref) {
   if (ref.table() != Ref::Table::playlists) {
     return false;
   }
-  // Entries outside the caller's scope count too, or a photo album would look like empty music.
+  // Entries outside the caller's scope count too, or a photo album could pass as a music playlist.
   const auto& store = items.store();
   bool has_slide = false;
   for (const auto& id : items.playlist(ref).items) {
@@ -69,7 +69,7 @@ OpenList open_music_list(const LibraryItems& items, const ListChoice& choice) {
   };
   list.name.append(" music");
   list.cached = items.index().lists().containers.get(list.name);
-  // Every play outdates this list, so it takes its order from `whole` and is not sorted anew.
+  // Every play invalidates this cached list, so it copies the order of `whole` instead of sorting.
   list.source.prepare = [whole, cached = list.cached,
                          music = list.source.candidates](WorkBudget& budget) {
     const bool is_ready = whole.advance(budget);

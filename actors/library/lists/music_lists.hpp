@@ -15,12 +15,12 @@ namespace hearth::home {
 /// The tracks by title. If `genre_id` names a genre, only that genre's tracks are listed.
 [[nodiscard]] ListSource tracks_source(const LibraryItems& items, bool with_audiobooks,
                                        const ItemId& genre_id);
-/// The artist's own albums and appearances come before the albums that only credit the artist. Each
-/// section is in the order of first release.
+/// Lists the artist's own albums, then guest appearances, then albums with other credits such as
+/// composer. Each section is in the order of first release.
 [[nodiscard]] ListSource artist_albums_source(const LibraryItems& items,
                                               const LibraryGroup& artist);
 
-/// These two return the texts by which `SortField::title` and `SortField::artist` sort a file.
+/// This and `sort_artist_of` return a file's sort text for `SortField::title` and `artist`.
 [[nodiscard]] std::string_view sort_title_of(const CatalogueStore& store, Slot file);
 [[nodiscard]] std::string_view sort_artist_of(const CatalogueStore& store, Slot file);
 

@@ -41,7 +41,8 @@ std::optional<SmartQuery> smart_query_of(const LibraryItems& items, Ref playlist
   return SmartQuery{stored.id, stored.rules, foreign != nullptr ? foreign->account : caller};
 }
 
-/// Omits unapproved guessed replacements, which rules on marks or playlists would add to a link.
+/// Returns a smart playlist's songs. If its rules read ratings, plays or other playlists, a share
+/// link omits songs that were guessed to replace a lost file after the link's last approval.
 std::vector<ItemId> approved_songs(const LibraryItems& items, const SmartQuery& query) {
   const auto& view = items.view();
   auto songs = SmartLists::of(items).songs(view, query);
@@ -82,7 +83,7 @@ Refs playlist_entries(const LibraryItems& items, Ref playlist, bool with_missing
   return entries;
 }
 
-/// A narrowed view is shown to other people, who should not see unrelated playlists.
+/// A view of the library that is narrowed to some folders hides playlists with no entry in them.
 bool is_playlist_shown(const LibraryItems& items, Ref playlist) {
   return !items.view().is_narrowed() || !playlist_entries(items, playlist, false).empty();
 }
@@ -175,7 +176,7 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
     }
   } else if (container.table() == Ref::Table::views &&
              is_marked_view(static_cast<View>(container.slot()))) {
-    // A marked item may be another person's playlist, whose slot shifts as playlists change.
+    // A favourite or rated item may be a shared playlist, whose slot shifts as playlists change.
     auto place = items.view().personal().playlists().size();
     for (const auto& foreign : items.view().foreign_playlists()) {
       ++place;
@@ -244,7 +245,7 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
 }
 
 void add_rule_problems(const LibraryItems& items, ScanShown& scan) {
-  if (scan.progress.state != ScanState::idle) {  // A scan may still find referenced playlists.
+  if (scan.progress.state != ScanState::idle) {  // A scan may yet find what the rules name.
     return;
   }
   const auto& store = items.store();
@@ -265,7 +266,7 @@ void add_rule_problems(const LibraryItems& items, ScanShown& scan) {
 }
 
 void count_playlist_files(const LibraryItems& items, ScanShown& scan) {
-  if (scan.progress.state != ScanState::idle) {  // A running scan is polled too often for this.
+  if (scan.progress.state != ScanState::idle) {  // Too slow for each poll of a running scan.
     return;
   }
   const auto listed = listed_playlist_files(items).size();

@@ -12,7 +12,7 @@ namespace hearth::home {
 
 /// Finds a playlist that is not a file. The caller's own come first in `Ref::Table::playlists`.
 [[nodiscard]] std::optional<Ref> find_playlist(const LibraryItems& items, const ItemId& id);
-/// The playlist files of the scope, except those that a CD ripper wrote to list a single album.
+/// The playlist files of the scope, except those that merely list one album, as CD rippers write.
 [[nodiscard]] Refs listed_playlist_files(const LibraryItems& items);
 [[nodiscard]] bool is_smart_file(const CatalogueStore& store, const StoredEntry& playlist);
 
@@ -29,9 +29,9 @@ namespace hearth::home {
 /// `members` are the entries of `playlist`, without the missing ones.
 [[nodiscard]] PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist,
                                            const Refs& members);
-/// Adds the caller's smart playlists whose rules do not work to the problems of a scan.
+/// Adds each visible smart playlist with faulty rules to `scan.problems`, unless a scan is running.
 void add_rule_problems(const LibraryItems& items, ScanShown& scan);
-/// Adds the counts of single-album playlist files and of missing entries to `scan.skipped`.
+/// Counts single-album playlist files and missing entries in `scan.skipped`, unless a scan runs.
 void count_playlist_files(const LibraryItems& items, ScanShown& scan);
 
 /// Evaluates, within `budget`, the smart playlists that an answer about `container` needs. Returns

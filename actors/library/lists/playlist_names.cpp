@@ -21,7 +21,7 @@ constexpr std::ptrdiff_t rank_of_family = 1;
 constexpr std::ptrdiff_t rank_of_smart = 2;
 constexpr std::ptrdiff_t rank_of_plain = 3;
 
-/// Returns the file's folded path. It is absolute only if the author may see the whole library.
+/// Returns the file's folded path, without the folders above the scope of the rules' author.
 std::string path_for_author(const LibraryView& author, Slot file) {
   const auto& store = author.store();
   return fold_letters(author.scope().is_all()
@@ -29,7 +29,7 @@ std::string path_for_author(const LibraryView& author, Slot file) {
                           : '/' + path_in_scope(author, file));
 }
 
-/// Resolves a path in a rule. A relative path starts at the folder of the file that has the rule.
+/// Resolves a rule's path. A relative one starts at the folder of `from`'s file, or else at "/".
 std::string path_named_by(const LibraryView& author, const SmartQuery& from, std::string path) {
   std::ranges::replace(path, '\\', '/');
   const auto file = author.store().find(from.id);

@@ -13,7 +13,7 @@ namespace hearth::home {
 struct SmartQuery {
   ItemId id;
   std::string rules;  ///< Empty for a plain playlist.
-  /// Whose marks the rules read: the playlist's owner, or for a file whoever opens it.
+  /// Whose ratings and plays the rules read: the playlist's owner, or whoever opens a smart file.
   AccountId account;
   bool is_file = false;
 
@@ -31,8 +31,8 @@ class PlaylistNames {
  public:
   explicit PlaylistNames(const LibraryItems& whole);
 
-  /// Returns the best matches for `reference` among the playlists and files of `from`'s author. The
-  /// result does not depend on the account of `view`.
+  /// Returns the best matches for `reference` among all that `from`'s author sees: own playlists,
+  /// shared ones and playlist files. The result does not depend on the account of `view`.
   [[nodiscard]] std::vector<SmartQuery> find(const LibraryView& view, const SmartQuery& from,
                                              const SmartReference& reference) const;
 

@@ -16,7 +16,6 @@ namespace {
 
 using KeyOf = std::function<std::string(Ref)>;
 
-/// A list from which a selection takes candidates.
 struct SelectedPart {
   Ref container;
   bool is_nested = false;  ///< The candidates are the members of its members.
@@ -24,7 +23,7 @@ struct SelectedPart {
 
 struct SelectedParts {
   std::vector<SelectedPart> parts = {};
-  bool is_in_name_order = false;  ///< The parts are already sorted by `Rank::name`.
+  bool is_in_name_order = false;  ///< The parts' own order serves as `Rank::name`.
   bool may_repeat = false;
 };
 
@@ -61,7 +60,7 @@ SelectedParts parts_of_types(const std::set<ItemType>& types) {
   return found;
 }
 
-/// Chooses the shortest lists that hold all wanted items. They are filtered afterwards.
+/// Chooses the lists from which to take the candidates for `wanted`. They are filtered afterwards.
 SelectedParts parts_for(const LibraryItems& items, Ref parent, const Selection& wanted) {
   const auto collection = collection_of(items, parent);
   if (collection == Collection::series && wanted.types.contains(ItemType::episode)) {
@@ -245,7 +244,7 @@ void cut_window(const LibraryItems& items, const Selection& wanted, Refs& refs) 
 }  // namespace
 
 OpenList open_selected_list(const LibraryItems& items, const ListChoice& choice) {
-  static_cast<void>(items.groups());  // This call updates cached lists, so it comes first.
+  static_cast<void>(items.groups());  // This may change cached lists, so it precedes their use.
   const auto& wanted = *choice.selection;
   const auto found = parts_for(items, choice.container, wanted);
   const auto order = plan_order(items, wanted.order, found);

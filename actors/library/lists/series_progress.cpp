@@ -42,7 +42,6 @@ bool follows_episode(const StoredEntry& later, const StoredEntry& episode) {
   return (!is_repeat || has_other_title) && is_watched_before(episode, later);
 }
 
-/// The earliest of `episodes` that follows `after`, which may be null.
 Slot first_episode_after(const CatalogueStore& store, const std::vector<Slot>& episodes,
                          const StoredEntry* after) {
   auto first = no_slot;
@@ -94,7 +93,6 @@ const Refs& deleted_episodes(const LibraryItems& items) {
                 key});
 }
 
-/// Keeps the most recently played of the episodes that are passed to `take`.
 struct LastPlayed {
   const StoredEntry* episode = nullptr;
   PersonalMarks marks = {};
@@ -170,7 +168,7 @@ Slot episode_after(const LibraryItems& items, Slot episode) {
   if (number == 0) {
     return first_episode_after(store, groups.files(season), &store.at(episode));
   }
-  // Later seasons are read only at the end of this one.
+  // This first searches the current season and the specials, and only then the later seasons.
   const auto next_within = [&](std::uint32_t last_season) {
     auto next = no_slot;
     for (const auto& each : groups.at(series_holding(groups, season)).albums) {

@@ -24,7 +24,7 @@ struct SeriesProgress {
   /// first unwatched one. After a repeat viewing it is the next one, watched or not. The last
   /// played one may have been deleted. Unplaced specials count only if there is nothing else.
   Slot up_next = no_slot;
-  bool continues = false;  ///< `up_next` follows the one that was played last.
+  bool continues = false;  ///< `up_next` comes after the episode that was played last.
   std::int64_t played_at_ms = 0;
 };
 

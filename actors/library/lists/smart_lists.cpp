@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t smart_results_max = 8 * playlists_max;
 constexpr std::size_t smart_depth_max = 32;
-/// A large library may use a stale result this long, as a scan changes it faster than a pass runs.
+/// In a large library, a new result ignores file changes this long, as scans outpace evaluations.
 constexpr Millis smart_grace{2000};
 constexpr Slot smart_small_library = 2000;
 
@@ -65,7 +65,8 @@ struct SmartLists::Links {
   std::vector<std::vector<std::shared_ptr<List>>> named;  ///< The matches of each reference.
   std::size_t depth = 0;                                  ///< The longest chain of references.
   bool is_circular = false;                               ///< Also set if nested too deeply.
-  /// If set, this struct is valid for one answer only: no revision tracks another author's scope.
+  /// Set if a referenced playlist is by another person than the author or the home's owner. No
+  /// revision tracks that person's scope, so the references are resolved anew for each answer.
   bool has_other_authors = false;
   std::string problem;
   std::uint64_t accounts_revision = 0;
@@ -78,7 +79,6 @@ struct SmartLists::Links {
   }
 };
 
-/// A cached result of one playlist, with the inputs from which it was computed.
 struct SmartLists::List {
   List(const LibraryView& reader, SmartQuery asked, std::uint64_t revision)
       : query(std::move(asked)),
@@ -152,7 +152,7 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
   if (!list->rules.references.empty() && !(list->links && list->links->is_current(reader))) {
     auto links = resolve(reader, *list, path);
     if (links.is_circular && !path.empty()) {
-      return nullptr;  // The fault may lie in `path`, so nothing is cached.
+      return nullptr;  // The cause may lie in `path`, so `links` is not cached.
     }
     if (list->links && list->links->named != links.named) {
       list = std::make_shared<List>(reader, query, library_revision_);
@@ -219,7 +219,7 @@ const PlaylistNames& SmartLists::names(const LibraryView& reader) {
   return *names_;
 }
 
-/// Puts the author's index second in the LRU list, after the reader's, so that neither is evicted.
+/// Returns the index of `scope`, and keeps it among the first two of the LRU list against eviction.
 ScopeIndex& SmartLists::index_of(const LibraryScope& scope) {
   if (scope.is_all()) {
     return whole_;

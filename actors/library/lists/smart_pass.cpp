@@ -124,7 +124,7 @@ bool SmartPass::passes_number(const SmartRule& rule, const SmartSong& song) cons
                           SmartDate::Precision::time};
     return (value && *value >= (is_navidromes ? first.rank() : start)) != rule.is_negated;
   }
-  // In Navidrome, an absent date tag is an empty text, and any other absent value fails each test.
+  // In Navidrome, an absent date tag is before all dates, and other absent values fail each test.
   if (!value && is_navidromes && field.source == SmartSource::tag &&
       field.type == SmartType::date) {
     value = std::numeric_limits<double>::lowest();

@@ -18,13 +18,13 @@ namespace hearth::home {
 
 struct SmartResult {
   std::vector<ItemId> songs;  ///< The first `playlist_items_max` songs, in order.
-  std::vector<bool> members;  ///< Membership of every song by slot, for rules that refer to this.
+  std::vector<bool> members;  ///< By slot, whether a song is a member, even one beyond `songs`.
 
   [[nodiscard]] bool has(Slot slot) const { return slot < members.size() && members[slot]; }
 };
 
-/// SmartPass applies rules to the songs of a library, in steps between which the library may
-/// change. `rules` outlives it.
+/// SmartPass applies a smart playlist's rules to the songs of a library, in steps between which the
+/// library may change. `rules` must outlive it.
 class SmartPass {
  public:
   /// Returns whether a playlist that `SmartRules::references[reference]` names contains the song.

@@ -16,8 +16,8 @@ namespace hearth::home {
 
 namespace {
 
-/// Taggers write the date of a reissue as "date". If "releasedate" is absent, Navidrome therefore
-/// uses "date" as the release date, and "originaldate" as the song's date.
+/// Taggers write the date of a reissue as "date". If "originaldate" is not later and "releasedate"
+/// is absent, Navidrome uses "date" as the release date, and "originaldate" as the song's date.
 std::string date_tag_of(const SmartSong& song, std::string_view name) {
   const auto& store = song.items.store();
   std::string date(store.tag(song.slot, "date"));

@@ -11,7 +11,7 @@
 
 namespace hearth::home {
 
-/// The values of one song, or their totals over all songs of an album or an artist.
+/// The ratings, plays, dates and totals that smart rules read of one song, album or artist.
 struct SmartTotals {
   PersonalMarks marks = {};
   std::int64_t rated_at_ms = 0;
@@ -22,7 +22,7 @@ struct SmartTotals {
   std::uint32_t songs = 0;
 };
 
-/// SmartSong gives the values of one song's fields, with the marks of the view's account.
+/// SmartSong gives smart rules one song's fields, with the ratings and plays of `items`' account.
 struct SmartSong {
   const LibraryItems& items;
   Slot slot;
@@ -34,7 +34,8 @@ struct SmartSong {
   [[nodiscard]] std::string text(const SmartField& field) const;
   /// Returns the multi-valued tag ("artists" or "albumartists") behind an artist field, if any.
   [[nodiscard]] std::string_view names(const SmartField& field) const;
-  /// Returns nothing if the song lacks that number or date.
+  /// An absent date or ReplayGain value gives nothing, as do an absent BPM and bit depth with
+  /// Navidrome's defaults. Any other absent number counts as zero.
   [[nodiscard]] std::optional<double> number(const SmartField& field) const;
   /// Returns bytes that sort as the field does. No key is a prefix of another.
   [[nodiscard]] std::string key(const SmartField& field) const;

@@ -26,7 +26,7 @@ namespace {
 
 /// A mix seldom picks a song that was played within this time before the caller's latest play.
 constexpr std::int64_t just_played_ms = std::int64_t{3} * 60 * 60 * 1000;
-/// If there are more candidates than this, a mix weighs only a random sample of about this size.
+/// A mix reduces each large set of candidate songs to a random sample of roughly this size.
 constexpr double weighed_songs_max = 1500;
 /// A sample is drawn from at least about this many albums, however long they are.
 constexpr double sampled_albums_min = 100;
@@ -43,7 +43,6 @@ bool is_song(const LibraryItems& items, Slot slot) {
          items.groups().group_of(slot) != no_slot;
 }
 
-/// Selects one of a mix's independent streams of random numbers.
 enum class DrawFor : std::uint8_t { order, sample };
 
 /// Returns a pseudo-random number strictly between 0 and 1, computed with SplitMix64.
@@ -97,8 +96,8 @@ SongSample songs_on(const LibraryItems& items, const std::vector<Slot>& albums,
   return sample;
 }
 
-/// Returns the songs of `like`, or nothing for the whole library or a container that is too large.
-/// A genre is matched by its name instead, because it may have more songs than a list holds.
+/// Returns the songs in the item `like`, or nothing if that is zero, unknown or too large. A genre
+/// is never too large: its songs are found by their tags, and are sampled if there is a `seed`.
 std::optional<std::vector<Slot>> songs_of(const LibraryItems& items, const ItemId& like,
                                           std::optional<std::uint32_t> seed) {
   if (const auto* genre = genre_with_id(items, like)) {
@@ -173,7 +172,7 @@ class Kinship {
             songs_on(items_, albums_of(Collection::genre, genres_), seed, by_genre)};
   }
 
-  /// Scores how related a song is, or returns zero. A similar year only doubles a nonzero score.
+  /// Scores a song by shared artist, genre and playlist. A year within five doubles the score.
   [[nodiscard]] double of(Slot slot) {
     constexpr std::uint32_t period_years = 5;
     const auto& song = store_.at(slot);
@@ -207,11 +206,11 @@ class Kinship {
   TagNames artists_;
   TagNames genres_;
   std::set<std::uint32_t> years_;
-  std::set<Slot> holders_;        ///< The artists and genres of the songs' albums.
-  std::vector<Slot> neighbours_;  ///< The songs that share a playlist with them, sorted.
+  std::set<Slot> holders_;        ///< The artists and genres of the given songs' albums.
+  std::vector<Slot> neighbours_;  ///< Sorted files that share a playlist with a given song.
 };
 
-/// Returns a song's weight in a mix, based on the caller's marks. One star gives zero.
+/// Returns a song's weight in a mix from its rating, favourite flag and plays. One star gives zero.
 double liking_of(const PersonalMarks& marks, std::int64_t last_played_ms) {
   constexpr std::array<double, rating_max + 1> by_stars{1, 0, 0.3, 1, 2, 3};
   const bool is_just_played =
@@ -221,14 +220,13 @@ double liking_of(const PersonalMarks& marks, std::int64_t last_played_ms) {
          (is_just_played ? 0.05 : 1);
 }
 
-/// A play counts more than any rating.
+/// Scores a song for the top songs. One play outweighs any rating and the favourite flag together.
 std::uint64_t top_score(const LibraryItems& items, Slot song) {
   const auto marks = marks_of_song(items, song);
   const auto half_stars = marks.rating == 0 ? 5U : 2U * marks.rating;
   return std::uint64_t{marks.play_count} * 20 + half_stars + (marks.favourite_at_ms != 0 ? 4 : 0);
 }
 
-/// Returns at most `chosen_songs_max` songs, in ascending order of their keys.
 Refs first_songs(const CatalogueStore& store, std::vector<std::pair<double, Slot>> keyed) {
   const auto count = static_cast<std::ptrdiff_t>(std::min(keyed.size(), chosen_songs_max));
   std::ranges::partial_sort(keyed, keyed.begin() + count, [&store](const auto& a, const auto& b) {

@@ -10,8 +10,8 @@ namespace hearth::home {
 
 inline constexpr std::size_t chosen_songs_max = 500;
 
-/// The songs of `like`, or of the whole library if it is zero: the most played first, and then by
-/// rating and favourites.
+/// Up to `chosen_songs_max` songs in the item `like`, by plays and then by rating and favourite
+/// flag. If `like` is zero, unknown or too large to expand, the whole library is used.
 [[nodiscard]] ListSource top_source(const LibraryItems& items, const ItemId& like);
 
 /// Songs that share an artist, a genre or a playlist with the songs of `like`, or else any songs,

@@ -16,7 +16,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Limits the versions of one film, so that most of a page remains for other items.
+/// Limits the encoded size of a film's versions, so that most of a page remains for other items.
 constexpr std::size_t versions_bytes_max = limits::list_bytes_max / 4;
 
 constexpr std::uint64_t sound_end_slack_ms = 100;
@@ -59,7 +59,7 @@ void join_parts(const CatalogueStore& store, const FilmVersion& parts, Item& ite
     item.duration_ms += part.duration_ms;
   }
   for (auto& sound : details.sounds) {
-    sound.has_gaps = true;  // No part's sound ends exactly with its picture.
+    sound.has_gaps = true;  // A part's audio does not end exactly with its video.
   }
   details.chapters.resize(std::min(details.chapters.size(), chapters_max));
   item.title.resize(std::min(item.title.size(), item.title.rfind(", part ")));
@@ -77,7 +77,8 @@ std::string_view label_of_sound(const StoredEntry& sound, const StoredEntry& vid
   return stem.substr(std::min(end, stem.size()));
 }
 
-/// Adds external audio files as tracks and returns them. It skips any for one part or another cut.
+/// Adds a film's external audio files to `item` as tracks, and returns those that it added. Among
+/// the files that it skips are those that belong to only one part or to another cut.
 std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& parts, Item& item) {
   const auto& store = items.store();
   const auto& cards = items.index().cards();
@@ -93,7 +94,7 @@ std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& 
     if (!items.view().gives(slot) || std::ranges::count(cards.sounds_of(parts.back()), slot) == 0 ||
         (!has_own_name && longer_ms - shorter_ms > same_cut_slack_ms) ||
         details.sounds.size() == sounds_max ||
-        (details.sounds.empty() && !details.audio_codec.empty())) {  // Not yet probed again.
+        (details.sounds.empty() && !details.audio_codec.empty())) {  // Its tracks are unprobed.
       continue;
     }
     added.push_back(slot);
@@ -118,8 +119,8 @@ std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& 
   return added;
 }
 
-/// Adds later parts and external audio to `item`, and returns the audio files. A later part is not
-/// joined with the others.
+/// Adds a film's later parts and external audio files to `item`, and returns the audio files. If
+/// `video` is not the first part, no parts are joined.
 std::vector<Slot> make_whole(const LibraryItems& items, Slot video, Item& item) {
   auto parts = joined_parts(items, video);
   if (parts.front() != video || !items.view().knows_cards()) {

@@ -10,16 +10,15 @@ namespace hearth::home {
 
 struct StreamSource;
 
-/// Returns all parts of the film's version that contains `video`.
 [[nodiscard]] FilmVersion version_holding(const LibraryItems& items, Slot video);
-/// Returns the parts that play as one film with `video`, including `video`. If their formats
-/// differ, they cannot be joined, and the result is `video` alone.
+/// Returns the parts that play as one film with `video`, including `video`. The result is `video`
+/// alone if their formats differ, or if a share link may not serve another part.
 [[nodiscard]] FilmVersion joined_parts(const LibraryItems& items, Slot video);
 /// The part that follows `video` but does not play as one film with it, or `no_slot`.
 [[nodiscard]] Slot separate_next_part(const LibraryItems& items, Slot video);
 
-/// Adds the video's card, later parts, external audio files and versions to `item`. If `video` is
-/// an external audio file or theme music, `item` becomes an extra.
+/// Adds to `item` the film's later parts, external audio and versions, and the id under which lists
+/// show it. If `video` is an external audio file or theme music, `item` gets the role `extra`.
 void describe_whole_film(const LibraryItems& items, Slot video, Item& item);
 
 /// Extends `source`, which is the file of `video` or its subtitle, to cover the whole film.

@@ -66,7 +66,8 @@ std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks
   return std::string(leader == shares.end() ? various_artists : leader->second.name);
 }
 
-/// Whether no track number repeats, and the tracks share a release id or are numbered without gaps.
+/// Whether no track number repeats and, unless `may_have_gaps`, the tracks share a release id or
+/// are at least three and numbered without gaps.
 bool are_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks,
                    bool may_have_gaps) {
   std::set<std::pair<std::uint32_t, std::uint32_t>> numbers;
@@ -86,7 +87,8 @@ bool are_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks,
          (tracks.size() >= 3 && std::ranges::all_of(numbers, follows_another));
 }
 
-/// Returns one album artist for an album whose album artist tags differ or are partly missing.
+/// Returns one album artist for tracks whose album artist tags differ or are partly missing. It is
+/// empty if the tags agree on the main artist, or if the tracks do not look like one album.
 std::string common_artist(const CatalogueStore& store, const std::vector<Slot>& tracks) {
   const auto has_first_tag = [&](Slot slot) {
     return store.at(slot).album_artist == store.at(tracks.front()).album_artist;

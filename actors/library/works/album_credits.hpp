@@ -12,7 +12,7 @@
 
 namespace hearth::home {
 
-/// Larger sets of tracks are not treated as albums: evaluating them on each change would be slow.
+/// For more tracks than this, no album artist or edition is inferred, because that would be slow.
 inline constexpr std::size_t album_tracks_max = 2000;
 
 /// AlbumCredits decides the album artist of each track. It evaluates tracks in clusters, which have

@@ -19,7 +19,6 @@ namespace {
 /// If a trait has more values than this in one folder, it describes tracks rather than editions.
 constexpr std::size_t folder_editions_max = 4;
 
-/// The properties that can distinguish editions, with the strongest evidence first.
 enum EditionTrait : std::uint8_t { release_trait, version_trait, year_trait, format_trait };
 using EditionTraits = std::array<std::string, 4>;
 
@@ -128,7 +127,7 @@ struct EditionPart {
 
   std::string_view folder;
   std::vector<Slot> tracks;
-  EditionTraits traits;  ///< Each is empty unless all tracks have the same.
+  EditionTraits traits;  ///< Each is empty unless all tracks have the same value for it.
   std::set<std::uint32_t> discs;
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::string_view>> places;
   bool is_tagged = false;

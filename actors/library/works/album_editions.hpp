@@ -13,9 +13,9 @@ struct AlbumEdition {
   std::vector<Slot> tracks;
 };
 
-/// Divides the tracks of one album title and artist by the rules in docs/dev/formats/views.md. The
-/// edition that was added first comes first. The result is empty if the tracks are one album, and
-/// does not depend on their order. The years of a compilation's tracks are ignored.
+/// Divides the tracks of one album title and artist by the rules in docs/dev/formats/views.md,
+/// whatever their order. Editions with an album tag come first, oldest first. The result is empty
+/// for one edition or too many tracks. With `is_compilation`, years keep no folders apart.
 [[nodiscard]] std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
                                                        const std::vector<Slot>& tracks,
                                                        bool is_compilation);

@@ -59,7 +59,8 @@ std::vector<FilmVersion> versions_among(const CatalogueStore& store, std::vector
   return versions;
 }
 
-/// Puts the oldest version of the standard cut first, so that a new version keeps the card's id.
+/// Puts first the version that lists show: preferably available, complete, of the standard cut, and
+/// with a plot and a cover. The oldest wins a tie, so that an added copy keeps the film's id.
 void put_lead_first(const CatalogueStore& store, std::vector<FilmVersion>& versions) {
   std::uint64_t longest_ms = 0;
   for (const auto& version : versions) {
@@ -88,7 +89,8 @@ bool is_sound_for(const CatalogueStore& store, const StoredEntry& sound, const S
           (!label.empty() || video.year != 0 || film_facts(video).role == VideoRole::episode));
 }
 
-/// Returns the videos whose name is the longest prefix of `sound`'s. Map keys are lower-case stems.
+/// Returns the videos that the audio file `sound` belongs to. It drops dotted suffixes such as
+/// ".de" from the file's stem until some match. The keys of `videos` are lower-case stems.
 std::vector<Slot> videos_of_sound(const CatalogueStore& store, const StoredEntry& sound,
                                   const std::multimap<std::string, Slot>& videos) {
   const auto stem = ascii_lower(name_stem(sound.name()));
@@ -223,7 +225,8 @@ std::vector<Slot> FilmCards::take_lookalikes(std::set<Key>& keys) const {
   return {videos.begin(), videos.end()};
 }
 
-/// Returns the index of the one card that matches `work`. A match in the same folder is preferred.
+/// Returns the index of the film in `cards` that matches `work`, preferring matches in the same
+/// folder. Returns nothing if there is no match, or if several are equally good.
 std::optional<std::size_t> FilmCards::card_for(const Work& work,
                                                const std::vector<FilmCard>& cards) const {
   std::vector<std::size_t> fitting;
@@ -244,7 +247,6 @@ std::optional<std::size_t> FilmCards::card_for(const Work& work,
   return best.size() == 1 ? std::optional(best.front()) : std::nullopt;
 }
 
-/// Divides the videos of one stale key into cards.
 void FilmCards::arrange(const CatalogueStore& store, const LibraryScope& scope, Stale& stale) {
   const auto videos = take_lookalikes(stale.keys);
   if (videos.size() == 1 && !videos_.at(videos.front()).card) {

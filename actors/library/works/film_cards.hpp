@@ -25,8 +25,8 @@ using FilmCard = std::vector<FilmVersion>;
 class FilmCards {
  public:
   /// Takes the new or changed entries in `present`, and the entries that left the scope in
-  /// `absent`. Afterwards `present` has what lists show, and `absent` the rest. Returns the further
-  /// files whose card has changed, which are also added to `present` or `absent`.
+  /// `absent`. Afterwards `present` has what lists show, and `absent` the rest. Returns the files
+  /// that were regrouped, hidden or unhidden, which are also added to `present` or `absent`.
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            std::vector<Slot>& present, std::vector<Slot>& absent);
 
@@ -34,7 +34,7 @@ class FilmCards {
   [[nodiscard]] bool hides(Slot file) const { return hidden_.get(file) != 0; }
   /// Returns the video that represents the film of `file` in lists, which may be `file` itself.
   [[nodiscard]] Slot lead_of(Slot file) const;
-  /// Empty unless the film of `file` has several videos.
+  /// Returns all versions of the film of `file`, or none if the film is a single video file.
   [[nodiscard]] const std::vector<FilmVersion>& versions(Slot file) const;
   /// Returns the cards that match `work` or share an episode with it, at most one for each range of
   /// episodes. Unlike with `versions`, a card with a single video includes that video.
@@ -56,7 +56,6 @@ class FilmCards {
   };
   /// One of the `lookup_keys` of a work, and the number of the work's first episode.
   using Key = std::pair<std::uint64_t, std::uint32_t>;
-  /// What one `update` has to recompute.
   struct Stale {
     std::set<Key> keys;
     std::set<ItemId> folders;

@@ -92,8 +92,8 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   }
   const bool lengths_differ =
       differ_in_length(one, other, one.cut == other.cut ? version_gap_percent : cut_gap_percent);
-  // A shared id or dedicated folder outweighs a difference in length or in label, but not both. For
-  // episodes that have a date instead of a number, it identifies only the series.
+  // A shared id or dedicated folder excuses a film's other length or other label, but not both. For
+  // episodes it identifies only the series, so it counts only if they have a number.
   const bool is_vouched_for =
       (have_same_id || (one.own_folder != 0 && one.own_folder == other.own_folder)) &&
       (one.season == 0 || one.last != 0);
@@ -101,7 +101,7 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   if (is_vouched_for && one.season == 0) {
     differ = lengths_differ && one.label != other.label;
   } else if (is_vouched_for) {
-    // Two cartoons may share an episode number, and a TV recording's name often lacks a title.
+    // Only two known, unequal titles separate these episodes, as of two cartoons with one number.
     differ = differ && differ_if_known(one.label, other.label);
   }
   return differ ? WorkVerdict::different : WorkVerdict::same;

@@ -26,8 +26,8 @@ enum class WorkVerdict : std::uint8_t {
 
 [[nodiscard]] WorkVerdict weigh(const Work& one, const Work& other);
 
-/// Whether `heir` is only another copy of `former` in the same folder. This test is stricter than
-/// `weigh`, and a share link may follow a file only if it passes.
+/// Whether `heir` is a copy of `former` with the same cut and a similar length, filed in the same
+/// folder. Share links use this test, which is stricter than `weigh`, to accept a better copy.
 [[nodiscard]] bool is_upgrade(const Work& former, const Work& heir);
 
 /// Computes the `CardKeys` that a scan would, for a video from an import or an earlier release.

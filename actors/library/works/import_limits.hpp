@@ -4,8 +4,8 @@
 
 namespace hearth::home {
 
-/// How many imported items with one lookup key are matched. Each file is compared with all of them,
-/// and an import could supply any number. The limit exceeds the size of one part of an import.
+/// At most this many imported items with the same lookup key are matched to files, because a file
+/// with that key is compared with each of them. It exceeds `imported_items_max`, one change's size.
 inline constexpr std::size_t alike_imports_max = 256;
 
 }  // namespace hearth::home

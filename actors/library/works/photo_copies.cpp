@@ -45,7 +45,7 @@ std::vector<Slot> PhotoCopies::settle(const CatalogueStore& store) {
   std::vector<Slot> changed;
   for (const auto hash : hashes) {
     auto files = by_bytes_.find_all(hash, [](Slot /*slot*/) { return true; });
-    // The oldest copy is shown, because it may already have marks.
+    // Prefer an available copy, then a dated one, then the oldest, which may be a favourite.
     std::ranges::sort(files, {}, [&store](Slot slot) {
       const auto& file = store.at(slot);
       return std::tuple(file.fingerprint, file.is_unavailable, !file.has_taken_at, file.added_at_ms,

@@ -17,7 +17,6 @@ class PhotoCopies {
   /// Returns the files for which `is_copy` has changed.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
 
-  /// Whether this file is a duplicate, so that another file is shown in its place.
   [[nodiscard]] bool is_copy(Slot slot) const { return states_.get(slot) == State::copy; }
 
  private:

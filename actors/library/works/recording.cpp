@@ -21,7 +21,6 @@ namespace {
 /// The reasons to treat two files as one recording, with the weakest first.
 enum class Evidence : std::uint8_t { none, likeness, place, tags, sound, id, file, bytes };
 
-/// Folds `text`, and drops its spaces and punctuation unless it has nothing else.
 std::string letters_of(std::string_view text) {
   auto letters = first_letters(text, SIZE_MAX);
   return letters.empty() ? fold_letters(text) : letters;
@@ -35,7 +34,7 @@ bool agree_if_known(std::uint64_t one, std::uint64_t other) {
   return one == other || one == 0 || other == 0;
 }
 
-/// Allows for rips of a song that differ in their silence, and of a film by up to 4 % in speed.
+/// Allows about 5 % for videos, as PAL is 4 % faster, and else 10 % but at most 5 s, for silence.
 bool have_like_lengths(const Recording& one, const Recording& other) {
   const auto longer = std::max(one.duration_ms, other.duration_ms);
   const auto slack =
@@ -126,7 +125,8 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
 
 using Rank = std::tuple<bool, bool, Evidence, bool, std::ptrdiff_t, std::uint64_t, ItemId>;
 
-/// Ranks `found` as a replacement for `lost`. The same album wins, and then the nearest folder.
+/// Ranks `found` as a replacement for `lost`, or returns nothing if it is none. The greatest wins:
+/// an available file, then the same album, stronger evidence, the nearer folder, the larger file.
 std::optional<Rank> rank_of(const Recording& lost, const Recording& found,
                             const StoredEntry& entry) {
   const auto evidence = std::max(evidence_for(lost, found),
@@ -226,7 +226,7 @@ bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir) {
            (former.sound != 0 && former.sound == heir.sound &&
             former.item.title == heir.item.title && former.item.track == heir.item.track);
   }
-  // Equal bytes are not enough: a video elsewhere would expose that folder's subtitles and audio.
+  // For a share link, an equal video elsewhere would expose that folder's subtitles and audio.
   if (has_bytes && (is_neighbour || former.disk.key == heir.disk.key)) {
     return true;
   }

@@ -51,12 +51,12 @@ struct Recording {
 /// Whether a share link to `former` may switch to `heir`, the file that was found to replace it.
 [[nodiscard]] bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir);
 
-/// Returns the `Work` by which a link to a single file recognises a better copy. Its `name` is zero
-/// if only the file's name identifies it, without a year, a number or tags.
+/// Returns the `Work` by which a share link to one file recognises a better copy. Its `name` is
+/// zero if the file has only a file name to identify it, and no year, episode, id or song tags.
 [[nodiscard]] Work linked_work(const CatalogueStore& store, Slot file);
 
-/// Returns for each of `wanted` the best file among those `candidates` that are in the scope, or
-/// `no_slot`. `candidates` may hold any slots.
+/// Returns for each of `wanted` the best file with the same recording among the `candidates` in
+/// `scope`, or `no_slot`. `candidates` may include free slots and folders.
 [[nodiscard]] std::vector<Slot> find_recordings(const std::vector<Recording>& wanted,
                                                 const CatalogueStore& store,
                                                 const LibraryScope& scope,

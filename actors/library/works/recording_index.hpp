@@ -33,7 +33,7 @@ class RecordingIndex {
   };
 
   void add(std::uint64_t key, Slot slot);
-  /// Returns the slots that are indexed under any of `keys`, sorted and without repeats.
+  /// Returns the slots indexed under any of `keys` or a colliding hash, sorted and without repeats.
   [[nodiscard]] std::vector<Slot> having(std::vector<std::uint64_t> keys) const;
 
   std::vector<std::vector<Entry>> buckets_;

@@ -14,7 +14,8 @@ namespace {
 /// The tolerance in length: a splitter may drop the gaps or put them before the next track.
 constexpr std::uint64_t split_slack_ms = 5000;
 
-/// The caller has matched the track numbers. A lossy copy of a lossless image is another edition.
+/// Whether `file`, which has the number of `cue_track`, is that track as a separate file. A lossy
+/// copy of a lossless disc image does not count, because it is another edition.
 bool is_cut_from_image(const CatalogueStore& store, Slot cue_track, const StoredEntry& file) {
   const auto& track = store.at(cue_track);
   const auto [shorter, longer] = std::minmax(track.duration_ms, file.duration_ms);

@@ -12,7 +12,7 @@ namespace hearth::home {
 /// folder. Lists show only the separate file, so that each track plays once.
 class SplitImages {
  public:
-  /// `changed` may hold any slots. Returns the further tracks for which `is_listed` has changed.
+  /// `changed` may hold any slots. Returns the cue tracks not in it whose `is_listed` has changed.
   [[nodiscard]] std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                                          const std::vector<Slot>& changed);
   /// False for a disc image, and for a cue track that also exists as a separate file.
