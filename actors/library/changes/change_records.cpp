@@ -36,8 +36,8 @@ void keep_unseen_entries(ReplaceEntries& command, const LibraryItems& items) {
   }
 }
 
-/// Fills in a playlist change for storing. An edit always gets a name, because earlier releases
-/// read its record as a rename. Fails with `not_allowed` for somebody else's playlist.
+/// Completes a playlist change for storing. An edit without a name gets the current one, because
+/// earlier releases read it as a rename. Fails with `not_allowed` for somebody else's playlist.
 Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
                                       const LibraryItems& items) {
   if (auto* replace = std::get_if<ReplaceEntries>(&change.command)) {
@@ -62,7 +62,7 @@ Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
 }
 
 /// RecordWriter writes one command into `event`. A command that the first release did not know is
-/// stored as the resulting marks, beside a `neutral_change`, which every release ignores.
+/// stored as its result, such as new marks, beside a `neutral_change`, which has no effect.
 struct RecordWriter {
   const PersonalChange& change;
   PersonalChanged& event;
@@ -76,7 +76,7 @@ struct RecordWriter {
     return {};
   }
 
-  /// An audiobook has one resume position, so setting it in one file clears it in the other files.
+  /// A position in an audiobook clears those in its other files, unless it is zero or a bookmark.
   Result<void> operator()(const SetPosition& command) const {
     const auto& store = items.store();
     const auto& personal = items.view().personal();
@@ -117,7 +117,7 @@ struct RecordWriter {
     }
     if (const auto group = items.find(command.item); group && group->is_group()) {
       for (const auto episode : deleted_episodes_in(items, group->slot())) {
-        files.value().push_back(items.id(episode));  // Otherwise "Next up" would resume after it.
+        files.value().push_back(items.id(episode));  // "Next up" counts deleted episodes too.
       }
     }
     return set_watched(files.value(), false);

@@ -18,13 +18,13 @@ namespace hearth::home {
 [[nodiscard]] std::vector<PersonalChange> changes_for_heirs(const PersonalChange& wanted,
                                                             const Succession& succession);
 
-/// If `change` sets a position in a film, returns the same change for each other version of that
-/// cut. A caller such as the household's TV may see only one of the versions.
+/// If `change` sets a position in a film, returns the same change for the other single-file
+/// versions of that cut. A caller such as the household's TV may see only one of the versions.
 [[nodiscard]] std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& change,
                                                                       const LibraryItems& items);
 
-/// If `wanted` is an undo that restores a position in the audiobook that the saved queue is
-/// playing, returns the change that moves the queue there. Other devices follow the queue.
+/// If `wanted` undoes a change to the file that the saved queue is playing, returns the change that
+/// moves the queue to the restored file and position, if any. Other devices follow the queue.
 [[nodiscard]] std::optional<PersonalChange> queue_after_undo(const PersonalChange& wanted,
                                                              const LibraryItems& items);
 

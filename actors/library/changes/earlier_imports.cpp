@@ -23,7 +23,7 @@ bool was_copied_as(const std::string& name, const Playlist& playlist, const Acco
       });
 }
 
-/// Drops the imported marks that the user cleared here: they are unset, and have a newer stamp.
+/// Returns the imported `marks` without those that the user has since cleared at this home.
 PersonalMarks without_cleared(PersonalMarks marks, const ItemId& id, const LibraryItems& items) {
   const auto& data = items.view().personal();
   const auto ref = items.find(id);
@@ -65,7 +65,7 @@ const Playlist* playlist_like(const std::string& name, std::int64_t created_at_m
     } else if (is_edited && was_copied_as(trimmed, playlist, view.account())) {
       return &playlist;
     } else if (is_edited && created_at_ms % 1000 != 0) {
-      renamed.push_back(&playlist);  // Only Hearth's exports have millisecond precision.
+      renamed.push_back(&playlist);  // A creation time in ms can identify a playlist.
     }
   }
   return named == nullptr && renamed.size() == 1 ? renamed.front() : named;

@@ -11,15 +11,15 @@
 
 namespace hearth::home {
 
-/// Returns the playlist that an earlier import created as `name`, even if it was renamed since.
-/// Otherwise returns one with that name, or null. The creation time and `is_smart` must match if
-/// they are given.
+/// Finds the account's playlist for an import called `name`: an imported copy that was renamed
+/// since, else one with that name, else the only edited one created in the same millisecond, else
+/// null. A nonzero `created_at_ms` and a given `is_smart` must match.
 [[nodiscard]] const Playlist* playlist_like(const std::string& name, std::int64_t created_at_ms,
                                             const LibraryView& view,
                                             std::optional<bool> is_smart = {});
 
 /// Adds imported `marks` to `event`, unless the account has them already or cleared them since. An
-/// undated position gets the time of `event`, and never overwrites an existing position.
+/// undated position gets the time of `event`, or is ignored if the item was played here.
 void add_lacking_marks(const ItemId& id, PersonalMarks marks, const LibraryItems& items,
                        PersonalChanged& event);
 

@@ -86,7 +86,7 @@ bool EarlierRelinks::migrate(PersonalChanged& event, const PersonalData& data) {
     }
     return true;
   }
-  // Release 0.5 recorded split and merged entries as an edit that has the id of its playlist.
+  // Release 0.5 logged split or merged entries as an edit whose change id is the playlist's id.
   const auto& change = event.change;
   const auto edited = data.playlists().find(change.target());
   if (!change.is<ReplaceEntries>() || change.id.bytes != change.target().bytes ||

@@ -15,7 +15,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A move up to this size is no jump. It covers a player's smallest skip (10 s) and a late report.
+/// A position may move this far without being a seek. It covers a 10 s skip and a late report.
 constexpr std::int64_t place_slack_ms = 15'000;
 /// Players save the position at least once a minute, so a gap this long means playback restarted.
 constexpr std::int64_t rest_ms = 120'000;
@@ -118,7 +118,7 @@ struct EntryWriter {
     if (replaces_queue(data.queue(), queue)) {
       return of_queue(queue);
     }
-    // An album that was removed from the history returns to it when another of its songs begins.
+    // A list that was removed from the history returns to it when another of its songs begins.
     const auto is_its_entry = [&queue](const HistoryEntry& entry) {
       return entry.step.kind == HistoryKind::queue && entry.step.list == queue.list;
     };
@@ -277,7 +277,8 @@ bool is_move(const HistoryStep& step) {
   return step.kind <= HistoryKind::jump && !step.is_undo;
 }
 
-/// Returns the latest entry for the same work, if it is a start or jump shortly before `move`.
+/// Returns the latest entry for the item of `move` within `skip_run_ms`, if it is a start or jump
+/// with the same `tv`. Otherwise returns null.
 const HistoryEntry* move_before(const HistoryEntry& move, const PersonalHistory& history) {
   const auto& entries = history.entries();
   for (auto entry = entries.rbegin(); entry != entries.rend() && !move.marks.empty(); ++entry) {
@@ -345,8 +346,8 @@ EntryRooms::iterator oldest_of_heaviest_kind(EntryRooms& rooms, const auto& weig
   return oldest;
 }
 
-/// Chooses the entry to evict when the history holds too many ids. A long queue's ids are held by
-/// the next queue entry, but evicting the long queue's own entry frees them and keeps that one.
+/// Chooses the entry to evict when the history holds too many ids. A long queue is saved in the
+/// next queue entry. Evicting the entry that started it frees that copy and keeps the next entry.
 EntryRooms::iterator entry_to_free_ids(EntryRooms& rooms) {
   const auto large = oldest_of_heaviest_kind(
       rooms, [](const EntryRoom& room) { return room.ids > small_entry_ids_max ? room.ids : 0; });
@@ -437,7 +438,7 @@ SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items) {
     const auto book = book_of(items, queue.list);
     queue.list = list && book != no_slot ? items.groups().at(book).id : ItemId{};
   }
-  // The size check excludes a long mix that happens to contain most of a short album.
+  // A continued queue keeps its list. A far longer one may be a mix that includes a short album.
   if (const auto& former = items.view().personal().queue();
       queue.list.is_zero() && !replaces_queue(former, queue) &&
       queue.items.size() <= 3 * former.items.size()) {

@@ -23,7 +23,7 @@ void fit_into_history(PersonalChanged& event, const PersonalHistory& history);
 [[nodiscard]] Result<void> write_undo(const UndoChange& undo, PersonalChanged& event,
                                       ChangeOrder& order, const LibraryItems& items);
 
-/// Fills in the list that playback began from. A continued or edited queue keeps its old list.
+/// Returns `queue` with the album or playlist it was started from. An edited queue keeps its own.
 [[nodiscard]] SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items);
 
 }  // namespace hearth::home

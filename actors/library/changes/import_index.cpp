@@ -207,7 +207,8 @@ bool have_like_durations(const ImportClues& one, const ImportClues& other) {
   return shorter == 0 || longer - shorter <= slack + 1100;
 }
 
-/// An untagged file's title is just its name, so the path or a duration must confirm the match.
+/// Compares tags. A file that lacks the wanted artist and album may have only its file name as a
+/// title, so an equal file name or a stated duration must confirm the match.
 bool tags_agree(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const bool is_unconfirmed = (!wanted.artist.empty() || !wanted.album.empty()) &&
                               (wanted.artist.empty() || file.artist.empty()) &&
@@ -256,7 +257,8 @@ bool may_name_another_album(const ImportClues& wanted, const ImportClues& file) 
          import_letters(name).find(file.artist) == std::string::npos;
 }
 
-/// If the folders differ, an equal file name counts only with the artist or album in the path.
+/// Whether the paths identify the file. Three equal trailing components or a whole path normally
+/// do. With fewer, a tagged file needs its artist, or else its album, in the wanted path.
 bool path_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const auto is_in_path = [&wanted](const std::string& tag) {
     return !tag.empty() && import_letters(wanted.path).find(tag) != std::string::npos;
@@ -368,7 +370,7 @@ struct ImportLeaders {
 
   std::optional<ImportRank> best = {};
   std::set<ImportSubject> subjects = {};
-  Slot file = no_slot;  ///< For a film in parts, the earliest part that was offered.
+  Slot file = no_slot;  ///< The best match. Among equal ranks, the earliest part of a film.
 };
 
 }  // namespace

@@ -11,11 +11,11 @@ namespace hearth::home {
 
 struct ImportMatch {
   Slot file = no_slot;
-  std::uint32_t rivals = 0;  ///< If no file was chosen, the number of files that tied.
+  std::uint32_t rivals = 0;  ///< If ambiguous, how many works tied (at least 2). Otherwise zero.
 };
 
 /// ImportIndex finds the file that another program or a script means by a path or a few tags. It
-/// never chooses between files that fit equally well. docs/dev/formats/personal.md has the rules.
+/// never chooses between works that fit equally well. docs/dev/formats/personal.md has the rules.
 class ImportIndex {
  public:
   /// Queues the slots that a scan has changed for reindexing.

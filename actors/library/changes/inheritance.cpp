@@ -14,8 +14,8 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the marks that `heir` has right after the move: its own merged with the inherited ones.
-/// The later position wins. Of two positions with the same time, the one further along wins.
+/// Returns the marks of the replacement file `heir` after it has inherited: its own merged with the
+/// old file's. The newer position wins. At equal times a played one wins, then the further one.
 PersonalMarks marks_after(const Succession& succession, const Heir& heir) {
   const auto& own = heir.own_marks;
   const auto inherited = marks_for_heir(succession.marks, succession, heir);
@@ -256,7 +256,7 @@ PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession, 
   const auto at_ms = reached_ms == 0 ? 0 : static_cast<std::int64_t>(reached_ms) + heir.start_ms;
   const bool is_passed = heir.cut_at_ms != 0 && std::cmp_greater_equal(at_ms, heir.cut_at_ms);
   marks.position_ms = is_passed || at_ms < 0 ? 0 : static_cast<std::uint64_t>(at_ms);
-  // Only a book's first file inherits the favourite, or one would become a hundred.
+  // A split book's later files inherit only the position, or one favourite would become a hundred.
   if (succession.is_book && heir.start_ms < 0) {
     marks = {.played_at_ms = marks.played_at_ms, .position_ms = marks.position_ms};
   } else if (is_passed && !succession.is_book) {

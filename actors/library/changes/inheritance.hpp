@@ -13,7 +13,7 @@ namespace hearth::home {
   return succession.is_guess ? RelinkKind::guess : RelinkKind::upgrade;
 }
 
-/// Converts the `marks` of a replaced file to those of `heir`, such as a position on its timeline.
+/// Converts a replaced file's `marks` for its replacement `heir`, such as shifting the position.
 [[nodiscard]] PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession,
                                            const Heir& heir);
 

@@ -17,7 +17,8 @@ class ChangeOrder {
   /// Adds stamps for what the change alters. Returns false if a newer change supersedes it.
   /// Commands on many files, such as `SetWatched`, always pass, and must `claim` each file.
   [[nodiscard]] bool admit();
-  /// Stamps that aspect of `item`, or returns false if another device changed it more recently.
+  /// Records in the event when that aspect of `item` changed. Returns false instead if the change
+  /// states when it was made, and another device has changed that aspect since.
   bool claim(MarkAspect aspect, const ItemId& item);
 
  private:

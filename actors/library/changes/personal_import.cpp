@@ -36,8 +36,6 @@ struct ImportedPart {
   }
 };
 
-// Each `lacking_` function returns the record that adds what the account lacks, if anything.
-
 std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
                                              const ImportedPart& part) {
   auto event = part.record_of(RemoveFavourite{}, at_ms);  // A no-op, like `neutral_change`.
@@ -100,7 +98,7 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
   return part.record_of(std::move(command));
 }
 
-/// Imports the queue if it is newer than the stored one, or continues the previous part of it.
+/// Returns a record if the stored queue is empty or older, or if this part continues its import.
 std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const ImportedPart& part) {
   const auto& queue = part.view.personal().queue();
   const bool begins =
@@ -130,8 +128,8 @@ std::optional<PersonalChanged> import_event(const PersonalChange& wanted,
   return lacking_queue(std::get<ImportQueue>(wanted.command), part);
 }
 
-/// If the imported playlist exists as a playlist file, returns the reply that names the file.
-/// Entries are compared only at the last, short part, after earlier parts have made a copy.
+/// If a playlist file matches the imported playlist, returns the reply item that names the file. An
+/// import arrives in parts, so entries are compared only at the last, which is not full.
 std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector<ItemId>& ids,
                                  const LibraryItems& items) {
   const auto origin = origin_in(wanted);
@@ -162,7 +160,7 @@ std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector
   return answer;
 }
 
-/// Whether another program or a script exported the item. Only Hearth's exports include item ids.
+/// Whether the item is a file from another program or a script. Only Hearth's exports have ids.
 bool is_from_elsewhere(const Item& imported) {
   return imported.id.is_zero() && imported.kind != ItemKind::container;
 }
@@ -177,14 +175,14 @@ CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& accou
   entry.item.kind = imported.kind;
   entry.item.details.film = {};
   entry.item.versions.clear();
-  // Servers round to whole seconds, which for a short track exceeds the tolerance of matching.
+  // Drop a short track's duration if it was rounded to seconds, as it is too coarse for matching.
   constexpr std::uint64_t short_track_ms = 10'000;
   if (imported.duration_ms < short_track_ms && imported.duration_ms % 1000 == 0) {
     entry.item.duration_ms = 0;
   }
   entry.item.title = imported.title.empty() ? std::string(name_stem(split_path(entry.path).second))
                                             : imported.title;
-  // Without a path, only the year distinguishes a film from its remake.
+  // Hash the year into the id, or a film and its remake without paths would share a placeholder.
   const bool needs_year = imported.details.year != 0 && imported.artist.empty() &&
                           imported.album.empty() && entry.path.empty();
   entry.item.id = item_id_of(to_text(account) + to_text(imported.id),
@@ -194,7 +192,6 @@ CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& accou
   return entry;
 }
 
-/// The result of matching the items of one import request against this library.
 struct ImportedItems {
   std::vector<ItemId> ids = {};
   CatalogueStore unknown = {};  ///< Placeholders for the items that matched no file.

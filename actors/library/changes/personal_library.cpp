@@ -350,7 +350,7 @@ void PersonalLibrary::begin(const PersonalStep& step) {
   auto budget = WorkBudget::unlimited();
   if (!std::exchange(has_begun_, true)) {
     relinker_.meet(playlist_files_account, LibraryScope::all());
-    if (!log_.accounts().contains(playlist_files_account)) {  // Older releases did not log them.
+    if (!log_.accounts().contains(playlist_files_account)) {  // No playlist file is logged yet.
       follow_playlist_files(step, budget);
     }
     for (const auto& [account, data] : log_.accounts()) {
@@ -475,7 +475,7 @@ void PersonalLibrary::forget_unreferenced(const PersonalStep& step) {
   known_after_forgetting_ = tracker_.known().store().size();
 }
 
-/// Records and descriptions share one append, so that no crash can separate them.
+/// Log records and the known items' rows share one append, so that no crash can separate them.
 void PersonalLibrary::write(const PersonalStep& step) {
   auto append = log_.take_append(tracker_.known().take_rows());
   if (!append.records.empty() || !append.rows.empty()) {

@@ -37,7 +37,7 @@ class PersonalLibrary {
                                      const CatalogueMachine& catalogue) const;
   [[nodiscard]] const CatalogueStore& known() const { return tracker_.known().store(); }
 
-  /// Errors: see `PersonalChange`.
+  /// Carries out `wanted` for `caller`. `PersonalChange` describes the reply and the errors.
   [[nodiscard]] Result<ItemsPage> change(const PersonalChange& wanted, const LibraryCaller& caller,
                                          const PersonalStep& step);
 
@@ -46,10 +46,10 @@ class PersonalLibrary {
   [[nodiscard]] Successions find_heirs(std::vector<ItemId> ids, const LibraryCaller& caller,
                                        const PersonalStep& step);
 
-  /// Deletes the imported playlists whose files have arrived since. See playlist_copies.hpp.
+  /// Deletes the caller's unedited imported playlists that duplicate a playlist file they can see.
   void drop_copies_of_files(const LibraryCaller& caller, const PersonalStep& step);
 
-  /// What is in memory. Replaying the stored log must give the same.
+  /// The in-memory data of all accounts. Replaying the stored log must reproduce it.
   [[nodiscard]] const PersonalLog& log() const { return log_; }
 
   /// Deletes all the account's data, including its log records. Returns whether it had any.
@@ -68,7 +68,7 @@ class PersonalLibrary {
   /// Call it only between scans.
   void settle(const PersonalStep& step);
 
-  // The next functions work within `budget`, and return true once their work is finished.
+  // The functions below that take a `budget` return true when finished, and false if it ran out.
 
   /// Moves marks to replacement files and updates the known items. Call it only between scans.
   [[nodiscard]] bool advance(const PersonalStep& step, WorkBudget& budget);

@@ -12,7 +12,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Navidrome's comment names the file of a playlist, also after the playlist was renamed there.
+/// Returns the case-folded file name in a Navidrome playlist's comment, which survives a rename.
 std::string file_in_comment(std::string_view comment) {
   constexpr std::string_view start = "Auto-imported from '";
   if (!comment.starts_with(start) || !comment.substr(start.size()).ends_with('\'')) {
@@ -21,7 +21,7 @@ std::string file_in_comment(std::string_view comment) {
   return caseless(comment.substr(start.size(), comment.size() - start.size() - 1));
 }
 
-/// Compares the entries that exist. `file` may have more missing ones, which other servers omit.
+/// Whether both list the same existing files. `file` may have more missing ones than `copy`.
 bool has_entries_of(const LibraryItems& items, Slot file, const Playlist& copy) {
   return !copy.items.empty() &&
          entries_of_file(items, file, false) == items.files_among(copy.items) &&

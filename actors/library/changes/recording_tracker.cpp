@@ -251,7 +251,7 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
   return detached;
 }
 
-/// Moves each file in `missing` that has a replacement to `found.successions`.
+/// Adds replacements to `found`, and erases from `missing` the files that have one or still exist.
 void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems& items,
                                   const std::vector<Slot>* changed, Relinking& found) {
   const auto& known = known_.store();

@@ -12,7 +12,6 @@
 
 namespace hearth::home {
 
-/// The moves that an account's marks and playlist entries need after files have changed.
 struct Relinking {
   std::vector<Relink> renamed = {};
   Successions successions = {};
@@ -37,13 +36,14 @@ class RecordingTracker {
   /// recording gets a new id. The caller must apply the returned relinks to every account.
   [[nodiscard]] std::vector<Relink> review(const std::vector<ItemId>& ids,
                                            const CatalogueStore& store, WorkBudget& budget);
-  /// Whether the item's file is gone, or is a video outside the view's scope.
+  /// Whether a tracked file is gone or is a video outside the view's scope. For a container,
+  /// whether its representative file is gone.
   [[nodiscard]] bool is_lost(const ItemId& id, const LibraryView& view) const;
-  /// Looks for replacements of the lost items in `ids`, among the files that the account sees. If
-  /// `changed` is given, items that an earlier call did not find are sought only in those slots.
+  /// Returns which of `ids` were renamed, are back, or have replacements that the account sees. The
+  /// optional `changed` slots of a scan speed up the search for items that were sought before.
   [[nodiscard]] Relinking follow(const std::vector<ItemId>& ids, const LibraryItems& items,
                                  const std::vector<Slot>* changed);
-  /// Returns the local id of each item of a Hearth export. An item that matches no file gets the id
+  /// Returns the local id of each item of a Hearth export. A file that is unknown here gets the id
   /// of its placeholder in `described`, and is listed as missing once that is put into `known`.
   [[nodiscard]] std::vector<ItemId> adopt(const std::vector<Item>& imported,
                                           const LibraryItems& items, CatalogueStore& described);
@@ -65,9 +65,9 @@ class RecordingTracker {
   RecordingIndex index_;
   /// Maps a fingerprint to the file in which a known episode reappeared under another number.
   std::map<std::uint64_t, ItemId> renumbered_;
-  std::set<ItemId> returned_;  ///< The files that have reappeared since their last `review`.
+  std::set<ItemId> returned_;  ///< Reappeared files, and episodes that may be retitled known ones.
   std::map<LibraryPlace, ItemId> changed_folders_;  ///< Keyed by path at the last `move_missing`.
-  std::map<AccountId, std::set<ItemId>> sought_;    ///< The files that `follow` did not find.
+  std::map<AccountId, std::set<ItemId>> sought_;    ///< Lost files that `follow` sought before.
 };
 
 }  // namespace hearth::home

@@ -25,7 +25,7 @@ constexpr std::size_t touched_max = 10'000;
 constexpr std::size_t compared_changes_max = 64;
 constexpr std::size_t ids_at_once = 128;
 constexpr std::size_t seeking_units = 20;
-/// Limits the deleted files remembered, also per scan. It is a few MB, and more than a phone keeps.
+/// Caps the deleted files remembered, in all and per scan: a few MB, more than a phone has offline.
 constexpr std::size_t departed_max = 5000;
 
 /// Rates how poor a replacement is. Above zero, a better one such as a new rip is still sought.
@@ -211,7 +211,7 @@ void Relinker::watch(const AccountId& account, const std::vector<ItemId>& ids,
 }
 
 void Relinker::release(const std::vector<ItemId>& ids) {
-  // Ids beyond the limit are not lost: the next pass over all known items drops them.
+  // Ids beyond the limit are ignored. The next pass over all known items drops them if unused.
   if (released_.size() < touched_max) {
     append_ids(released_, ids);
   }

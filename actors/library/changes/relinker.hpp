@@ -27,7 +27,7 @@ class Relinker {
  public:
   /// Must be called with each event of a scan, before the event is applied to `store`.
   void note(const CatalogueEvent& event, const CatalogueStore& store, KnownItems& known);
-  /// Keeps the description of a deleted file for a while, even if nobody refers to it.
+  /// Protects a deleted file's metadata from `forget_unused` until newer deletions displace it.
   void keep_departed(const ItemId& id);
   void touch(const std::vector<Slot>& slots);
   /// Schedules the work for what `note` and `touch` reported. Call it only between scans.
@@ -36,9 +36,8 @@ class Relinker {
   void meet(const AccountId& account, const LibraryScope& scope);
   /// Reports that the account may now refer to `ids`, so that later scans recheck them if needed.
   void watch(const AccountId& account, const std::vector<ItemId>& ids, const CatalogueStore& store);
-  /// Reports that `ids` may be unreferenced now. They stay known until the next scan, for undo.
+  /// Reports ids that may be unreferenced now. Their cleanup waits for a scan, to allow an undo.
   void release(const std::vector<ItemId>& ids);
-  /// Has `forget_unused` look at all known items.
   void release_all(const CatalogueStore& known);
   /// Logs the moves in `relinking` for the ids that the account refers to, or all with `takes_all`.
   void relink(const AccountId& account, Relinking relinking, const RelinkStep& step,

@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The containers of one kind that hold the file, in an order that retagging and moving keep.
+/// Returns the ids of the file's artists, genres, parent folders or group, in a stable order.
 std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryItems& items) {
   const auto& store = items.store();
   const auto& entry = store.at(file);

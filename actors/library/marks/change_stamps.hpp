@@ -8,8 +8,8 @@
 
 namespace hearth::home {
 
-/// ChangeStamps remembers when an account's marks were last changed, so that a change which
-/// arrives late does not undo a later one. Above `change_stamps_max` it forgets its older half.
+/// ChangeStamps remembers when each favourite, rating, position or watched state last changed, so
+/// that a delayed change does not undo a newer one. When it is full, it forgets its older half.
 class ChangeStamps {
  public:
   void add(const std::vector<ChangeStamp>& stamps);

@@ -45,7 +45,7 @@ void replace_entries(Playlist& playlist, std::vector<ItemId> items) {
     playlist.items = std::move(items);
     return;
   }
-  // If a file is listed twice and one entry is removed, the entry that the owner chose is kept.
+  // If one of two entries for a file is removed, keep the origin that was not guessed, if any.
   std::multimap<std::pair<ItemId, std::uint64_t>, EntryOrigin> before;
   for (std::size_t at = 0; at < playlist.items.size(); ++at) {
     const auto origin = origin_at(playlist, at);

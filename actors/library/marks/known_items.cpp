@@ -12,7 +12,7 @@
 namespace hearth::home {
 
 Result<void> KnownItems::recover(const storage::LogReader& log, storage::StreamId stream) {
-  constexpr std::size_t checked_rows_max = 2000;  // Few rows are reread, to find damage early.
+  constexpr std::size_t checked_rows_max = 2000;
   if (store_.size() > checked_rows_max) {
     return {};
   }

@@ -14,7 +14,8 @@ class KnownItems {
   /// The cost of one `put`, including the write of its row, in units of a `WorkBudget`.
   static constexpr std::size_t put_units = 25;
 
-  /// Loads the rows, unless the saved index already gave many items. Returns log and codec errors.
+  /// Loads the stored rows, unless the index file has already supplied more than 2000 items. A
+  /// smaller set is reread to detect damage at startup. Fails if a row cannot be read or decoded.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, storage::StreamId stream);
   [[nodiscard]] const CatalogueStore& store() const { return store_; }
   /// Gives write access to the store, only for saving and loading the index file.

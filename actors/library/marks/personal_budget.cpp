@@ -23,7 +23,7 @@ std::size_t stored_personal_bytes(const PersonalData& data, const CatalogueStore
     bytes += budget_playlist_bytes + playlist.items.size() * budget_entry_bytes +
              playlist.comment.size() + playlist.rules.size();
   }
-  // Only imported descriptions are charged. They are recognised by having no media folder.
+  // Of all metadata, only placeholders for unmatched imports count. They have no media folder.
   std::vector<Slot> imported;
   for (const auto& id : data.referenced()) {
     if (const auto slot = known.find(id);

@@ -10,15 +10,15 @@
 
 namespace hearth::home {
 
-/// The quota of one account. An export this large fits even if none of its files is found.
+/// One account's quota. An exported file of this size can be imported even if no item matches.
 inline constexpr std::size_t personal_bytes_max = std::size_t{64} << 20U;
 
 /// PersonalBudget limits the bytes that each account stores: its marks, its playlists, room for a
 /// full queue, and the texts of the imported items that are missing. Only growth is refused, so an
 /// account above the limit keeps all its data, and can change and delete it.
 ///
-/// It keeps a running total of the charged bytes, and recounts an account's data only when that
-/// total passes the limit. So a long import takes linear time.
+/// It keeps a running total of the charged bytes. After the first count, it recounts an account's
+/// data only when that total would pass the limit. So a long import takes linear time.
 class PersonalBudget {
  public:
   enum class Count : std::uint8_t { running, stale };

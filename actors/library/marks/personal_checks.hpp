@@ -1,5 +1,5 @@
 #pragma once
-// Validates the arguments of commands. A protocol may call these before it sends a command.
+// Validates commands on personal data. An API handler may call these before it sends a command.
 
 #include "messages/base/result.hpp"
 #include "messages/home/personal_messages.hpp"

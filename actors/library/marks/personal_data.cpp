@@ -254,7 +254,7 @@ struct PersonalData::Replay {
     data.queue_ = {queue.items, queue.index, queue.position_ms, at_ms, queue.app, queue.list};
   }
 
-  // These commands are never logged. change_records.cpp logs their results instead.
+  // These commands are never logged. Their results, such as an item's new marks, are logged.
   void operator()(const ImportCommand auto& /*command*/) const {}
   void operator()(const OneOf<SetRating, SetWatched, SetUnwatched, RestoreProgress, HideSeries,
                               UnhideSeries, UndoChange, ForgetHistory, SetLanguages> auto&) const {}
@@ -262,7 +262,7 @@ struct PersonalData::Replay {
   void store(Playlist edited, const PlaylistEdit& edit, bool is_dated = true) const {
     auto& stored = data.playlists_[subject];
     apply_edit(edited, edit);
-    // Apps compare this time in whole seconds, so each edit must advance it to a later second.
+    // Apps compare `changed_at_ms` in whole seconds, so an edit must move it to a later second.
     if (is_dated && edited != stored) {
       const auto last_s = std::max(stored.changed_at_ms, stored.created_at_ms) / 1000;
       edited.changed_at_ms = std::max(at_ms, (last_s + 1) * 1000);

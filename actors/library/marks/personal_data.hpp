@@ -12,14 +12,14 @@
 
 namespace hearth::home {
 
-/// PersonalData holds one account's playlists, marks and queue. It stores ids and does not know
-/// which of them the account may see: that is decided when they are listed.
+/// PersonalData holds one account's playlists, queue and marks (favourites, ratings, positions). It
+/// stores item ids. Which of those items the account may see is decided when they are listed.
 class PersonalData {
  public:
   PersonalData() = default;
   explicit PersonalData(PersonalAccount stored);
 
-  /// Whether the change with this id is one of the latest changes or plays that were applied.
+  /// Detects a retry: whether `id` is among the remembered ids of recent changes and counted plays.
   [[nodiscard]] bool has_applied(const ChangeId& id) const;
   /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
   [[nodiscard]] Result<void> check(const PersonalChange& change) const;
@@ -28,7 +28,7 @@ class PersonalData {
   void apply(const PersonalChange& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
-  /// The ids that have marks, or are in a playlist or a succession, sorted.
+  /// The sorted ids of the items that have marks, are in a playlist, or gave or inherited marks.
   [[nodiscard]] std::vector<ItemId> referenced() const;
   [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;
 
@@ -39,13 +39,12 @@ class PersonalData {
   [[nodiscard]] const ChangeStamps& stamps() const { return stamps_; }
   [[nodiscard]] const SuccessionTable& successions() const { return successions_; }
   [[nodiscard]] const PersonalHistory& history() const { return history_; }
-  /// Returns default marks if the item has none.
   [[nodiscard]] PersonalMarks marks_of(const ItemId& id) const;
   /// False if a release before 0.6 wrote a snapshot, which lost the origins of playlist entries.
   [[nodiscard]] bool has_all_origins() const { return has_all_origins_; }
-  /// The number of changes so far, except positions, which change all the time during playback.
+  /// A counter of changes. A plain `SetPosition` does not raise it, as players send one so often.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
-  /// The value of `revision` after the last change that can affect a smart playlist's result.
+  /// The last `revision` that invalidated cached results of smart playlists that read this data.
   [[nodiscard]] std::uint64_t taste_revision() const { return taste_revision_; }
 
  private:
@@ -72,8 +71,8 @@ class PersonalData {
 /// caller cannot choose the id of something else.
 [[nodiscard]] ItemId subject_of(const PersonalChange& change);
 
-/// Merges `other` into `marks`. The earlier favourite date and the later played position win, and a
-/// rating in `marks` is kept. The play count is set to `play_count`.
+/// Merges `other` into `marks`. The earlier favourite date and the more recently saved position
+/// win, and a rating in `marks` is kept. The play count is set to `play_count`.
 void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t play_count);
 
 }  // namespace hearth::home

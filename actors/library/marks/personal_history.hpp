@@ -8,8 +8,8 @@
 
 namespace hearth::home {
 
-/// Limits the marks and queued ids in one account's history. It leaves room for two changes of the
-/// largest container, and for the undo of the second, before the first is dropped.
+/// Limits the item ids in one account's undo history. It leaves room to mark the largest container
+/// twice, and to undo the second change, before the first is dropped.
 inline constexpr std::size_t history_ids_max = 3 * playlist_items_max;
 
 /// PersonalHistory holds an account's latest undoable changes, oldest first. It stores item ids,
@@ -18,7 +18,8 @@ class PersonalHistory {
  public:
   /// Appends `entry`, or merges it into the last entry if their ids match. Ignores a zero id.
   void add(const HistoryEntry& entry);
-  /// Removes these entries. If one started a queue, the next queue entry loses its copy of it.
+  /// Removes the entries with these ids. A queue entry holds the queue that it replaced, so that
+  /// copy is cleared if the entry that started the replaced queue is removed.
   void forget(const std::vector<ChangeId>& ids);
   void relink(const std::map<ItemId, Relink>& by_former);
 

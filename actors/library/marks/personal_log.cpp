@@ -28,7 +28,7 @@ std::uint64_t stamp_after(std::uint64_t stamp, const storage::Append& append) {
 
 }  // namespace
 
-/// The last sequence number is hashed in, because older releases append without updating the row.
+/// Hashes in the last sequence number, as older releases append without updating the stamp's row.
 Result<std::uint64_t> PersonalLog::stamp_in(const storage::LogReader& log) {
   HEARTH_TRY_VALUE(row, log.row(stream, personal_stamp_key));
   HEARTH_TRY_VALUE(last, log.last_sequence(stream));
@@ -99,7 +99,7 @@ void PersonalLog::add_snapshot(storage::Append& append) {
   for (const auto& [account, data] : accounts_) {
     state.accounts.push_back(data.snapshot(account));
   }
-  // A larger snapshot could not be read back. The log then continues from the previous one.
+  // A snapshot above the limit could not be decoded, so it is skipped and the previous one stays.
   if (auto bytes = encode(state); bytes.size() <= PersonalSnapshot::encoded_bytes_max) {
     append.snapshot = std::move(bytes);
     append.trim_below = (trims_all ? sequence_ : snapshot_at_) + 1;

@@ -11,8 +11,8 @@
 
 namespace hearth::home {
 
-/// PersonalLog keeps the `PersonalData` of every account in the stream "personal". The owner's
-/// account is zero, so its data carries over when a standalone home joins a cluster.
+/// PersonalLog keeps the `PersonalData` of every account in the stream "personal". The home's owner
+/// has account id zero, so their data carries over when a standalone home joins a cluster.
 class PersonalLog {
  public:
   static constexpr storage::StreamId stream{3};
@@ -20,11 +20,10 @@ class PersonalLog {
   /// Rewrites a record of an earlier release before it is applied, and returns whether it did.
   using Migration = std::function<bool(PersonalChanged&)>;
 
-  /// Errors: those of the log and of the codecs.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const Migration& migrate = {});
   [[nodiscard]] const PersonalData& of(const AccountId& account) const;
   [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const { return accounts_; }
-  /// Precondition: as for `PersonalData::apply`.
+  /// Applies `event` and queues it for `take_append`. It must be valid by `PersonalData::check`.
   void add(const PersonalChanged& event);
   /// Returns the append that persists all changes since the last call, together with `rows`.
   [[nodiscard]] storage::Append take_append(std::vector<storage::Row> rows = {});

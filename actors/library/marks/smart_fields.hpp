@@ -11,7 +11,6 @@ namespace hearth::home {
 /// docs/dev/formats/smart_playlists.md lists the differences.
 enum class SmartDefaults : std::uint8_t { hearth, navidrome };
 
-/// Where the value of a field comes from.
 enum class SmartSource : std::uint8_t {
   tag,
   title,
@@ -49,7 +48,7 @@ enum class SmartSource : std::uint8_t {
   rated_at,
 };
 
-/// A flag is the number 0 or 1, and a date is Unix time in milliseconds.
+/// The type of a rule's field. A flag is the number 0 or 1, and a date is Unix milliseconds.
 enum class SmartType : std::uint8_t { text, number, date };
 
 /// What a field describes: the song, its album or its first artist.
@@ -67,7 +66,7 @@ struct SmartField {
   friend bool operator==(const SmartField&, const SmartField&) = default;
 };
 
-/// `name` is in lower case.
+/// Looks up a field of smart playlist rules by its lower-case `name`. Returns nullopt if unknown.
 [[nodiscard]] std::optional<SmartField> smart_field_named(std::string_view name,
                                                           SmartDefaults defaults);
 
@@ -75,7 +74,7 @@ inline constexpr double smart_day_ms = 86'400'000;
 
 /// SmartDate is a date such as "2020", "2020-09" or "2020-09-13" in UTC.
 struct SmartDate {
-  /// Ordered as the date strings sort, which is how Navidrome compares dates with the same start.
+  /// Ordered as Navidrome compares dates, which is as strings: "2020" < "2020-01" < "2020-01-01".
   enum class Precision : std::uint8_t { year, month, day, time };
 
   double start_ms = 0;
@@ -87,7 +86,8 @@ struct SmartDate {
   [[nodiscard]] double rank() const { return start_ms + static_cast<int>(precision); }
 };
 
-/// Splits a field's `text` into its values, such as artists. `names` is from `SmartSong::names`.
+/// Splits `text` into a field's values, such as genres, or returns none for a field such as the
+/// title. `names` is the song's "artists" or "albumartists" tag, for those two fields.
 [[nodiscard]] std::vector<std::string_view> smart_values_in(const SmartField& field,
                                                             std::string_view text,
                                                             std::string_view names);

@@ -24,7 +24,7 @@ constexpr std::size_t smart_references_max = 200;
 constexpr std::size_t smart_sort_max = 16;
 constexpr double smart_unbounded = std::numeric_limits<double>::infinity();
 
-/// Which end of a range an operator's value is.
+/// Which bound of a range the operand sets: `low` for "gt", `high` for "lt", or `both`.
 enum class SmartBound : std::uint8_t { none, low, high, both };
 
 struct SmartOperator {

@@ -50,7 +50,6 @@ struct SmartOrder {
   bool is_descending = false;
 };
 
-/// How a rule names another playlist.
 struct SmartReference {
   std::string text = {};    ///< The playlist's id, name or path.
   std::string quoted = {};  ///< `text` as quoted in error messages.
@@ -67,26 +66,26 @@ struct SmartRules {
   std::uint32_t limit = 0;  ///< The maximum number of songs, or zero for no limit.
   std::uint32_t limit_percent = 0;
   std::uint32_t conditions = 0;
-  double media_folder_max = 0;  ///< The highest `library_id` that a condition asks for.
-  bool is_personal = false;     ///< The result depends on somebody's marks.
-  bool is_timed = false;        ///< The result depends on the current time.
+  double media_folder_max = 0;  ///< The highest `library_id` that an "is" condition names.
+  bool is_personal = false;     ///< The result depends on a user's data, such as ratings.
+  bool is_timed = false;        ///< The rules use a relative date or the field "random".
   bool reads_groups = false;    ///< The rules read fields of albums or artists.
   std::string comment = {};     ///< The "comment" member of the JSON.
-  std::string warning = {};     ///< Tells the user which part is ignored, and how to correct it.
+  std::string warning = {};     ///< Names a part that is not applied as written, and the remedy.
 };
 
-/// The rules follow Navidrome's defaults if `defaults` or their own member "defaults" says so.
-/// Error: `value_invalid`, with the rule that is wrong.
+/// Parses a smart playlist's rules, with Navidrome's semantics if `defaults` or the JSON member
+/// "defaults" asks for them. Fails with `value_invalid`, whose text names the first mistake.
 [[nodiscard]] Result<SmartRules> parse_smart_rules(std::string_view json,
                                                    SmartDefaults defaults = SmartDefaults::hearth);
 
 struct SmartFile {
-  std::string json;  ///< The file as printable ASCII without spaces. Its rules are not validated.
+  std::string json;  ///< Minified JSON, with spaces and non-ASCII escaped. Not yet validated.
   std::string name;
 };
 
 /// Parses an .nsp file, which may have comments. Fails with `value_invalid` unless it is a JSON
-/// object. The error's text reads "is no ...", so the caller puts the file's name before it.
+/// object. The error's text has no subject, so that the caller can put the file's name before it.
 [[nodiscard]] Result<SmartFile> read_smart_file(std::string_view text);
 
 }  // namespace hearth::home
