@@ -37,7 +37,7 @@ std::uint64_t recording_hash(const CatalogueStore& store, Slot slot) {
 }
 
 std::vector<Slot> later_copies(const CatalogueStore& store, const std::vector<Slot>& deleted) {
-  // Track numbers and durations rule out nearly all files without comparing any strings.
+  // The earliest added date of the deleted files, by track number and rough duration.
   std::unordered_map<std::uint64_t, std::int64_t> dates;
   const auto shape = [](const StoredEntry& entry, std::uint64_t shift) {
     const std::uint64_t step_s = entry.kind == ItemKind::video ? 300 : 5;

@@ -10,11 +10,11 @@ namespace hearth::home {
 
 class MoveTracker;
 
-/// Hashes what copies of one recording share, for `GoneItem::recording`. The value is stored, so
-/// changing this function stops files that were deleted earlier from passing on their added dates.
+/// Hashes what copies of a song or video in one folder share, or returns zero for other entries.
+/// The hash is stored in `GoneItem::recording`, so a new formula would not match old deletions.
 [[nodiscard]] std::uint64_t recording_hash(const CatalogueStore& store, Slot slot);
 
-/// Returns the files that may be newer copies of the `deleted` ones. Call it before their removal.
+/// Returns the entries that may be newer copies of the `deleted` files, which must still be stored.
 [[nodiscard]] std::vector<Slot> later_copies(const CatalogueStore& store,
                                              const std::vector<Slot>& deleted);
 

@@ -68,7 +68,7 @@ Result<void> restore_part(BytesView bytes, CatalogueMachine& catalogue) {
   return {};
 }
 
-/// Whether `store` has exactly the items that have rows. Reading them also checks them for damage.
+/// Whether the log's rows name exactly the items of `store`. A damaged row makes it false too.
 bool agrees_with_rows(const storage::LogReader& log, const CatalogueStore& store) {
   auto lacking = store.gone().size() + store.rejected().size();
   for (const auto slot : store.slots()) {
@@ -207,7 +207,7 @@ storage::Append CatalogueLog::record(const std::vector<CatalogueEvent>& events,
   return append;
 }
 
-/// Staged rows bypass the log's write buffers. They count only once the marker is durable.
+/// Stages a row for every item, past the log's write buffers. A later marker makes the rows valid.
 void CatalogueLog::write_all_rows(const CatalogueStore& store, storage::Append& append) {
   StoreChanges all;
   all.slots = store.slots();

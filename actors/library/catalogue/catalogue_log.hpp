@@ -26,18 +26,18 @@ class CatalogueLog {
     friend bool operator==(const Position&, const Position&) = default;
   };
 
-  /// The log is trimmed after every `trim_after` events.
+  /// Old events are trimmed from the log once `trim_after` more have been recorded.
   explicit CatalogueLog(std::uint64_t trim_after) : trim_after_(trim_after) {}
 
   /// Fills an empty `catalogue`. Errors: those of the log and of the codecs, `format_newer`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, CatalogueMachine& catalogue);
   /// Applies the events after `position` to a `catalogue` that is at that position, and leaves them
-  /// for `take_changes`. Returns false if the log is damaged, lacks that position, or the result
-  /// disagrees with the stored rows.
+  /// for `take_changes`. Returns false if the log is damaged or lacks that position, or if a result
+  /// of at most 20,000 entries disagrees with the stored rows.
   [[nodiscard]] bool catch_up(const storage::LogReader& log, const Position& position,
                               CatalogueMachine& catalogue);
   [[nodiscard]] Position position() const { return position_; }
-  /// Precondition: `events` is not empty, and applying it to `store` made `changes`.
+  /// Builds the append for `events` (at least one), which have already made `changes` in `store`.
   [[nodiscard]] storage::Append record(const std::vector<CatalogueEvent>& events,
                                        const CatalogueStore& store, const StoreChanges& changes);
 

@@ -8,7 +8,7 @@
 namespace hearth::home {
 
 /// ChangeTally counts the net changes of files: one that was added and then changed counts as
-/// added. Beyond 20,000 files every change counts by itself.
+/// added. It remembers 20,000 files, and counts each change of any further file separately.
 class ChangeTally {
  public:
   /// Counts one change. The flags say whether the item was in the library before and after it.

@@ -16,12 +16,12 @@ namespace hearth::home {
 /// its children appear. Playlist files do not count, because they are listed before their folder.
 class FolderCopies {
  public:
-  /// Call it before the existing or deleted item `id` appears in the new folder `new_parent`.
+  /// Counts a child that was copied into the new folder `new_parent`. Call it before `id` moves.
   void note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
                  const CatalogueStore& store);
   /// Call it before removing an item for which no copy was found, for children before their folder.
   void note_deleted(const StoredEntry& entry, WallTime now, bool awaits_copy);
-  /// Forgets deletions that are older than `oldest` or were undone, and copies that fail `is_new`.
+  /// Forgets deletions that predate `oldest` or were undone, and target folders that fail `is_new`.
   void prune(WallTime oldest, const std::function<bool(const ItemId&)>& is_new,
              const CatalogueStore& store);
 
@@ -29,7 +29,7 @@ class FolderCopies {
   /// or `no_slot`.
   [[nodiscard]] Slot copy_of(const ItemId& folder, const ItemTrace& trace,
                              const CatalogueStore& store) const;
-  /// Returns the deleted folders whose copy may have appeared, children first. Call `prune` first.
+  /// Returns the deleted folders noted with `awaits_copy`, children first. Call `prune` first.
   [[nodiscard]] std::vector<GoneItem> awaited(const CatalogueStore& store) const;
 
  private:

@@ -14,7 +14,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A run that nobody requested is shown to clients as a scan while this many files remain to probe.
+/// A run after a change on disk is shown as a scan while at least this many files remain to probe.
 constexpr std::uint64_t visible_backlog = 100;
 
 MissingFolder stalled_folder(const std::string& path, std::uint64_t files) {
@@ -28,7 +28,8 @@ bool is_visible_change(const CatalogueEntry& before, const CatalogueEntry& after
          (before.disk.sidecars != after.disk.sidecars && before.item != after.item);
 }
 
-/// Moves the entries of `former` to `folder` if more than half of its files are in `layout`.
+/// Moves the entries of the media folder `former` to `folder`, and returns true, if more than half
+/// of its files are in `layout`, the sorted hashes of the paths and sizes found in `folder`.
 bool relocate(const std::string& former, const std::string& folder,
               const std::vector<std::uint64_t>& layout, const CatalogueMachine& catalogue,
               const WriteEvent& write) {
@@ -81,7 +82,7 @@ bool widen_to_replaced(const ScanWalked& walked, const CatalogueStore& store, Sc
 
 constexpr auto not_scanned_yet = std::numeric_limits<std::int64_t>::max();
 
-/// When the oldest subfolder of a media folder was added, or zero if it has none.
+/// The earliest added date of a media folder and its subfolders, or zero if none has an entry.
 std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& store) {
   auto first = not_scanned_yet;
   for (Slot slot = 0; slot < store.slot_count(); ++slot) {
@@ -310,7 +311,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
   folder->missing.take(run.scope, walked, step.catalogue);
   moves_.begin(walked, store);
   if (had_absent && !folder->missing.is_empty() && store.find(path, "") == no_slot) {
-    FileProbed root;  // An earlier release made no item of a home's only media folder.
+    FileProbed root;  // Earlier releases stored no entry for a home's only media folder.
     root.file = {path, {}, true};
     root.item.title = display_name(split_path(path).second);
     put(run, std::move(root), step);
@@ -388,7 +389,7 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
                                         scans_elsewhere, store, write);
   const auto copies = later_copies(store, deleted);
   for (const auto slot : deleted) {
-    if (!store.at(slot).is_folder()) {  // A folder stays while it holds unavailable items.
+    if (!store.at(slot).is_folder()) {  // Folders are removed later, unless an item stays in them.
       write(ItemRemoved{store.at(slot).id});
     }
   }

@@ -24,19 +24,18 @@ struct ScanStep {
 
 /// LibraryScan decides when the scanner runs, and turns its findings into catalogue events. It
 /// holds each media folder's one current run in memory, and relies on `ScanStep::write` to apply
-/// events at once. A requested scan is a full run in every media folder. Runs that follow changes
-/// on disk are not counted as scans for clients.
+/// events at once. A requested scan (at start-up, on demand, or for a new list of media folders) is
+/// a full run in each media folder. Runs after changes on disk do not count as such scans.
 class LibraryScan {
  public:
   /// Starts a scan. If one is running, it may have missed recent changes, so another follows it.
   void request(ScanStep& step);
-  /// Handles a report from the scanner, or `SetMediaFolders`.
   void take(const ScanInput& input, ScanStep& step);
   [[nodiscard]] WantedProofs& proofs() { return proofs_; }
   [[nodiscard]] const WantedProofs& proofs() const { return proofs_; }
   void set_salt(std::string salt) { moves_.set_salt(std::move(salt)); }
 
-  /// Whether a requested scan is under way.
+  /// Whether a full scan, such as that at start-up, is under way. Runs after changes do not count.
   [[nodiscard]] bool is_awaited() const { return scans_begun_ > scans_finished_; }
   [[nodiscard]] ScanProgress progress() const;
   [[nodiscard]] ScanShown shown() const;
@@ -49,16 +48,16 @@ class LibraryScan {
     std::uint64_t number = 0;
     ScanScope scope;
     bool is_requested = false;
-    bool is_initial = false;    ///< The library was empty, so nothing that it finds is a copy.
+    bool is_initial = false;    ///< The library was empty at its start, so it finds no copies.
     bool may_relocate = false;  ///< The media folder may be a former one under a new path.
     ScanProgress progress;
-    /// The time of the folder's first scan. Files unchanged since then are dated by their mtime.
+    /// When the media folder was first scanned. A file with an earlier ctime is dated by its mtime.
     std::int64_t first_scan_ms = 0;
   };
   struct Folder {
     std::optional<Run> run;
     ScanScope pending;       ///< The paths that have changed since `run` began.
-    bool is_wanted = false;  ///< The requested scan has not begun here yet.
+    bool is_wanted = false;  ///< The requested full scan has yet to start in this folder.
     bool is_stalled = false;
     std::uint64_t files = 0;  ///< The number of files that the last full run counted.
     MissingPlaces missing;
@@ -92,10 +91,10 @@ class LibraryScan {
   std::uint64_t last_run_ = 0;
   std::uint64_t scans_begun_ = 0;
   std::uint64_t scans_finished_ = 0;
-  bool again_ = false;  ///< Another scan is requested.
+  bool again_ = false;  ///< A full scan was requested during the current one, and follows it.
 };
 
-/// Sorts `shown.problems`, keeps as many as fit in a reply, and counts the rest as left out.
+/// Sorts and deduplicates `shown.problems`, and drops and counts those that do not fit in a reply.
 void fit_into_answer(ScanShown& shown);
 
 }  // namespace hearth::home

@@ -40,7 +40,7 @@ void MissingPlaces::take(const ScanScope& scope, ScanWalked& walked, CatalogueMa
       continue;
     }
     catalogue.set_unavailable(slot, false);
-    // If a drive's files are there without the drive, they were copied to its mount point.
+    // A file that was found makes its drive count as mounted, even if it was only copied there.
     if (auto mount = store.at(slot).is_folder() ? std::nullopt : mount_point_of(store, slot)) {
       mounted.insert(std::move(*mount));
     }

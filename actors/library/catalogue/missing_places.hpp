@@ -8,8 +8,8 @@
 
 namespace hearth::home {
 
-/// MissingPlaces tracks the paths in one media folder that are unmounted or unreadable, and marks
-/// their items as unavailable instead of deleted.
+/// MissingPlaces tracks the paths in one media folder that are unmounted, unreadable or emptied
+/// without a deletion, and marks their items as unavailable instead of deleted.
 class MissingPlaces {
  public:
   /// Updates which paths in `scope` are missing, and leaves only deleted items in `walked.absent`.

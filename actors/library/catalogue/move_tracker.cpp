@@ -11,7 +11,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A copy inherits the id of its original if the original is deleted within this time.
+/// A copy inherits its original's id if the original is deleted this soon after the copy is found.
 constexpr Millis copy_window = std::chrono::hours(1);
 constexpr std::size_t new_items_max = 50'000;
 
@@ -19,13 +19,14 @@ GoneItem traced_item(const CatalogueStore& store, Slot slot) {
   return {store.at(slot).id, store.at(slot).added_at_ms, trace_of(store, slot)};
 }
 
-/// Whether the item has not moved since it was traced. It may have been removed to make room.
+/// Whether no scanned file has taken the item's id: it is listed as it was traced, or not at all.
 bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
   const auto slot = store.find(item.item);
   return slot == no_slot || trace_of(store, slot) == item.trace;
 }
 
-/// Only folder ids are salted. A file's share link checks its content, and queues need the old id.
+/// Returns a free id for a new item. Only folder ids are salted: after a restore from backup, play
+/// queues need a file to get its old id again, and a share link to a file checks its content.
 ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueStore& store) {
   const auto first = item_id_of(file.is_folder ? salt + file.folder : file.folder, file.path);
   for (auto id = first;; id = item_id_of(to_text(id), file.path)) {
@@ -38,7 +39,7 @@ ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueS
   }
 }
 
-/// Whether most of a folder's children are where they were. `changed` is sorted.
+/// Whether more than half of a folder's children are available and not in the sorted `changed`.
 bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed,
                         const CatalogueStore& store) {
   auto children = store.children(store.parent_within(folder));
@@ -50,8 +51,8 @@ bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed
 }
 
 /// Whether `found` is a different folder from `listed`, which has its path. New inodes do not prove
-/// that, as a replaced disk has them too, so most files must be gone. Without stable inodes a key
-/// changes with every edit, so one remaining file, even renamed, makes it the same folder.
+/// that, as a replaced disk has them too, so at least half of the files must be gone. Without
+/// stable inodes, one remaining file, even a renamed one, makes it the same folder.
 bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
                      const std::vector<ItemId>& missed, const std::vector<std::uint64_t>& arrived,
                      const CatalogueStore& store) {
@@ -105,7 +106,7 @@ void replace_copy(const GoneItem& original, Slot copy, const CatalogueStore& sto
 
 }  // namespace
 
-/// The best candidate so far. The first of equally good ones wins.
+/// The known item that best matches a file so far. On a tie the first stays, and `is_tied` is set.
 struct MoveTracker::Match {
   ItemId id;
   Likeness likeness;
@@ -131,7 +132,7 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
   changed.insert(changed.end(), walked.replaced.begin(), walked.replaced.end());
   std::sort(changed.begin(), changed.end());
   for (const auto& id : walked.replaced) {
-    // Without inodes, a folder's key changes with its content, and a backup of it has the old key.
+    // Without inodes a folder's key changes with its content, so a new key alone proves no move.
     if (const auto slot = store.find(id);
         slot != no_slot &&
         (is_inode_key(store.at(slot).disk.key) || !keeps_its_children(id, changed, store))) {
@@ -281,7 +282,7 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
       match_gone(trace, place_suffices, store, best);
     }
   }
-  // An ambiguous folder gets a new id, so that a share never moves to the wrong folder.
+  // A tie that neither inode nor path settles gets a new id, so no share moves to a wrong folder.
   const bool is_guess =
       file.is_folder && best.is_tied && !best.likeness.place && !is_inode_key(file.disk.key);
   const auto id = best.id.is_zero() || is_guess ? unused_id(file, salt_, store) : best.id;
@@ -327,7 +328,7 @@ Slot MoveTracker::find_copy(Slot original, const TraceIndex& copies,
                             const CatalogueStore& store) const {
   const auto& entry = store.at(original);
   const auto trace = trace_of(store, original);
-  const bool has_moved = has_arrived(trace.key);  // Another run is about to claim it.
+  const bool has_moved = has_arrived(trace.key);  // A scan has found the original elsewhere.
   Match best;
   copies.visit_similar(trace, [&](const GoneItem& item, Likeness like) {
     const auto copy = best.would_take(like) ? store.find(item.item) : no_slot;

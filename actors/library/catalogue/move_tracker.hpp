@@ -23,14 +23,14 @@ using WriteEvent = std::function<void(CatalogueEvent)>;
 /// overlap. Its state is not persisted.
 class MoveTracker {
  public:
-  /// `walked.absent` must not include items that are only unavailable because a drive is missing.
+  /// Starts tracking a run. `walked.absent` must not include the items of a missing drive.
   void begin(const ScanWalked& walked, const CatalogueStore& store);
   /// Returns the id for a scanned file, and removes any other item that is listed at its path.
   [[nodiscard]] ItemId identify(std::uint64_t run, const FileProbed& probed,
                                 const CatalogueStore& store, const WriteEvent& write);
   /// Remembers a new item, which may be a copy whose original is about to be deleted.
   void note_new(const ItemId& id, std::uint64_t run, WallTime now);
-  /// Returns the items that `run` missed at their paths, and that were found nowhere else.
+  /// Returns the items that the scan `run` did not find at their paths, and that have not moved.
   [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
   /// Gives the ids of `deleted` items to their recent copies, and returns the items without a copy.
   /// If `scans_elsewhere`, another media folder's run may still find a folder's copy later.
@@ -40,13 +40,13 @@ class MoveTracker {
   void end(std::uint64_t run);
   /// Whether a running scan has found the file with this `DiskState::key` at a new path.
   [[nodiscard]] bool has_arrived(std::uint64_t key) const;
-  /// From now on, the ids of new folders also depend on `salt`. See id_salt.hpp.
+  /// Salts the ids of new folders, so that none reuses an id that a restore from backup has lost.
   void set_salt(std::string salt) { salt_ = std::move(salt); }
-  /// Must be called when items were removed outside of a run.
+  /// Drops the cached index of deleted items. Call it after removing items outside of a scan.
   void refresh_gone() { gone_.reset(); }
 
-  /// Returns the folders that replaced another folder, whose content may still be listed in them.
-  /// Shares of these folders must show nothing until the run ends.
+  /// Returns the folders that took another folder's path in a running scan. The old folder's files
+  /// may still be listed in them, so shares of these folders must show nothing until it ends.
   [[nodiscard]] std::vector<ItemId> unsettled_folders() const;
 
  private:

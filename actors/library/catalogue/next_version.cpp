@@ -8,7 +8,6 @@ namespace hearth::home {
 
 namespace {
 
-/// Whether two entries describe the same bytes, as far as a scan can tell.
 bool has_same_bytes(const CatalogueEntry& before, const CatalogueEntry& after) {
   if (before.item.size != after.item.size || before.mtime_ns != after.mtime_ns) {
     return false;

@@ -6,7 +6,7 @@
 
 namespace hearth::home {
 
-/// Returns the version of a scanned file, which is unchanged while its bytes seem to be the same.
+/// Returns the ETag-like version of a scanned file: that of `before` if its bytes seem the same.
 [[nodiscard]] ItemVersion next_version(const std::optional<CatalogueEntry>& before,
                                        const CatalogueEntry& after, bool was_written);
 

@@ -29,7 +29,7 @@ struct FileSeen {
   bool was_written = false;  ///< It was written in place, perhaps outside the fingerprinted bytes.
 };
 
-/// A file that is new or changed, with what the prober read from it.
+/// A file or folder that is new, changed or moved, with the metadata that the scanner has for it.
 struct FileProbed {
   FileSeen file;
   Item item;  ///< The probed metadata and extensions. Its ids, version and times are not set.
@@ -60,7 +60,7 @@ struct CoverSeen {
   std::string art_extension;  ///< As in `Item`.
 };
 
-/// Something may have changed in `scope`. The machine answers with a `StartScan`.
+/// Files in `scope` may have changed. The library scans them once that folder's current run ends.
 struct FolderChanged {
   ScanScope scope;
 };
@@ -71,8 +71,8 @@ struct FolderStalled {
   bool is_stalled = false;
 };
 
-/// A run has listed its folders and opened no file yet. It comes before the run's batches, so that
-/// the machine can tell a moved file from a new one.
+/// A scan run has listed its folders and probed no file yet. This report comes before the run's
+/// batches, so that the library can tell a moved file from a new one.
 struct ScanWalked {
   std::uint64_t run = 0;
   std::vector<ItemId> absent;    ///< The known items that were not found.
@@ -80,11 +80,11 @@ struct ScanWalked {
   std::vector<std::uint64_t> arrived;  ///< The disk keys that are new at their path, sorted.
   /// If the run had no known files, `stable_hash(path, size)` of every file, sorted.
   std::vector<std::uint64_t> layout;
-  std::vector<std::string> mounts;  ///< These three lists hold paths relative to the media folder.
+  std::vector<std::string> mounts;  ///< The mount points, relative to the media folder.
   std::vector<std::string> unreadable;
-  std::vector<std::string> ignored;  ///< The folders that the owner has excluded.
-  bool is_emptied = false;  ///< The media folder has no media, and no deletion explains that.
-  /// The `replaced` files in replaced folders whose content differs from the old file's.
+  std::vector<std::string> ignored;  ///< The folders that an exclusion or skip rule hides.
+  bool is_emptied = false;  ///< The media folder seems empty, and no deletion explains that.
+  /// The files with other content in a replaced folder, and those recognised at a new path unread.
   std::vector<ItemId> rewritten = {};
   bool leads_outside = false;  ///< The media folder links to a forbidden place, and was not read.
 };
@@ -99,9 +99,9 @@ struct ScanBatch {
   ScanProgress progress;
 };
 
-/// Ends a run that covered its scope. `seen` holds `item_id_of` the path of everything found, even
-/// unchanged and broken files. Other items count as deleted, unless they are unavailable or in an
-/// unreadable folder. The problems and counts are those of the whole media folder.
+/// Ends a scan run that covered its `ScanScope`. `seen` holds `item_id_of` the path of everything
+/// found, even unchanged and broken files. Other items there count as deleted, unless they are
+/// unavailable or in an unreadable folder. `problems` and `skipped` cover the whole media folder.
 struct ScanFinished {
   std::uint64_t run = 0;
   ScanProgress progress;     ///< Its state is idle, and it counts all files of the run.
@@ -143,7 +143,7 @@ struct KnownFile {
   bool rejected = false;      ///< The file is broken, or hidden if `disk.sidecars` is not zero.
   bool is_video = false;
   std::uint64_t fingerprint = 0;
-  bool has_proof = false;    ///< It has a `CatalogueEntry::proof`, which a change must renew.
+  bool has_proof = false;    ///< It has a content hash, to be recomputed if the file changes.
   bool wants_proof = false;  ///< Read the file even if unchanged, to compute its content hash.
 };
 
@@ -153,7 +153,7 @@ struct StartScan {
   /// The known files, keyed and sorted by `item_id_of(folder, path)`.
   std::vector<std::pair<ItemId, KnownFile>> known;
   ScanScope scope = {};
-  bool is_requested = true;  ///< A user is waiting, so do not wait for files to stop changing.
+  bool is_requested = true;  ///< Part of a full scan, which does not skip files being written.
 };
 
 /// The findings of this run so far are durable: send the next batch.

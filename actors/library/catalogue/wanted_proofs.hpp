@@ -11,14 +11,14 @@
 
 namespace hearth::home {
 
-/// WantedProofs lists the files whose content hash (`CatalogueEntry::proof`) a link or an album
-/// needs. Hashing a whole photo is too slow for every scan, so the scanner rereads only these.
+/// WantedProofs lists the files whose content hash (`CatalogueEntry::proof`) a share link or a
+/// user's albums and favourites need. Hashing is slow, so unchanged files are reread only if here.
 class WantedProofs {
  public:
-  /// Requests one scan of each file. If that cannot read it, any later run that covers it retries.
+  /// Requests a scan of each file not yet listed. If it fails, later scans of that path retry.
   void add(const std::vector<Slot>& files, const CatalogueStore& store);
   [[nodiscard]] bool is_due() const { return !due_.empty(); }
-  /// The scopes to scan for the files that were added since the last call, by media folder.
+  /// The paths to scan, by media folder, for the files that `add` has listed since the last call.
   [[nodiscard]] std::map<std::string, ScanScope> take_due() { return std::exchange(due_, {}); }
   /// Sets `KnownFile::wants_proof` for a run, and forgets the files that already have a proof.
   void flag(std::vector<std::pair<ItemId, KnownFile>>& known);
