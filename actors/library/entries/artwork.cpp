@@ -36,13 +36,13 @@ bool is_undated_image(const StoredEntry& entry) {
   return entry.kind == ItemKind::image && !entry.has_taken_at;
 }
 
-/// Such a folder may hold the family's own scans, so its name alone does not prove artwork.
+/// A folder such as "Scans" may hold the family's own scans, so this alone does not prove artwork.
 bool is_in_scans_folder(const CatalogueStore& store, const StoredEntry& entry) {
   return is_among_words(folder_name_of(store, entry),
                         {"art", "artwork", "booklet", "cover", "covers", "scan", "scans"});
 }
 
-/// The folder whose files decide whether `entry` is artwork. For a scans folder it is the parent.
+/// The folder whose files decide if `entry` is artwork: its own, or the one above a "Scans" folder.
 ItemId deciding_folder(const CatalogueStore& store, const StoredEntry& entry) {
   const auto own = is_undated_image(entry) && is_in_scans_folder(store, entry)
                        ? store.find(entry.parent)
@@ -151,7 +151,8 @@ Slot ArtworkJudge::subject_of(const StoredEntry& entry) {
 
 std::vector<Slot> AmbiguousImages::update(const CatalogueStore& store,
                                           const std::vector<Slot>& changed) {
-  // An image with an ordinary name is rarely artwork, so it is tracked only if a film shares it.
+  // Short clips, and undated images with a doubtful name or in a scans folder, are always tracked.
+  // An image with an ordinary name is added below, once a film or photo of the same name changes.
   const auto is_ambiguous = [&store](const StoredEntry& entry) {
     if (!is_undated_image(entry)) {
       return may_be_motion(entry);

@@ -15,23 +15,23 @@ namespace hearth::home {
 /// How strongly an image's file name suggests artwork rather than a photo, weakest first.
 enum class ArtworkName : std::uint8_t {
   none,
-  ends_like_it,   ///< "Sea front": artwork only beside music or a film named "Sea".
-  needs_subject,  ///< "back" or "Up-poster": artwork only beside music or a film.
+  ends_like_it,   ///< "Sea front": artwork beside music, or beside a video named "Sea".
+  needs_subject,  ///< "back" or "Up-poster": artwork beside any music or film.
   unless_dated,   ///< "poster" or "fanart2": artwork unless it has a capture date.
   certain,        ///< "cover" or "folder": always artwork.
 };
 
 [[nodiscard]] ArtworkName artwork_name(std::string_view file_name);
 
-/// ArtworkJudge decides which files appear in their folder but in no view: artwork, the videos of
-/// Live Photos, and all but one of the files of a photo (RAW, JPEG, edits). It caches each folder
-/// that it reads, so it must not outlive a change of the store.
+/// ArtworkJudge decides which files are listed in their folder but not in views such as Photos:
+/// artwork, the videos of Live Photos, and all but one of the files of a photo (RAW, JPEG, edits).
+/// It caches each folder that it reads, so it must not outlive a change of the store.
 class ArtworkJudge {
  public:
   explicit ArtworkJudge(const CatalogueStore& store) : store_(store), shots_(store) {}
 
   [[nodiscard]] bool hides(const StoredEntry& entry);
-  /// The entry that causes `entry` to be hidden, such as the film of a poster, or `no_slot`.
+  /// The other entry that hides `entry`, such as a poster's film. `no_slot` if no other entry does.
   [[nodiscard]] Slot subject_of(const StoredEntry& entry);
   [[nodiscard]] PhotoShots& shots() { return shots_; }
 

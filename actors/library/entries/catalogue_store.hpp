@@ -90,7 +90,7 @@ struct StoredFields {
   std::uint16_t channels = 0;
   std::uint16_t bit_depth = 0;
   std::uint16_t own_tags_bytes = 0;
-  bool has_id_of_place = false;  ///< `id` equals `item_id_of(folder, path)`, until a move.
+  bool has_id_of_place = false;  ///< Whether `id` equals `item_id_of(folder, path)`.
   std::uint8_t rating = 0;
   bool is_audiobook = false;
   bool has_lyrics = false;
@@ -127,11 +127,11 @@ struct StoredEntry : StoredFields {
   [[nodiscard]] std::string_view keywords() const {
     return {own_texts.get() + name_bytes + title_bytes, keywords_bytes};
   }
-  /// The tags of `TagLevel::track`, in the format of `PackedTags`.
+  /// The tags whose values differ from track to track, in the format of `PackedTags`.
   [[nodiscard]] std::string_view own_tags() const {
     return {own_texts.get() + name_bytes + title_bytes + keywords_bytes, own_tags_bytes};
   }
-  /// Whether it is an audio file with cue tracks. It can be played, but lists show its tracks.
+  /// Whether it is one audio file that a cue sheet divides. It is playable, but lists show tracks.
   [[nodiscard]] bool is_disc_image() const {
     return lists && lists->cue && !lists->cue->tracks.empty();
   }
@@ -242,7 +242,7 @@ class CatalogueStore {
   [[nodiscard]] const std::map<ItemId, GoneItem>& gone() const { return gone_; }
   [[nodiscard]] const std::map<ItemId, FileRejected>& rejected() const { return rejected_; }
 
-  /// Marks an entry whose drive is missing. The mark is not stored, and ends when the entry moves.
+  /// Flags an entry whose file cannot be reached. The flag is not logged, and a move clears it.
   void set_unavailable(Slot slot, bool is_unavailable) {
     if (std::exchange(entries_[slot].is_unavailable, is_unavailable) != is_unavailable) {
       changes_.availability.push_back(slot);

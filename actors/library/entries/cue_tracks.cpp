@@ -26,7 +26,7 @@ std::uint64_t cue_start_ms(const CueTrack& track) {
   return std::uint64_t{track.first_frame} * 1000 / cue_frames_per_s;
 }
 
-/// The image's length in samples. `duration_ms` is rounded, so whole CD frames are preferred.
+/// A disc image's length in samples. `duration_ms` is rounded, so whole CD frames are preferred.
 std::uint64_t image_samples(std::uint64_t duration_ms, std::uint64_t rate_hz) {
   const auto frames = (duration_ms * cue_frames_per_s + 500) / 1000;
   const auto exact_ms = frames * 1000 / cue_frames_per_s;
@@ -49,7 +49,7 @@ CueCut cut_in_image(const CatalogueEntry& image, std::size_t index, std::uint64_
           seeks_exactly(sound) && sound.sample_rate_hz == rate_hz};
 }
 
-/// A track inherits the image's tags, except per-song ones. The image's gain becomes album gain.
+/// A cue track inherits most tags of its disc image, whose track gain becomes the album gain.
 TextTags cue_track_tags(const TextTags& of_image, const CueTrack& track) {
   auto tags = track.tags;
   for (const auto& [name, value] : of_image) {
@@ -79,8 +79,8 @@ std::string cue_track_file_name(const CueTrack& track) {
   return name + ".flac";
 }
 
-/// Each side of a record counts as a disc, whether the second record has the sides C and D or
-/// A and B again. Images that were ripped one by one are often all tagged as disc 1.
+/// A disc image's disc number. Each side of a record is a disc, whether the second record has sides
+/// C and D or A and B. The name overrides a tag of 1, which separate rips often all have.
 std::uint32_t disc_of_image(std::string_view file_name, std::uint32_t tagged) {
   const auto [rest, side] = split_side(name_stem(file_name));
   const auto disc = tagged > 1 ? tagged : std::max(tagged, split_disc(rest).disc);
@@ -188,7 +188,7 @@ bool is_corrected_cue_track(const CatalogueStore& known, Slot before, const Cata
                             Slot slot) {
   const auto& former = known.at(before);
   const auto& track = store.at(slot);
-  // Correcting an embedded sheet changes the image's mtime, so an equal album tag counts too.
+  // Editing an embedded cue sheet changes the file's mtime, so an equal album tag counts too.
   const bool is_same_image =
       former.mtime_ns == track.mtime_ns ||
       (track.album != TextId::empty && known.text(former.album) == store.text(track.album));

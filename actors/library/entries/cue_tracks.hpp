@@ -8,11 +8,12 @@
 
 namespace hearth::home {
 
-/// Gives `image` the tracks of `sheet` that start within it, if there are several. An audiobook
-/// gets them as chapters. A sheet that is much too long describes another file, and is ignored.
+/// Gives the disc image the tracks of `sheet` that start within it, if there are several. An
+/// audiobook gets them as chapters, if it has none. A sheet is ignored if two or more of its tracks
+/// start beyond the end, because it then describes another file.
 void take_cue_tracks(const CueSheet& sheet, CatalogueEntry& image);
 
-/// The slots of an entry's tracks, in order. Only a disc image has any.
+/// The slots of the cue tracks of the disc image `image`, in order. Other entries have none.
 [[nodiscard]] std::vector<Slot> cue_tracks_of(const CatalogueStore& store, Slot image);
 
 /// The first track if `slot` is a disc image, and otherwise `slot` itself.
@@ -21,8 +22,8 @@ void take_cue_tracks(const CueSheet& sheet, CatalogueEntry& image);
 /// The disc image if `slot` is a cue track, and otherwise `slot` itself.
 [[nodiscard]] Slot image_of(const CatalogueStore& store, Slot slot);
 
-/// Whether the cue track at `slot` of `store` is the track at `before` of `known`, with a title or
-/// start corrected in the sheet. False if the sheet gave that track another number.
+/// Whether the cue track `slot` of `store` is still the track `before` of the older state `known`,
+/// even if its title or start was corrected. False if another track now has the old title or start.
 [[nodiscard]] bool is_corrected_cue_track(const CatalogueStore& known, Slot before,
                                           const CatalogueStore& store, Slot slot);
 

@@ -20,7 +20,7 @@ constexpr std::uint64_t motion_ms_max = 6000;
 /// The iCloud downloader adds this to the name of a Live Photo's video.
 constexpr std::string_view motion_suffix = "_HEVC";
 
-/// The first file named `start` and one of `endings` that `accepts` takes, or `no_slot`.
+/// The first file at the path `start` plus one of `endings` that `accepts` takes, or `no_slot`.
 template <class Accepts>
 Slot find_with_ending(const CatalogueStore& store, const StoredEntry& neighbour, std::string start,
                       std::initializer_list<std::string_view> endings, const Accepts& accepts) {
@@ -174,7 +174,7 @@ std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& f
       file.lists->film->series.title == TextId::empty) {
     return directory;
   }
-  // If an online lookup named a series that has no folder, its path is that of the episode.
+  // A series that only an online lookup named has the episode's path, so this yields `directory`.
   return directory.substr(0, store.text(file.lists->film->series.path).size());
 }
 
@@ -219,7 +219,7 @@ std::string episode_key(const StoredEntry& episode) {
   constexpr std::size_t name_key_bytes_max = 320;
   const auto& facts = film_facts(episode);
   auto key = ListKey().ordinal(facts.season).number(episode_rank(facts)).then("");
-  // An episode of a day has that day at the start of its title, however its name spells it.
+  // A daily show's episode sorts by title, which starts with its date in a uniform format.
   const auto name = facts.episode == 0 && facts.keys.film != 0 ? episode.title() : episode.name();
   key.append(natural_key(name, name_key_bytes_max)).push_back('\0');
   return key + ListKey().then(episode.id);

@@ -15,7 +15,7 @@ namespace hearth::home {
 /// Whether it is a film, an episode or an extra, as opposed to a home video.
 [[nodiscard]] bool is_production(const StoredEntry& entry);
 
-/// Whether it is a clip that is short enough for a Live Photo.
+/// Whether it is a home video of at most six seconds, and so may belong to a Live Photo.
 [[nodiscard]] bool may_be_motion(const StoredEntry& entry);
 /// The photo that makes a Live Photo with `video`, or `no_slot`.
 [[nodiscard]] Slot still_of(const CatalogueStore& store, const StoredEntry& video);
@@ -24,16 +24,16 @@ namespace hearth::home {
 
 [[nodiscard]] std::vector<Slot> images_named_like(const CatalogueStore& store,
                                                   const StoredEntry& video);
-/// The image in `directory` that is named by the earliest of `stems`, in lower case or capitalised,
-/// or `no_slot`. `neighbour` is any entry of the same media folder.
+/// The picture in `directory` whose name without extension is the earliest of `stems`, as given or
+/// capitalised, or `no_slot`. `neighbour` is any entry of the same media folder.
 [[nodiscard]] Slot find_image(const CatalogueStore& store, const StoredEntry& neighbour,
                               std::string_view directory, const std::vector<std::string>& stems);
 
-/// An episode's series as seen from one `LibraryScope`. It is valid until the store changes.
+/// An episode's series as a caller with a given `LibraryScope` sees it. Valid until a store change.
 struct SeenSeries {
   std::string_view title;
   std::uint32_t year = 0;
-  const StoredSeries* folder = nullptr;  ///< Null if there is none, or it is outside of the scope.
+  const StoredSeries* folder = nullptr;  ///< The series' folder. Null if absent or not visible.
   WorkIds ids = {};                      ///< The database ids in the name of the series' folder.
 
   [[nodiscard]] ItemId id() const;
@@ -45,16 +45,16 @@ struct SeenSeries {
 
 /// Any episode whose series has this folder, or `no_slot`.
 [[nodiscard]] Slot episode_in(const CatalogueStore& store, const LibraryPlace& series);
-/// The path of the folder of an episode's series, and otherwise that of the file's own folder.
+/// The series' folder for an episode that has one, or else the file's own, within its media folder.
 [[nodiscard]] std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& file);
 
 /// If a new Hearth release or an online lookup puts an episode into another series or season,
-/// `after` keeps the old ids, which favourites and links may name. Moving it elsewhere drops them.
+/// `after` keeps the old ids, for favourites and share links. A move to another series drops them.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after);
 
 /// The episode's number for sorting. An unnumbered episode gets `UINT32_MAX`, and so comes last.
 [[nodiscard]] std::uint32_t episode_rank(const FilmFacts& facts);
-/// Whether `one` is listed before `other`. Specials come last, and so do unnumbered episodes.
+/// Orders by season, with specials last, and then by number, with unnumbered episodes last.
 [[nodiscard]] bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other);
 /// A unique sort key that gives the order of `is_earlier_episode`.
 [[nodiscard]] std::string episode_key(const StoredEntry& episode);

@@ -20,7 +20,7 @@ namespace hearth::home {
 /// For a file without a fingerprint, the trace's `content` is `stable_hash(size, mtime_ns)`.
 [[nodiscard]] ItemTrace trace_of(const CatalogueStore& store, Slot slot);
 
-/// What two traces have in common, strongest evidence first. A file and a folder share nothing.
+/// What two items have in common, strongest evidence first. A file and a folder share nothing.
 struct Likeness {
   bool key = false;
   bool content = false;
@@ -39,8 +39,8 @@ class TraceIndex {
 
   explicit TraceIndex(std::vector<GoneItem> items);
 
-  /// Visits the items with the same key, place or content, some of them twice. Of very many
-  /// duplicates it visits a bounded number, including those with the same name.
+  /// Visits the items with the same disk key, path or content, some more than once. Of very many
+  /// duplicates it visits a bounded number, and looks up those with the same name separately.
   void visit_similar(const ItemTrace& trace, const Visit& visit) const;
   [[nodiscard]] const std::vector<GoneItem>& items() const { return items_; }
 

@@ -22,7 +22,7 @@ enum class KeptPicture : std::uint8_t { cover, backdrop, series_poster, season_p
 
 [[nodiscard]] bool has_kept_pictures(const Item& stored);
 
-/// Removes the "kept:" tags before `video` is shown. Without its own cover it gets the kept one.
+/// Removes the internal "kept:" tags. A video without its own cover gets the downloaded one.
 void hide_kept_pictures(Item& video, bool has_own_cover);
 
 struct FoundPicture {
@@ -31,7 +31,7 @@ struct FoundPicture {
   std::string path;  ///< Relative to the folder in which the home stores these pictures.
 };
 
-/// Nothing unless `id` is a `kept_picture_id` of a video in `scope`.
+/// Finds the picture for a current or former `kept_picture_id`, if `scope` includes its video.
 [[nodiscard]] std::optional<FoundPicture> find_kept_picture(const CatalogueStore& store,
                                                             const LibraryScope& scope,
                                                             const ItemId& id);

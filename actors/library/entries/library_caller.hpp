@@ -13,7 +13,7 @@ namespace hearth::home {
 /// any other account.
 using FamilyNames = std::function<std::optional<std::string>(const AccountId&)>;
 
-/// Returns what a person of the family may see.
+/// Returns the folders that a family member may see, and none for any other account.
 using FamilyScopes = std::function<LibraryScope(const AccountId&)>;
 
 /// The account that sends a request to the library, what it may see, and the current time.
@@ -21,10 +21,10 @@ struct LibraryCaller {
   LibraryScope scope;
   AccountId account = {};  ///< Zero: the home's owner.
   WallTime now = {};
-  FamilyNames family = {};  ///< Empty: the caller is a guest.
+  FamilyNames family = {};  ///< Empty if the caller is not of the household, such as a guest.
   bool knows_cards = true;  ///< False for an older gateway, which lists each file of a film.
   FamilyScopes family_scopes = {};
-  ItemId tv = {};  ///< The grant of the TV that sends the request, or zero.
+  ItemId tv = {};  ///< The grant id of the household TV that sends the request, or zero.
 };
 
 }  // namespace hearth::home

@@ -14,14 +14,14 @@ namespace hearth::home {
 /// bytes are a prefix of another value's.
 class ListKey {
  public:
-  /// Adds a text that sorts by ICU's root collation, ignoring case, and with numbers by value. Only
-  /// about the first 250 letters count.
+  /// Adds a text that sorts by ICU's root collation, ignoring case, and with numbers by value. At
+  /// most its first 256 bytes count.
   ListKey& text(std::string_view value);
   /// Adds a file name, which sorts as with `text`. The extension only breaks ties.
   ListKey& file_name(std::string_view name);
   ListKey& number(std::uint64_t value);
   ListKey& time(std::int64_t value);
-  /// Ascending, but zero, which means unknown, comes last.
+  /// Adds a number that sorts ascending, except that zero, which means unknown, comes last.
   ListKey& ordinal(std::uint32_t value) { return number(value - 1U); }
   ListKey& field(const Item& item, const SortKey& sort);
   /// Reverses the order of all values so far.

@@ -8,9 +8,9 @@ namespace hearth::home {
 
 /// The id of the video inside `photo`, or zero if there is none.
 [[nodiscard]] ItemId embedded_motion_id(const StoredEntry& photo);
-/// The motion photo whose video has this id. Any other id is returned as it is.
+/// If `id` is that of a motion photo's embedded video, returns the photo's id, and otherwise `id`.
 [[nodiscard]] ItemId file_holding(const CatalogueStore& store, const ItemId& id);
-/// Precondition: `photo` has a video inside.
+/// Describes the video embedded in `photo`, which must have one, as an item of its own.
 [[nodiscard]] Item motion_item(const Item& photo);
 
 }  // namespace hearth::home

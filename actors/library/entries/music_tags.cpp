@@ -21,7 +21,7 @@ std::string_view value_in(const TextTags& tags, std::string_view name) {
   return found == tags.end() ? std::string_view() : found->second;
 }
 
-/// ID3v2.3 joins several names with "/", which is also part of short names such as "AC/DC".
+/// Splits a tag into names. ID3v2.3 joins them with "/", but short parts as in "AC/DC" stay joined.
 NameViews people_in(std::string_view tag) {
   auto names = split_tag(tag, {";", " / "});
   if (names.size() == 1 && names.front().find('/') == std::string_view::npos) {
@@ -41,7 +41,7 @@ NameViews people_in(std::string_view tag) {
   return people;
 }
 
-/// A sort tag joins its names with the phrases of the credit, as in "Hart, Beth & Bonamassa, Joe".
+/// Splits a sort tag such as "Hart, Beth & Bonamassa, Joe", at "&" too if `count` needs more names.
 NameViews sort_names_in(std::string_view tag, std::size_t count) {
   auto names = artists_in(tag);
   if (names.size() < count) {
@@ -69,8 +69,8 @@ void add_credited(ArtistRole role, const NameViews& names, std::string_view sort
   }
 }
 
-/// Gives each artist listed in `namesakes` that id. Other credits of the same name get it too,
-/// because roles such as composer have no MusicBrainz id.
+/// Gives a credit its `namesake_id` if that id is in `namesakes`. Credits of the same name without
+/// a MusicBrainz id get it too, because roles such as composer never have one.
 void name_namesakes(const std::vector<ItemId>& namesakes, std::vector<ArtistCredit>& credits) {
   for (const auto& credit : credits) {
     const auto id = namesake_id(credit.name, artist_identity(credit.musicbrainz_id));
@@ -171,7 +171,8 @@ std::vector<ArtistCredit> credits_of(const Item& item) {
   auto credits = credits_in(
       role_tags(is_track ? artist : std::string_view(), album_artist, item.details.album_artist,
                 [&item](std::string_view name) { return value_in(item.details.tags, name); }));
-  // An older home sends no `album_artist` and lists only main roles. A shared link opens no artist.
+  // Credits get ids only for artists that the caller can open: none through a share link, and only
+  // artists and album artists at an older home, which sends no `context.album_artist`.
   const auto last_role =
       context.album_artist.empty() ? ArtistRole::album_artist : ArtistRole::narrator;
   constexpr std::ptrdiff_t compared_max = 16;  // Beyond this, hashing the name is cheaper.

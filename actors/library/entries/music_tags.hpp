@@ -66,7 +66,7 @@ struct ArtistCredit {
 
 /// A hash of an artist's MusicBrainz id. Zero: there is none.
 [[nodiscard]] std::uint32_t artist_identity(std::string_view musicbrainz_id);
-/// The id of an artist who shares `name` with an earlier one. It is stored, so it must not change.
+/// The id of an artist whose `name` an earlier artist has too. Ids are stored, so never change it.
 [[nodiscard]] ItemId namesake_id(std::string_view name, std::uint32_t identity);
 
 /// The credits of a track or an album, by role. An album has only album artists.
@@ -81,21 +81,22 @@ struct RoleTags {
   std::string_view musicbrainz_ids = {};
   friend auto operator<=>(const RoleTags&, const RoleTags&) = default;
 };
-/// `album_artist` is the artist of the album that lists the track, and `tagged` is the track's tag.
+/// Collects a track's tags by role. `album_artist` is its album's artist, `tagged` is the track's
+/// own album artist tag, and `tag` looks up any other tag by name.
 [[nodiscard]] std::vector<RoleTags> role_tags(
     std::string_view artist, std::string_view album_artist, std::string_view tagged,
     const std::function<std::string_view(std::string_view)>& tag);
 /// Splits the tags into one credit for each artist and role. The ids stay zero.
 [[nodiscard]] std::vector<ArtistCredit> credits_in(const std::vector<RoleTags>& roles);
 
-/// The artists of `credit`. `list` is the tag "artists" or "albumartists", which names them one by
-/// one. The result points into the arguments.
+/// Splits the artist tag `credit` into names, or `list` if it is not empty. `list` is the tag
+/// "artists" or "albumartists", which names them one by one. The result points into the arguments.
 [[nodiscard]] std::vector<std::string_view> performers_in(std::string_view credit,
                                                           std::string_view list);
 
 [[nodiscard]] std::string_view without_article(std::string_view name);
-/// The sort tag of an artist, album or track. Without one, the title of an artist, an album or a
-/// folder loses its article. The result refers to `item`.
+/// The item's sort tag, or else its title. The title of an artist, album, film, series or folder
+/// loses its leading article. The result points into `item`.
 [[nodiscard]] std::string_view sort_name_of(const Item& item);
 
 /// The values of a tag that may have several, such as "mood", "isrc" or "releasetype".
@@ -108,8 +109,8 @@ struct TagDate {
   std::uint32_t month = 0;
   std::uint32_t day = 0;
 };
-/// Reads "date", "originaldate" or "releasedate". A "date" that is only a year is no tag, and is
-/// taken from `ItemDetails::year`.
+/// Parses the tag "date", "originaldate" or "releasedate". A "date" that is only a year is not
+/// stored as a tag, so it is taken from `ItemDetails::year`.
 [[nodiscard]] TagDate tagged_date(const ItemDetails& details, std::string_view tag);
 
 /// The gains adjust to ReplayGain's reference level of -18 LUFS. A peak of 1 is full scale.

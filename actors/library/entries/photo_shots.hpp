@@ -16,7 +16,7 @@ class PhotoShots {
  public:
   explicit PhotoShots(const CatalogueStore& store) : store_(store) {}
 
-  /// The other files of the shot of `photo`, the best to show first.
+  /// The other files of the same photo (RAW, JPEG, HEIF or edits), with the best to show first.
   [[nodiscard]] std::vector<Slot> others(const StoredEntry& photo);
   /// The file that is shown in place of `photo`, or `no_slot` if it is shown itself.
   [[nodiscard]] Slot shown_for(const StoredEntry& photo);

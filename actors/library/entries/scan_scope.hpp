@@ -9,8 +9,7 @@ namespace hearth::home {
 
 using PathSet = std::set<std::string, std::less<>>;
 
-/// The innermost of `paths` that is `path` or a folder above it, or null. The empty path is above
-/// all others.
+/// The innermost of `paths` that is `path` or a folder above it, or null. "" encloses every path.
 [[nodiscard]] const std::string* find_enclosing(const PathSet& paths, std::string_view path);
 
 [[nodiscard]] std::string join_path(std::string_view folder, std::string_view path);

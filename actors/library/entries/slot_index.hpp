@@ -8,7 +8,7 @@
 
 namespace hearth::home {
 
-/// Takes a slot from `unused`, or else adds one to `table`.
+/// Returns a free slot: the last of `unused`, or else that of a new element at the end of `table`.
 template <class Table>
 [[nodiscard]] Slot take_slot(Table& table, std::vector<Slot>& unused) {
   if (unused.empty()) {

@@ -61,7 +61,6 @@ class SlotSets {
   }
 
   [[nodiscard]] Slot set_of(Slot slot) const { return places_.get(slot).set; }
-  /// In no particular order.
   [[nodiscard]] const std::vector<Slot>& members(Slot set) const {
     return set < sets_.size() ? sets_[set] : none_;
   }

@@ -9,7 +9,7 @@
 
 namespace hearth::home {
 
-/// The file that a stream reads, and the size, mtime and inode that it must still have.
+/// The file that a stream reads, with its state at the last scan, by which a change is detected.
 struct StreamSource {
   std::string folder;
   std::string path;
@@ -17,13 +17,13 @@ struct StreamSource {
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
   bool embedded_art = false;   ///< The stream is the cover embedded in the file.
-  bool art_file = false;       ///< `path` is a folder cover: size, mtime and inode are not checked.
-  bool subtitle_file = false;  ///< `path` is a subtitle: size, mtime and inode are not checked.
+  bool art_file = false;       ///< `path` is a cover file, and is not checked for changes.
+  bool subtitle_file = false;  ///< `path` is a subtitle or lyrics file, not checked for changes.
   Item item = {};              ///< The item that was asked for.
   DiskState disk = {};
   std::uint64_t fingerprint = 0;
   CueCut cut = {};  ///< Set if `item` is a track of the disc image at `path`.
-  /// The other files of the same film: its external audio tracks, then its later parts.
+  /// The film's other files that this stream needs: external audio tracks, then later parts.
   std::vector<StreamSource> more = {};
 };
 

@@ -22,7 +22,7 @@ std::string_view trim_end(std::string_view text, std::string_view unwanted) {
   return text.substr(0, text.find_last_not_of(unwanted) + 1);
 }
 
-/// The number from 1 to 99 at the start of `text`, or zero.
+/// The number from 1 to 99 that starts `text` after any separators. Zero if a letter follows it.
 std::uint32_t leading_disc_number(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(" ._-#"), text.size()));
   std::uint32_t number = 0;
@@ -45,7 +45,7 @@ std::uint32_t disc_in_name(const StoredEntry& track) {
   return number != 0 && number == track.track ? disc : 0;
 }
 
-/// Where the first separator from `at` on begins and ends. Each begins with a space or punctuation.
+/// The start and end of the first separator from `at` on, or twice the tag's length without one.
 std::pair<std::size_t, std::size_t> next_separator(
     std::string_view tag, std::size_t at, std::initializer_list<std::string_view> separators) {
   const auto is_same = [](char own, char other) { return ascii_lower(own) == other; };
@@ -115,7 +115,7 @@ DiscName split_side(std::string_view name) {
 }
 
 DiscName split_disc(std::string_view name) {
-  // A side counts only as the whole name: after other words it may be a title. "Faced" is no side.
+  // "Side B" counts only as the whole name, as it may end a title. "Faced" must not be side D.
   if (name.size() <= 8 && name.find_first_of(" ._-") != std::string_view::npos) {
     if (const auto side = split_side(name); side.disc != 0 && side.rest.empty()) {
       return side;

@@ -35,7 +35,7 @@ class TextPool {
  public:
   TextPool();
 
-  /// Adds a reference to `text`. `guess` is any id from this pool. A right one saves the lookup.
+  /// Adds a reference to `text` and returns its id. If `guess` is that id, the lookup is saved.
   [[nodiscard]] TextId hold(std::string_view text, TextId guess = TextId::empty);
   void release(TextId id);
 

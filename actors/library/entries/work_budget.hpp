@@ -6,9 +6,9 @@
 
 namespace hearth::home {
 
-/// WorkBudget limits what the library does in one step of its machine. It counts units and reads no
-/// clock, so the same inputs always take the same steps. A unit is about a microsecond of an
-/// optimised build.
+/// WorkBudget limits the work that the library does in one step of its state machine. It counts
+/// units and reads no clock, so the same inputs always take the same steps. A unit is about a
+/// microsecond of an optimised build.
 class WorkBudget {
  public:
   static constexpr std::size_t step_units = 5000;
@@ -18,8 +18,7 @@ class WorkBudget {
 
   [[nodiscard]] bool has_room() const { return units_ != 0; }
   void spend(std::size_t units) { units_ -= std::min(units, units_); }
-  /// Charges for as many of `count` items as fit, and returns their number. While any budget is
-  /// left, it takes at least one.
+  /// Charges for as many of `count` items as fit, at least one if `has_room`, and returns how many.
   [[nodiscard]] std::size_t take(std::size_t count, std::size_t units_each) {
     const auto taken =
         std::min(count, has_room() ? std::max<std::size_t>(units_ / units_each, 1) : 0);
