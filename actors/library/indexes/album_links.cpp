@@ -36,7 +36,7 @@ void take_credit(const ArtistCredit& credit, Slot track, AlbumLink& link) {
 }  // namespace
 
 void AlbumLinks::read(const std::vector<Slot>& tracks, const LinkTo& link) const {
-  // Tracks with the same tags are read once, and in an order that does not depend on their slots.
+  // Of tracks with equal tags only one is read, in an order that does not depend on their slots.
   using Texts = std::tuple<std::string_view, std::string_view, std::string_view,
                            std::vector<std::string_view>>;
   std::map<Texts, Slot> credited;
@@ -74,7 +74,7 @@ void AlbumLinks::read_artists(const std::vector<Slot>& tracks, const LinkTo& lin
     for (const auto& credit : credits_in(roles)) {
       take_credit(credit, track, link_to(credit.name));
     }
-    // Names in the plain artist tags stay linked, so their ids work where other tags override them.
+    // The plain artist tags are linked too, so their ids resolve even if "artists" overrides them.
     const std::string_view artist = store_.text(store_.at(track).artist);
     for (const auto tag : {artist, credits_.own_credit(store_, track)}) {
       if (whole_tags.insert(tag).second) {
@@ -91,7 +91,7 @@ std::string_view AlbumLinks::album_artist(Slot track) const {
 
 std::vector<RoleTags> AlbumLinks::roles_of(Slot track) const {
   const auto& entry = store_.at(track);
-  // Tags of `TagLevel::track` name no artist, so only the pooled tags are read.
+  // `tag_parts` omits the per-track tags (`TagLevel::track`), but none of those names an artist.
   const auto parts = store_.tag_parts(entry);
   std::vector<PackedTags::Tag> tags;
   tags.reserve(std::size(text_tags) / 2);

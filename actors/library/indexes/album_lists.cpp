@@ -26,7 +26,7 @@ struct RippedLocations {
   std::vector<RippedName> names;
 };
 
-/// Returns nothing if the locations are in several folders.
+/// Splits a playlist's paths. Returns nothing unless all are in one folder or in its disc folders.
 std::optional<RippedLocations> in_one_folder(const std::vector<std::string>& locations) {
   RippedLocations ripped;
   for (const auto& location : locations) {
@@ -105,7 +105,7 @@ bool lists_one_album(const CatalogueStore& store, Slot playlist) {
   if (!ripped || ripped->names.empty()) {
     return false;
   }
-  // Some rippers put the list beside the album's folder.
+  // Some rippers put the playlist file beside the album's folder, which is then `below`.
   const auto& directory = store.text(entry.directory);
   const auto below = ripped->directory.empty()
                          ? no_slot

@@ -14,7 +14,7 @@
 
 namespace hearth::home {
 
-/// EntryTexts adds entries to a `SearchIndex`. It caches the folded form of tags that files share.
+/// EntryTexts adds files and folders to a `SearchIndex`. It caches the search text of shared tags.
 class EntryTexts {
  public:
   void put(const CatalogueStore& store, Slot slot, SearchIndex& index) {

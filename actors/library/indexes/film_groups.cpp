@@ -9,7 +9,8 @@ namespace hearth::home {
 
 namespace {
 
-/// Picks the episode to take a series' details from: one in the series' folder, then the earlier.
+/// Picks the episode that supplies a season's or a series' details. It prefers one that lies in a
+/// folder of its series, and then the earlier one.
 Slot describing_episode(const CatalogueStore& store, const LibraryScope& scope, Slot best,
                         Slot other) {
   if (best == no_slot) {

@@ -115,7 +115,7 @@ FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibrarySc
   if (!is_new) {
     return facts;
   }
-  // Audio sorts before images, so an album's cover is preferred to the scans of its booklet.
+  // Audio files rank before images, so a track's cover art is preferred to scans of the booklet.
   const auto rank = [&store](Slot slot) {
     return std::tuple(store.at(slot).kind, store.at(slot).name());
   };

@@ -15,13 +15,13 @@
 
 namespace hearth::home {
 
-/// FolderFacts caches the child count, picture and track order of each folder in one scope.
+/// FolderFacts caches each folder's child count, picture and track order, for one `LibraryScope`.
 class FolderFacts {
  public:
   /// The pictures in one folder that may show an artist.
   struct Portraits {
-    Slot of_artist = no_slot;  ///< "artist.jpg".
-    Slot of_folder = no_slot;  ///< "folder.jpg" and the like.
+    Slot of_artist = no_slot;  ///< An image file named "artist", such as "artist.jpg".
+    Slot of_folder = no_slot;  ///< An image file named "folder", "poster" or "thumb".
   };
 
   [[nodiscard]] SplitImages& splits() { return splits_; }
@@ -44,11 +44,12 @@ class FolderFacts {
                                           const ItemId& folder) {
     return of(store, scope, folder).child_count;
   }
-  /// A file in the folder or in its first subfolders that has a picture, or `no_slot`.
+  /// The file whose thumbnail represents the folder, or `no_slot`. If the folder has none, its
+  /// first three subfolders are searched, down to `depth` levels.
   [[nodiscard]] Slot picture(const CatalogueStore& store, const LibraryScope& scope,
                              const ItemId& folder, unsigned depth = 2);
-  /// Whether track numbers order the folder better than names do. They do not if a number occurs
-  /// twice on an album, or if the folder is a mix with fewer than two tracks for each album.
+  /// Whether to sort the folder by track number instead of by name. False if a number occurs twice
+  /// on one disc of an album, or if the albums average fewer than two numbered tracks (a mix).
   [[nodiscard]] bool has_track_order(const CatalogueStore& store, const LibraryScope& scope,
                                      const ItemId& folder);
 
@@ -64,9 +65,9 @@ class FolderFacts {
   Facts& of(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder);
 
   std::unordered_map<Slot, Facts> facts_;        ///< By the folder's slot. The root is `no_slot`.
-  SparseSlots<std::optional<Slot>> counted_in_;  ///< The folder that last counted each entry.
+  SparseSlots<std::optional<Slot>> counted_in_;  ///< Per entry: the folder whose facts included it.
   std::set<Slot> portrait_files_;
-  /// `portrait_files_` by the `plain_name` of their folders. A change resets it until its next use.
+  /// `portrait_files_` by the `plain_name` of their folders. Unset if stale, and rebuilt on demand.
   std::optional<std::unordered_multimap<std::string, Slot>> portraits_by_name_;
   Slot next_unread_ = 0;
   SplitImages splits_;

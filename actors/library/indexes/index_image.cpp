@@ -125,7 +125,7 @@ class ImageCopier {
     std::apply([this](auto&... each) { (this->copy(each), ...); }, values);
   }
 
-  /// `count` matters only for writing.
+  /// `count` is the array's length when writing. Reading takes the length from the snapshot.
   template <class Element>
   void copy_array(std::unique_ptr<Element[]>& array, std::size_t count) {
     if (const auto stored = copy_size(array ? count + 1 : 0); stored != 0) {
@@ -141,7 +141,7 @@ class ImageCopier {
     using Element = typename Sequence::value_type;
     const auto count = copy_size(sequence.size());
     if (count != sequence.size()) {
-      sequence = Sequence();  // Resizing the existing sequence might reserve too much.
+      sequence = Sequence();  // Growing the old one might allocate spare capacity.
       sequence.resize(count);
     }
     if constexpr (is_copied_as_bytes<Element> && requires { sequence.data(); }) {

@@ -45,7 +45,7 @@ class ImageStream {
   bool is_good_ = true;
 };
 
-/// Each overload writes its table to `image`, or fills an empty table if `image` is being read.
+/// Each overload writes its table to the snapshot `image`, or reads it back into an empty table.
 void transfer(ImageStream& image, CatalogueStore& store);
 void transfer(ImageStream& image, LibraryGroups& groups);
 void transfer(ImageStream& image, SearchIndex& texts);

@@ -165,7 +165,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
   while (!waiting.empty() && budget.has_room()) {
     const auto slot = waiting.extract(waiting.begin()).value();
     const auto digest = digest_of(store, slot, stamp_of);
-    if (digest != 0 && digest == groups_[slot].digest) {  // At most its folder was renamed.
+    if (digest != 0 && digest == groups_[slot].digest) {  // The album's summary is still valid.
       budget.spend(files(slot).size());
       continue;
     }
@@ -306,7 +306,8 @@ bool LibraryGroups::copy_links(Slot album) {
   for (const auto slot : whole_->at(same).holders) {
     const auto& holder = whole_->at(slot);
     const auto& linked = holder.albums.at(same);
-    // Whether two artists share a name depends on the scope, so a `namesake_id` is not copied.
+    // An artist who is split off from a namesake in the whole library may have none in this scope,
+    // so the id is derived from the name again.
     const auto own =
         find_or_add(holder.collection, whole_->namesakes_.first_of(slot) == slot
                                            ? holder.id

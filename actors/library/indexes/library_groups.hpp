@@ -28,7 +28,8 @@ struct LibraryGroup {
   Collection collection = Collection::folder;  ///< `folder` marks a free slot.
   bool is_compilation = false;
   bool is_audiobook = false;
-  /// True if most of the artist's albums only credit it, say as composer. Then it lists those too.
+  /// True if most of an artist's albums credit the artist only in a minor role, such as composer.
+  /// Only then does the artist's list of albums include those albums.
   bool lists_credits = false;
   std::uint32_t roles = 0;  ///< For an artist: the `ArtistRole` bits from all its albums.
   Slot witness = no_slot;   ///< The track whose tags describe this album or artist.
@@ -40,7 +41,7 @@ struct LibraryGroup {
   std::uint64_t digest = 0;  ///< A hash of the inputs of an album's summary. Zero: unknown.
   std::string title;         ///< Empty for the album of an artist's tracks that have no album tag.
   std::string artist;
-  std::vector<Slot> holders;  ///< The artists and genres that list this album.
+  std::vector<Slot> holders;  ///< An album's artists and genres, or a season's series.
   std::map<Slot, AlbumLink> albums;
 
   [[nodiscard]] bool lists(const AlbumLink& link) const {
@@ -52,26 +53,26 @@ struct LibraryGroup {
 /// `files` and album ids current. All else is valid only once `summarise` has emptied `backlog`.
 class LibraryGroups {
  public:
-  /// `whole` holds the groups of the entire library, and must outlive this object. An album that is
-  /// identical in both copies its artists and genres from there.
+  /// `whole` holds the groups of the entire library, and must outlive this object. If an album is
+  /// identical here and in `whole`, its artists and genres are copied instead of read again.
   explicit LibraryGroups(const LibraryGroups* whole = nullptr) : whole_(whole) {}
 
   /// While frozen, `update` does nothing. Groups loaded from a snapshot already hold all files.
   void set_frozen(bool is_frozen) { is_frozen_ = is_frozen; }
   [[nodiscard]] bool is_frozen() const { return is_frozen_; }
-  /// `present` are new or changed entries, and `absent` are those that left the scope. Returns the
-  /// other files that moved to another album or month as a result.
+  /// `present` are new or changed entries, and `absent` are those that are no longer listed.
+  /// Returns the files that moved to another album or month as a side effect.
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            const TimeZones& zones, const std::vector<Slot>& present,
                            const std::vector<Slot>& absent);
-  /// Returns a hash of all fields of an entry that `summarise` reads, or zero if there is none.
+  /// Hashes the fields of an entry that `summarise` reads. Zero forces a new summary of its group.
   using StampOf = std::function<std::uint32_t(Slot)>;
   /// Summarises stale groups within `budget`, and returns those added, changed or removed.
   std::vector<Slot> summarise(const CatalogueStore& store, const LibraryScope& scope,
                               const StampOf& stamp_of, WorkBudget& budget);
   [[nodiscard]] std::size_t backlog() const { return stale_.size() + stale_holders_.size(); }
 
-  /// Finds a group by id. Failing that, it finds an album by the id that one track's tags imply.
+  /// Finds a group by id, or else an album by the id that one track's own tags imply, or `no_slot`.
   [[nodiscard]] Slot find(const ItemId& id) const;
   [[nodiscard]] const LibraryGroup& at(Slot group) const { return groups_[group]; }
   [[nodiscard]] Slot slot_count() const { return static_cast<Slot>(groups_.size()); }
@@ -126,10 +127,10 @@ class LibraryGroups {
   Namesakes namesakes_;
   std::set<Slot> stale_;
   std::set<Slot> stale_holders_;  ///< Artists, genres and series to summarise after their albums.
-  /// The first editions of the albums whose tracks changed during the current `update`.
+  /// Changed albums (their first editions) that the current `update` must split into editions.
   std::set<Slot> undivided_;
-  std::map<Slot, std::vector<Slot>> later_editions_;  ///< Keyed by an album's first edition.
-  std::map<Slot, Slot> first_editions_;               ///< Keyed by a later edition of the album.
+  std::map<Slot, std::vector<Slot>> later_editions_;  ///< First edition of an album -> the rest.
+  std::map<Slot, Slot> first_editions_;               ///< Later edition of an album -> the first.
   std::set<std::pair<ItemId, Slot>> by_other_id_;
   std::map<Slot, std::set<ItemId>> other_ids_;
   PhotoCopies copies_;

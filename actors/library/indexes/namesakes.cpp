@@ -12,7 +12,6 @@ namespace hearth::home {
 
 namespace {
 
-/// Moves the album at iterator `link` from artist `from` to `to`, and returns the next iterator.
 auto pass_album_on(std::deque<LibraryGroup>& groups, auto link, Slot from, Slot to) {
   const auto next = std::next(link);
   std::ranges::replace(groups[link->first].holders, from, to);

@@ -12,11 +12,10 @@ namespace hearth::home {
 
 struct LibraryGroup;
 
-/// Namesakes separates artists that share a name but have different MusicBrainz ids. The one with
-/// the oldest album keeps the name's `group_id`, and gets the albums without a MusicBrainz id.
+/// Namesakes separates artists that share a name but have different MusicBrainz ids. The one whose
+/// album was added first keeps the name's `group_id`, and gets the albums without a MusicBrainz id.
 class Namesakes {
  public:
-  /// Finds or adds the artist with this id.
   using ArtistSlot = std::function<Slot(const ItemId&)>;
 
   /// Of the artists that share the name of `artist`, the one that has the name's `group_id`.
@@ -25,7 +24,7 @@ class Namesakes {
   void divide(std::deque<LibraryGroup>& groups, Slot first, const ArtistSlot& slot_of);
 
   [[nodiscard]] bool has(const ItemId& id) const;
-  /// The value for `ItemContext::namesakes` of a track or an album.
+  /// The ids of those artists of a track or an album who were split off from a namesake.
   [[nodiscard]] std::vector<ItemId> named_in(const ItemDetails& details) const;
 
  private:

@@ -20,7 +20,6 @@ constexpr std::size_t short_tail_files_max = 16;
 
 using PathParts = std::vector<std::string>;
 
-/// Splits `path` into its components, and resolves "." and "..".
 PathParts path_parts(std::string_view path) {
   PathParts parts;
   while (!path.empty()) {
@@ -78,8 +77,8 @@ std::size_t tail_hash(const std::string& directory, const std::string& name) {
   return std::hash<std::string>{}(directory + '/' + name);
 }
 
-/// The number of equal components at the end of both paths. A short match counts only if it starts
-/// at the file's media folder, or at a folder that holds the playlist.
+/// Counts the trailing path components that `file` shares with `wanted`. Fewer than three score
+/// zero, unless they cover the file's path below its media folder or a folder enclosing `playlist`.
 std::size_t tail_score(const CatalogueStore& store, Slot file, const PathParts& wanted,
                        const PathParts& playlist) {
   auto own = folded_parts(absolute_directory(store, file).append(store.at(file).name()));
@@ -156,8 +155,8 @@ Slot PlaylistFiles::find_similar(const CatalogueStore& store, Slot playlist,
     return no_slot;
   }
   const auto own = folded_parts(absolute_directory(store, playlist));
-  // A location inside the media folder must match its own directory name. A location outside it may
-  // also name a file that was copied next to the playlist.
+  // A candidate's folder must be named like the one in `path`. If `path` is outside the media
+  // folder, the file may have been copied with the playlist, so the playlist's folders count too.
   std::set<std::string> directories;
   if (!path.starts_with(store.text(store.at(playlist).folder) + '/')) {
     directories.insert(own.begin(), own.end());

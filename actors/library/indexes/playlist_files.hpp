@@ -18,13 +18,13 @@ class PlaylistFiles {
  public:
   /// Must be called for each entry of the scope that was added, changed or removed.
   void touch(const CatalogueStore& store, const LibraryScope& scope, Slot slot);
-  /// Returns `no_slot` if the location matches no file, or several.
+  /// The media file that a path in a playlist means, or `no_slot` if none or several fit best.
   [[nodiscard]] Slot locate(const CatalogueStore& store, const LibraryScope& scope, Slot playlist,
                             const std::string& location);
   /// Returns the media file with exactly the path of `location`, or `no_slot`.
   [[nodiscard]] static Slot locate_exactly(const CatalogueStore& store, Slot playlist,
                                            const std::string& location);
-  /// Caches `lists_one_album`, because a collection has thousands of such files.
+  /// Whether a CD ripper wrote the playlist. A true result is cached, as there may be thousands.
   [[nodiscard]] bool is_album_list(const CatalogueStore& store, Slot playlist);
 
  private:
@@ -32,7 +32,7 @@ class PlaylistFiles {
   [[nodiscard]] Slot find_similar(const CatalogueStore& store, Slot playlist,
                                   std::string_view path) const;
 
-  std::map<ItemId, std::set<Slot>> album_lists_;  ///< The cached album playlists, by their folder.
+  std::map<ItemId, std::set<Slot>> album_lists_;  ///< Known rippers' playlists, by their folder.
   bool has_index_ = false;
   SlotIndex by_tail_;  ///< Media files by the last two components of their path.
   SparseSlots<bool> is_indexed_;

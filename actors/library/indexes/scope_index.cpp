@@ -17,7 +17,7 @@ namespace hearth::home {
 namespace {
 
 constexpr std::size_t path_key_bytes_max = 640;
-/// The whole library's tree is sorted again beyond this many changes, so that no search waits.
+/// Beyond this many changes the whole library's file list is updated at once, so no search waits.
 constexpr std::size_t tree_backlog_max = 128;
 
 std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
@@ -64,15 +64,15 @@ std::pair<std::string, std::string> sort_name_and_id(TextTags artist) {
   return {std::move(artist["artistsort"]), std::move(artist["musicbrainz_artistid"])};
 }
 
-/// Whether `entry_stamp` covers everything but the path that lists use of this entry.
+/// Whether an unchanged `entry_stamp` hash shows that, for lists, at most the entry's path changed.
 bool is_told_by_stamp(const StoredEntry& entry) {
   return entry.is_folder() ||
          (entry.kind == ItemKind::audio && !entry.version.is_zero() &&
           entry.album != TextId::empty && !entry.is_cue_track() && !entry.is_disc_image());
 }
 
-/// Touches only the lists that may be sorted or filtered by path. Renaming a folder of thousands of
-/// tracks must not sort all other views again.
+/// Reports a change of `ref` only to the lists that may be sorted or filtered by path. Renaming a
+/// folder of thousands of tracks must not sort all other lists again.
 void touch_lists_of_paths(ScopeLists& lists, Ref ref) {
   static const auto recent = to_text(view_id(View::recent));
   lists.views.touch(ref, recent);
@@ -163,7 +163,7 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     touch_lists({Ref::Table::entries, slot});
   }
   if (groups_.is_frozen()) {
-    return;  // The snapshot that is being loaded has the tree's order too.
+    return;  // A snapshot is being loaded, and will supply the sorted `lists_.tree` too.
   }
   if (groups_.backlog() > size_) {
     groups(store);  // This frees the groups that have become empty.
@@ -344,7 +344,7 @@ const TimeZones& ScopeIndex::zones(const CatalogueStore& store) {
     return store.at(slot).clock != ClockKind::utc || !is_in_timeline(slot);
   });
   if (!changed.empty()) {
-    // Only months can change here. The same file still stands for each set of duplicate photos.
+    // These files may change their month, but no other file moves, so the result is ignored.
     groups_.update(store, scope_, zones_, changed, {});
   }
   return zones_;

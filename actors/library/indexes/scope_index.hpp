@@ -30,16 +30,16 @@ class SmartLists;
 struct ScopeLists {
   std::shared_ptr<SortedList> tree = std::make_shared<SortedList>();  ///< All files and folders.
   ListCache views{32};
-  ListCache marked{160};  ///< Lists built from favourites and plays, for all accounts.
-  /// Lists that include deleted items. No `touch` reports those, so every scan drops these lists.
+  ListCache marked{160};  ///< Lists built from any account's favourites, ratings or plays.
+  /// Lists that also hold deleted items. When the library changes they are dropped, not patched.
   ListCache with_missing{24};
   ListCache containers{32};
   ListCache searches{4};
   std::shared_ptr<SmartLists> smart = {};  ///< Shared by all scopes.
 };
 
-/// ScopeIndex holds everything that is derived from the entries of one scope. It never indexes an
-/// entry outside the scope, so no album, count, picture or revision can reveal one.
+/// ScopeIndex holds all that is derived from one scope, the part of the library that a user may
+/// see. It indexes no entry outside the scope, so no album, count, picture or revision reveals one.
 class ScopeIndex {
  public:
   explicit ScopeIndex(LibraryScope scope) : scope_(std::move(scope)) {}
@@ -53,7 +53,8 @@ class ScopeIndex {
   void update(const CatalogueStore& store, const std::vector<Slot>& changed);
   /// Fills a new index from the store, a step at a time. Returns whether it is complete.
   [[nodiscard]] bool catch_up(const CatalogueStore& store, WorkBudget& budget);
-  /// Updates the lists after `account` marked or played `ids`. `known` describes deleted items.
+  /// Updates the cached lists after `account` changed its marks (favourite, rating, position,
+  /// plays) on `ids`. `known` holds the deleted items that such marks still refer to.
   void touch_marks(const CatalogueStore& store, const CatalogueStore& known,
                    std::string_view account, const std::vector<ItemId>& ids);
 
@@ -64,38 +65,36 @@ class ScopeIndex {
   [[nodiscard]] const LibraryScope& scope() const { return scope_; }
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] bool has(Ref ref) const { return ref.is_entry() && stamps_.get(ref.slot()) != 0; }
-  /// Whether lists may hold this entry of the scope.
+  /// False for a disc image, a cue track that also exists as a file, and the only media folder.
   [[nodiscard]] bool lists(const CatalogueStore& store, Slot slot) const {
     return folders_.splits().is_listed(store, slot) && !store.at(slot).is_lone_folder();
   }
   /// A hash of the entry. Zero: it is not in the scope.
   [[nodiscard]] std::uint32_t stamp(Slot slot) const { return stamps_.get(slot); }
-  /// Returns `stamp` if that covers all indexed data of the entry but its path, and otherwise zero.
+  /// The entry's hash, or zero if the hash could miss a change other than that of the entry's path.
   [[nodiscard]] std::uint32_t whole_stamp(const CatalogueStore& store, Slot slot) const;
-  /// A hash of the entries and their availability. It is the same after a restart.
+  /// A hash of the scope's entries and their availability. A restart alone does not change it.
   [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }
 
-  /// The entries that `accepts` takes, in the order of their paths. Sort keys leave out the folders
-  /// above the shared one, because clients see the keys in cursors.
+  /// Defines a list of the entries that pass `accepts`, ordered by path. Sort keys leave out the
+  /// folders above a shared folder, because clients see the keys in paging cursors.
   [[nodiscard]] ListSource entries(const CatalogueStore& store,
                                    std::function<bool(Slot)> accepts) const;
-  /// The source of `ScopeLists::tree`.
   [[nodiscard]] ListSource tree(const CatalogueStore& store) const;
 
   /// Returns the groups, after bringing all their summaries up to date.
   const LibraryGroups& groups(const CatalogueStore& store);
-  /// Summarises stale groups within `budget`, and returns whether none is left.
   [[nodiscard]] bool summarise(const CatalogueStore& store, WorkBudget& budget);
-  /// Like `LibraryGroups::tags`, but the result is cached for artists.
+  /// The text tags of an album or an artist. Those of track artists and album artists are cached.
   [[nodiscard]] TextTags group_tags(const CatalogueStore& store, Slot group);
-  /// Updates and returns the search index of the groups. Only searches pay for this work.
+  /// Returns the search index of albums, artists and other groups, after bringing it up to date.
   const SearchIndex& group_texts(const CatalogueStore& store);
   /// Updates the search index of the groups within `budget`, and returns whether it is complete.
   [[nodiscard]] bool make_group_texts(const CatalogueStore& store, WorkBudget& budget);
   /// Updates and returns the time zones. Call it before reading a list that is sorted by date.
   const TimeZones& zones(const CatalogueStore& store);
   [[nodiscard]] const FilmCards& cards() const { return cards_; }
-  /// For a photo or a clip: whether it is neither artwork nor a copy or variant of another file.
+  /// Whether the timeline shows this photo or clip: it is no artwork, copy or variant of another.
   [[nodiscard]] bool is_in_timeline(Slot file) const { return groups_.group_of(file) != no_slot; }
   /// The id of the track's album, or zero if it is on none.
   [[nodiscard]] ItemId album_of(Slot track) const;

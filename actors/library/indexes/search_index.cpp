@@ -82,7 +82,7 @@ std::string without_punctuation(std::string_view folded) {
   return letters;
 }
 
-/// "jay-z" becomes "jay z".
+/// Turns the punctuation in `word` into spaces and '&' into "and": "jay-z" becomes "jay z".
 std::string with_spaces(std::string_view word) {
   std::string spaced;
   for (const char c : word) {
@@ -158,7 +158,8 @@ bool has_pairs(const PairFilter& filter, const PairFilter& needed) {
           (needed[3] & ~filter[3])) == 0;
 }
 
-/// One filter for each possible typo in the start of `word`. A similar text passes at least one.
+/// One Bloom filter per possible typo in the first eight letters of `word`. A text that contains
+/// `word` with one typo has all the bits of at least one of them.
 std::vector<PairFilter> filters_of_typos(std::string_view word) {
   constexpr std::size_t letters_max = 8;
   std::vector<std::size_t> starts;  // The byte offsets of the first letters, and of their end.
@@ -355,7 +356,7 @@ void SearchIndex::keep_those_with(const Word& word, std::vector<Slot>& slots) co
     return word.may_be_in(name_filters_[name]) &&
            word.is_in(names_[TextId{name}].c_str(), names_[TextId{name}]);
   };
-  // With many slots, testing each name once is cheaper. If none fits, the slots' names are skipped.
+  // With many slots it is cheaper to test each shared name once, in advance, than once per slot.
   const bool judges_all = slots.size() * 8 >= name_filters_.size();
   std::vector<std::uint8_t> fits(judges_all ? name_filters_.size() : 0);
   for (Slot name = 1; name < fits.size(); ++name) {
@@ -412,7 +413,7 @@ std::vector<Slot> SearchIndex::titled(const SearchQuery& query) const {
   return *titled;
 }
 
-/// Most names resemble no word of the query. They cannot raise the rank, so they are left out.
+/// Names that resemble no query word, which most do not, cannot raise the rank and are skipped.
 std::uint8_t SearchIndex::rank(const SearchQuery& query, Slot slot) const {
   auto& results = results_of(query);
   results.ranks.resize(records_.size());

@@ -54,7 +54,7 @@ class SearchQuery {
   /// Errors: `value_invalid` for a query that is too long, is not UTF-8 or has no word.
   [[nodiscard]] static Result<SearchQuery> parse(std::string_view query);
 
-  /// A form that is equal for queries that differ only in folding, spacing and word order.
+  /// A cache key that ignores case, accents, spacing and word order (but for words beside "and").
   [[nodiscard]] const std::string& canonical() const { return canonical_; }
   [[nodiscard]] bool matches(const SearchText& text) const;
   [[nodiscard]] const SearchRank& rank() const { return rank_; }
@@ -77,7 +77,7 @@ class SearchQuery {
 /// sends one query to many lists, so the results of the last query are cached.
 class SearchIndex {
  public:
-  /// Each of `names` is the result of `SearchText::joined`.
+  /// Indexes `slot`. `names` are shared texts, such as its artist, made by `SearchText::joined`.
   void put(Slot slot, const SearchText& text, std::span<const std::string_view> names);
   void put(Slot slot, const SearchText& text, std::string_view name = {}) {
     put(slot, text, std::span(&name, 1));
@@ -89,7 +89,7 @@ class SearchIndex {
   void narrow_to_similar(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
   /// How well `slot` matches, as `SearchRank::of` scores it. Higher is better.
   [[nodiscard]] std::uint8_t rank(const SearchQuery& query, Slot slot) const;
-  /// The slots whose title is the query, ascending.
+  /// The slots whose title equals the whole query, in ascending order.
   [[nodiscard]] std::vector<Slot> titled(const SearchQuery& query) const;
   [[nodiscard]] std::size_t slot_count() const { return records_.size(); }
 
@@ -115,8 +115,8 @@ class SearchIndex {
     std::string phrase;
     std::optional<std::vector<Slot>> matches = {};
     std::optional<std::vector<Slot>> similar = {};
-    std::optional<std::vector<Slot>> titled = {};           ///< Ascending.
-    std::vector<std::optional<std::uint8_t>> ranks = {};    ///< By slot.
+    std::optional<std::vector<Slot>> titled = {};
+    std::vector<std::optional<std::uint8_t>> ranks = {};
     std::vector<std::optional<bool>> name_is_similar = {};  ///< By name: it resembles a query word.
   };
 

@@ -112,7 +112,7 @@ bool has_letters_of(std::string_view word, std::string_view text) {
   return (lacking & (lacking - 1)) == 0;
 }
 
-/// The best fit at the start of any word of `text`.
+/// How well `word` matches its best word of `text`: whole, as a prefix, with a typo, or not at all.
 WordFit fit_in(std::string_view word, std::string_view text) {
   if (!has_letters_of(word, text)) {
     return WordFit::none;
@@ -149,7 +149,7 @@ unsigned worth_of(std::string_view word, const RankedTexts& texts) {
   return 0;
 }
 
-/// The first word is skipped, so that the "I" of "I Robot" is not taken for a sequel's number.
+/// Whether `word` is a word of `title` but not its first: the "I" of "I Robot" is no sequel number.
 bool has_later_word(std::string_view title, const std::string& word) {
   return (std::string(title) + ' ').find(' ' + word + ' ') != std::string::npos;
 }

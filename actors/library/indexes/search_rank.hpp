@@ -13,12 +13,12 @@ struct RankedTexts {
   std::string_view names;  ///< The item's artist, album and other tags.
 };
 
-/// Whether `word` is a word of `text`, the start of one, or one typo away from one.
+/// Whether `word` is a word of `text`, starts one, or has 4 or more letters and is one typo off.
 [[nodiscard]] bool resembles(std::string_view word, std::string_view text);
-/// Whether `word` is `text`, or its first words, with at most one typo. Both are folded.
+/// Whether `word` equals `text`, or its first words, with at most one typo. Both must be folded.
 [[nodiscard]] bool is_within_one_typo(std::string_view word, std::string_view text);
 
-/// Turns "2" into "ii" and back, up to 39. It is empty for other words and for a single letter.
+/// Turns "2" into "ii" and back, up to 39. Returns "" for other words, and for "i", "v" and "x".
 [[nodiscard]] std::string other_numeral(std::string_view word);
 
 /// SearchRank judges how well the words of a query fit an item. Spaces in the item's texts may be
@@ -28,8 +28,8 @@ class SearchRank {
   /// `words` must be folded (see `fold_letters`) and have no punctuation.
   explicit SearchRank(std::vector<std::string> words);
 
-  /// Higher is better. An exact title ranks highest. Whole words rank above prefixes, and a match
-  /// in the title ranks above one in the names.
+  /// Scores an item. Higher is better, and an exact title scores 255. A whole word scores above a
+  /// prefix, and the same kind of match scores higher in the title than in the names.
   [[nodiscard]] std::uint8_t of(const RankedTexts& texts) const;
   /// Whether each query word is a whole word of `title`, so that names cannot raise the rank.
   [[nodiscard]] bool is_all_in(std::string_view title) const;

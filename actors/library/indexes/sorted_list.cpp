@@ -12,7 +12,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Keys are many times larger than refs, so only the keys of one run are held at a time.
+/// Refs are sorted in runs of this size, to bound the memory of their much larger sort keys.
 constexpr std::size_t sort_run_size = 8192;
 /// An incremental sort caches this many keys. That covers most album lists, whose keys cost most.
 constexpr std::size_t kept_keys_max = 20'000;
@@ -230,7 +230,7 @@ bool SortedList::advance(const ListSource& source, WorkBudget& budget) {
     is_built_ = is_sorted_ = true;
   }
   if (!touched_.empty() && budget.has_room()) {
-    // Few touched refs are usually members, but each member costs a binary search.
+    // Most touched refs are not in this list, but each one that is costs a binary search.
     constexpr std::size_t patch_units = 32;
     budget.spend(refs_.size() / 256);
     patch(source, std::max<std::size_t>(budget.take(touched_.size(), patch_units), 1));

@@ -21,9 +21,9 @@ class Ref {
   enum class Table : std::uint8_t {
     entries,    ///< A slot of the `CatalogueStore`.
     groups,     ///< A slot of the scope's `LibraryGroups`.
-    playlists,  ///< An index into the caller's own playlists, followed by the family's.
-    views,      ///< The number of a `View`. Zero is the root.
-    missing,    ///< A slot of the `KnownItems`.
+    playlists,  ///< An index into the caller's playlists, then those that others share.
+    views,      ///< A built-in list such as "albums", by its `View`. Zero is the root.
+    missing,    ///< A deleted item, by its slot in `KnownItems`.
   };
 
   Ref() : Ref(root()) {}
@@ -45,10 +45,8 @@ class Ref {
 using Refs = std::vector<Ref>;
 
 [[nodiscard]] Refs refs_to(Ref::Table table, const std::vector<Slot>& slots);
-/// Returns refs to the slots 0 to `count` - 1 of `table`.
 [[nodiscard]] Refs refs_below(Ref::Table table, std::size_t count);
 
-/// ListSource defines the members and the order of a `SortedList`.
 struct ListSource {
   std::function<Refs()> candidates;
   /// Decides for any `Ref`, even a free slot, whether it is a member. If this function is unset,
@@ -62,8 +60,8 @@ struct ListSource {
   std::function<bool(WorkBudget&)> prepare = {};
 };
 
-/// SortedList caches the members of a list without their keys. It sorts once, when the order is
-/// first needed, and then moves only what `touch` named. All calls must pass an equivalent source.
+/// SortedList caches a list's members without their keys. It sorts on first use, then re-inserts
+/// what `touch` named, or re-sorts after many changes. All calls must pass an equivalent source.
 class SortedList {
  public:
   /// Records that the membership or the key of `ref` may have changed.
@@ -78,7 +76,7 @@ class SortedList {
   const Refs& members(const ListSource& source);
   const Refs& sorted(const ListSource& source);
   /// Builds and sorts the list within `budget`, and returns whether it is done. The library may
-  /// change between calls. A list whose source has no `contains` is short, and is left to `sorted`.
+  /// change between calls. If `source` lacks `contains` or `key`, this only runs its `prepare`.
   [[nodiscard]] bool advance(const ListSource& source, WorkBudget& budget);
 
   [[nodiscard]] bool is_sorted() const { return is_built_ && is_sorted_; }

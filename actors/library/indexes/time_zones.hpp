@@ -17,14 +17,14 @@ class TimeZones {
   void touch(const CatalogueStore& store, Slot slot, bool is_present);
   /// Recomputes the inferred zones, and returns the files whose `date_of` or `month_of` may differ.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
-  /// Whether `settle`, which sorts all files with a zone, may change any `month_of`.
+  /// Whether the next `settle` may change a `month_of`. If not, callers can defer that costly call.
   [[nodiscard]] bool may_change_months() const;
 
-  /// The time by which the file is sorted, in Unix seconds, corrected by its inferred zone.
+  /// The file's sort time in Unix seconds. A camera's local time is corrected by the inferred zone.
   [[nodiscard]] std::int64_t date_of(const CatalogueStore& store, Slot slot) const;
   /// The month that lists a photo or a clip, such as "2021-03".
   [[nodiscard]] std::string month_of(const CatalogueStore& store, Slot slot) const;
-  /// Applies the inferred zone to `item`, unless it comes from a file more than three days away.
+  /// Gives `item` its inferred time zone, if the file that supplied the zone is within three days.
   void describe(Slot slot, Item& item) const;
 
  private:
@@ -34,7 +34,7 @@ class TimeZones {
     friend bool operator==(const Borrowed&, const Borrowed&) = default;
   };
 
-  SlotSets files_;  ///< The sets `zone_lenders`, `zone_borrowers` and `month_borrowers`.
+  SlotSets files_;  ///< Files with a time zone, and in two further sets those without one.
   SparseSlots<Borrowed> borrowed_;
   bool is_stale_ = false;
 };

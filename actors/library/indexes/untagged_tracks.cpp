@@ -63,7 +63,7 @@ void UntaggedTracks::add_matches(const CatalogueStore& store, const LibraryScope
         is_below_a_hit(store, store.at(slot), hits)) {
       continue;
     }
-    // The index also holds the folders above a share, whose names a guest must not learn.
+    // The index also has the folders above a shared folder, whose names a guest must not learn.
     if (scope.is_all() || query.matches(text_with_folders(store, scope, store.at(slot)))) {
       hits[slot] = 1;
     }

@@ -23,7 +23,7 @@ std::optional<std::int64_t> start_of_day_s(std::uint32_t year, std::uint32_t mon
   return date.ok() ? std::optional<std::int64_t>(start.time_since_epoch().count()) : std::nullopt;
 }
 
-/// The seconds since midnight that `text`, the rest of a name after its date, states, or noon.
+/// Reads a time of day from `text`, which follows a date, as seconds since midnight. Default: noon.
 std::int64_t time_of_day_s(std::string_view text) {
   static const NamePattern clock(
       R"(^(?:[ _T.-]|[ _]\p{L}{1,2}[ _]|,? - |, )?(\d\d|\d(?=[.:]))[._:h-]?([0-5]\d)[._:m-]?)"
@@ -55,7 +55,7 @@ bool is_named_in_utc(std::string_view name) {
   return in_utc.find(name).has_value();
 }
 
-/// Infers the zone by comparing `time`, which is UTC, with the local time in the file's name.
+/// If `time` has no UTC offset, tries to infer one from the local time in the file's name.
 CaptureTime with_zone_of_name(CaptureTime time, const DateEvidence& evidence) {
   constexpr std::int64_t slack_s = 60;
   const auto named = time.utc_offset_min == 0 ? time_in_name(evidence.name) : std::nullopt;
@@ -114,7 +114,7 @@ std::optional<std::int32_t> offset_between(std::int64_t local_s, std::int64_t ut
 std::optional<CaptureTime> best_capture_time(const DateEvidence& evidence) {
   const auto& own = evidence.own;
   if (const auto& xmp = evidence.xmp) {
-    // A sidecar that repeats the file's local time may lack its zone.
+    // If the XMP sidecar only repeats the file's local time, the file wins, as it may have a zone.
     const bool repeats = own && xmp->utc_offset_min == 0 &&
                          xmp->at_s == own->at_s + std::int64_t{60} * own->utc_offset_min;
     return repeats ? own : xmp;

@@ -20,7 +20,7 @@ struct DateEvidence {
   std::optional<CaptureTime> own = {};  ///< The time in the file's own metadata.
   bool is_from_camera = false;          ///< If false, an editor or a scanner may have set `own`.
   std::optional<CaptureTime> xmp = {};  ///< The time in an XMP sidecar file.
-  std::optional<std::int64_t> takeout_s = {};  ///< What Google Photos showed, in UTC.
+  std::optional<std::int64_t> takeout_s = {};  ///< From a Google Takeout sidecar, in UTC.
   std::string_view name = {};                  ///< The file name without its extension.
   std::string_view folder = {};                ///< The name of the file's own folder.
   std::uint64_t duration_ms = 0;
@@ -28,10 +28,11 @@ struct DateEvidence {
 
 [[nodiscard]] std::optional<CaptureTime> best_capture_time(const DateEvidence& evidence);
 
-/// The local time that a name states, in seconds since 1970. A day without a time is at noon.
+/// The time in a file or folder name, as Unix seconds with no zone applied. A bare date means noon.
 [[nodiscard]] std::optional<std::int64_t> time_in_name(std::string_view name);
 
-/// The UTC offset by which `local_s` is ahead of `utc_s`, if both are one moment within `slack_s`.
+/// The UTC offset in minutes (whole quarter hours, up to 14 hours either way) that makes `local_s`
+/// and `utc_s` the same moment, give or take `slack_s`. Returns nothing if there is none.
 [[nodiscard]] std::optional<std::int32_t> offset_between(std::int64_t local_s, std::int64_t utc_s,
                                                          std::int64_t slack_s);
 

@@ -18,7 +18,7 @@ struct SeasonFolder {
   std::size_t above = 0;
 };
 
-/// Finds the season's folder. Within a series it may be further up, or be named by a bare number.
+/// Finds the video's season folder. Inside a series' folder it may be further up, or a bare number.
 std::optional<SeasonFolder> season_folder_of(const VideoPath& path) {
   static const NamePattern number(R"(^(?:\d\d?|(?:19|20)\d\d)$)");
   for (auto above = path.discs; above <= std::max(path.discs, path.series.value_or(0)); ++above) {
@@ -54,7 +54,7 @@ std::string_view without_series_title(std::string_view name, const NamedFolder& 
   return name;
 }
 
-/// Reads "Episode 2" and the like, where no folder says that the video belongs to a series.
+/// Reads "Episode 2" or a daily show's date from a video that is in no series or season folder.
 std::optional<EpisodeName> episode_outside_series(const VideoPath& path) {
   const auto& folder = path.folder(path.discs);
   if (path.film.year == 0 && folder.shelf == Shelf::none && path.shelf() != Shelf::films) {
@@ -71,7 +71,7 @@ std::optional<EpisodeName> episode_outside_series(const VideoPath& path) {
   return daily && !daily->series.title.empty() && path.film.year == 0 ? daily : std::nullopt;
 }
 
-/// Finds the folder that is named after the series. `own` is the series in the video's own name.
+/// Finds the series' folder, or returns an empty one. `own` is the series as far as it is known.
 SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
   const auto season = season_folder_of(path);
   const auto above = season ? season->above + 1 : path.discs;
@@ -121,7 +121,7 @@ CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, cons
   }
   static const NamePattern placeholder(R"(^episode[ .#\d]+$)");
   const auto words = read_trailing_words(read.title.substr(is_daily ? read.variant.size() : 0));
-  // The cut is part of a daily show's title: one day may have a "Morning" and an "Evening Edition".
+  // "Morning Edition" parses as a cut, but for a daily show it tells one day's episodes apart.
   const auto title = is_daily ? words.label + words.cut : words.label;
   return {.film = film | 1U,
           .version = stable_hash(without_part_numbers(evidence.path)),
@@ -142,7 +142,7 @@ std::optional<EpisodeName> episode_by_path(const VideoPath& path, const VideoEvi
   const bool is_in_series = path.is_episode || (is_season && path.shelf() != Shelf::family);
   auto read = read_episode_name(path.name);
   if (!read && path.film.year == 0 && evidence.is_alone) {
-    read = read_episode_name(folder.name);  // Downloads often have a random name.
+    read = read_episode_name(folder.name);  // A download's file name may be random.
   }
   if (!read && !is_in_series) {
     read = episode_outside_series(path);

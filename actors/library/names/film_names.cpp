@@ -36,7 +36,7 @@ std::string without_dots(const std::string& words) {
   return text + spaced(rest);
 }
 
-/// Trims separators from both ends, and turns dots and underscores between words into spaces.
+/// Trims separators from both ends. Underscores become spaces, as do dots if there are no spaces.
 std::string tidy_words(std::string_view part) {
   part.remove_prefix(std::min(part.size(), part.find_first_not_of(" ._-])")));
   std::string words(part.substr(0, part.find_last_not_of(" _-,[(") + 1));
@@ -68,7 +68,8 @@ std::string without_name_tags(std::string_view name, FilmName& read) {
   return found ? std::string(found->after) : rest;
 }
 
-/// A year without brackets may belong to the title, as in "Summer 1993" and "Blade Runner 2049".
+/// Finds a film's year. A bare year counts only before a word such as "BluRay", which starts at
+/// `release_at`, or in a dotted name. Otherwise it may be part of the title, as in "Summer 1993".
 std::optional<NameMatch> find_release_year(std::string_view name, std::size_t release_at) {
   static const NamePattern bracketed(R"(^(.+?)[(\[]((?:18|19|20)\d\d)(?:[-–]\d{0,4})?[)\]])");
   static const NamePattern bare(R"(^(.*[^ ._-].*)[ ._(-](19\d\d|20[0-3]\d))"
@@ -108,7 +109,6 @@ std::size_t cut_at_end(std::string_view title) {
   return found ? found->before.size() : title.size();
 }
 
-/// Reads the edition from `rest`, the part of a film's name after its year.
 std::string edition_in(std::string_view rest) {
   static const NamePattern label(R"(^ - \[?([^\[\]]+)\]?$)");
   auto found = label.find(rest);
@@ -116,7 +116,7 @@ std::string edition_in(std::string_view rest) {
   return found ? tidy_words(found->groups[1]) : std::string();
 }
 
-/// Reads the series from the text `before` an episode's numbers, without group tags or a date.
+/// Reads the series' name from the text `before` an episode's numbers, less "[Group]" and any date.
 FilmName series_before_numbers(std::string_view before) {
   static const NamePattern bracketed(R"(^(?:\[[^\]]*\][ _]*)+\[([^\]]*\p{L}[^\]]*)\]?[ _\[]*$)");
   static const NamePattern groups(R"(^(?:\[[^\]]*\][ _]*)+(?=\[[^\]]*\][ _]*\p{L}))");
@@ -140,7 +140,7 @@ std::string title_after_numbers(std::string_view rest) {
   return tidy_words(release ? without_open_bracket(release->before) : rest);
 }
 
-/// The groups of `found` are season, episode and further episodes. Only the second is never empty.
+/// The regex groups of `found` are the season (optional), the episode, and any further episodes.
 EpisodeName episode_around(const NameMatch& found) {
   static const NamePattern last_number(R"((\d+)$)");
   static const NamePattern half(R"(^(?:[a-d]|\.5)(?![\p{L}\d]))");
@@ -158,7 +158,7 @@ EpisodeName episode_around(const NameMatch& found) {
     read.last_episode = last->number(1);
   }
   read.title = title_after_numbers(found.after.substr(read.variant.size()));
-  // A title that is only "Part 2" is a part number. After other words it stays in the title.
+  // "Part 2" in the title sets the part number. The title is cleared if it says nothing else.
   auto without_part = read.title;
   read.part = take_part_number(without_part, any_part());
   if (without_part.empty()) {
@@ -184,7 +184,7 @@ std::optional<NameMatch> find_loose_season(std::string_view name) {
   return found;
 }
 
-/// Finds an episode number without a word like "Episode". `plain` is `name` before "720p" and such.
+/// Finds an episode number that lacks a word like "Episode". `plain` is `name` cut at "720p" etc.
 std::optional<NameMatch> find_bare_number(std::string_view name, std::string_view plain) {
   constexpr std::string_view number =
       R"(()(?!(?:19|20)\d\d)(\d{1,4})((?:(?:-| ?~ ?)\d{1,4})*)(?:v\d)?)";

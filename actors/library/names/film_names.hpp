@@ -8,7 +8,8 @@
 
 namespace hearth::home {
 
-/// Two versions of a film whose lengths differ by more are different cuts. PAL is 4 % faster.
+/// Two versions of a film whose lengths differ by more than this are different cuts. The slack
+/// allows for PAL transfers, which run 4 % faster.
 inline constexpr std::uint64_t same_cut_slack_ms = std::uint64_t{8} * 60'000;
 
 /// The name of a film or a series, such as "Red.Desert.2021.1080p.BluRay.x264-GRP".
@@ -17,7 +18,7 @@ struct FilmName {
   std::uint32_t year = 0;
   std::string edition = {};
   std::uint32_t part = 0;
-  bool is_release = false;  ///< It has a word such as "BluRay", or the id of a film database.
+  bool is_release = false;  ///< The name has a release marker, such as "BluRay" or a TMDB id.
   bool is_edition_tagged = false;  ///< `edition` is from a tag such as "{edition-Redux}".
   std::string rest = {};  ///< What follows the title and the year, without the number of a part.
 
@@ -53,7 +54,7 @@ struct SeasonName {
 /// Reads "Episode 2" and "E02", and with `takes_bare_numbers` also "02 - Title", "[02]" and "1x2".
 [[nodiscard]] std::optional<EpisodeName> read_episode_number(std::string_view name,
                                                              bool takes_bare_numbers);
-/// Reads "Show 2024-03-05" and "Show 05.03.2024". The season is the year, and the title the day.
+/// Reads "Show 2024-03-05" or "Show 05.03.2024". The year is the season. The date starts the title.
 [[nodiscard]] std::optional<EpisodeName> read_episode_day(std::string_view name);
 [[nodiscard]] std::optional<SeasonName> read_season_name(std::string_view folder);
 
@@ -61,8 +62,8 @@ struct SeasonName {
 [[nodiscard]] bool is_camera_name(std::string_view name);
 /// Whether two titles are equal, apart from case, accents, spaces, punctuation and "and".
 [[nodiscard]] bool is_same_title(std::string_view one, std::string_view other);
-/// Whether the titles may name one series: one is empty, adds at most a year or a country to the
-/// other, or has initials for some of its words. Case and punctuation are ignored.
+/// Whether the titles may name one series: one is empty, appends up to four bytes (a year or a
+/// country) to the other, or has initials for some of its words. Case and punctuation are ignored.
 [[nodiscard]] bool is_related_title(std::string_view one, std::string_view other);
 /// A hash that is equal if `is_same_title` holds, and never zero. It is stored, so changing it
 /// requires all videos to be probed again.
@@ -71,7 +72,7 @@ struct SeasonName {
 [[nodiscard]] std::uint32_t words_hash(std::string_view words);
 
 [[nodiscard]] std::string without_part_numbers(std::string_view path);
-/// The words of `edition` that name another cut, as "Final Cut" does and "2160p" does not.
+/// The cut that `edition` names, as bare letters: "finalcut" for "Final Cut", but "" for "2160p".
 [[nodiscard]] std::string cut_of(std::string_view edition);
 /// Whether `name` equals `film`, or adds only words that distinguish versions or parts. Both may be
 /// in a legacy code page.

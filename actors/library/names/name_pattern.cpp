@@ -11,7 +11,7 @@ namespace hearth::home {
 
 namespace {
 
-/// File systems allow 255 characters. The bound also limits backtracking.
+/// Patterns search only this many bytes. That covers most file names, and limits backtracking.
 constexpr std::size_t searched_bytes_max = 512;
 
 using Utf8Text = std::unique_ptr<UText, decltype(&utext_close)>;

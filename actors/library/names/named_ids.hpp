@@ -22,7 +22,6 @@ struct NamedId {
     std::memcpy(&id.bytes.at(kind.size()), &number, sizeof number);
     return id;
   }
-  /// The number that `with` put into `id`, or nothing if `id` is of another kind.
   [[nodiscard]] std::optional<std::uint64_t> number_in(const ItemId& id) const {
     std::uint64_t number = 0;
     std::memcpy(&number, &id.bytes.at(kind.size()), sizeof number);

@@ -15,7 +15,7 @@ namespace hearth::home {
 enum class TagLevel : std::uint8_t {
   track,   ///< The value differs from track to track.
   shared,  ///< Neighbouring tracks often have the same value, which is then stored once.
-  album,   ///< The value is stored once, and also describes the album.
+  album,   ///< The tag describes the album. Tracks with equal values share one copy.
 };
 
 struct TextTag {
@@ -92,7 +92,6 @@ inline constexpr TextTag text_tags[] = {
 static_assert(std::size(text_tags) <= tags_max);
 static_assert(std::ranges::is_sorted(text_tags, {}, &TextTag::name));
 
-/// Null for a name that is not in the table.
 [[nodiscard]] constexpr const TextTag* text_tag_named(std::string_view name) {
   const auto* found = std::ranges::lower_bound(text_tags, name, {}, &TextTag::name);
   return found != std::end(text_tags) && found->name == name ? found : nullptr;

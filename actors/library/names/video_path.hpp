@@ -28,7 +28,7 @@ class VideoPath {
  public:
   explicit VideoPath(const VideoEvidence& evidence);
 
-  /// The folder `above` levels over the video's own. Beyond the media folder it is a nameless one.
+  /// The folder `above` levels over the video's own, or a nameless one if past the media folder.
   [[nodiscard]] const NamedFolder& folder(std::size_t above = 0) const {
     return above < folders_.size() ? folders_[above] : none_;
   }
@@ -38,7 +38,7 @@ class VideoPath {
   std::string name;
   FilmName film;
   std::size_t discs = 0;  ///< How many folders such as "CD1" or "VIDEO_TS" enclose the video.
-  /// The `folder` level of the series: the one with a tvshow.nfo, or directly below one like "TV".
+  /// How many levels up the series' folder is. It has a tvshow.nfo, or is just below one like "TV".
   std::optional<std::size_t> series;
   bool is_episode = false;  ///< The video's folders show that it belongs to a series.
 

@@ -43,7 +43,7 @@ std::string title_of_extra(std::string_view name) {
   } else if (kind.starts_with("deleted")) {
     kind = "deleted scene";
   }
-  // The pattern ignores case, so it also takes letters such as "ſ".
+  // The caseless pattern also matches non-ASCII letters such as "ſ", which must not be shifted.
   if (kind.front() >= 'a' && kind.front() <= 'z') {
     kind.front() = static_cast<char>(kind.front() - 'a' + 'A');
   }
@@ -54,7 +54,8 @@ std::string title_of_extra(std::string_view name) {
   return subject.empty() ? kind : subject + " – " + kind;
 }
 
-/// Whether it is a DVD menu or a short title of a disc. On a Blu-ray the main playlist decides.
+/// Whether the video is a DVD menu, or a disc's title under ten minutes. For a Blu-ray that is not
+/// of a series, it is whether the main playlist omits the clip.
 bool is_disc_extra(const VideoPath& path, const VideoEvidence& evidence, const Item& video) {
   static const NamePattern menu(R"(^(?:video_ts|vts_\d\d_0)$)");
   static const NamePattern title(R"(^(?:vts_\d\d_1|\d{5})$)");
@@ -81,7 +82,7 @@ bool is_extra_video(const VideoPath& path) {
     return read_film_name(folder.name).is_understood() || read_season_name(folder.name) ||
            (path.series && folder.path.starts_with(path.folder(*path.series).path));
   };
-  // "The-Big-Short" and "Boat trailer" are extras only if the name or folder suggests a film.
+  // Endings as in "The-Big-Short" or "Boat trailer" count only if name or folder suggests a film.
   if (const auto suffix = find_extra_suffix(path.name);
       suffix && !ends_title_of_episode(path, *suffix) &&
       (!suffix->groups[1].empty() || read_film_name(suffix->before).is_understood() ||
@@ -198,7 +199,7 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
   if (has_title && has_year && outer_words.label.empty()) {
     keys.own_folder_depth = static_cast<std::uint8_t>(path.discs + 1);
     if (name.part == 0 && plain_title.find(path.name) && !is_same_title(path.name, name.title)) {
-      words.label = path.name;  // "Wedding (2019)/Party.mkv" is titled "Wedding".
+      words.label = path.name;  // Tells "Party.mkv" from other files in "Wedding (2019)".
     }
   } else if (words.label = words.label.empty() ? outer_words.label : words.label;
              !words.label.empty()) {
@@ -258,7 +259,7 @@ bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item
   return shows_part;
 }
 
-/// Whether a video that is no extra, no episode and not marked by a camera is a home video.
+/// Whether the video is a home video and not a film. The caller has ruled out extras and episodes.
 bool is_family_clip(const VideoPath& path, const VideoEvidence& evidence, const Item& video) {
   if (path.film.year != 0 && path.film.is_release) {
     return false;
@@ -337,7 +338,7 @@ SeriesFolder identify_video(const VideoEvidence& evidence, Item& video) {
   }
   if (facts.role == VideoRole::episode ||
       (facts.role == VideoRole::film && video.details.year != 0 && video.title != path.name)) {
-    video.taken_at_s.reset();  // That is the file's creation time, not the film's date.
+    video.taken_at_s.reset();  // The tag holds the file's creation time, not the film's date.
     video.details.utc_offset_min = 0;
   }
   return series;

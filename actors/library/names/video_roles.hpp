@@ -15,7 +15,7 @@ namespace hearth::home {
 struct VideoEvidence {
   std::string_view folder = {};  ///< The absolute path of the media folder.
   std::string_view path = {};    ///< The video's path, relative to `folder`.
-  bool is_alone = false;         ///< `holds_one_film` is true of the video's folder.
+  bool is_alone = false;         ///< The video is no extra, and its folder has just one film.
   bool is_among_photos = false;  ///< Its folder has pictures that a camera named.
   bool is_from_takeout = false;
   std::optional<Item> nfo = {};  ///< From the video's NFO file. Its role is `film` or `episode`.
@@ -30,8 +30,8 @@ struct VideoEvidence {
 /// folder of the series.
 [[nodiscard]] SeriesFolder identify_video(const VideoEvidence& evidence, Item& video);
 
-/// Whether the videos in a folder are one film with its parts, versions and extras. Only then do
-/// the folder's name, poster and movie.nfo describe them. `videos` are file names.
+/// Whether the videos in a folder are one film with its parts, versions and extras. If so, the
+/// folder's name, poster and movie.nfo may describe each of them. `videos` are file names.
 [[nodiscard]] bool holds_one_film(std::string_view folder_name,
                                   const std::vector<std::string_view>& videos);
 /// Whether a file name without its extension is like "Film-trailer" or "sample".
