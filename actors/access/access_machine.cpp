@@ -72,8 +72,8 @@ class AccessMachine::Impl {
   }
 
  private:
-  /// LAN traffic is not encrypted. So a grant that is created in the LAN, or by a LAN-only login,
-  /// is valid only there, and a LAN-only login is never shown a secret that is valid elsewhere.
+  /// Whether the request is for the LAN address or from a LAN-only login. LAN traffic is not
+  /// encrypted, so such a request creates LAN-only grants and sees only LAN-only share links.
   [[nodiscard]] bool is_in_lan(const AccessStep& step) const {
     const auto* asking = log_.find(step.caller.grant);
     return step.question.in_lan || (asking != nullptr && asking->is_lan_only);
@@ -147,7 +147,7 @@ class AccessMachine::Impl {
     return grant;
   }
 
-  /// Assigns `grant` to the person in `holder`. Returns that person's own grant if it is new.
+  /// Gives `grant` to the person in `holder`. If that person is new, returns their record to store.
   Result<Grants> give_to(const GrantHolder& holder, Grant& grant, const AccessStep& step) const {
     if (holder.person.empty()) {
       return Grants();
@@ -162,7 +162,7 @@ class AccessMachine::Impl {
     }
     grant.person = person.value().name;
     if (holder.folders.empty()) {
-      // A mistyped name must not escape a person's folder limit, so copy that of a similar name.
+      // A typo in a name must not open the whole library, so copy a similar person's folders.
       person.value().folders =
           similar_person(grant.person, log_.of({}, GrantKind::person)).value_or(Grant{}).folders;
     }
@@ -204,7 +204,7 @@ class AccessMachine::Impl {
     return only_with_secret(given ? add(grant, step, given.value()) : given.error());
   }
 
-  /// Returns a link without its secret. The caller can change only links that it could list.
+  /// Returns the share link `id` without its secret, or `not_found` if the caller cannot list it.
   [[nodiscard]] Result<Grant> listed_link(const GrantId& id, const AccessStep& step) const {
     auto links = list(GrantKind::link, step);
     const auto found = std::ranges::find(links, id, &Grant::id);
@@ -332,7 +332,7 @@ class AccessMachine::Impl {
     return only(put(draft_person(command.name, command.folders, step), step));
   }
 
-  /// The library erases the data. This only returns the person's grant, if it still exists.
+  /// The library erases the personal data. This only returns the person's record, if there is one.
   Result<Grants> decide(const ErasePerson& command, const AccessStep& /*step*/) const {
     if (const auto named = check_new_name(command.name); !named) {
       return named.error();

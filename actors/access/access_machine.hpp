@@ -17,19 +17,19 @@ namespace hearth::home {
 /// Whether the device and the share that a grant depends on are still in the account's chain.
 enum class Standing : std::uint8_t {
   valid,
-  unknown,  ///< No directory was reached for too long, so the grant is suspended.
+  unknown,  ///< The home's copy of the chain may be outdated, so the grant is suspended.
   ended,
 };
 
 /// AccessCaller identifies who sent a request to a home. The default value has no rights.
 struct AccessCaller {
   AccountId account = {};   ///< Set only for a guest.
-  NodeId device = {};       ///< The device of the session or the grant. Zero: the home itself.
-  GrantId grant = {};       ///< The login or app password of a caller without a device key.
+  NodeId device = {};       ///< The calling device, or the one behind `grant`. Zero: the home.
+  GrantId grant = {};       ///< The login, app password or TV grant of a keyless caller.
   std::string person = {};  ///< The family member who holds `grant`. Empty: the account's owner.
   Rights rights = {};
   bool knows_cards = true;  ///< False for an older gateway, which lists a film's files singly.
-  GrantId tv = {};          ///< The household TV that is calling, for itself or for a viewer.
+  GrantId tv = {};          ///< The grant of the calling household TV, or else zero.
 
   /// Returns the caller who holds `held`, which is a verified grant or `local_token()`.
   [[nodiscard]] static AccessCaller of(const Grant& held) {
@@ -41,7 +41,7 @@ struct AccessCaller {
   }
   /// True for the home's own process, which may verify the credentials of every account.
   [[nodiscard]] bool is_home() const { return rights.kind == UserKind::local; }
-  /// The account id under which the library stores this caller's playlists, marks and queue.
+  /// The id under which the library keeps this caller's playlists, queue, favourites and progress.
   [[nodiscard]] AccountId personal_account() const;
 };
 
@@ -52,15 +52,16 @@ struct AccessContext {
   std::function<Standing(const Grant&)> standing;
   std::function<Result<Item>(const ItemId&)> find_item;  ///< Searches the owner's library.
   bool is_disk_full = false;
-  /// Returns a share link with its contents brought up to date. If `is_approved`, the link gets all
-  /// the files that its item has now.
+  /// Returns the share link with an updated record of the files that it may serve. If
+  /// `is_approved`, these are all the files that its item has now.
   std::function<Grant(const Grant&, bool is_approved)> updated = {};
-  std::function<void(Grant&)> add_findings = {};  ///< Sets `Grant::lost` and `doubts`.
+  /// Adds warnings for the owner: `lost` (missing items) and `doubts` (withheld files).
+  std::function<void(Grant&)> add_findings = {};
 };
 
 /// AccessMachine decides who may create, use and revoke a home's grants: logins, share links, app
-/// passwords and persons. It stores them in the log stream "access". It relies on its caller to
-/// call `recover` first, and to make `appends` durable before sending an answer. It does no I/O.
+/// passwords, TVs and persons. It stores them in the log stream "access", but does no I/O itself.
+/// Its caller must call `recover` first, and make `appends` durable before sending an answer.
 class AccessMachine {
  public:
   static constexpr storage::StreamId stream{4};
@@ -86,9 +87,9 @@ class AccessMachine {
   [[nodiscard]] std::vector<std::string> persons() const;
   /// The folders that `person` may see. An unknown name gets none.
   [[nodiscard]] GivenFolders<ItemId> folders_of(const std::string& person) const;
-  /// Brings the `contents` of all links up to date. Call it before the library changes.
+  /// Passes every share link through `context.updated`, and stores those that it changes.
   void note_contents(const AccessContext& context, Appends& appends);
-  /// Removes the grants that have ended, so that a new share or enrolment does not revive them.
+  /// Removes grants whose `Standing` is `ended`, so that no new share or enrolment revives them.
   void review(const AccessContext& context, Appends& appends);
 
  private:

@@ -84,8 +84,8 @@ std::string CredentialKey::secret_of(const Grant& grant) const {
   if (grant.kind == GrantKind::person) {
     return {};
   }
-  // A release that does not know `hides_originals` derives the other secret. It therefore refuses
-  // the URL, instead of serving the originals through it.
+  // An older release that ignores `hides_originals` derives a different secret. It therefore
+  // refuses the share link, instead of serving the original files through it.
   const auto code = derive(
       grant.hides_originals ? "hearth rendered link secret 1" : "hearth grant secret 1", grant);
   return grant.kind == GrantKind::app_password ? password_from(code)

@@ -21,13 +21,14 @@ class CredentialKey {
                                const ChangeId& nonce) const;
   /// The grant id of the person with this name. Names with the same `name_key` share an id.
   [[nodiscard]] GrantId id_of_person(std::string_view name) const;
-  /// An app password's secret has 100 bits and is easy to type. Other secrets are 128 bits in hex.
+  /// Returns 100 easily typed bits for an app password, "" for a person, or else 128 bits in hex.
   [[nodiscard]] std::string secret_of(const Grant& grant) const;
-  /// Whether `secret` is the grant's secret or, if `salt` is given, its salted Subsonic token.
+  /// Whether `secret` is the grant's secret. For an app password with a `salt`, it must be the
+  /// Subsonic token instead: the MD5 of password and salt. It is false for a TV viewer's grant.
   [[nodiscard]] bool proves(const Grant& grant, std::string_view secret,
                             std::string_view salt) const;
 
-  /// The token of a Jellyfin app. It has the form of `token_of`, and does not reveal the password.
+  /// A Jellyfin app's access token: the grant's id and a secret that does not reveal the password.
   [[nodiscard]] std::string app_token(const Grant& grant) const;
   /// The key that encrypts the item ids shown to the Jellyfin app that holds `grant`.
   [[nodiscard]] seal::SecretKey item_key(const Grant& grant) const;
@@ -41,7 +42,7 @@ class CredentialKey {
   seal::SecretKey key_;
 };
 
-/// Returns the id under which a person's playlists, marks and queue are kept.
+/// Returns the id under which a person's playlists, queue, favourites and progress are kept.
 [[nodiscard]] AccountId account_of_person(std::string_view name);
 
 /// Returns the user name of an app password: the first ten hexadecimal digits of its id.

@@ -25,18 +25,18 @@ class GrantLog {
   [[nodiscard]] storage::Append record(const AccessChanged& change);
   /// Removes the grants like `record`, and remembers the logins among them for `was_revoked`.
   [[nodiscard]] storage::Append revoke(const std::vector<GrantId>& ids);
-  /// False for a login that has merely expired, was replaced, or was ended by a restore.
+  /// Whether `revoke` removed `login`. Expiry, replacement or a restore does not count.
   [[nodiscard]] bool was_revoked(const GrantId& login) const { return revoked_.contains(login); }
   /// Removes all grants except persons, and returns the append that records the removal.
   [[nodiscard]] storage::Append end_credentials();
-  /// The number of logins, links and app passwords.
+  /// The number of logins, share links, app passwords and household TVs.
   [[nodiscard]] std::size_t credential_count() const;
 
   [[nodiscard]] const std::map<GrantId, Grant>& all() const { return grants_; }
-  /// Both lookups return null if nothing matches. The pointer is valid until the next change.
+  /// Returns null if there is no such grant. The pointer is valid until the next change.
   [[nodiscard]] const Grant* find(const GrantId& id) const;
   [[nodiscard]] const Grant* find_user(std::string_view user) const;
-  /// Returns the account's grants of one kind, the oldest first.
+  /// Returns the account's grants of one kind, oldest first. Those of TV viewers are left out.
   [[nodiscard]] std::vector<Grant> of(const AccountId& account, GrantKind kind) const;
 
  private:
@@ -44,7 +44,7 @@ class GrantLog {
 
   storage::StreamId stream_;
   std::map<GrantId, Grant> grants_;
-  std::map<GrantId, storage::Sequence> revoked_;  ///< The value is the record that revoked it.
+  std::map<GrantId, storage::Sequence> revoked_;  ///< When each login was revoked, in log order.
   storage::Sequence sequence_ = 0;
   storage::Sequence snapshot_at_ = 0;
 };

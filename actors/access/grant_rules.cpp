@@ -19,7 +19,7 @@ bool is_persons_login(const Grant& grant) {
   return grant.kind == GrantKind::login && !grant.person.empty();
 }
 
-/// Whether `grant` is the LAN login that a person's `login` created, or the invitation to it.
+/// Whether `login` is a family member's and `grant` descends from it, as their LAN login does.
 bool is_twin_of(const Grant& grant, const Grant& login) {
   return is_persons_login(login) && std::ranges::count(grant.creators, login.id) != 0;
 }
@@ -56,7 +56,7 @@ bool acts_for_person(const AccessQuestion& question) {
       question.command);
 }
 
-/// Whether the question concerns only links. An app password may ask nothing else.
+/// Whether the command lists, creates, amends or revokes share links, which an app password may do.
 bool manages_links(const AccessQuestion& question) {
   const auto* list = question.as<ListGrants>();
   const auto* revoke = question.as<RevokeGrant>();
@@ -200,7 +200,7 @@ Result<void> point_at(const Item& item, Grant& link) {
 
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context) {
-  constexpr std::size_t long_lists_max = 20;  // Leaves room in the reply for all links.
+  constexpr std::size_t long_lists_max = 20;  // Bounds the reply, so that all share links fit.
   std::size_t long_lists = 0;
   for (auto& grant : grants) {
     if (question.is<ListGrants, ListViewers>() || is_change(question)) {
@@ -224,7 +224,7 @@ AccessChanged with_new_contents(const std::vector<Grant>& links, const AccessCon
   return change;
 }
 
-/// An empty folder list is stored for "everything", so ids must never be dropped automatically.
+/// An empty list means the whole library, so missing folders must never be pruned from the list.
 GivenFolders<ItemId> folders_given(const Grant& person) {
   return {person.kind == GrantKind::person && person.folders.empty(), person.folders};
 }
@@ -328,7 +328,7 @@ bool ends_with(const Grant& grant, const RevokeGrant& command, const Grant* revo
   }
   if (grant.kind == GrantKind::invitation && !grant.creators.empty() &&
       grant.creators.back() == command.grant) {
-    return true;  // Invitations are not listed, so nobody would notice that it is still valid.
+    return true;  // Users see no list of invitations, so it would stay valid unnoticed.
   }
   if (revoked != nullptr && is_twin_of(grant, *revoked)) {
     return true;

@@ -1,5 +1,5 @@
 #pragma once
-// The limits and lifetimes of grants.
+// The rules for grants: their limits and lifetimes, who may manage them, and what ends with them.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
@@ -19,31 +19,31 @@ namespace hearth::home {
 struct AccessCaller;
 struct AccessContext;
 
-inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);  ///< Approval codes too.
+/// How long a sign-in invitation or an approval code stays valid.
+inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);
 inline constexpr Millis login_idle_max = std::chrono::hours(180 * 24);
 /// A grant's time of last use is written to the log at most this often.
 inline constexpr Millis grant_use_period = std::chrono::hours(1);
 
 /// Returns how many grants of this kind an account may have.
 [[nodiscard]] std::size_t grants_max(GrantKind kind);
-/// The `expires_at_ms` of `grant` for a lifetime counted from its creation. Zero is unlimited.
+/// Returns the Unix time in ms `lifetime_s` after the grant's creation, or 0 (never) if that is 0.
 [[nodiscard]] std::int64_t expiry_of(const Grant& grant, std::uint32_t lifetime_s);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
 [[nodiscard]] Error unknown_credential();
 /// The error that `CheckGrant` gives the home's own process for a revoked login.
 [[nodiscard]] Error revoked_login();
 [[nodiscard]] bool is_revocation(const Error& error);
-/// Sets the grant's name to the trimmed `name`. Errors: those of `check_new_name`.
 [[nodiscard]] Result<void> give_name(const std::string& name, Grant& grant);
 /// Returns `*grant` if it is not null and is valid now. Errors: see `AccessMachine::holding`.
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
 
-/// Whether the stream may reveal where it was recorded, as the original of a photo, a video or a
-/// cover can. Renditions have no metadata.
+/// Whether the stream may reveal a recording's location. True for the original of cover art or of
+/// any item but audio, and for subtitles, even burnt in, of an item that `is_own_recording`.
 [[nodiscard]] bool may_tell_place(const StreamRequest& request, const Item& item);
-/// Returns the `Grant::creators` of a grant made by `creator`: its ancestors, oldest first.
+/// Returns the ids of `creator`'s ancestors, oldest first, and then its own: the last 100 at most.
 [[nodiscard]] std::vector<GrantId> lineage_of(const Grant& creator);
-/// The items of the unexpired links in `grants` that are hidden from callers in the LAN.
+/// Returns the items of the unexpired share links that also work outside the LAN.
 [[nodiscard]] std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants,
                                                            WallTime time);
 
@@ -57,13 +57,14 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] Result<void> answer_request(const Grant& request, std::uint32_t lifetime_s,
                                           Grant& approved);
 
-/// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
+/// Points a share link at `item`. Error: `value_invalid` for a fixed list, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
-/// Sets the fields of `grants` that exist only in replies, and clears those that are never sent.
+/// Clears the fields of `grants` that are never sent. For a listing or a change, it also adds the
+/// warnings about missing items and withheld files.
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context);
 
-/// Returns a change that stores each link that `AccessContext::updated` modifies.
+/// Returns a log record with the new version of each share link that `context.updated` changes.
 [[nodiscard]] AccessChanged with_new_contents(const std::vector<Grant>& links,
                                               const AccessContext& context);
 [[nodiscard]] GivenFolders<ItemId> folders_given(const Grant& person);
@@ -72,18 +73,19 @@ void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& questi
 [[nodiscard]] Result<void> check_folders(
     const std::vector<ItemId>& ids, const Grant* person,
     const std::function<Result<Item>(const ItemId&)>& find_item);
-/// Finds the person whose name differs from `typed` only by accents and one typo. If several match,
-/// it prefers one who is limited to some folders.
+/// Finds a person whose name, or its first words, is at most one typo from `typed`, ignoring case
+/// and accents. If several match, it prefers one who is limited to some folders.
 [[nodiscard]] std::optional<Grant> similar_person(std::string_view typed,
                                                   const std::vector<Grant>& persons);
 /// Makes `screen` a household TV. Errors: `value_invalid`, `name_taken` (by one of `others`).
 [[nodiscard]] Result<void> make_screen(const AddTv& command, const std::vector<Grant>& others,
                                        Grant& screen);
-/// Whether the question can add or remove a stored grant.
+/// Whether the command changes stored data other than a time of last use, and so needs disk space.
 [[nodiscard]] bool is_change(const AccessQuestion& question);
 [[nodiscard]] bool changes_persons(const AccessQuestion& question);
 [[nodiscard]] Result<Grant> amended(Grant link, const AmendLink& command);
-/// Returns `link` with all the files that its item has now approved. Error: `item_changed`.
+/// Returns the share link with all its item's current files approved. Error: `item_changed` if it
+/// now withholds other files than those that the owner was shown.
 [[nodiscard]] Result<Grant> confirmed(Grant link, const ConfirmLink& command,
                                       const AccessContext& context);
 /// Returns the grants to remove when `invitation` is redeemed: the invitation itself and, if a

@@ -15,13 +15,13 @@ struct LoginRequest {
   std::string code;
   std::string source;
   Instant expires_at = {};
-  GrantId login = {};   ///< The approved login. Zero until then.
+  GrantId login = {};   ///< The login or app password that approval created. Zero until then.
   bool is_app = false;  ///< A TV app shows the code, and gets an app password in place of a login.
 };
 
-/// LoginRequests holds pending requests in memory only, because they are unauthenticated. When a
-/// source address or the table is full, the source with the most requests loses its oldest. An
-/// attacker therefore displaces only its own requests, unless it has a thousand addresses.
+/// LoginRequests holds sign-in requests in memory only, as they are unauthenticated. An address at
+/// its limit loses its oldest pending request, and so does the address with the most when the table
+/// is full. An attacker thus displaces only its own requests, unless it has a thousand addresses.
 class LoginRequests {
  public:
   static constexpr std::size_t per_source_max = 8;
@@ -31,7 +31,7 @@ class LoginRequests {
   void add(LoginRequest request);
   void remove(GrantId id);
 
-  /// Both lookups return null if nothing matches. The pointer is valid until the next change.
+  /// Returns null if no request matches. The pointer is valid until the next change.
   [[nodiscard]] LoginRequest* with_code(const std::string& code);
   [[nodiscard]] LoginRequest* with_id(const GrantId& id);
 

@@ -19,7 +19,7 @@ const Grant* ProofCheck::find(const VerifyToken& token) const {
   if (!fits(grant, token.kind)) {
     return nullptr;
   }
-  // Only the home's own process serves Jellyfin apps.
+  // Only the home's own process serves Jellyfin apps, so only it checks their `app_token`.
   if (token.kind != GrantKind::app_password || !caller.is_home()) {
     return key.proves(*grant, token.secret, {}) ? grant : nullptr;
   }

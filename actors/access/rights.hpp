@@ -1,5 +1,5 @@
 #pragma once
-// What each kind of user may do. Which items they see is a separate matter: see `LibraryScope`.
+// What each kind of user may do. `LibraryScope` decides which items they see.
 
 #include "messages/home/access_messages.hpp"
 
@@ -19,7 +19,7 @@ enum class UserKind : std::uint8_t {
 
 struct Rights {
   UserKind kind = UserKind::stranger;
-  bool is_app = false;  ///< An app password opens only the Subsonic API, and manages only links.
+  bool is_app = false;  ///< The user holds an app password, as a Subsonic or Jellyfin app does.
 
   [[nodiscard]] bool is_owner() const { return kind == UserKind::owner || kind == UserKind::local; }
   [[nodiscard]] bool is_household() const {
@@ -33,11 +33,11 @@ struct Rights {
 /// Returns the pseudo-grant of the local token's holder. It has no id and is never stored or sent.
 [[nodiscard]] Grant local_token();
 
-/// Returns the rights of whoever holds `grant`, which the caller has verified.
+/// Returns the rights of whoever holds `grant`. It does not verify the grant.
 [[nodiscard]] Rights rights_of(const Grant& grant);
 
 struct Item;
-/// Whether `item` is a photo, or a video of no film or series. Its texts may reveal a location.
+/// Whether `item` is a photo, or a video that is no film, episode or extra, such as a home video.
 [[nodiscard]] bool is_own_recording(const Item& item);
 
 }  // namespace hearth::home

@@ -21,13 +21,13 @@ enum class Network : std::uint8_t { outside, vpn, home };
 
 struct Screen {
   ScreenKey id = {};   ///< The screen's first `key`, or for a household TV its grant's id.
-  ScreenKey key = {};  ///< The digest of its page's current secret.
+  ScreenKey key = {};  ///< The digest of the secret that the screen's browser holds now.
   std::string name = {};
   Grant login = {};     ///< The login that approved the screen, or a household TV's own grant.
-  bool in_lan = false;  ///< Its secrets have crossed the LAN, and are valid only there.
+  bool in_lan = false;  ///< The screen's secrets crossed the LAN, so they are valid only there.
   WallTime ends_at = {};
-  Instant deadline = {};  ///< `ends_at` on the monotonic clock, in case the wall clock is set back.
-  std::map<ScreenKey, ItemId> played = {};  ///< The items it may fetch, by URL key.
+  Instant deadline = {};  ///< A second end time, which setting the wall clock back cannot delay.
+  std::map<ScreenKey, ItemId> played = {};  ///< Playable items, by digest of their URL secret.
 
   [[nodiscard]] bool is_household() const { return login.kind == GrantKind::screen; }
   /// The whole family may control a household TV. Only the approving login controls other screens.
@@ -35,9 +35,8 @@ struct Screen {
 };
 
 /// ScreenPolicy decides which browsers are screens (remote-controlled players), and what each may
-/// fetch. It keeps them in memory only; a household TV signs in again with its stored grant. It
-/// relies on the caller to generate secrets, call `expire` first in each step, and report ended
-/// logins.
+/// fetch. It keeps them in memory only; a household TV signs in again with its stored grant. The
+/// caller must generate secrets, call `expire` first in each step, and report ended logins.
 class ScreenPolicy {
  public:
   static constexpr std::size_t screens_per_login_max = 4;
@@ -54,14 +53,14 @@ class ScreenPolicy {
   /// `limit_reached`, `not_allowed`.
   [[nodiscard]] Result<Screen> approve(const std::string& code, Screen wanted, Instant now,
                                        const std::vector<ScreenKey>& replaced = {});
-  /// Returns the key of the browser that shows `code`, if `login` may make it a household TV. The
-  /// browser stays pending until `sign_in`. Errors: as for `approve`.
+  /// Returns the key of the browser that shows `code`, if `login` may make it a household TV. It
+  /// stays pending until `sign_in`. Errors: `pairing_unknown`, `too_many_attempts`, `not_allowed`.
   [[nodiscard]] Result<ScreenKey> find_household_tv(const std::string& code, const Grant& login,
                                                     Instant now);
   /// Makes the browser with `key` the household TV of `grant`, replacing any earlier browser. The
   /// caller must have verified or created `grant`.
   const Screen& sign_in(const ScreenKey& key, const Grant& grant, Instant now);
-  /// Extends a household TV's deadline by `absence_max` from `now`.
+  /// Sets a household TV's deadline to `absence_max` after `now`. Other screens keep theirs.
   void renew(const ScreenKey& id, Instant now);
   /// Replaces the set of items that the screen may fetch.
   void play(const ScreenKey& id, std::map<ScreenKey, ItemId> played);
@@ -71,7 +70,7 @@ class ScreenPolicy {
   void end_with(const GrantId& login);
 
   [[nodiscard]] bool is_waiting(const ScreenKey& id) { return waiting_.with_id(id) != nullptr; }
-  /// Both overloads return the screen that the secret belongs to, or null if access is denied.
+  /// Returns the screen that holds this secret, or null if none does or it is barred from `from`.
   [[nodiscard]] const Screen* admit(const ScreenKey& key, Network from) const;
   [[nodiscard]] const Screen* admit(const ScreenKey& url, const ItemId& item, Network from) const;
   [[nodiscard]] const Screen* find(const ScreenKey& id) const;

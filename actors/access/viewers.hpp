@@ -19,17 +19,17 @@ namespace hearth::home {
   return grant.kind == GrantKind::screen && !is_viewer(grant);
 }
 
-/// The grant of the TV that a viewer watches on. Zero for any other grant.
+/// For a viewer's consent, returns the id of the TV's grant. Returns zero for any other grant.
 [[nodiscard]] inline GrantId viewed_tv(const Grant& grant) {
   return is_viewer(grant) ? grant.item : GrantId{};
 }
 
-// The three functions below return the TV's viewers after the call. Errors: `not_allowed`,
-// `not_found`.
+// Listing, adding and removing each return the TV's viewers. Errors: `not_allowed`, `not_found`.
 
 [[nodiscard]] Result<std::vector<Grant>> list_viewers(const GrantId& tv, const AccessCaller& caller,
                                                       const GrantLog& log);
-/// Stores `drafted`, a new grant, as the caller's consent. Error: `value_invalid` if it is empty.
+/// Stores `drafted` as the caller's consent that the TV may use their history and playlists, unless
+/// they have one. Error: `value_invalid` if `drafted` is absent or its id is taken.
 [[nodiscard]] Result<std::vector<Grant>> add_viewer(const GrantId& tv, const AccessCaller& caller,
                                                     std::optional<Grant> drafted, GrantLog& log,
                                                     AccessMachine::Appends& appends);

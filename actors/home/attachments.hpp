@@ -12,14 +12,14 @@
 namespace hearth::home {
 
 /// Attachments decides at which super-peers a home registers (attaches), so that its clients can
-/// reach it there. An attachment lasts for one session. A super-peer that was full is left out of
-/// `review` for `refused_pause`, and `SuperPeerChoice` finds another. It stores nothing.
+/// reach it there. An attachment lasts for one session, and is not stored. A super-peer that turns
+/// the home away is skipped for `refused_pause`, and `SuperPeerChoice` finds another.
 ///
 /// Report connections with `up` and `down`. Send `AttachHome` where `is_wanted_at` is true, and
 /// report the answer with `accepted` or `refused`. Call `connect` after every change.
 class Attachments {
  public:
-  /// The delay before retrying a draining or full super-peer, if no other one accepts the home.
+  /// How long `review` skips a super-peer that refused for draining, being full or a wrong clock.
   static constexpr Millis refused_pause{10'000};
 
   explicit Attachments(std::vector<PlacedNode> around)
@@ -31,13 +31,13 @@ class Attachments {
   void busy(const PeerBusy& peer, Instant now) { choice_.expect(peer.node, peer.retry_after, now); }
   /// Records that `super_peer` attached the home. Returns false if it has disconnected meanwhile.
   [[nodiscard]] bool accepted(const NodeId& super_peer);
-  /// Returns true if the home should move to another super-peer. The caller then calls `close`.
+  /// Records a refused attachment. Returns true if the caller should `close` that super-peer.
   [[nodiscard]] bool refused(const NodeId& super_peer, ErrorCode why, Instant now);
-  /// Dials other super-peers at once, and drops `super_peer` when they have accepted the home.
+  /// Chooses a replacement for `super_peer`, which is kept until the home is attached elsewhere.
   void close(const NodeId& super_peer, Instant now) { choice_.close(super_peer, now); }
-  /// Call it at every tick. Returns the connected super-peers that may be asked again.
+  /// Call it at every tick. Returns the connected super-peers that are not paused after a refusal.
   [[nodiscard]] std::vector<NodeId> review(Instant now);
-  /// Dials and disconnects super-peers to match the choice. A closed account disconnects them all.
+  /// Adds orders to dial or drop super-peers as now chosen. For a deleted account, all are dropped.
   void connect(bool is_account_closed, std::vector<LinkOrder>& orders);
 
   /// Whether `super_peer`, which must be connected, is chosen but not yet attached in this session.
@@ -46,20 +46,20 @@ class Attachments {
   /// The session of each attachment, by super-peer.
   [[nodiscard]] const std::map<NodeId, std::uint64_t>& sessions() const { return attached_; }
   [[nodiscard]] bool empty() const { return attached_.empty(); }
-  /// Whether the home is connected to two super-peers that it is not leaving.
+  /// Whether the home is connected to at least two chosen super-peers that it is not leaving.
   [[nodiscard]] bool has_enough() const;
   [[nodiscard]] bool is_settled() const {
     return choice_.is_settled() && attached_.size() == up_.size();
   }
   /// Whether an attached super-peer can notify the home of account changes while it is dormant.
   [[nodiscard]] bool can_wake_home() const;
-  /// The super-peers to name in a ticket. One that the home is leaving is only a last resort.
+  /// The attached super-peers for a client's ticket. One that the home is leaving is a last resort.
   [[nodiscard]] std::vector<NodeId> for_ticket() const;
   [[nodiscard]] HomeParking::SuperPeers for_parking(const seal::NodeList& nodes) const;
 
  private:
   SuperPeerChoice choice_;
-  std::vector<NodeId> dialled_;  ///< The super-peers that the link was told to connect.
+  std::vector<NodeId> dialled_;  ///< The super-peers that `connect` last ordered to be connected.
   std::map<NodeId, PeerInfo> up_;
   std::map<NodeId, std::uint64_t> attached_;
   std::map<NodeId, Instant> paused_until_;

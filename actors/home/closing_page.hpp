@@ -10,11 +10,11 @@ namespace hearth::home {
 inline constexpr const char* unverified_closing =
     "a directory says that the account was deleted, which this home cannot verify";
 
-/// Whether `page` says that its account was deleted, verifiably or not.
+/// Whether the last event of `page` is the deletion of its account. No signature is checked.
 ///
 /// A deletion erases the earlier events, so a home that does not know its signer can never verify
 /// it, nor learn whom those events revoked. The home then adds the account to
-/// `UnconfirmedAccounts`. A lying directory thus blocks it only until another page says otherwise.
+/// `UnconfirmedAccounts`, so a lying directory blocks the account only until a valid page arrives.
 [[nodiscard]] inline bool tells_of_closing(const directory::ChainPage& page) {
   if (page.events.empty()) {
     return false;

@@ -25,7 +25,7 @@ class DirectAccess {
 
   void set(const SetDirectAddresses& input, Commands& out);
   [[nodiscard]] bool carries_sessions() const { return addresses_.carries_sessions; }
-  /// Sets whether the listener accepts sessions from the home's subnets, and broadcasts beacons.
+  /// Sets whether the listener accepts sessions from the LAN, and whether it broadcasts beacons.
   void take_sessions(bool takes, bool announces, Commands& out);
   /// Answers `ShowAddresses`, and makes the direct listener accept the key of `session`.
   [[nodiscard]] AddressesShown show(const ClientSessions& sessions, std::uint64_t session,
@@ -44,7 +44,7 @@ class DirectAccess {
   bool takes_sessions_ = false;
   bool announces_ = false;
   std::map<std::uint64_t, DoorKey> keys_;  ///< By session.
-  /// Since when each directly served client has had no session. Empty if it has one or cannot.
+  /// Since when each direct client has lacked a session while the home was attached, if it has.
   std::map<NodeId, std::optional<Instant>> absent_since_;
 };
 

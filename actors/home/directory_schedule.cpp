@@ -36,7 +36,7 @@ std::optional<NodeId> DirectorySchedule::nearest_passed_over() const {
   return wanted_.front();
 }
 
-/// Fails over, since a connected directory that is cut off from its leaders misses revocations.
+/// Prefers the next directory, since one that is cut off from its Raft leaders misses revocations.
 void DirectorySchedule::turn_from(const NodeId& directory) {
   if (const auto rank = rank_of(directory); rank < wanted_.size()) {
     turn_ = rank + 1;

@@ -62,7 +62,7 @@ class DirectorySchedule {
   void ask_by(Question question, Instant when) { ask_at(question, std::min(due(question), when)); }
   void chain_asked(bool is_idle, Instant now);
   void certified(Instant now) { certificate_due_ = now + certificate_renewal; }
-  /// Renews the certificate soon. Its signer may be removed, or not yet known to the super-peer.
+  /// Schedules a renewal, since the certificate's signer may be removed, or new to the super-peer.
   void certificate_refused(Instant now) {
     ask_by(Question::certificate, now + certificate_patience);
   }

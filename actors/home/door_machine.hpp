@@ -22,26 +22,26 @@ struct DoorEffects {
   std::vector<std::pair<DoorId, Bytes>> sends;
   std::vector<DoorId> closes;
   std::vector<OpenDirect> opens;  ///< Stream requests to pass to `HomeMachine`.
-  /// Connections to hand over to the link, each with the bytes already read from it.
+  /// Connections that begin a session. Each goes to the link layer with the bytes already read.
   std::vector<std::pair<DoorId, Bytes>> sessions = {};
-  std::vector<Beacon> beacons = {};  ///< To be broadcast.
+  std::vector<Beacon> beacons = {};  ///< Discovery datagrams to broadcast in the LAN.
 };
 
 struct DoorCounts {
-  std::size_t waiting = 0;    ///< Connections that are still in the data preface.
+  std::size_t waiting = 0;    ///< Open connections, idle ones too, that are not handed over yet.
   std::uint64_t streams = 0;  ///< Connections that were handed over to a stream.
   std::uint64_t refused = 0;  ///< Connections that were closed before they had proven a key.
 };
 
 /// DoorMachine decides which connections a home's direct listener keeps, and runs their handshake
-/// (the data preface, docs/dev/formats/direct_path.md). It sends nothing to a peer without a key.
-/// It stores nothing, and owns a connection from `accepted` until it is closed or handed over. It
-/// relies on `HomeMachine` to authorise each stream, and to say whether sessions go to the link.
+/// (the data preface, docs/dev/formats/direct_path.md). It answers no peer that lacks a key. It
+/// stores nothing, and owns a connection from `accepted` until it is closed or handed over. It
+/// relies on `HomeMachine` to authorise each stream, and to say whether LAN sessions are accepted.
 class DoorMachine {
  public:
   /// Beyond this many unauthenticated connections, the source with the most loses its oldest.
   static constexpr std::size_t unproven_max = 128;
-  /// A client with more parked connections than this loses its oldest one.
+  /// A client with more parked (authenticated but idle) connections loses its oldest one.
   static constexpr std::size_t parked_per_client_max = 8;
   /// The limit on stream requests that await `HomeMachine`. Further ones get `limit_reached`.
   static constexpr std::size_t asking_max = 256;
@@ -54,13 +54,13 @@ class DoorMachine {
   [[nodiscard]] DoorEffects accepted(DoorId id, const AddressRange& source, Instant now);
   /// How many bytes may be read from the connection now.
   [[nodiscard]] std::size_t wants(DoorId id) const;
-  /// Takes 1 to `wants(id)` bytes.
+  /// Processes bytes that were read from the connection. There must be from 1 to `wants(id)`.
   [[nodiscard]] DoorEffects received(DoorId id, BytesView bytes, Instant now);
   /// Reports that the connection has failed. The driver closes it by itself.
   void closed(DoorId id);
   [[nodiscard]] DoorEffects refuse(const RefuseDirect& order);
-  /// Gives the connection to a stream, and returns the frame to send ahead of it. Returns nothing
-  /// if the connection is gone.
+  /// Releases the connection to the stream that it requested, and returns the success frame to send
+  /// first. Returns nothing if the connection is gone or has no pending request.
   [[nodiscard]] std::optional<Bytes> hand_over(DoorId id);
   [[nodiscard]] DoorEffects tick(Instant now);
   /// The latest time at which `tick` must be called.

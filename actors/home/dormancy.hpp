@@ -32,7 +32,7 @@ class Dormancy {
     must_hear_after_ = now + news_within;
     is_in_step_ = false;
   }
-  /// Call it when a directory has sent the whole chain. `wakes_homes`: it announces later changes.
+  /// Call it when a directory has sent the whole chain. `wakes_homes`: it will announce changes.
   void heard(bool wakes_homes, Instant now) {
     is_fresh_ = true;
     is_in_step_ = wakes_homes && now >= must_hear_after_;
@@ -66,7 +66,8 @@ class Dormancy {
     }
     return holds;
   }
-  /// If the wait after `wake` has ended, becomes awake and returns the held requests, oldest first.
+  /// Ends the waking state once the home's and its guests' chains are fresh, or after `wait_max`.
+  /// It then returns the held requests, oldest first. At any other time it returns nothing.
   [[nodiscard]] std::optional<std::vector<Request>> release(bool are_guests_known, Instant now) {
     if (!is_waking() || (now < wait_ends_ && !(is_fresh_ && are_guests_known))) {
       return std::nullopt;

@@ -13,7 +13,6 @@ bool GuestAccounts::follow(const TrustMachine::Shares& shares, Instant now) {
   return followed_.size() > before;
 }
 
-/// Shares are added, removed and expire. A chain that is older than the offline grace gives none.
 bool GuestAccounts::review(const AccountId& account, const TrustMachine::Shares& shares,
                            bool is_confirmed, Instant now) {
   auto& followed = followed_.at(account);

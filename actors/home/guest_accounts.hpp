@@ -20,10 +20,10 @@ namespace hearth::home {
 /// `answered`, and then report a usable page with `heard` or `closed`.
 class GuestAccounts {
  public:
-  /// The polling interval. A guest's revoked device is cut off within it, if a directory answers.
+  /// The polling interval. While directories answer, a guest's revoked device is cut off this soon.
   static constexpr Millis period{20'000};
   static constexpr Millis retry{5000};
-  /// The minimum polling interval, so that connection attempts cannot keep directories busy.
+  /// `hasten` keeps polls this far apart, so that connection attempts cannot keep directories busy.
   static constexpr Millis pause_least{2000};
   static constexpr std::ptrdiff_t asked_at_once_max = 8;
 
@@ -34,10 +34,10 @@ class GuestAccounts {
 
   explicit GuestAccounts(Millis offline_grace) : grace_(offline_grace) {}
 
-  /// Returns true if `shares` name a new account, which is due at once.
+  /// Starts to track the accounts in `shares`. Returns true if one is new, and so due for a poll.
   [[nodiscard]] bool follow(const TrustMachine::Shares& shares, Instant now);
-  /// Returns true if the shares that `account` may use have changed. It is forgotten if `shares` do
-  /// not name it.
+  /// Updates the shares that `account` may use, and returns true if they have changed. The account
+  /// is no longer tracked if `shares` do not name it.
   [[nodiscard]] bool review(const AccountId& account, const TrustMachine::Shares& shares,
                             bool is_confirmed, Instant now);
   [[nodiscard]] bool empty() const { return followed_.empty(); }
@@ -46,10 +46,10 @@ class GuestAccounts {
   [[nodiscard]] GivenFolders<FolderId> folders_of(const AccountId& account,
                                                   std::optional<WallTime> time) const;
 
-  /// The next account to poll. Returns nothing while `asked_at_once_max` requests are pending.
+  /// The account to poll now. Nothing if none is due, or `asked_at_once_max` requests are pending.
   [[nodiscard]] std::optional<AccountId> next_due(Instant now) const;
   void asked(const Question& question, std::uint64_t token, Instant now);
-  /// Completes and returns the request with `token`, if any. It is due again within `retry`.
+  /// Ends and returns the pending request with `token`, if any. Its account is due within `retry`.
   [[nodiscard]] std::optional<Question> answered(std::uint64_t token, Instant now);
   /// Call it when a directory's answer had at least as much of the chain as the home knows.
   void heard(const AccountId& account, Instant now);
@@ -57,12 +57,12 @@ class GuestAccounts {
   void closed(const AccountId& account, Instant now) { followed_.at(account).due = now + period; }
   void ask_at(const AccountId& account, Instant when) { followed_.at(account).due = when; }
   void ask_all_at(Instant when);
-  /// Polls every account `pause_least` after its last request, as a device may just have enrolled.
+  /// Moves each poll up to `pause_least` after the last one, as a device may just have enrolled.
   void hasten();
 
-  /// After an answer about `account`: whether it is due again, or other accounts may be queued.
+  /// Whether to keep polling: `account` is due again, or there are more accounts than fit a batch.
   [[nodiscard]] bool has_more_to_ask(const AccountId& account, Instant now) const;
-  /// Whether the last request about every account was answered, and recently.
+  /// Whether no request is pending, and no account is due within `retry`, as it is after a failure.
   [[nodiscard]] bool are_known(Instant now) const;
   /// Whether the last request about any account went to `directory`.
   [[nodiscard]] bool rely_on(const NodeId& directory) const;
@@ -70,10 +70,10 @@ class GuestAccounts {
  private:
   struct Followed {
     Instant due{};
-    Instant heard{};  ///< When a directory last sent its chain.
+    Instant heard{};  ///< When a directory last sent this account's chain.
     Instant asked{};
-    std::vector<directory::Share> shares = {};  ///< The shares that it may use now.
-    std::uint64_t token = 0;                    ///< Of the pending request, or 0.
+    std::vector<directory::Share> shares = {};  ///< The shares that the account may use now.
+    std::uint64_t token = 0;                    ///< The pending request's token, or 0.
     NodeId directory = {};                      ///< The directory that was asked last.
   };
 

@@ -10,8 +10,8 @@
 
 namespace hearth::home {
 
-/// HomeParking tells a home's connection pool at which super-peers to park connections for each
-/// client, and when the client is active. A client's primary super-peer is the one of its tunnel.
+/// HomeParking tells a home's pool at which super-peers to park (keep idle) data connections for
+/// each client, and when the client is active. The super-peer of the client's tunnel comes first.
 class HomeParking {
  public:
   using SuperPeers = std::vector<std::pair<NodeId, link::DataPlace>>;

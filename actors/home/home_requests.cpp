@@ -1,4 +1,4 @@
-// HomeMachine: what it answers to super-peers, devices, logins, app passwords and links.
+// HomeMachine: what it answers to super-peers, devices, logins, app passwords and share links.
 
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
@@ -40,8 +40,7 @@ GrantId sole_id(const LibraryQuestion& question) {
       question);
 }
 
-/// Whether a guest may send `question`. The library filters the results. Even a guest with whom
-/// everything is shared may not ask about scans.
+/// Whether a caller who is not the owner, such as a guest, may send `question` to the library.
 bool is_for_guests(const LibraryQuestion& question) {
   if (const auto* find = std::get_if<FindFolder>(&question)) {
     return !find->folder.is_zero();
@@ -110,14 +109,14 @@ void HomeMachine::warm_persons(Instant now) {
 
 void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effects) {
   stay_awake(now, effects);
-  // Whatever a ticket said, the home accepts only trusted keys, and only end-to-end sessions.
+  // Whatever a ticket said, the keys must be trusted, and a tunnel is needed unless `lan_` is open.
   if ((!peer.tunnelled && !lan_.is_open()) || !is_trusted(peer.keys, now)) {
     HEARTH_PROBE(true, "home: a stranger is turned away");
     effects.link.emplace_back(DropPeer{peer.node, peer.session});
     return;
   }
   sessions_.add(peer);
-  if (!peer.tunnelled) {  // Its streams can use only the direct listener.
+  if (!peer.tunnelled) {  // A LAN session's streams can use only the direct listener.
     static_cast<void>(direct_.show(sessions_, peer.session, effects.commands));
   }
 }
@@ -335,7 +334,7 @@ AccessContext HomeMachine::access_context(Instant now) const {
       }};
 }
 
-/// A grant made at the home itself depends on no directory, so the offline grace does not apply.
+/// A grant without a device was made at the home itself, so the offline grace does not apply to it.
 Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (trust_.chain().is_closed()) {
     return Standing::ended;

@@ -6,7 +6,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The row is in the trust stream, because the catalogue's rows are ignored until it has entries.
+/// The salt's row is in the trust stream, because the rows of an empty catalogue are ignored.
 constexpr const char* id_salt_key = "id_salt";
 
 }  // namespace

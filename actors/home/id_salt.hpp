@@ -1,6 +1,6 @@
 #pragma once
-// A restore or repair rolls the catalogue back, but links, shares and limits may still name the ids
-// of folders that it has lost. It therefore draws a new salt, so that no later folder reuses an id.
+// A restore or repair rolls the catalogue back, while grants and shares may still name folders that
+// it has lost. A new salt is then mixed into folder ids, so that no later folder reuses an id.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
@@ -10,10 +10,10 @@
 
 namespace hearth::home {
 
-/// Makes the home use the random `salt` from its next start on.
+/// Returns the log append that stores `salt`, which new folder ids depend on from the next start.
 [[nodiscard]] storage::Append store_id_salt(const ItemId& salt);
 
-/// Returns the salt, which is empty if the catalogue was never restored or repaired.
+/// Returns the salt for new folder ids. It is empty if none was ever stored.
 [[nodiscard]] Result<std::string> read_id_salt(const storage::LogReader& log);
 
 }  // namespace hearth::home

@@ -24,7 +24,7 @@ class LanAdmission {
 
   explicit LanAdmission(Millis grace) : grace_(grace) {}
 
-  /// Errors: `log_corrupt`.
+  /// Loads how much of the offline grace was used before this start. Error: `log_corrupt`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   /// Call it when a directory has sent the account's devices. It renews the offline grace.
   void heard(Appends& out);
@@ -32,12 +32,11 @@ class LanAdmission {
   /// time since `heard`, or since the start.
   void review(bool is_served, Millis unheard_for, Instant now, Appends& out);
 
-  /// Whether new sessions are accepted.
   [[nodiscard]] bool is_open() const { return !is_served_ && is_due_ && !is_grace_over_; }
   /// Whether existing LAN sessions may continue.
   [[nodiscard]] bool keeps_sessions() const { return !(is_served_ && is_due_) && !is_grace_over_; }
   [[nodiscard]] bool is_grace_over() const { return is_grace_over_; }
-  /// Whether `is_open`, `keeps_sessions` or `is_grace_over` will change by time alone.
+  /// Whether time alone may change `is_open`, `keeps_sessions` or `is_grace_over`.
   [[nodiscard]] bool is_waiting() const { return since_ && (!is_due_ || is_open()); }
 
  private:

@@ -12,7 +12,7 @@
 namespace hearth::home {
 
 /// ObjectRequests holds the `FetchObject` requests whose content the node is reading. `take` turns
-/// a request into a `ReadObject`, and `finish` turns the node's `ObjectRead` into the reply. Pure.
+/// a request into a `ReadObject`, and `finish` turns the node's `ObjectRead` into the reply.
 class ObjectRequests {
  public:
   /// Each request may hold `object_bytes_max` bytes, so a home holds at most 32 MiB.
@@ -22,10 +22,10 @@ class ObjectRequests {
   /// Authorises and locates a client's request, exactly as for a stream.
   using Locate = std::function<StreamLocated(const NodeId& client, const StreamRequest& request)>;
 
-  /// `input` must have a `reply_to`.
+  /// Orders the read for a `FetchObject`, or replies with a refusal. `input` needs a `reply_to`.
   void take(const Delivered& input, const Header& header, const Locate& locate,
             Effects<HomeCommand>& effects);
-  /// Locates the request again, because the client may have lost its access meanwhile.
+  /// Sends the reply, but first checks again that the client may still fetch the object.
   void finish(const ObjectRead& read, const Locate& locate, Effects<HomeCommand>& effects);
 
  private:

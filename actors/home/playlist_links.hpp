@@ -12,9 +12,9 @@ struct PlaylistLinks {
   AccessMachine& access;
   AccessContext context;
 
-  /// Has the library answer `question`, which holds a `PersonalChange`. Items that the owner adds
-  /// to a playlist are deliberate, so they are approved for its links in the same step. Errors:
-  /// those of the library, and `not_allowed` as `PersonalChange::spares_links` says.
+  /// Has the library apply the `PersonalChange` in `question`. Items that the owner adds to a
+  /// playlist are approved for its share links in the same step. Errors: those of the library, and
+  /// `not_allowed` if the change sets `spares_links` and a share link exposes the playlist.
   [[nodiscard]] Result<LibraryAnswer> change(const LibraryQuestion& question,
                                              const LibraryCaller& asker,
                                              const LibraryEffects& effects) const;

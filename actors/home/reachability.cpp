@@ -65,7 +65,7 @@ Obstacle ReachabilityTracker::obstacle_of(const HomeMachine& machine, Instant no
   if (state_.attachments == 0 || !was_enrolled) {
     return Obstacle::not_registered;
   }
-  // The home is a device of its own account, so only an expired offline grace can exclude it.
+  // The home is a device of its own account, so if it is not admitted, no device is.
   return machine.is_dormant() || machine.may_come_in(home_, now) ? Obstacle::none
                                                                  : Obstacle::grace_over;
 }

@@ -19,12 +19,12 @@ enum class Obstacle : std::uint8_t {
   no_super_peer,   ///< No super-peer is connected.
   refused,         ///< A super-peer is connected, but refused to attach the home.
   not_registered,  ///< The home still waits for its certificate, devices or attachment.
-  grace_over,      ///< No directory has answered for too long, so the home admits nobody.
+  grace_over,      ///< The home's list of devices may be outdated, so it admits nobody.
 };
 
 struct Reachability {
   Obstacle obstacle = Obstacle::no_super_peer;
-  ErrorCode refusal = ErrorCode::none;  ///< The last answer of a super-peer.
+  ErrorCode refusal = ErrorCode::none;  ///< The error of the last request to a super-peer, if any.
   std::size_t attachments = 0;  ///< Super-peers that have confirmed that the home is attached.
   std::uint64_t time_corrections = 0;  ///< Jumps of the service time beyond `clock_error_max`.
   Millis last_correction{0};           ///< Negative if the time went back.
@@ -56,7 +56,7 @@ class ReachabilityTracker {
   ServerTime time_;
   std::map<NodeId, std::uint64_t> super_peers_;  ///< The session of each connected super-peer.
   std::map<std::uint64_t, Role> asked_;          ///< The peer's role, by request token.
-  bool is_unknown_ = false;                      ///< The last directory said `device_unknown`.
+  bool is_unknown_ = false;  ///< A directory said `device_unknown`, and none has succeeded since.
   Reachability state_;
 };
 

@@ -7,11 +7,12 @@
 
 namespace hearth::home {
 
-/// Returns a lookup of family names, which is empty for a guest. `access` must outlive it.
+/// Returns a function that maps an account id to the family member's name ("" for the owner). It is
+/// null for a caller outside the household. `access` must outlive it.
 [[nodiscard]] FamilyNames family_of(const AccessCaller& caller, const AccessMachine& access);
 
-/// Returns the caller, or the person on whose behalf the owner imports data. Errors: `not_allowed`,
-/// `not_found`.
+/// Returns `caller`, with `person` replaced if the owner imports data on a family member's behalf.
+/// Errors: `not_allowed`, `not_found`.
 [[nodiscard]] Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller caller,
                                              const AccessMachine& access);
 

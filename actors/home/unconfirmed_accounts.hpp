@@ -18,7 +18,6 @@ class UnconfirmedAccounts {
  public:
   using Appends = std::vector<storage::Append>;
 
-  /// Errors: `log_corrupt`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
 
   [[nodiscard]] bool contains(const AccountId& account) const {
@@ -26,7 +25,7 @@ class UnconfirmedAccounts {
   }
   /// Whether the home was restored from a backup, and no directory has confirmed its account since.
   [[nodiscard]] bool is_restored() const { return is_restored_; }
-  /// Whether the home's own account is reported deleted, which also suspends locally made grants.
+  /// Whether a directory reported the home's own account deleted, which the home could not verify.
   [[nodiscard]] bool may_be_closed() const { return accounts_.contains({}); }
 
   void add(const AccountId& account, Appends& out);
@@ -38,7 +37,7 @@ class UnconfirmedAccounts {
   bool is_restored_ = false;
 };
 
-/// The append by which a restore marks the home's account unconfirmed. The caller sets `expected`.
+/// Returns the log append by which a restore bars all devices until a directory confirms the chain.
 [[nodiscard]] storage::Append await_directory_after_restore();
 
 }  // namespace hearth::home

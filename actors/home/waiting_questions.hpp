@@ -18,12 +18,12 @@ class WaitingQuestions {
  public:
   using Request = std::variant<Delivered, LocalQuestion>;
 
-  /// Beyond either limit a request is answered in one step, since a scan can undo steps forever.
+  /// If this many requests are queued, a further one is answered in a single step.
   static constexpr std::size_t questions_max = 1024;
   static constexpr std::uint32_t steps_max = 5000;
 
-  /// Queues `input` and returns true, unless `prepare` says that it can be answered now. `changes`
-  /// is the account whose data it would change, because one account's changes must stay in order.
+  /// Queues `input` and returns true, unless a limit is reached or `prepare` finishes the work now.
+  /// `changes` is the account whose data the request would change; its changes stay in order.
   template <class Input>
   [[nodiscard]] bool hold(const Input& input, std::optional<AccountId> changes,
                           const std::function<bool()>& prepare) {

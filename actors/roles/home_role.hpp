@@ -17,14 +17,14 @@ struct HomeSettings {
   Millis offline_grace = home::offline_grace_default;
 };
 
-/// `clock` outlives the actor.
+/// Returns the actor that runs a `HomeMachine`. `clock` must outlive the actor.
 [[nodiscard]] NodeActor home_actor(const Membership& member, HomeSettings settings,
                                    const WallClock& clock, MachineDoor<home::HomeCommand> door);
 
 /// Called on the home's actor whenever its reachability has changed. Must not block.
 using ReachabilityPort = std::function<void(const home::Reachability&)>;
 
-/// Called on the home's actor whenever somebody browses the library. Must not block.
+/// Called on the home's actor for each request to browse, search or show items. Must not block.
 using BrowsePort = std::function<void()>;
 
 /// Like `home_actor`, but the actor also reports to its node whether the home can be reached, and

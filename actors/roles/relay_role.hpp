@@ -5,7 +5,7 @@
 
 namespace hearth {
 
-/// `clock` outlives the actor.
+/// Returns the actor that relays between clients and homes. `clock` must outlive the actor.
 [[nodiscard]] NodeActor super_peer_actor(const Membership& member, const WallClock& clock,
                                          MachineDoor<relay::RelayCommand> door,
                                          const relay::RelayLimits& limits = {});

@@ -37,27 +37,26 @@ struct Device {
 enum class EndReason : std::uint8_t { command, expired, revoked, network_changed };
 
 /// VisitPolicy decides which LAN devices a visit (a temporary media server) serves, and when it
-/// ends. It stores nothing, and relies on the `observe` calls for the time, the network and the
-/// homes.
+/// ends. It stores nothing, and learns the time, network and homes from the `observe` calls.
 ///
-/// An allowance is bound to the device's IP and MAC address. It therefore does not pass to the next
-/// holder of a DHCP lease, or to a device with the same address in another LAN.
+/// A device is allowed by its IP address and, once known, its MAC address. The permission then does
+/// not pass to the next holder of a DHCP lease, or to the same IP address in another LAN.
 class VisitPolicy {
  public:
-  /// `homes` are those that the visit shows, as they are at its start.
+  /// The visit shows `homes`. It ends after `length`, or when one of their shares expires.
   VisitPolicy(Moment now, Millis length, Network network,
               const std::vector<client::HomeView>& homes);
 
-  /// Call it about once a second. A longer gap counts as a suspend.
+  /// Call it about once a second. A gap of more than ten seconds counts as a system suspend.
   void observe_time(Moment now);
   void observe_network(const Network& network);
   void observe_homes(const Result<client::HomesView>& view);
 
-  /// Returns whether the device is served. If it is not, it is listed as waiting.
+  /// Returns whether `seen` is served. A new device is not, but may be listed to await `allow`.
   [[nodiscard]] bool admit(const Device& seen);
   /// Allows a device, which need not have made a request yet. Error: `limit_reached`.
   [[nodiscard]] Result<void> allow(const std::string& address);
-  /// Replaces the name that a listed device gave in its requests.
+  /// Sets the name of the listed device at `address`, unless `name` is empty.
   void rename(const std::string& address, const std::string& name);
   /// The address of the listed device with this name, or with this part of a name.
   /// Errors: `not_found`; `value_invalid` if several match.
