@@ -54,7 +54,7 @@ std::pair<Attachment*, bool> AttachmentIndex::find_or_add(const NodeId& home,
   return {&*rows.insert(last.base(), {home, super_peer}), true};
 }
 
-/// A leaf that has the rows of only one home stays whole.
+/// Splits near the middle, between two homes, unless the first home has over half of the rows.
 void AttachmentIndex::split(Leaves::iterator leaf) {
   auto& rows = leaf->second;
   const auto upper =

@@ -15,15 +15,14 @@ namespace hearth::directory {
 /// Attachment records that a home is connected to a super-peer.
 struct Attachment {
   NodeId home;
-  const NodeId* super_peer = nullptr;  ///< Compared by address.
+  const NodeId* super_peer = nullptr;  ///< Compared by pointer, not by value.
   std::uint32_t round = 0;  ///< The last of the super-peer's full reports that named the home.
   bool takes_name = false;
 };
 
-/// AttachmentIndex keeps millions of attachments in the order of their homes' ids, and those of one
-/// home in the order of their arrival. It is a B+ tree of two levels, because a tree with a node
-/// for each attachment spends its time on cache misses. Any change invalidates all pointers to
-/// rows.
+/// AttachmentIndex keeps millions of attachments sorted by home id, and those of one home in order
+/// of arrival. It is a B+ tree of two levels, because a tree with a node for each attachment spends
+/// its time on cache misses. Any change invalidates all pointers to rows.
 class AttachmentIndex {
  public:
   /// Returns the row of `home` at `super_peer`, and whether it was added.

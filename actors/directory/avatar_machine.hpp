@@ -13,10 +13,10 @@
 
 namespace hearth::directory {
 
-/// AvatarMachine decides who may store and fetch avatars, and erases those that no profile names.
-/// It keeps its state in memory only, and relies on this directory's replicas and the object store.
-/// It is an actor of its own, so no account command ever waits for the store. After the store has
-/// timed out, requests are refused at once until a listing succeeds again.
+/// AvatarMachine decides who may store and fetch avatars, and erases unused ones and those of
+/// closed accounts. It persists nothing, and relies on this directory's replicas and the object
+/// store. It is a separate actor, so no account command waits for the store. Once the store times
+/// out or is unreachable, requests are refused at once until a listing succeeds again.
 class AvatarMachine {
  public:
   using External = AvatarStoreAnswer;
@@ -29,7 +29,7 @@ class AvatarMachine {
   /// An avatar that no profile names is kept this long, as its profile may be about to change. This
   /// also covers the store's clock error.
   static constexpr std::chrono::hours unnamed_grace{1};
-  static constexpr Millis page_pause{5'000};  ///< Between two listings, even failed ones.
+  static constexpr Millis page_pause{5'000};  ///< Between two pages of a sweep, or after an error.
   static constexpr Millis sweep_pause{30'000};
 
   /// `clock` and the rows of the groups outlive the machine.

@@ -10,8 +10,8 @@ namespace hearth::directory {
 namespace {
 
 constexpr Millis watch_period{100};
-/// How long after a directory falls silent requests wait for new leaders. After that they are
-/// refused at once, so that clients try a directory on the other side of a partition.
+/// How long requests wait for new Raft leaders after a directory falls silent. After that, those
+/// for groups that it still leads are refused, so clients try the other side of a partition.
 constexpr Millis election_wait{1200};
 constexpr unsigned handover_looks = 5;
 
@@ -95,9 +95,9 @@ void DirectoryMachine::end_errands(const IsLost& is_lost, Effects<Command>& effe
   }
 }
 
-/// Whether a request may wait for its group's next leader. While a majority and the last leader
-/// answer, a group is leaderless only for the few round trips of a handover. A refusal would send
-/// the client to a distant directory for the next ten seconds.
+/// Whether a request may wait for its Raft group's next leader, up to `handover_looks` times. While
+/// a majority and the last leader answer, a group is leaderless only for the few round trips of a
+/// handover. A refusal would send the client to a distant directory for the next ten seconds.
 bool DirectoryMachine::may_wait_for_handover(UnderWay& errand) const {
   const auto is_missed = [this](const auto& session) {
     return is_gone(session.first) && config_.nodes.find(session.first) != nullptr;

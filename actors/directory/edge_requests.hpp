@@ -43,7 +43,7 @@ class EdgeRequests {
   const ServiceAgreement& agreement_;
   std::vector<TelemetryEvent> events_;
   EdgeSessions edges_;
-  std::map<NodeId, std::uint64_t> taking_names_;  ///< Sessions of homes that set `takes_name`.
+  std::map<NodeId, std::uint64_t> taking_names_;  ///< Session ids of homes that use DOMAIN/NAME.
 };
 
 }  // namespace hearth::directory

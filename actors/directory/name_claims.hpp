@@ -8,7 +8,7 @@
 
 namespace hearth::directory {
 
-/// The claims to try, in order, for an account name that somebody typed. The exact spelling comes
+/// The keys to look up, in order, for an account name that somebody typed. The exact spelling comes
 /// first, because older accounts may have outer spaces or invisible characters in their names.
 [[nodiscard]] inline std::vector<ClaimKey> claims_on_typed_name(const std::string& typed) {
   std::vector<ClaimKey> keys{claim_on_name(typed)};

@@ -18,7 +18,7 @@ ServiceSetting elect_setting(ServiceSetting ServiceSettings::*which, const Servi
   };
   for (const auto& [id, voice] : voices) {
     const auto& wanted = voice.own.*which;
-    // Servers that join without a setting must not outvote the one that has it.
+    // A default replaces an agreed value only unanimously, so unconfigured servers cannot erase it.
     const auto needed = wanted.is_default && !agreed.value.empty() ? listed : listed / 2 + 1;
     // Servers may spell one store's path differently. The agreed spelling stays while any uses it.
     const bool is_agreed_still = std::ranges::any_of(
@@ -209,7 +209,7 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
     return alone == record_.sole_edge || is_of_the_only_server_with_one ? after(settle_time)
                                                                         : std::nullopt;
   }
-  // A single server follows its own edge. A lone directory without one cannot know all its edges.
+  // A lone directory follows its own server's edge. Without one, more edges may yet connect.
   if (!own_.own_edge.is_zero()) {
     return alone == own_.own_edge ? after(Millis{0}) : std::nullopt;
   }

@@ -24,7 +24,7 @@ namespace hearth::directory {
 /// an edge's introduction, and every second. Its only side effect is to update `ServiceView`.
 class ServiceAgreement {
  public:
-  /// A new domain is adopted only after this delay, because edges connect one after the other.
+  /// The usual delay before a new domain is adopted, because edges connect one after the other.
   static constexpr Millis settle_time{2000};
   /// Replaces `settle_time` while servers or edges are missing that may be about to connect.
   static constexpr Millis settle_time_in_doubt{15'000};

@@ -23,7 +23,7 @@ struct ServiceState {
   seal::NodeList nodes = {};
 };
 
-/// A policy without authorities and without an early renewal is the default.
+/// Encodes a CA policy as a setting. One with no CAs and no early renewal counts as the default.
 [[nodiscard]] ServiceSetting certificates_setting(const edge::CertificatePolicy& policy);
 /// Encodes a monthly quota as decimal digits. 0 means no limit, and is the default.
 [[nodiscard]] ServiceSetting quota_setting(std::uint64_t bytes);

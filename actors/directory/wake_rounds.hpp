@@ -9,10 +9,10 @@
 
 namespace hearth::directory {
 
-/// WakeRounds wakes every attached home, so that each asks a directory again. The directories
-/// divide the homes among them, and each wakes about `homes_per_tick` a second. A second round
-/// follows, from the next directory and through the home's other super-peer, because a wake can get
-/// lost and a home may have been between super-peers. It is pure.
+/// WakeRounds wakes every attached home, so that each fetches a changed domain or CA policy. The
+/// directories divide the homes among them, and each wakes about `homes_per_tick` a second. A
+/// second round follows, from another directory and through the home's other super-peer, because a
+/// wake can get lost and a home may have been between super-peers.
 class WakeRounds {
  public:
   static constexpr std::size_t pause_ticks = 15;

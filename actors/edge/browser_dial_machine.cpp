@@ -63,8 +63,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Inst
   return out;
 }
 
-/// Keeps directory sessions open while needed. Super-peers report the short address to all
-/// directories, but with an older server, a directory knows it only while the home's session lasts.
+/// Keeps the directory sessions open while the home awaits an answer. They also stay open while the
+/// short address, DOMAIN/NAME, is on and a server is too old to pass that setting on.
 void BrowserDialMachine::keep_directories(Effects& out) {
   const bool is_relayed = !has_met_older_ && std::ranges::all_of(servers_, [](const auto& each) {
     return relays_names(each.second);
@@ -110,7 +110,7 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerDown& down, Insta
     if (takes_parked(server->second)) {
       out.commands.emplace_back(link::ParkingWish{down.node, {}});
     }
-    if (server->second.role == Role::super_peer) {  // A draining one still relays browsers.
+    if (server->second.role == Role::super_peer) {  // Its browsers may still be connected.
       out.commands.emplace_back(WindDownBrowsers{down.node});
     }
     servers_.erase(server);
@@ -134,8 +134,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const TimerFired& fired, In
   return out;
 }
 
-/// Directories also send `AccountChanging` when the domain or the CAs change. Every directory sends
-/// one, so the home waits a moment and asks once.
+/// Directories also have `AccountChanging` sent when the domain or the CAs change. Several may
+/// arrive together, so the home waits a moment and asks once.
 BrowserDialMachine::Effects BrowserDialMachine::step(const AccountChanging& /*news*/,
                                                      Instant /*now*/) {
   Effects out;
@@ -146,14 +146,14 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const AccountChanging& /*ne
   return out;
 }
 
-/// A directory that is cut off from the majority must not revert a change that it has missed.
+/// Whether the answer would change the domain or the CAs, but its directory reaches no majority.
 bool BrowserDialMachine::may_be_outdated(const EdgeDescribed& described) const {
   const bool renames = !described.service.domain.empty() && described.service != service_;
   return described.is_unconfirmed && !service_.domain.empty() &&
          (renames || described.certificates != policy_);
 }
 
-/// The directories take turns, because one of them may be cut off from the edges.
+/// Asks for the domain. Directories are asked in turn, because one may be cut off from the edges.
 void BrowserDialMachine::ask_directory(Effects& out) {
   std::vector<const PeerInfo*> directories;
   for (const auto& [id, server] : servers_) {
@@ -213,7 +213,7 @@ void BrowserDialMachine::ask_again(bool has_edge, Effects& out) {
 
 // ---- browsers ----
 
-/// Called only for a browser with a credential, so strangers cannot make a home park connections.
+/// Asks to keep idle connections to `super_peer`. Only an authenticated browser can trigger this.
 void BrowserDialMachine::wish_parking(const PeerInfo& super_peer, Effects& out) const {
   const auto* listed = nodes_.find(super_peer.node);
   if (listed != nullptr && takes_parked(super_peer)) {

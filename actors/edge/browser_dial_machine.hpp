@@ -30,7 +30,7 @@ struct Vouch {
   std::uint64_t pair = 0;
 };
 
-/// Tells the node to connect to `data` with `key`, and to serve the browser of the pair in `order`.
+/// Tells the home to dial the super-peer's `data` port with `key`, and to serve a browser there.
 struct DialBrowser {
   NodeId super_peer;
   std::vector<seal::Endpoint> data;
@@ -90,15 +90,15 @@ class BrowserDialMachine {
   NodeId self_;
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
-  std::vector<CertificateOrder> untold_;  ///< Not yet reported, oldest first. One per request.
+  std::vector<CertificateOrder> untold_;  ///< Not yet reported to a directory, oldest first.
   bool tells_order_ = false;              ///< The pending request carries `untold_.front()`.
   CertificatePolicy policy_;              ///< The last policy passed to the node.
-  EdgeService service_;                   ///< The last answer that had a domain.
+  EdgeService service_;                   ///< The last domain and port that a directory sent.
   bool is_enabled_ = false;
   bool takes_name_ = false;
   bool has_met_older_ = false;  ///< The directory connected last lacks `feature_names`.
   bool is_asking_ = false;
-  bool is_answered_ = false;        ///< A directory has answered since the last enabling.
+  bool is_answered_ = false;        ///< A directory has answered since the last `EnableBrowsers`.
   bool keeps_directories_ = false;  ///< The last `KeepDirectories` sent to the link.
   std::uint32_t last_timer_ = 0;    ///< Earlier timers are ignored.
   std::size_t questions_ = 0;

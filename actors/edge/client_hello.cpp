@@ -67,7 +67,7 @@ std::string read_server_name(TlsReader extension) {
   return name;
 }
 
-/// Source: RFC 7301, 3.1.
+/// Whether the ALPN extension (RFC 7301, 3.1) lists the protocol acme-tls/1.
 bool offers_acme(TlsReader extension) {
   bool is_offered = false;
   for (auto protocols = extension.vector(2); protocols.has_more();) {
@@ -85,7 +85,7 @@ Result<std::optional<ClientHello>> read_hello(BytesView body) {
   reader.vector(1);  // The compression methods.
   ClientHello hello;
   std::size_t names = 0;
-  // A hello of TLS 1.2 may end here.
+  // A TLS 1.2 ClientHello may have no extensions at all.
   for (auto extensions = reader.has_more() ? reader.vector(2) : reader; extensions.has_more();) {
     const auto type = extensions.number(2);
     const auto extension = extensions.vector(2);

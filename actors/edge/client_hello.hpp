@@ -9,7 +9,7 @@
 
 namespace hearth::edge {
 
-/// The fields of a TLS ClientHello that an edge needs. It reads nothing else of a connection.
+/// The fields of a TLS ClientHello that an edge needs to route the connection.
 struct ClientHello {
   std::string server_name;  ///< Lower case, without a final dot. Empty: the hello names none.
   bool is_acme = false;     ///< It offers the ALPN protocol acme-tls/1 (RFC 8737).
@@ -24,8 +24,8 @@ class ClientHelloReader {
   /// The limit on all bytes received, including the headers of the TLS records.
   static constexpr std::size_t received_bytes_max = 20U << 10U;
 
-  /// Takes at most `room()` bytes, and returns the hello once it is complete. Call it no more after
-  /// a hello or an error. Errors: `message_malformed`, `frame_oversized`.
+  /// Pass at most `room()` bytes. Returns the hello once it is complete. Call it no more after a
+  /// hello or an error. Errors: `message_malformed`, `frame_oversized`.
   [[nodiscard]] Result<std::optional<ClientHello>> feed(BytesView bytes);
 
   [[nodiscard]] std::size_t room() const { return received_bytes_max - received_.size(); }

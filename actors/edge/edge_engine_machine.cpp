@@ -9,13 +9,13 @@ namespace hearth::edge {
 
 namespace {
 
-/// Returns a fatal TLS alert, which is unencrypted this early. Source: RFC 8446, 6.
+/// Returns a fatal TLS alert, unencrypted because no keys are agreed yet. Source: RFC 8446, 6.
 Bytes alert_for(Refusal why) {
   constexpr std::uint8_t access_denied = 49;
   constexpr std::uint8_t decode_error = 50;
   constexpr std::uint8_t internal_error = 80;
   constexpr std::uint8_t unrecognized_name = 112;
-  // A name that no home has looks the same as that of a home which is switched off.
+  // An unknown host name gets the same alert as an offline home, so nobody can tell them apart.
   const bool is_name = why == Refusal::name_unknown || why == Refusal::home_unreachable;
   const auto description = is_name                          ? unrecognized_name
                            : why == Refusal::not_tls        ? decode_error
@@ -74,8 +74,9 @@ EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& sour
   return out;
 }
 
-/// Evicts old pending connections first, so that a flood of silent ones keeps nobody out. Evicts a
-/// spliced one only if the edge is full and that source has clearly more connections than `source`.
+/// Frees a slot for a new connection from `source`, or returns false. Connections not yet spliced
+/// are evicted first, so a flood of silent ones locks nobody out. A spliced one is evicted only if
+/// the edge is full and its source has at least two more connections than `source`.
 bool EdgeEngineMachine::make_room(const std::string& source, std::size_t spare, EdgeEffects& out) {
   const auto own_pending = pending_.count_of(source);
   const bool is_source_full = all_.count_of(source) >= limits_.browsers_per_source;
@@ -95,7 +96,8 @@ bool EdgeEngineMachine::make_room(const std::string& source, std::size_t spare, 
   return true;
 }
 
-/// Counts a connection other than a health check against the limit. Returns false if it is refused.
+/// Counts a connection that is not a health check against `EdgeLimits::browsers`. Over that limit,
+/// it evicts a connection of a busier source, or else refuses `id` and returns false.
 bool EdgeEngineMachine::leave_spare_room(ConnectionId id, EdgeEffects& out) {
   browsers_.at(id).is_admitted = true;
   if (++admitted_ <= limits_.browsers) {
@@ -131,7 +133,7 @@ void EdgeEngineMachine::read_proxy_header(ConnectionId id, BytesView bytes, Inst
     out.emplace_back(relay::ReadUpTo{id, proxy_header_bytes_max - received.size()});
     return;
   }
-  // From here on, the connection counts against the limits of its client.
+  // From here on, the connection counts against the real client's address, not the proxy's.
   const auto& [size, client] = *header.value();
   browser.source = client ? client->source().address() : "unknown";
   all_.remove(id);
@@ -199,7 +201,7 @@ void EdgeEngineMachine::pass_to_site(ConnectionId id, std::uint16_t port, Instan
     return refuse(id, Refusal::too_many, out);
   }
   browser.pending->is_for_site = true;
-  browser.pending->gives_up_at = now;  // The local site has no fallback to try.
+  browser.pending->gives_up_at = now;  // A failed connection to the site is not retried.
   set_deadline(id, now + limits_.first_attempt_deadline);
   const auto& received = browser.pending->reader.received();
   const bool is_check = std::string(received.begin(), received.end()).starts_with("GET /healthz");
@@ -376,7 +378,7 @@ EdgeEffects EdgeEngineMachine::broken(ConnectionId id, Instant /*now*/) {
     return out;
   }
   auto& browser = browsers_.at(owner);
-  const bool abort = browser.drained != id;  // Data from a finished side must still arrive.
+  const bool abort = browser.drained != id;  // A reset would drop a finished side's data.
   if (id == owner) {
     close_upstream(browser, abort, out);
     forget(owner);

@@ -25,29 +25,29 @@
 namespace hearth::edge {
 
 /// Limits of an edge. A source is an IPv4 address or an IPv6 /64. A browser is pending until it is
-/// spliced to its home.
+/// spliced to its home or to the edge's own web site.
 struct EdgeLimits {
   std::size_t browsers = 8192;
   std::size_t browsers_per_source = 640;
   std::size_t pending = 2048;
   std::size_t pending_per_source = 128;
   std::uint32_t hellos_per_source_burst = 1000;
-  Millis hello_interval{10};  ///< The interval between a source's hellos after its burst.
+  Millis hello_interval{10};  ///< After a burst, a source may send one ClientHello per interval.
   Millis hello_deadline{10'000};
-  Millis accept_lag{10};                ///< See `RoutingLimit`.
-  Millis first_attempt_deadline{3000};  ///< For a super-peer to connect the home.
-  Millis later_attempt_deadline{8000};  ///< Longer, because the home's uplink may be slow.
-  Millis route_deadline{20'000};        ///< From the hello to the last attempt's start.
+  Millis accept_lag{10};                ///< A longer mean wait for `accept` suggests overload.
+  Millis first_attempt_deadline{3000};  ///< For the first super-peer to reach the home.
+  Millis later_attempt_deadline{8000};  ///< For retries. Longer, as a home's uplink may be slow.
+  Millis route_deadline{20'000};        ///< No attempt starts later than this after the hello.
   Millis linger_deadline{30'000};       ///< For the browser to close after the home has.
   std::size_t spare = 0;  ///< Pending connections allowed beyond `browsers`, for health checks.
 };
 
 /// The loopback ports of the edge's own web site. A port of 0 means that it does not listen.
 struct SitePorts {
-  std::uint16_t plain = 0;    ///< For every connection that speaks HTTP.
-  std::uint16_t tls = 0;      ///< For the domain itself and its `www`.
-  std::uint16_t tunnels = 0;  ///< For every name that begins with `tunnel_label`, and for checks.
-  std::uint16_t acme = 0;     ///< For a CA that validates the domain itself.
+  std::uint16_t plain = 0;    ///< For connections that speak unencrypted HTTP.
+  std::uint16_t tls = 0;      ///< For TLS connections to the bare domain and to www.DOMAIN.
+  std::uint16_t tunnels = 0;  ///< For check.DOMAIN and host names that start with `tunnel_label`.
+  std::uint16_t acme = 0;     ///< For a CA's acme-tls/1 challenge for the bare domain.
 };
 
 enum class Refusal : std::uint8_t {
@@ -67,13 +67,13 @@ inline constexpr std::array<std::string_view, 8> refusal_names{
 /// The placeholder source of a trusted proxy's connection, until its PROXY header names the client.
 inline constexpr std::string_view proxy_source = "proxy";
 
-/// Connect to one of `endpoints`, and report the outcome to `connected`.
+/// Tells the driver to connect to one of `endpoints`, and to report the outcome to `connected`.
 struct Connect {
   std::uint64_t attempt = 0;
   std::vector<seal::Endpoint> endpoints;
-  std::optional<std::string> checker = {};  ///< The source, if the request is a health check.
+  std::optional<std::string> checker = {};  ///< The caller's address, for a GET /healthz.
 };
-/// Get a data connection from the pool, and report the outcome to `connected` or `refused`.
+/// Tells the driver to get a data connection to a super-peer, then call `connected` or `refused`.
 struct OpenData {
   std::uint64_t attempt = 0;
   link::DataRequest request;
@@ -112,7 +112,7 @@ class EdgeEngineMachine {
   [[nodiscard]] std::optional<Instant> next_tick() const;
   [[nodiscard]] EdgeEffects stop();
 
-  /// `connections` counts browsers, and `unproven` the pending ones among them.
+  /// In the result, `connections` counts all browsers, and `unproven` those not yet spliced.
   [[nodiscard]] relay::EngineCounts counts() const;
   /// The times from a ClientHello until the splice to the home. Any thread may read them.
   [[nodiscard]] const Durations& routed() const { return *routed_; }
@@ -121,7 +121,7 @@ class EdgeEngineMachine {
   /// The state that a browser's connection needs only until it is spliced.
   struct Pending {
     ClientHelloReader reader;
-    std::optional<RouteWanted> route;  ///< Set once the hello is complete.
+    std::optional<RouteWanted> route;  ///< Set once the ClientHello has named a home.
     bool is_acme = false;
     Instant gives_up_at{};
     std::uint64_t attempt = 0;  ///< Nonzero while the driver is connecting.
@@ -132,10 +132,10 @@ class EdgeEngineMachine {
     std::string source;
     std::unique_ptr<Pending> pending;
     NodeId super_peer = {};     ///< Used by the current attempt or the spliced connection.
-    ConnectionId upstream = 0;  ///< The connection to `super_peer`.
-    ConnectionId drained = 0;   ///< The side that has finished sending.
+    ConnectionId upstream = 0;  ///< The connection to `super_peer` or to the edge's own site.
+    ConnectionId drained = 0;   ///< The connection that has finished sending, or 0.
     std::optional<Instant> deadline = {};
-    bool is_admitted = false;  ///< It counts against `EdgeLimits::browsers`.
+    bool is_admitted = false;  ///< The browser counts against `EdgeLimits::browsers`.
   };
 
   [[nodiscard]] bool make_room(const std::string& source, std::size_t spare, EdgeEffects& out);

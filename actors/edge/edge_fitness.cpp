@@ -17,7 +17,7 @@ constexpr std::size_t percent_of(std::size_t misses) {
   return 100 * misses / EdgeFitness::requests_judged;
 }
 
-/// Whether `server` has only just stopped counting as late. One miss then makes it late again.
+/// Whether `server` stopped counting as late within `late_for`. One miss can make it late again.
 bool has_returned(const Lateness& lateness, const NodeId& server, Instant now) {
   return !lateness.is_late(server, now) && lateness.is_late(server, now - Lateness::late_for);
 }
@@ -97,7 +97,7 @@ std::vector<NodeId> EdgeFitness::tick(Instant now) {
   std::vector<NodeId> due;
   for (auto& [id, server] : servers_) {
     server.shares_doubt = server.shares_doubt || has_returned(lateness_, id, now);
-    // A slow machine looks healthy without load, so probes replace the browsers that have left.
+    // A slow edge or super-peer looks healthy when idle, so probes replace the browsers that left.
     const bool lacks_browsers = server.role == Role::super_peer && (is_out || is_late(id, now));
     if ((server.is_suspected || lacks_browsers) && server.role != Role::none &&
         !server.is_on_trial && now >= server.trial_at && !(is_slow && is_busy)) {
@@ -171,7 +171,7 @@ std::size_t EdgeFitness::missed_at(Role role, std::size_t rank) const {
   return percent_of(rank < misses.size() ? misses[rank] : requests_judged);
 }
 
-/// One good directory suffices, but a home may be at any super-peer, so the median one counts.
+/// Rates the best directory, as one suffices, but the median super-peer, as a home may be at any.
 std::uint8_t EdgeFitness::missed_percent() const {
   const auto lookups = std::min<std::size_t>(missed_at(Role::directory, 0),
                                              knows_routes ? missed_without_directories : 100);

@@ -21,7 +21,7 @@ class EdgeFitness {
   static constexpr Millis trial_time{2000};
   /// The edge stays out of DNS for this long after it was last found worse than other edges.
   static constexpr Millis withdrawn_for{10'000};
-  /// A server is faulty if `misses_of_a_fault` of its last `requests_judged` requests were late.
+  /// Of a server's last `requests_judged` requests, `misses_of_a_fault` late ones indicate a fault.
   static constexpr std::size_t requests_judged = 16;
   static constexpr std::size_t misses_of_a_fault = 6;
   /// The polling interval for a suspect server, so that its last requests span only a few seconds.
@@ -33,7 +33,7 @@ class EdgeFitness {
 
   /// Records how long `server` took to accept an `IntroduceEdge`, or to let it time out.
   void timed(const NodeId& server, Role role, Millis took, Instant now);
-  /// Reports a pending `IntroduceEdge`. A long wait counts as a miss for each request it delays.
+  /// Reports an unanswered `IntroduceEdge`. Once overdue, it adds a miss every `pause_in_doubt`.
   void awaited(const NodeId& server, Millis so_far, Instant now);
   /// Marks `server` as disconnected. Its misses are kept, because a bad network also ends sessions.
   void lose(const NodeId& server);
@@ -44,9 +44,10 @@ class EdgeFitness {
   void count_calls(double per_s) { calls_per_s_ = std::max(calls_per_s_, per_s); }
   void compare(const TroublesListed& listed, const NodeId& self, Instant now);
 
-  /// The percentage of late or failed requests at the worse step: looking up a home, or joining it.
+  /// The percentage of late or failed requests to directories or to super-peers, whichever is
+  /// worse. After a slow edge has left DNS, the value it had then is a lower bound for a while.
   [[nodiscard]] std::uint8_t missed_percent() const;
-  /// Classifies the edge's problem for the operator, if `missed_percent` amounts to a fault.
+  /// Returns the kind of fault if `missed_percent` amounts to one, or else `crowded` or `none`.
   [[nodiscard]] Trouble trouble() const;
   /// The recent peak of connections per second, because misses outlast the load that caused them.
   [[nodiscard]] std::uint32_t calls_per_s() const {
@@ -66,7 +67,7 @@ class EdgeFitness {
 
   std::size_t super_peers_listed = 0;
   bool is_crowded = false;
-  bool knows_routes = false;  ///< It has cached routes, which work without a directory.
+  bool knows_routes = false;  ///< The edge has cached routes, which work without a directory.
 
  private:
   struct Server {
@@ -76,7 +77,7 @@ class EdgeFitness {
     bool shares_doubt = false;  ///< Polled more often until its next answer.
     bool is_suspected = false;
     bool is_on_trial = false;
-    bool has_failed = false;  ///< Its last probe failed.
+    bool has_failed = false;  ///< The last probe of this server failed.
     Instant trial_at{};
   };
 
@@ -85,7 +86,7 @@ class EdgeFitness {
   void suspect_all(Role role);
   void withdraw(Instant now);
   [[nodiscard]] std::size_t working(Role role) const;
-  /// The miss percentage of the `rank`-th best server of `role`, where rank 0 is the best.
+  /// The miss percentage of the `rank`-th best working server of `role` (0 is best), or else 100.
   [[nodiscard]] std::size_t missed_at(Role role, std::size_t rank) const;
 
   std::map<NodeId, Server> servers_;

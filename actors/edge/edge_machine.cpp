@@ -16,12 +16,12 @@ namespace {
 constexpr Timer edge_tick{1, Millis{250}};
 constexpr Millis lookup_budget{1500};
 constexpr Millis introduction_pause{2000};
-/// The timeout of an introduction. It is long, so that a very slow edge still learns it is slow.
+/// A repeated `IntroduceEdge` waits this long, so even a slow edge learns that others do better.
 constexpr Millis verdict_budget{20'000};
 constexpr Millis domain_pause{1000};
 /// For this long, a super-peer that failed to connect a home is the last choice for that home.
 constexpr Millis failure_memory{30'000};
-/// For this long, a late super-peer is told that the edge drains, so persistent connections move.
+/// For this long, the edge tells a slow super-peer that it is draining, so open connections move.
 constexpr Millis leave_late_for{12'000};
 
 bool has(const std::vector<NodeId>& nodes, const NodeId& node) {
@@ -153,7 +153,7 @@ Header EdgeMachine::header_to(const PeerInfo& server) const {
 }
 
 /// Sends `IntroduceEdge` where due. A server that refused is retried, as its node list may be old.
-/// A super-peer is always polled, and answers `stopping` while it drains.
+/// Super-peers and servers that compare edges are polled. A draining super-peer says `stopping`.
 void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
     const bool compares = (server.info.features & link::feature_troubles) != 0;
@@ -205,7 +205,7 @@ EdgeMachine::Effects EdgeMachine::step(const Answered& answer, Instant now) {
   return out;
 }
 
-/// Asks for the agreed domain, because DNS sends its traffic here whatever the edge's permit says.
+/// Asks the directories for the agreed domain, which the edge must serve whatever its permit says.
 /// Older directories are not asked: they would answer with the alphabetically first domain.
 void EdgeMachine::ask_for_domain(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
@@ -269,7 +269,7 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
   serve_waiting(std::nullopt, now, out);
 }
 
-/// Probes directories and super-peers by asking for the edge's own id, which no home has.
+/// Probes directories and super-peers by asking them for a nonexistent home: the edge's own id.
 void EdgeMachine::run_trials(Instant now, Effects& out) {
   for (const auto& id : fitness_.tick(now)) {
     const auto& server = servers_.at(id);
@@ -394,7 +394,7 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
       best = server;
     }
   }
-  // One late packet can make a home decline, so a retry is better than a server known to be slow.
+  // One late packet can make a home decline, so retry the first super-peer rather than a poor one.
   const auto first = wanted.was_cut_off && wanted.tried.size() == 1
                          ? servers_.find(wanted.tried.front())
                          : servers_.end();
@@ -403,7 +403,8 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
   return repeats ? &first->second : best;
 }
 
-/// Asks the nearest of the directories that have gone longest without failing.
+/// Asks one directory where the home is. It prefers a healthy directory, then the one whose last
+/// failure is oldest, then the nearest.
 void EdgeMachine::look_up(const HomeLabel& label, Instant now, Effects& out) {
   const auto is_for_label = [&label](const auto& entry) { return entry.second.label == label; };
   if (lookups_.size() >= lookups_max || label == label_of(config_.self) ||

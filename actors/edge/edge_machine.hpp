@@ -43,12 +43,12 @@ struct EdgeStatus {
   friend bool operator==(const EdgeStatus&, const EdgeStatus&) = default;
 };
 
-/// Replaces a permit whose signer has left the node list.
+/// Gives the edge a new permit, for example because the old one's signer is leaving the node list.
 struct NewPermit {
   Bytes permit;
 };
 
-/// Reports that the edge is draining. It tells the super-peers, which tell the homes.
+/// Reports that the edge is draining. The machine tells the super-peers, which tell the homes.
 struct EdgeLeaving {};
 
 /// Whether the edge is near its limit on connections.
@@ -69,7 +69,7 @@ class EdgeMachine {
 
   /// A route that is older than this is still used, but is refreshed in the background.
   static constexpr Millis route_fresh{10'000};
-  /// The minimum interval between two lookups of one home's DNS label.
+  /// Once a directory has located a home or reported it offline, the next lookup waits this long.
   static constexpr Millis lookup_pause{1000};
   /// How long a browser waits for a directory's answer or for a session with a super-peer.
   static constexpr Millis patience{4000};
@@ -93,18 +93,17 @@ class EdgeMachine {
   [[nodiscard]] Effects step(const PeerDown& down, Instant now);
   [[nodiscard]] Effects step(const TimerFired& fired, Instant now);
   [[nodiscard]] Effects step(const NodesListed& listed, Instant now);
-  /// No node may send requests to this actor.
   [[nodiscard]] static Effects step(const Delivered& /*message*/, Instant /*now*/) { return {}; }
 
  private:
   struct Server {
     PeerInfo info;
-    bool is_ready = false;  ///< It has accepted the permit.
+    bool is_ready = false;  ///< The server has accepted the edge's permit.
     bool is_refused = false;
     bool is_draining = false;
     std::uint64_t introduction = 0;     ///< The token of the pending `IntroduceEdge`, or 0.
     Instant introduce_at{};             ///< When the last `IntroduceEdge` was sent or answered.
-    Instant timely_at{};                ///< The last time that the server was not late.
+    Instant timely_at{};                ///< The last poll at which the server was not slow.
     std::uint64_t domain_question = 0;  ///< The token of the pending `DescribeEdge`, or 0.
     Instant ask_domain_at{};
     Instant failed_at{};  ///< When this directory last failed to answer or to find a home.

@@ -20,8 +20,8 @@ struct RouteWanted {
   ConnectionId browser = 0;
   HomeLabel label;
   std::vector<NodeId> tried = {};  ///< The super-peers that have failed this browser, in order.
-  bool was_turned_away = false;    ///< A super-peer refused for a reason that waiting cannot fix.
-  bool was_cut_off = false;  ///< The last attempt lost its connection, as if the home declined.
+  bool was_turned_away = false;    ///< A super-peer refused, but not for an absent home.
+  bool was_cut_off = false;  ///< The last refusal was `unreachable`: the home may have declined.
 };
 
 struct RouteFound {
@@ -30,14 +30,14 @@ struct RouteFound {
   NodeId super_peer;
   std::vector<seal::Endpoint> data;
   seal::DataKey key;
-  bool may_park = false;  ///< The super-peer accepts parked connections, and is not draining.
+  bool may_park = false;  ///< The super-peer takes pre-opened idle connections and is not draining.
 };
 
 struct NoRoute {
   ConnectionId browser = 0;
 };
 
-/// The session with this super-peer has ended. If it hangs, only this closes its data connections.
+/// Reports a lost session, without which connections through a hung super-peer would stay open.
 struct SuperPeerLost {
   NodeId super_peer;
 };

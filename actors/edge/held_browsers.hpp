@@ -18,8 +18,8 @@ class HeldBrowsers {
  public:
   /// A home is expected to reconnect for this long after a directory last knew of it.
   static constexpr Millis expected_for{3000};
-  /// After the servers restart, no directory knows any home, so every home is expected for this
-  /// long. Homes redial at least every 5 s.
+  /// After the servers restart, no directory knows any home, so every home is expected to reconnect
+  /// for this long. Homes redial at least every 5 s.
   static constexpr Millis all_expected_for{7000};
   static constexpr Millis pause{500};
   /// The queue is bounded, because every retry costs a super-peer a handshake.
@@ -29,7 +29,7 @@ class HeldBrowsers {
   /// Call it when the servers may have just started.
   void expect_all(Instant now) { all_expected_until_ = now + all_expected_for; }
 
-  /// Call it when no connected super-peer of `route` is left. Returns true if it queued `wanted`.
+  /// Call it when `route` has no super-peer left to try. Returns true if `wanted` will be retried.
   [[nodiscard]] bool hold(const RouteWanted& wanted, const Route& route, Instant now) {
     const bool is_missing = !wanted.tried.empty() || route.super_peers.empty();
     const bool is_expected =

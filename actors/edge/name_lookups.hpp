@@ -18,11 +18,11 @@ struct NameWanted {
 
 struct NameFound {
   std::uint64_t visitor = 0;
-  std::optional<NodeId> home = {};  ///< Empty if the name is unknown or its use is turned off.
+  std::optional<NodeId> home = {};  ///< Empty if no directory found a home that uses the name.
 };
 
-/// NameLookups gathers the directories' answers to lookups of DOMAIN/NAME. All directories are
-/// asked, because only one that has a session with the home knows that it uses its account's name.
+/// NameLookups gathers the directories' answers to lookups of DOMAIN/NAME. All are asked, because
+/// with older servers only a directory connected to the home knows that this address is turned on.
 class NameLookups {
  public:
   static constexpr std::size_t questions_max = 512;
@@ -34,7 +34,8 @@ class NameLookups {
     ++unanswered_[visitor];
   }
 
-  /// Returns a result for the first answer with a home, or else the last. Requires `has(token)`.
+  /// Returns the visitor's result at the first answer that names a home, or else at the last
+  /// answer. Any other answer returns nothing. Requires `has(token)`.
   [[nodiscard]] std::optional<NameFound> answered(std::uint64_t token,
                                                   const std::optional<NodeId>& home) {
     const auto visitor = visitors_.extract(token).mapped();
@@ -47,8 +48,8 @@ class NameLookups {
   }
 
  private:
-  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< By request token.
-  std::map<std::uint64_t, std::size_t> unanswered_;  ///< By visitor.
+  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< The visitor of each request token.
+  std::map<std::uint64_t, std::size_t> unanswered_;  ///< Each visitor's open requests.
 };
 
 }  // namespace hearth::edge

@@ -16,14 +16,13 @@ inline constexpr std::size_t proxy_header_bytes_max = 4096;
 
 struct ProxyHeader {
   std::size_t size = 0;  ///< The header's length in bytes. The client's data follows it.
-  /// Nothing for the proxy's own connection, such as a health check, and for a client without an IP
-  /// address.
+  /// Empty for the proxy's own connection, such as a health check, or a client with no IP address.
   std::optional<AddressRange> client;
   friend bool operator==(const ProxyHeader&, const ProxyHeader&) = default;
 };
 
-/// Reads the header at the start of `bytes`, or returns nothing while it is incomplete. It looks at
-/// no more than 107 bytes. Errors: `message_malformed`, `frame_oversized`.
+/// Reads the header at the start of `bytes`, or returns nothing while it is incomplete. It inspects
+/// at most 107 bytes, even of a longer header. Errors: `message_malformed`, `frame_oversized`.
 [[nodiscard]] Result<std::optional<ProxyHeader>> parse_proxy_header(BytesView bytes);
 
 }  // namespace hearth::edge

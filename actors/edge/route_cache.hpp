@@ -13,7 +13,7 @@
 namespace hearth::edge {
 
 struct Route {
-  NodeId home = {};  ///< Zero if no directory has resolved the label.
+  NodeId home = {};  ///< Zero if no directory has found a home for the DNS label.
   std::vector<NodeId> super_peers = {};
   Instant heard_at{};  ///< When a directory last answered a lookup of this label.
   Instant seen_at{};   ///< When a directory last reported the home as attached or just gone.

@@ -29,7 +29,7 @@ class RoutingLimit {
 
   void on_accepted(Millis waited) { average_in(waited, lag_); }
 
-  /// Returns whether the browser may be routed.
+  /// Returns false if the browser must be refused to shed load. Otherwise its routing starts now.
   [[nodiscard]] bool begin(ConnectionId browser, Instant now) {
     for (auto* times : {&joins_, &refusals_}) {
       times->erase(times->begin(), std::ranges::lower_bound(*times, now - routing_time));

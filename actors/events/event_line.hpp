@@ -9,7 +9,6 @@
 
 namespace hearth::events {
 
-/// Source names the server that emits events.
 struct Source {
   std::string node;  ///< A prefix of the server's node id.
   std::string role;

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t hash_bytes = 16;
 
-/// Removes the text up to and including `end` from `rest`, and returns it without `end`, or "".
+/// Consumes `rest` through the first `end`, and returns the text before it. No `end` gives "".
 std::string take_until(std::string_view& rest, std::string_view end) {
   const auto at = rest.find(end);
   if (at == std::string_view::npos) {

@@ -99,7 +99,7 @@ Result<void> SpoolMachine::recover(const storage::LogReader& log) {
   return status_.head > status_.next ? spool_damaged() : find_oldest();
 }
 
-/// The boot number is at least the wall time, so it is unique even with a new or copied log.
+/// The boot number is at least the Unix time in ms, so it is unique even with a new or copied log.
 SpoolMachine::Effects SpoolMachine::start(Instant now) {
   Effects out;
   const auto clock_ms = std::max<std::int64_t>(clock_.now().time_since_epoch().count(), 0);
@@ -131,7 +131,7 @@ SpoolMachine::Effects SpoolMachine::step(const TimerFired& fired, Instant now) {
   return out;
 }
 
-/// The age limit applies only after the first upload attempt, as a long downtime ages all events.
+/// The age limit applies only once this process has tried an upload, as downtime ages all events.
 bool SpoolMachine::is_full(std::size_t line_bytes) const {
   const bool has_tried = status_.shipped + status_.failed_puts > 0;
   const bool is_old = status_.events() > 0 && clock_.now() - status_.oldest >= limits_.age;
@@ -231,7 +231,7 @@ void SpoolMachine::ship(Instant now, Effects& out) {
   }
 }
 
-/// An object ends at a new day, a new boot or the size limit. A retried one keeps the same events.
+/// A new object ends at a change of day or boot, or at the size limit. A retry keeps its events.
 Result<std::optional<PutObject>> SpoolMachine::gather() {
   const bool is_sealed = sealed_end_ != 0;
   ObjectName object;

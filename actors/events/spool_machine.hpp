@@ -13,7 +13,7 @@
 namespace hearth::events {
 
 struct SpoolLimits {
-  /// New events are refused while the spool holds `bytes` bytes, or an event older than `age`.
+  /// A new event is refused if it does not fit in `bytes`, or while one older than `age` waits.
   std::uint64_t bytes = std::uint64_t{4} << 30U;
   Millis age = std::chrono::hours(48);
   Millis flush_interval{5000};  ///< How long events are batched before an upload.
@@ -41,7 +41,7 @@ struct PutObject {
 /// SpoolStatus is emitted after every change, once the change is durable.
 struct SpoolStatus {
   std::uint64_t boot = 0;
-  std::uint64_t head = 1;  ///< The number of the oldest event that is not known to be stored.
+  std::uint64_t head = 1;  ///< The number of the oldest event not known to be uploaded.
   std::uint64_t next = 1;  ///< The number that the next event gets.
   std::uint64_t bytes = 0;
   WallTime oldest = {};  ///< When `head` was accepted, if the spool is not empty.
@@ -103,7 +103,6 @@ class SpoolMachine {
   /// Builds the next object. Returns nothing while the oldest event is not yet on disk.
   [[nodiscard]] Result<std::optional<PutObject>> gather();
   [[nodiscard]] Result<void> find_oldest();
-  /// Appends the state row together with `rows`.
   void write(std::vector<storage::Row> rows, Effects& out) const;
 
   Source source_;
@@ -112,13 +111,13 @@ class SpoolMachine {
   const storage::LogReader* log_ = nullptr;
   SpoolStatus status_;
   std::uint64_t sealed_end_ = 0;    ///< The next object holds [`head`, this). 0: not fixed yet.
-  std::uint64_t sealed_bytes_ = 0;  ///< The size of the upload in flight.
+  std::uint64_t sealed_bytes_ = 0;  ///< The uncompressed size of the upload in flight.
   std::uint64_t due_end_ = 0;       ///< Events below this number are uploaded without delay.
   std::uint64_t flush_id_ = 0;
   std::uint64_t flush_end_ = 0;
   bool is_putting_ = false;
   Instant put_due_{};
-  Instant burst_refilled_at_{};  ///< A token bucket: each object delays it by `object_spacing`.
+  Instant burst_refilled_at_{};  ///< When the token bucket that limits uploads is full again.
   Millis retry_pause_ = retry_first;
   std::optional<Instant> timer_at_;
   std::uint32_t timer_ = 0;  ///< Earlier timers are ignored.

@@ -63,7 +63,7 @@ FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant 
   return with_owed({});
 }
 
-/// Keeps the newer list, because the link may not have received this machine's last amendment yet.
+/// Ignores a list that is not newer, as the link actor may still lack this machine's last change.
 void FleetMachine::adopt(Bytes signed_list) {
   auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
   if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
@@ -189,8 +189,8 @@ void FleetMachine::evict_unproven(Instant now, Effects& out) {
       late.push_back(id);
     }
   }
-  // A concurrent amendment can restore a removed member, so it owes its proof until the directories
-  // have had a whole tick to agree. The debt must end, as a member rejoins at one directory only.
+  // A concurrent amendment can restore a removed member, so its proof stays owed for two ticks. It
+  // is then waived, because a member that rejoins proves its token to only one directory.
   std::erase_if(unproven_, [](const auto& each) { return each.second.ticks_unlisted >= 2; });
   if (!late.empty()) {
     // This fails only if this directory has itself been removed from the list.

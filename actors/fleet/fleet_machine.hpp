@@ -19,7 +19,7 @@ struct AcceptedTokens {
 
 enum class Outcome : std::uint8_t { added, removed, struck, permitted, refused, proofs_changed };
 
-/// The members that must still prove their join token for the root-signed node list with `serial`.
+/// The super-peers that must still prove their join token under the root-signed list `serial`.
 struct OwedProofs {
   std::uint64_t serial = 0;
   std::set<NodeId> members = {};
@@ -35,9 +35,8 @@ struct FleetNews {
 };
 
 /// FleetMachine, a directory's actor "fleet", decides which super-peers are added to the delegated
-/// node list by join token, removes those that leave or vanish, and signs the permits of edges. A
-/// member that is carried over to a new root-signed list must prove its token to every directory
-/// again.
+/// node list by join token, removes those that leave or vanish, and signs the permits of edges.
+/// After a new root-signed list, each member must prove its token to every directory again.
 ///
 /// It stores nothing itself: it relies on the link for the list, and on the node for `OwedProofs`.
 /// It needs no quorum. Of two concurrent amendments one is lost, and its super-peer is refused and
@@ -51,8 +50,8 @@ class FleetMachine {
 
   /// The time for a member to prove its token. It retries within 8 s, so it gets two attempts.
   static constexpr Millis proof_timeout{25'000};
-  /// Proofs may not reach a directory that is overloaded or cut off from the majority, so the
-  /// timeout waits until that ends. A token thief could cause either state, hence this limit.
+  /// Proofs may not reach a directory that is overloaded or cut off from the majority, so then
+  /// `proof_timeout` keeps restarting. A token thief could cause either state, hence this cap.
   static constexpr Millis proof_timeout_max{600'000};
 
   struct Config {
@@ -87,7 +86,7 @@ class FleetMachine {
   };
 
   struct Duty {
-    std::optional<Instant> since = {};  ///< The next tick sets `since` and `deadline`.
+    std::optional<Instant> since = {};  ///< When the proof fell due. Set by the next tick.
     Instant deadline{};
     int ticks_unlisted = 0;
   };
@@ -107,8 +106,8 @@ class FleetMachine {
   seal::NodeList list_;
   seal::NodeList root_list_;
   std::vector<NodeId> members_;
-  std::map<NodeId, Server> servers_;        ///< The connected servers.
-  std::map<NodeId, Instant> absent_since_;  ///< For each disconnected member.
+  std::map<NodeId, Server> servers_;
+  std::map<NodeId, Instant> absent_since_;  ///< When each absent member was first missed.
   std::map<NodeId, Duty> unproven_;         ///< The members that owe a proof.
 };
 

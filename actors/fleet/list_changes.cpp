@@ -104,7 +104,7 @@ Bytes keep_members(BytesView signed_before, const seal::NodeList& before, const 
   return amended ? amended.value() : signed_next;
 }
 
-/// `not_after` breaks ties between concurrent amendments. It moves to the next millisecond whose
+/// `not_after` breaks ties between concurrent amendments. It moves to a later millisecond whose
 /// remainder, modulo the number of directories, is the signer's rank among them.
 seal::NodeList next_revision(seal::NodeList changed, const NodeId& directory) {
   Millis::rep directories = 0;

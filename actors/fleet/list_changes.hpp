@@ -13,8 +13,8 @@ namespace hearth::fleet {
 [[nodiscard]] std::vector<NodeId> members_of(const seal::NodeList& list,
                                              const seal::NodeList& root_list);
 
-/// Returns `list` with `member` added. It replaces its own older entry, and any disconnected member
-/// at the same address. Errors: `wrong_role` (the root lists the key), `already_exists` (the
+/// Returns `list` with `member` added. `member` replaces its older entry, and any disconnected
+/// member at the same address. Errors: `wrong_role` (the root lists the key), `already_exists` (the
 /// address is taken), `limit_reached`, `value_invalid`.
 [[nodiscard]] Result<seal::NodeList> with_member(
     seal::NodeList list, const seal::NodeList& root_list, const seal::ListedNode& member,
@@ -25,9 +25,9 @@ namespace hearth::fleet {
                                                      const seal::NodeList& root_list,
                                                      const std::vector<NodeId>& members);
 
-/// Amends the new root-signed list `next` with the members of `before`, so that no node sees a list
-/// without them. Returns it unchanged if there are none, if it has other root keys or its own
-/// members, or if `directory` may not amend it. The caller must have verified both lists.
+/// Returns `signed_next` amended with the members of `before` whose addresses are still free, so
+/// that no node sees a list without them. Nothing is amended if `next` is not a newer root-signed
+/// list under the same root keys, or if `directory` may not amend it. Verify both lists first.
 [[nodiscard]] Bytes keep_members(BytesView signed_before, const seal::NodeList& before,
                                  const Bytes& signed_next, const seal::NodeList& next,
                                  const seal::Identity& directory);

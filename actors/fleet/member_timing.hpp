@@ -13,7 +13,7 @@ class RejoinTimer {
   static constexpr Millis pause_min{2000};
   static constexpr Millis pause_max{8000};
 
-  /// Call it about every second. Returns true when an attempt is to start.
+  /// Call it about every second. Returns true when a rejoin is due. `has_place` resets the backoff.
   [[nodiscard]] bool is_due(bool has_place, Instant now);
 
  private:

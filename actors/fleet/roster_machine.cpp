@@ -29,7 +29,7 @@ RosterMachine::RosterMachine(const NodeId& self, seal::NodeList nodes, const Kno
   }
 }
 
-/// An edge whose permit is no longer valid runs only this machine, so it must dial by itself.
+/// An edge dials the directories here, because without a valid permit it runs only this machine.
 RosterMachine::Effects RosterMachine::start(Instant /*now*/) {
   Effects out;
   for (const auto& node : nodes_.nodes) {

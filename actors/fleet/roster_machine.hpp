@@ -20,7 +20,7 @@ struct RosterFacts {
   ReportServer own = {};
   std::vector<seal::EdgePermit> accepted = {};  ///< The permits of the connected edges.
   std::set<NodeId> of_servers = {};             ///< Edges that are part of a `hearth serve`.
-  /// Permits that the operator has renewed. An empty one means: forget that edge.
+  /// Permits that the operator has renewed, by edge id. An empty permit means: forget that edge.
   std::map<NodeId, Bytes> signed_anew = {};
   std::uint64_t term = 0;  ///< A Raft term that the directory has reached.
 };
@@ -38,11 +38,10 @@ struct RosterState {
   friend bool operator==(const RosterState&, const RosterState&) = default;
 };
 
-/// RosterMachine, every server's actor "roster", decides when to report to each directory. At a
-/// directory it also tracks the edges, connected or not, and delivers the permits that the operator
-/// has renewed. It signs nothing, and records no unknown client. It emits each new state, and
-/// relies on the node to store the edges and, as it has no timer, to supply `RosterFacts` at least
-/// every second.
+/// RosterMachine, every server's actor "roster", decides when to report the server's load to each
+/// directory. At a directory it also tracks the edges, connected or not, and delivers permits that
+/// the operator has renewed. It signs nothing and records no unknown client. It has no timer, and
+/// relies on the node to supply `RosterFacts` every second and to store the edges that it emits.
 class RosterMachine {
  public:
   using External = RosterFacts;

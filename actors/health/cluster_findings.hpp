@@ -21,7 +21,7 @@ struct Finding {
 
 [[nodiscard]] std::vector<Finding> findings_in(const HealthChecks& checks);
 
-/// The health of every Raft group, in order. It is not empty, and all have the same directories.
+/// One entry per Raft group, by group number. It is never empty, and all list the same directories.
 using ClusterHealth = std::vector<replication::GroupHealth>;
 
 /// The problems of all Raft groups. A problem that several groups share is reported once.
@@ -39,11 +39,11 @@ struct ServerTroubles {
                                                     const seal::NodeList& list);
 
 struct DrainFindings {
-  std::vector<std::string> problems;  ///< Set if all super-peers are drained.
+  std::vector<std::string> problems;  ///< Set if all running super-peers are drained.
   std::vector<std::string> warnings;  ///< Set if only some super-peers are drained.
 };
 
-/// `is_drained` has an entry for each running super-peer.
+/// `is_drained` has an entry for each running super-peer that is not leaving the cluster.
 [[nodiscard]] DrainFindings drain_findings(const std::map<NodeId, bool>& is_drained,
                                            const seal::NodeList& list);
 

@@ -22,7 +22,7 @@ struct LastExport {
   std::string failure = {};  ///< Why the last attempt failed, in one line. Empty if it did not.
 };
 
-/// Returns the problem and its remedy if a directory's exports have stopped.
+/// Returns the problem and its remedy if `last->time` is older than `export_overdue_after`.
 [[nodiscard]] std::optional<std::string> export_finding(const std::optional<LastExport>& last,
                                                         WallTime now);
 

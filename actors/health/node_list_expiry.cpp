@@ -8,7 +8,7 @@
 namespace hearth {
 
 bool wants_renewal(const seal::NodeList& list, WallTime now) {
-  // Directories renew a delegated list while two thirds of its lease are left.
+  // Directories renew a delegated list with two thirds of its lease left, so half left is overdue.
   const Millis margin = renewal_margin;
   return now + (list.is_delegated() ? std::min(margin, list.lease / 2) : margin) > list.not_after;
 }

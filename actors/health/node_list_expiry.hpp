@@ -8,7 +8,7 @@
 
 namespace hearth {
 
-/// How long before a node list expires the warnings begin, leaving time to sign the next list.
+/// Warnings begin at most this long before a node list expires, leaving time to sign the next.
 inline constexpr std::chrono::days renewal_margin{7};
 
 /// Whether `list` has expired at `now`, or should have been renewed by then.

@@ -141,7 +141,7 @@ HealthChecks LoadChecks::checks() const {
 
 bool has_hanging_sync(const LogDoor& log, Instant now) {
   constexpr Millis hangs_after{3000};
-  // Admission control rejects writes while the oldest is overdue. Test whether it did 3 s ago.
+  // `open` is false if the oldest pending write was already overdue 3 s ago, or 8 MiB are pending.
   return !log.open(now - hangs_after);
 }
 
@@ -177,7 +177,7 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
   // An edge that has heard from no server since its start also has no usable super-peer.
   const bool has_no_way = std::ranges::none_of(
       status.regions, [](const auto& each) { return each.second.super_peers_open > 0; });
-  // A late edge still finds homes, so the names that it refuses may simply be made up.
+  // A slow edge still finds homes, so its `home_unreachable` may just mean a made-up host name.
   const bool is_cut_off = has_no_way || (is_fault(status.trouble) && !is_late());
   if (why == edge::Refusal::overloaded ||
       (why == edge::Refusal::too_many && load >= crowded_share) ||

@@ -32,7 +32,8 @@ struct LinkFacts {
   bool needs_no_directory = false;
 };
 
-/// Checks the node list's expiry, and that the servers that this role needs are connected.
+/// Checks that the node list is unexpired and has not dropped this node, that the servers which
+/// this role needs are connected, and, on a super-peer, that the clock is right.
 [[nodiscard]] HealthChecks link_checks(const LinkFacts& facts);
 [[nodiscard]] std::string clock_problem(Millis ahead);
 
@@ -70,7 +71,7 @@ class LoadChecks {
   HomeTrend homes_;
 };
 
-/// Whether a log write has been pending for some seconds. Histograms show it only once it ends.
+/// Whether a log write has waited over 3 s, or 8 MiB wait. Histograms show only finished writes.
 [[nodiscard]] bool has_hanging_sync(const LogDoor& log, Instant now);
 
 [[nodiscard]] std::string overload_remedy(std::string_view role);

@@ -40,7 +40,7 @@ void find_other_domains(const ServiceState& state, const ServerNames& server_nam
                       who, as_domain_flag(service)));
       continue;
     }
-    // `hearth serve` remembers a port that --domain leaves out.
+    // Spell out a differing port, because `hearth serve` keeps its old one if --domain omits it.
     const auto flag = service.port == agreed.port
                           ? as_domain_flag(agreed)
                           : fmt::format("{}:{}", agreed.domain, agreed.port);
@@ -95,7 +95,7 @@ void find_other_setting(const ServiceState& state, const ServerNames& server_nam
 ServiceFindings service_findings(const ServiceState& state, const ServerNames& server_named) {
   ServiceFindings found;
   find_other_domains(state, server_named, found.problems);
-  // Setup leaves servers without a shared store, which affects only avatars, packages and events.
+  // Unshared stores are the default, and harm only avatars, packages and events, so just warn.
   const bool has_no_store =
       state.record.settings.store.value.empty() || state.record.settings.store.is_default;
   std::vector<std::string> without_store;

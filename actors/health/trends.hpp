@@ -12,8 +12,8 @@
 
 namespace hearth::health {
 
-/// DelayTrend is a check that fails while more than 5 % of recent operations failed or were late.
-/// Call `look` about once a second.
+/// DelayTrend is a check that fails while over 5 % of the operations in `window`, and at least
+/// `Rule::bad_least` of them, failed or were slow. Call `look` about once a second.
 class DelayTrend {
  public:
   static constexpr Millis window{15'000};
@@ -45,8 +45,8 @@ class DelayTrend {
   std::deque<Totals> looks_;
 };
 
-/// HomeTrend is a directory's check `homes`, which fails if most homes go offline at once. Nothing
-/// else shows servers that households cannot reach them. Call `look` about once a second.
+/// HomeTrend is a directory's check `homes`, which fails if most homes go offline at once. That is
+/// the only sign that households cannot reach the servers. Call `look` about once a second.
 class HomeTrend {
  public:
   /// Short enough that homes being switched off for the night do not halve the count within it.
@@ -68,12 +68,12 @@ class HomeTrend {
   std::deque<Count> peaks_;  ///< The window's maxima, descending. The last is the newest sample.
 };
 
-/// The check `restarts` looks at this many process starts, which have one crash fewer between them.
+/// The check `restarts` judges the last four process starts, and so the three crashes between them.
 inline constexpr std::size_t starts_judged = 4;
 
-/// The check `restarts`. `ages` are the times since each start that followed the last clean stop,
-/// with the current start last. The check fails after three crashes in quick succession, until the
-/// process has run for longer than each of those runs.
+/// The check `restarts`. `ages` are the times since each start after the last clean stop, with the
+/// current start last. The check fails after three runs in a row that crashed within two minutes,
+/// until the process has run for 10 s longer than the longest of them.
 [[nodiscard]] HealthCheck restart_check(std::span<const Millis> ages);
 
 }  // namespace hearth::health
