@@ -6,16 +6,16 @@
 
 namespace hearth::client {
 
-/// Bounds of a stream's flow-control credit in bytes, and thus of its memory. The maximum is four
-/// times what 100 Mbit/s carry in 150 ms, because a lost segment stalls two or three round trips.
+/// Bounds of a stream's flow-control credit in bytes, and thus of its memory. The maximum is about
+/// 4 times what 100 Mbit/s carry in 150 ms, because a lost segment stalls two or three round trips.
 inline constexpr std::uint64_t credit_min = 1U << 20U;
 inline constexpr std::uint64_t credit_max = 8U << 20U;
-/// A home keeps this many bytes of a transcode's output for a listener whose connection breaks.
+/// The credit limit of a transcode, in bytes. The home buffers at least as much for a resume.
 inline constexpr std::uint64_t transcode_credit_max = 4U << 20U;
 
 /// CreditWindow says how many bytes a stream may be ahead of its consumer: twice what the consumer
-/// took in the last three round trips. That is six times the bandwidth-delay product of a steady
-/// stream, grows faster than TCP's slow start, and shrinks when the consumer slows down.
+/// took in about three round trips, from `credit_min` to `bytes_max`. That is six times the
+/// bandwidth-delay product, outgrows TCP's slow start, and shrinks when the consumer slows down.
 class CreditWindow {
  public:
   /// Bounds of the period in which the rate is measured. The upper one keeps a window above
@@ -27,7 +27,7 @@ class CreditWindow {
   /// `round_trip` is between client and home. An overestimate is harmless, an underestimate is not.
   CreditWindow(Instant::duration round_trip, std::uint64_t bytes_max, Instant now);
 
-  /// Records that the consumer took `bytes`, and returns the window.
+  /// Records that the consumer took `bytes`. Returns how many bytes the stream may now be ahead.
   [[nodiscard]] std::uint64_t taken(std::uint64_t bytes, Instant now);
 
  private:

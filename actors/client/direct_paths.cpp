@@ -7,11 +7,11 @@ namespace hearth::client {
 
 namespace {
 
-/// A dormant home must wake before it answers.
+/// The timeout of `AskAddresses`. It is long, because a dormant home must wake before it answers.
 constexpr Millis addresses_budget{15'000};
 /// A longer gap between two pieces of media is a pause, which says nothing about the rate.
 constexpr Millis rate_gap_max{2000};
-/// The weight of what was measured halves each time that it covers so many seconds.
+/// Earlier samples of a rate lose half their weight whenever they cover more seconds than this.
 constexpr double rate_window_s = 4;
 
 std::size_t index_of(const StreamRoute& route) {
@@ -56,7 +56,7 @@ void HomePaths::received(const StreamRoute& route, std::uint64_t bytes, Instant:
           rate.seconds * weight + std::chrono::duration<double>(gap).count(), now};
 }
 
-/// That of another path if no stream has taken `path` lately.
+/// Returns the recent bytes a second on `path`, or else on the path used last, or else nothing.
 std::optional<std::uint64_t> HomePaths::rate_on(home::PathKind path) const {
   const auto is_recent = [now = port().now()](const Rate& rate) {
     return rate.seconds > 0 && now - rate.at < PathChoice::memory;
@@ -167,7 +167,7 @@ std::shared_ptr<HomePaths> DirectPaths::of(const NodeId& home) {
   if (const auto found = homes_.find(home); found != homes_.end()) {
     return found->second;
   }
-  // Requests may name any id, so those that have never answered must not pile up.
+  // Requests may name any home id, so entries for homes that never answered must not pile up.
   static constexpr std::size_t kept_anyway = 16;
   if (homes_.size() >= kept_anyway) {
     std::erase_if(homes_, [](const auto& entry) {

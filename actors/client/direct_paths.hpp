@@ -13,16 +13,16 @@
 
 namespace hearth::client {
 
-/// PathCounts has a client's connections and media bytes for each `home::PathKind`. Any thread may
-/// read them.
+/// PathCounts counts a client's stream connections and media bytes, indexed by `home::PathKind`.
+/// Any thread may read the counters.
 struct PathCounts {
   static constexpr std::size_t kinds = 4;
   std::array<std::atomic<std::uint64_t>, kinds> streams{};
   std::array<std::atomic<std::uint64_t>, kinds> bytes{};
 };
 
-/// HomePaths runs the `PathChoice` of one home on its port's thread, and measures the rate
-/// of its streams. Functions named as in `PathChoice` do what they do there.
+/// HomePaths runs the `PathChoice` of one home on the thread of its `FetchPort`, and measures the
+/// rate of that home's streams. `used`, `route`, `broke` and `was_slow` forward to `PathChoice`.
 class HomePaths final : public std::enable_shared_from_this<HomePaths> {
  public:
   struct Context {
@@ -36,21 +36,21 @@ class HomePaths final : public std::enable_shared_from_this<HomePaths> {
 
   void used();
   void route(StreamPlan& plan);
-  /// Media came, `gap` after the plan or after the media before it.
+  /// Counts received media. `gap` is the time since the previous media, or else since the plan.
   void received(const StreamRoute& route, std::uint64_t bytes, Instant::duration gap);
   void broke(const StreamRoute& route, const StreamBroken& broken);
   void was_slow(const StreamRoute& route, std::uint64_t bytes_per_s);
-  /// Measures the path, and replies when the race is decided, perhaps from inside this call.
+  /// Measures the path to the home again, and calls `reply` with the result, perhaps at once.
   void show(OnView reply);
 
   [[nodiscard]] FetchPort& port() const { return *context_.port; }
   [[nodiscard]] const NodeId& home_id() const { return home_; }
   [[nodiscard]] const PathChoice& choice() const { return choice_; }
-  /// Whether the home has never answered and nobody waits for it.
+  /// Whether the home has never answered a request for its addresses, and no `show` is pending.
   [[nodiscard]] bool is_unknown() const;
 
  private:
-  /// A moving average over the last seconds in which media flowed.
+  /// A moving average of the throughput, `bytes / seconds`, that leaves out pauses of the media.
   struct Rate {
     double bytes = 0;
     double seconds = 0;
@@ -74,7 +74,6 @@ class HomePaths final : public std::enable_shared_from_this<HomePaths> {
   std::array<Rate, PathCounts::kinds> rates_{};
 };
 
-/// DirectPaths has a client's `HomePaths`.
 class DirectPaths final {
  public:
   explicit DirectPaths(HomePaths::Context context) : context_(std::move(context)) {}

@@ -16,8 +16,8 @@ namespace hearth::client {
 [[nodiscard]] Envelope pack_question(const Header& header, const Question& question,
                                      const HomeSession& session);
 
-/// Unpacks the kind of answer that `asked` calls for. `session` is null if the home is forgotten.
-/// Errors: `message_malformed`, `home_unknown`.
+/// Unpacks the kind of answer that `asked` calls for. `session` is null if the client forgot the
+/// home. Errors: `message_malformed`, `home_unknown`.
 [[nodiscard]] Result<Answer> read_answer(const Question& asked, const Envelope& envelope,
                                          const HomeSession* session,
                                          std::chrono::microseconds round_trip);

@@ -18,7 +18,7 @@ struct HomeView {
   std::string name;
   bool online = false;
   home::ScanProgress scan;
-  std::uint64_t account_sequence = 0;  ///< How much account history the home is known to have.
+  std::uint64_t account_sequence = 0;  ///< How many account events the home is known to have.
   AccountId owner = {};                ///< Zero if this client's account owns the home.
   std::string owner_name = {};         ///< From a directory. Empty for the account's own home.
   /// For another account's home, the shares that it has granted to this client's account.
@@ -57,7 +57,7 @@ struct PathView {
   home::PathKind path = home::PathKind::local;
   PathReason reason = PathReason::local;
   std::chrono::microseconds round_trip{0};
-  std::optional<std::uint64_t> bytes_per_s = {};  ///< Of recent streams, if there were any.
+  std::optional<std::uint64_t> bytes_per_s = {};  ///< The rate of recent streams, if any.
 };
 
 }  // namespace hearth::client

@@ -7,25 +7,25 @@
 namespace hearth::client {
 
 /// HomesSchedule says when a client next asks a directory for the list of its homes. Requests to a
-/// known home do not need that list, so it is asked for often only while somebody looks at it or
-/// something is missing. It is pure.
+/// known home do not need that list, so the client polls seldom while idle, more often while in
+/// use, and most often while something is missing. It is pure.
 class HomesSchedule {
  public:
   static constexpr Millis period_least{2000};
   static constexpr Millis period_in_use{30'000};
   static constexpr Millis period_idle{300'000};
   static constexpr Millis unused_after{30'000};
-  /// How long a question waits for a new list: enough for one directory to time out and the next
-  /// one to answer.
+  /// The longest that a request waits for a new list of homes: enough for one directory to time out
+  /// and the next one to answer.
   static constexpr Millis patience{1000};
 
-  /// Call it whenever the user makes a request.
   void used(Instant now) {
     used_at_ = now;
     is_idle_ = false;
     ask_by(polled_at_ + period_in_use);
   }
-  /// Call it when a request needs the list. `is_listed_promptly` says the last poll was answered.
+  /// Call it when a request needs the list of homes. The request waits for a new list only if the
+  /// last poll was answered (`is_listed_promptly`) and is at least `period_least` old.
   void list_needed(bool is_listed_promptly, Instant now) {
     hurry();
     if (is_listed_promptly && now >= polled_at_ + period_least) {
@@ -48,7 +48,7 @@ class HomesSchedule {
 
   [[nodiscard]] bool is_due(Instant now) const { return now >= due_; }
   [[nodiscard]] bool is_unused(Instant now) const { return now - used_at_ > unused_after; }
-  /// Whether questions that depend on the list wait for the poll under way.
+  /// Whether requests that need the list of homes still wait for a new one.
   [[nodiscard]] bool is_awaited(Instant now) const { return now < awaited_until_; }
 
   /// When `is_due`, `is_unused` or `is_awaited` next changes. A due poll counts only if `can_poll`.

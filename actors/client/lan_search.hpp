@@ -14,8 +14,8 @@ namespace hearth::client {
 
 /// LanSearch dials homes on the client's LAN while they have no session. It dials when it hears a
 /// home's beacon and, since a firewall may drop beacons, at the home's last known address while a
-/// request waits. It does nothing before `set_subnets` has named a network. It is pure, and part of
-/// the client machine.
+/// request waits. It dials nothing before `set_subnets` has named a network. It is pure, and part
+/// of the client machine.
 class LanSearch {
  public:
   /// How long the relay gets to establish a session before a remembered address is dialled.
@@ -29,9 +29,10 @@ class LanSearch {
   /// Errors: `log_corrupt`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   void set_subnets(std::vector<AddressRange> subnets) { subnets_ = std::move(subnets); }
-  /// Dials the home if `beacon` is its own. Other homes' beacons and stray datagrams are ignored.
+  /// If `beacon` is from the home of `session` and names an address in our subnets, notes that
+  /// address, and dials it unless the session is up or was dialled within `dial_pause`.
   void heard(HomeSession& session, const home::Beacon& beacon, Instant now, ClientEffects& effects);
-  /// Remembers the LAN address, if any, among those that the home has reported in `session`.
+  /// Stores the home's first address in our subnets, if the home supports sessions over the LAN.
   void listed(const HomeSession& session, const home::AddressesShown& shown,
               ClientEffects& effects);
   void forget(const NodeId& home, ClientEffects& effects);

@@ -14,7 +14,7 @@ namespace hearth::client {
 class ObjectWindow {
  public:
   static constexpr Millis queue_delay_max{250};
-  /// The measurements are discarded when no bytes have arrived for this long.
+  /// `expire` discards the measurements after this long without bytes, unless a request is pending.
   static constexpr Millis memory{30'000};
   static constexpr std::size_t requests_max = 16;
   static constexpr std::uint64_t bytes_min = 32U << 10U;
@@ -33,15 +33,15 @@ class ObjectWindow {
     Millis making{0};            ///< The time that the home took to produce the object.
   };
 
-  /// Reserves room for an object of `size` bytes, or of the usual size if that is unknown. Returns
-  /// nothing while the window is full. An empty window always has room.
+  /// Reserves room for an object of `size` bytes (an estimate if unknown), up to
+  /// `object_bytes_max`. Returns nothing while the window is full. An empty window always has room.
   [[nodiscard]] std::optional<Reservation> reserve(std::optional<std::uint64_t> size, Instant now);
   /// Releases `reservation`. `outcome` is empty if the request failed.
   void settle(const Reservation& reservation, const std::optional<Outcome>& outcome, Instant now);
 
   /// An object above this size would hold up the session for too long, and needs a stream.
   [[nodiscard]] std::uint64_t object_bytes_max() const;
-  /// Starts afresh if the measurements are too old. Call it before the other methods.
+  /// Resets an empty window if its measurements are too old. Call it before the other methods.
   void expire(Instant now);
 
  private:
@@ -49,7 +49,7 @@ class ObjectWindow {
 
   std::uint64_t window_bytes_ = bytes_first;
   std::uint64_t usual_bytes_ = 32U << 10U;  ///< A maximum of recent sizes that decays.
-  Millis round_trip_{500};                  ///< The shortest round trip seen.
+  Millis round_trip_{500};                  ///< The shortest seen, or this initial value.
   std::uint64_t reserved_bytes_ = 0;
   std::size_t requests_ = 0;
   std::uint64_t received_bytes_ = 0;

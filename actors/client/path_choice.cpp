@@ -33,7 +33,7 @@ PathReason reason_for(PathKind direct) {
 bool may_dial(const home::DirectAddress& address, const std::vector<AddressRange>& subnets) {
   const auto& [host, port] = address.endpoint;
   const auto parsed = AddressRange::parse(host);
-  // Any other spelling could mean another address to the resolver.
+  // Only the canonical spelling is accepted, because the resolver may read another differently.
   if (!parsed || parsed->address() != host || port < home::direct_port_min) {
     return false;
   }
@@ -119,7 +119,7 @@ void PathChoice::listed(const std::optional<HomeAddresses>& answer, Instant now)
   }
 }
 
-/// Rebuilds the candidates from the home's list, keeping their history, and schedules their probes.
+/// Rebuilds the candidates from the home's dialable addresses, keeping history, and plans probes.
 void PathChoice::take_addresses(Instant now) {
   auto before = std::exchange(candidates_, {});
   for (const auto& address : home_.shown.addresses) {
@@ -245,7 +245,7 @@ void PathChoice::broke(const StreamRoute& route, const StreamBroken& broken, Ins
   failed->broke_at = now;
   failed->held_until = now + std::min<Millis>(hold_most, hold_first * (1U << failed->breaks) / 2);
   failed->trouble = PathReason::broke;
-  doubt_all(now + doubt_lasts);  // All addresses may share the link that failed.
+  doubt_all(now + doubt_lasts);  // All addresses may share the failed network link.
   ask_at_ = now;
 }
 
@@ -309,8 +309,8 @@ PathReason PathChoice::why_relayed() const {
       return each.trouble;
     }
   }
-  // Two households often use the same private subnet, so the router's trouble is a better
-  // explanation than a LAN address that does not answer.
+  // The router's fault is the better explanation: a silent LAN address may only mean that the
+  // client is in another household with the same private subnet.
   switch (home_.shown.mapped) {
     case PathObstacle::searching: return PathReason::searching;
     case PathObstacle::no_router: return PathReason::no_router;

@@ -12,7 +12,7 @@
 
 namespace hearth::client {
 
-/// Whether a client with `subnets` may connect to an address that a home has named.
+/// Whether a client may dial a home's `address`: one on the LAN within `subnets`, or a public one.
 [[nodiscard]] bool may_dial(const home::DirectAddress& address,
                             const std::vector<AddressRange>& subnets);
 
@@ -50,7 +50,7 @@ class PathChoice {
   /// After a break, probes of the other addresses wait this long, so the stream resumes by relay.
   static constexpr Millis doubt_lasts{500};
 
-  /// If `is_allowed` is false, all streams keep to the relay and only `refresh` asks the home.
+  /// If `is_allowed` is false, no stream goes direct, and only `refresh` fetches the addresses.
   explicit PathChoice(bool is_allowed = true) : is_allowed_(is_allowed) {}
 
   /// Records that a request or a stream of this home is under way.
@@ -63,18 +63,18 @@ class PathChoice {
 
   [[nodiscard]] PathOrders advance(Instant now);
   [[nodiscard]] std::optional<Instant> wake_at(Instant now) const;
-  /// Takes the answer to `PathOrders::asks`, or nothing if it failed.
+  /// Takes the home's answer to `AskAddresses`, or nothing if that request failed.
   void listed(const std::optional<HomeAddresses>& answer, Instant now);
   /// Takes the round trip of a probe, or nothing if it failed.
   void probed(std::uint64_t id, std::optional<std::chrono::microseconds> round_trip, Instant now);
 
   /// Turns the plan of a relayed stream into a direct one, if a direct path works.
   void route(StreamPlan& plan, Instant now);
-  /// Whether a new plan would take a better kind of path than `route`.
+  /// Whether a new stream would take a better kind of path than `route`: LAN, other direct, relay.
   [[nodiscard]] bool is_better_than(const StreamRoute& route, Instant now) const;
   /// Call it whenever a stream breaks, on any route.
   void broke(const StreamRoute& route, const StreamBroken& broken, Instant now);
-  /// A stream leaves `route`, direct or not, because it carried less than its media needs.
+  /// Call it when a stream leaves `route`, direct or not, as too slow for its media.
   void was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, Instant now);
 
   /// The kind of path that a stream would take now.

@@ -7,7 +7,7 @@ namespace {
 
 /// Users do not notice less extra latency than this, so it is no reason to change super-peers.
 constexpr Millis detour_least{40};
-/// A draining super-peer repeats its request to leave every minute, and takes up to 30 s to do so.
+/// How long a request to move away holds. A super-peer repeats it every minute, up to 30 s late.
 constexpr Millis leave_life{100'000};
 
 }  // namespace

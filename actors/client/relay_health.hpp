@@ -30,21 +30,21 @@ class RelayHealth {
   /// Returns the super-peers in `named` that are up, in order; avoided ones only if no other is up.
   [[nodiscard]] std::vector<const PeerInfo*> usable(const std::vector<NodeId>& named,
                                                     const SuperPeersUp& up) const;
-  /// Whether moving a tunnel would at least halve its round trip, by the latest measurements.
+  /// Whether `to` has at most half the current round trip of `from`, and saves at least 40 ms.
   [[nodiscard]] bool is_worth_moving(const PeerInfo& from, const PeerInfo& to) const;
 
  private:
   [[nodiscard]] Millis round_trip(const PeerInfo& super_peer) const;
 
   std::map<NodeId, PeerHealth> reports_;
-  std::map<NodeId, Instant> leaving_;  ///< When each super-peer last asked to be left.
+  std::map<NodeId, Instant> leaving_;  ///< When each last asked its clients to move away.
 };
 
 [[nodiscard]] bool share_a_region(const seal::NodeList& nodes, const NodeId& one,
                                   const NodeId& other);
 
-/// Whether `via` is far more distant than one of `others`. It compares the round trips of their
-/// handshakes, so that a super-peer that has become congested is not mistaken for a distant one.
+/// Whether the round trip to `via` is at least 40 ms and four times that to one of `others`. It
+/// uses the handshakes' times, so that a congested super-peer is not mistaken for a distant one.
 [[nodiscard]] bool is_a_detour(const PeerInfo& via, const std::vector<const PeerInfo*>& others);
 
 }  // namespace hearth::client

@@ -69,7 +69,7 @@ PoolEffects DataPoolMachine::forget(DataJob job, Instant now) {
   return out;
 }
 
-/// Uses a parked connection, or else dials. A waiting job takes the first one that is ready.
+/// Sends the job's order on a parked connection, or else dials. A probe (no order) always dials.
 void DataPoolMachine::find_connection(DataJob id, Instant now, PoolEffects& out) {
   auto& job = jobs_.at(id);
   auto& site = sites_.at(job.place);
@@ -167,7 +167,7 @@ void DataPoolMachine::release(DataJob id, Instant now) {
 
 // ---- orders that may be lost ----
 
-/// Handles an unacknowledged order. Connections parked before it are probably dead too, and close.
+/// Handles an unacknowledged order. Connections parked before it was sent are closed as suspect.
 void DataPoolMachine::doubt(DataId id, bool is_closed, Instant now, PoolEffects& out) {
   auto& connection = connections_.at(id);
   auto& site = sites_.at(connection.place);

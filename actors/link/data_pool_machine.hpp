@@ -29,7 +29,7 @@ class DataPoolMachine {
   /// Whether the other end has acknowledged any byte of the last `SendData` of a connection.
   using IsDelivered = std::function<bool(DataId)>;
   static constexpr Millis ack_slack{100};
-  /// A client has another super-peer to turn to. A home has none, and may have a slow line.
+  /// Connect timeouts. A client can turn to another super-peer; a home cannot, and may be slow.
   static constexpr Millis client_connect_timeout{3000};
   static constexpr Millis home_connect_timeout{10'000};
   static constexpr Millis handshake_patience{5000};
@@ -46,8 +46,8 @@ class DataPoolMachine {
   DataPoolMachine(const Config& config, IsDelivered is_delivered);
 
   [[nodiscard]] PoolEffects want(ParkingWish wish, Instant now);
-  /// `job` must exceed all earlier ids. It gets one `HandOverData` or `FailData`, perhaps at once.
-  /// Errors: `unreachable`, `timed_out`, those of `DataInitiator::feed`.
+  /// `job` must exceed all earlier ids. Unless forgotten, it gets one `HandOverData` or `FailData`,
+  /// perhaps at once. Errors: `unreachable`, `timed_out`, those of `DataInitiator::feed`.
   [[nodiscard]] PoolEffects open(DataJob job, DataRequest request, Instant now);
   /// Abandons a job, or reports that its stream has ended. An unknown job is ignored.
   [[nodiscard]] PoolEffects forget(DataJob job, Instant now);
@@ -71,7 +71,7 @@ class DataPoolMachine {
     DataInitiator preface;
     State state = State::dialling;
     DataJob job = 0;  ///< The job that it was dialled for, or whose order it carries.
-    Instant since{};  ///< When it entered `state`.
+    Instant since{};  ///< When it entered `state`; for `watched`, when its order was sent.
     std::optional<Instant> deadline = {};
     std::chrono::microseconds round_trip{0};
     bool was_parked = false;

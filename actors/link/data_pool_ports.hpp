@@ -44,7 +44,7 @@ struct CloseData {
   DataId id = 0;
   bool abort = false;
 };
-/// The connection belongs to the job from now on, and the next byte either way is the stream's.
+/// Completes a job. Unless it is a probe, it now owns the connection; further bytes are its stream.
 struct HandOverData {
   DataJob job = 0;
   DataId id = 0;                            ///< 0 for a probe.

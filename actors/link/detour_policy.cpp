@@ -8,11 +8,11 @@ namespace hearth::link {
 
 namespace {
 
-/// Only one dial in this many may detour, so that a dead directory's homes spare the super-peers.
+/// Only one dial in this many may detour, or a dead directory's homes would load the super-peers.
 constexpr std::uint32_t tries_per_detour = 4;
 /// Set in the tunnel numbers that a home chooses. A super-peer's own numbers count up from 1.
 constexpr std::uint64_t detour_bit = std::uint64_t{1} << 63U;
-/// A home uses two directories, and may be changing to two others.
+/// The limit at one super-peer. A home uses two directories, and may be changing to two others.
 constexpr std::ptrdiff_t detours_per_home_max = 4;
 
 bool takes_detours(const LinkSession& session, Role role) {

@@ -43,8 +43,8 @@ void FailureDetector::remove(std::uint64_t session) {
   }
 }
 
-/// Marks a session as in use, and so to be probed, if a user waits for it: for a directory, a
-/// tunnel or a page in a tunnel. Tickets are renewed in the background, so they do not count.
+/// Marks a session as in use, and so to be probed, for a request to a directory, an `OpenTunnel`,
+/// or a bulk request in a tunnel that it carries. Background renewals of tickets do not count.
 void FailureDetector::on_request(LinkSession& session, const RequestTable::Departure& request,
                                  Instant now) {
   if (session.peer->role == Role::directory) {
@@ -89,7 +89,7 @@ void FailureDetector::review_own_lines(Instant now) {
   const auto is_silent = [this, now](const auto& each) {
     return now - Lateness::late_after >= silent_at(sessions_.at(each.first), each.second);
   };
-  // One complaint is enough: that peer's groups need this link, and a late peer blames nobody.
+  // One peer that finds us late is enough: its groups use this route, and a late peer blames none.
   const auto blames_us = [this](const auto& each) {
     return sessions_.at(each.first).finds_us_late;
   };

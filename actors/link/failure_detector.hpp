@@ -32,8 +32,8 @@ class FailureDetector {
   [[nodiscard]] std::optional<PeerHealth> on_pong(LinkSession& session, const FrameHeader& pong,
                                                   Instant now);
 
-  /// Whether this directory recently found most other directories silent, or one found it late. The
-  /// verdict lingers, because a congested link looks healthy briefly after each reconnect.
+  /// Whether most other directories were recently silent, or one of them reported this one as late.
+  /// The verdict lingers, because a congested network looks healthy briefly after each reconnect.
   [[nodiscard]] bool is_poorly_connected(Instant now) const {
     return now < poorly_connected_until_;
   }

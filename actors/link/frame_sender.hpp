@@ -30,7 +30,7 @@ class FrameSender {
         outputs_(outputs) {}
 
   void hello(LinkSession& session, const std::optional<SessionTag>& spare_of = std::nullopt);
-  /// Does nothing for a session that we dialled.
+  /// Introduces us to a caller that has authenticated. Does nothing for a session that we dialled.
   void welcome(LinkSession& session, const LinkTime& at);
   /// Sends `bytes` unchanged, bypassing the outbox and the window.
   void transmit(LinkSession& session, Bytes bytes);

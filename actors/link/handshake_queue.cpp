@@ -15,7 +15,7 @@ constexpr int overbooking = 2;
 constexpr Millis return_after_least{200};
 constexpr Millis long_return{1000};
 constexpr std::size_t many_refusals = 100;
-/// This exceeds the longest retry delay, and the time between two scrapes of the metrics.
+/// How long overload is reported: longer than any retry delay, and than the metrics' scrape period.
 constexpr Millis overload_shown_for{30'000};
 
 std::size_t line_of(Role role) {
@@ -38,7 +38,7 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
       (ahead > per_source &&
        std::cmp_greater(std::ranges::count(line.callers, caller.source, &Caller::source),
                         per_source));
-  // Servers (rank 0) may wait long: they are few, and refusing a super-peer delays its homes' news.
+  // Servers (rank 0) may queue: they are few, and a refused super-peer reports its homes late.
   const bool would_wait_long =
       rank > 0 && static_cast<std::int64_t>(ahead) * interval_ > limits_->hello_wait;
   if (has_no_room || would_wait_long) {

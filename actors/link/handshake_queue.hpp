@@ -25,7 +25,7 @@ namespace hearth::link {
 /// After `add` and `on_answered`, and now and then, call `next` until it returns nothing. Pure.
 class HandshakeQueue {
  public:
-  /// A caller queued for longer is refused: it gives up after 5 s, and must still introduce itself.
+  /// A caller queued this long is refused even by an idle server: it would time out (5 s) anyway.
   static constexpr Millis gone_after{3000};
 
   struct Caller {
@@ -47,7 +47,7 @@ class HandshakeQueue {
   /// Queues `caller` and returns nothing, or refuses it and returns its retry delay.
   [[nodiscard]] std::optional<Millis> add(Caller caller, Instant now);
   [[nodiscard]] std::optional<Turn> next(Instant now);
-  /// Call it when the handshake of a `Turn` begins, which needs the caller to be still connected.
+  /// Call it when work on a `Turn`'s handshake begins, so not if its caller is refused or gone.
   void on_begun(Instant now);
   void on_answered(Instant now);
 

@@ -9,10 +9,10 @@
 
 namespace hearth::link {
 
-/// IdlePolicy decides which traffic an unused home saves. Such a home sends its super-peers beats
-/// (empty frames) in place of pings. While it is dormant its directories are parked: their dials
-/// are deferred, like those of nodes not listed yet. After `set`, `keep_directories` or a new node
-/// list, the link tries each of `take_deferred` again. It is pure.
+/// IdlePolicy reduces the traffic of an unused home, which sends its super-peers beats (empty
+/// frames) in place of pings. While it is dormant, and unless `keep_directories` is set, dials of
+/// directories are deferred (parked), like those of unlisted nodes. After `set`, `keep_directories`
+/// or a new node list, the link tries each of `take_deferred` again. It is pure.
 class IdlePolicy {
  public:
   IdlePolicy(const seal::NodeList& nodes, const LinkLimits& limits)

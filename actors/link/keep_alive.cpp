@@ -22,10 +22,9 @@ Millis look_period(const LinkLimits& limits) {
   return limits.ping_after * 4 / 3;
 }
 
-/// Longer than any process runs.
 constexpr Millis never = std::chrono::hours(24 * 36'500);
 
-/// Whether `role` may ping `with` seldom. A home must stay reachable only at its super-peers.
+/// Whether an idle `role` may ping `with` seldom. A home must stay reachable at its super-peers.
 bool may_rest(Role role, Role with) {
   return role == Role::client || (role == Role::home && with == Role::directory);
 }
@@ -101,8 +100,8 @@ KeepAlive::Due KeepAlive::sweep(Instant now) {
   return due;
 }
 
-/// The side that dialled sends the pings, because it has few sessions, and both sides see them. An
-/// idle tunnel needs no pings, because it ends with either of the connections that carry it.
+/// The side that dialled pings sooner, because it has few sessions, and one ping serves both sides.
+/// An idle tunnel needs no pings, because it ends with either of the connections that carry it.
 KeepAlive::Watch KeepAlive::watch_of(const LinkSession& session) const {
   if (session.beats) {
     // The super-peer drops a home whose beat is this late, so the home must notice just as soon.

@@ -35,7 +35,7 @@ class NameHistory {
     answers_.push_back({name, std::move(addresses)});
   }
 
-  /// Empty if `name` has never been resolved.
+  /// Returns the last addresses of `name`: none if it was never resolved, or has been forgotten.
   [[nodiscard]] std::vector<Address> recall(std::string_view name) const {
     const auto found = std::find_if(answers_.begin(), answers_.end(),
                                     [name](const Answer& each) { return each.name == name; });

@@ -73,7 +73,7 @@ bool NodeListGossip::on_version(std::uint64_t session, BytesView body, std::uint
     behind_.erase(session);
   }
   if (theirs > rank_) {
-    to_announce_.insert(session);  // Our older version asks for their list.
+    to_announce_.insert(session);  // Announcing our older version makes the peer send its list.
   }
   return true;
 }

@@ -46,7 +46,7 @@ class NodeListGossip {
   [[nodiscard]] std::vector<std::pair<std::uint64_t, OutFrame>> take_frames(Instant now);
   [[nodiscard]] Instant wake_at() const;
 
-  /// In a directory, counts the connected servers and the homes that super-peers have reported.
+  /// In a directory, counts the homes that super-peers report, and servers that lack a root change.
   [[nodiscard]] RootCensus census() const;
 
   [[nodiscard]] Bytes download() const;
@@ -77,7 +77,7 @@ class NodeListGossip {
   Instant burst_end_{};
   std::size_t burst_sent_ = 0;
   RootCensus attached_;  ///< The homes that have a session with this node.
-  RootCensus heard_;     ///< The sum of the super-peers' reports, plus the connected servers.
+  RootCensus heard_;     ///< The super-peers' reports, plus servers that lack a root change.
   std::int64_t super_peers_ = 0;
   std::set<std::uint64_t> to_report_;  ///< The sessions of directories, in a super-peer.
   RootCensus reported_;

@@ -17,7 +17,7 @@ namespace hearth::link {
 using PlaceId = std::string;
 [[nodiscard]] PlaceId id_of(const DataPlace& place);
 
-/// ParkingPolicy decides how many idle data connections are kept open at each place, and how long.
+/// ParkingPolicy decides how many idle data connections stay open to each destination (place).
 ///
 /// A peer is in use while a stream with it is open, and for `use_lasts` after its last request or
 /// stream. Nothing is parked for other peers. A place that several peers share gets the highest of
@@ -28,8 +28,8 @@ class ParkingPolicy {
   static constexpr std::size_t under_load = 4;
   static constexpr std::size_t at_standby = 1;
   static constexpr Millis use_lasts{90'000};
-  /// Two streams at one place within this time raise its target to `under_load` for this long. A
-  /// client also keeps its standby this long after a stream, so that a seek does not close it.
+  /// Two streams that begin at a place within this time raise its target to `under_load` for as
+  /// long. A client keeps its standby connection this long after a stream, in case of a seek.
   static constexpr Millis load_window{10'000};
   static constexpr Millis life_least = std::chrono::minutes{13};
   static constexpr Millis life_most = std::chrono::minutes{17};
@@ -43,7 +43,7 @@ class ParkingPolicy {
     bool may_dial = true;  ///< False during the pause after a failure.
   };
 
-  /// A home always parks at its standby place, a client only around streams. `seed` is for jitter.
+  /// A client parks at a standby place only around streams, a home whenever the peer is in use.
   ParkingPolicy(Role role, std::uint64_t seed) : role_(role), random_(seed) {}
 
   void want(ParkingWish wish, Instant now);

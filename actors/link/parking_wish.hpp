@@ -33,7 +33,7 @@ struct ParkingWish {
 };
 
 /// ParkingWishes limits how often a machine sends a `ParkingWish`: when the places of a peer
-/// change, and every `use_period` while the peer is used. Call `use` for each request of a user,
+/// change, and at most every `use_period` to report its use. Call `use` for each request of a user,
 /// and then `changes`.
 class ParkingWishes {
  public:

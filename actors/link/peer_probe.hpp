@@ -26,13 +26,13 @@ class PeerProbe {
   /// a slower line after two pongs, and ignores a single late one.
   [[nodiscard]] Millis round_trip() const { return round_trip_; }
   [[nodiscard]] Instant last_sent() const { return last_sent_; }
-  /// When the oldest unanswered ping is overdue: `patience` and three round trips after it left,
-  /// or after `not_before`. `Instant::max()` if all pings are answered.
+  /// When the oldest unanswered ping is overdue: `patience` plus three round trips after it was
+  /// sent, or after `not_before` if that is later. `Instant::max()` if all pings are answered.
   [[nodiscard]] Instant overdue_at(Millis patience, Instant not_before) const;
 
   [[nodiscard]] bool is_silent() const { return is_silent_; }
-  /// Records `is_silent`. Returns true if it has changed, or the round trip has changed enough,
-  /// since the last true result. The link then notifies the node's actors.
+  /// Records `is_silent`. Returns true (notify the node's actors) if that has changed, or the round
+  /// trip has moved by over a quarter and over 50 ms, since the last true result.
   [[nodiscard]] bool update(bool is_silent);
 
  private:

@@ -29,7 +29,7 @@ class SessionTable {
   /// Marks the session as authenticated. From now on `of_peer` finds it.
   void prove(LinkSession& session, PeerInfo peer);
   std::optional<LinkSession> remove(std::uint64_t number);
-  /// Returns false if a newer session of the peer has taken the place of `removed`.
+  /// Removes the peer's entry for `of_peer`. Returns false if a newer session has taken that entry.
   [[nodiscard]] bool release_peer(const LinkSession& removed);
 
   /// The number that `add` gives next. `take_number` uses it up, for a tunnel.

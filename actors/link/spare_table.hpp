@@ -43,7 +43,7 @@ class SpareTable {
   /// Beyond `spares_max`, the spare that was silent longest is closed. Precondition: `allows`.
   void adopt(std::uint64_t session, std::uint64_t connection, ChannelMachine channel, Instant now);
 
-  /// The session has sent `bytes`, which begin at `offset`. They are copied within a batch period.
+  /// Adds `bytes`, sent at `offset`, to the session's next copy, unless that grows too large.
   void sent(std::uint64_t session, std::uint64_t offset, BytesView bytes);
   /// Makes the session's next copy due as soon as it sends anything, not after the batch period.
   void hurry(std::uint64_t session);

@@ -10,7 +10,7 @@ namespace hearth::link {
 /// StreamMerge joins copies of one stream of bytes that arrive on several connections.
 class StreamMerge {
  public:
-  /// Returns the part of `bytes` not yet seen. They are the next bytes of the primary connection.
+  /// Takes the next `bytes` of the session's own connection, and returns the part not yet seen.
   [[nodiscard]] BytesView from_own(BytesView bytes) {
     return from_copy(std::exchange(own_, own_ + bytes.size()), bytes);
   }

@@ -16,14 +16,14 @@ constexpr std::chrono::seconds ages_differ_after{2};
 constexpr Millis told_in_vain_for{5000};
 constexpr Millis word_forgotten_after{60'000};
 
-/// Whether `one` started first. The run number breaks near ties, so that all servers agree.
+/// Whether the process of `one` started first. Its id `run` breaks near ties, so servers agree.
 bool is_elder(const LinkSession& one, const LinkSession& other) {
   const bool is_close = one.started < other.started + ages_differ_after &&
                         other.started < one.started + ages_differ_after;
   return is_close ? one.run < other.run : one.started < other.started;
 }
 
-/// Whether `judge` may stop this node. Every node calls directories; homes meet at super-peers.
+/// Whether a `judge` may stop us as a twin: a directory may stop any node, a super-peer a home.
 bool may_judge(Role judge, const LinkSelf& self) {
   return self.run != 0 &&
          (judge == Role::directory || (judge == Role::super_peer && self.role == Role::home));

@@ -30,11 +30,11 @@ class TwinArbiter {
   [[nodiscard]] Verdict judge(LinkSession& old);
   /// The frame that tells the younger process about `elder`.
   [[nodiscard]] OutFrame refusal(const LinkSession& elder) const;
-  /// Returns the old sessions that have neither answered nor closed in time. Their process is dead.
+  /// Returns the old sessions that have neither answered nor closed in time. They count as dead.
   [[nodiscard]] std::vector<std::uint64_t> overdue(Instant now) const;
 
-  /// Handles the claim of `judge` that this process is the younger twin; the session ends anyway.
-  /// Returns `Rejected` for a bad claim, `IdentityTaken` if we must stop, or nothing to try again.
+  /// Handles a peer's claim that this process is the younger twin; the session ends anyway. Returns
+  /// `Rejected` for a bad claim, `IdentityTaken` if we must stop, or nothing to dial again.
   [[nodiscard]] std::optional<LinkOutput> on_duplicate(const PeerInfo& judge,
                                                        const FrameReceived& frame, Instant now);
 

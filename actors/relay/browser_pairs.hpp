@@ -17,14 +17,14 @@ namespace hearth::relay {
 
 /// BrowserPairs tracks the relayed connections (pairs) that edges opened for browsers. Anybody can
 /// open one, so a pair is a stranger's until its home vouches for it. Strangers displace only each
-/// other, and the home's account does not pay for them.
+/// other, and the home's account pays only for what the home sends them above an allowance.
 ///
 /// Call `add` for a new pair, `charge` for each report of its bytes, and `end` after the last one.
 class BrowserPairs {
  public:
-  /// A home may send this many bytes to an unvouched browser for free. Its account pays the rest.
+  /// The bytes that a home may send to one browser before its account pays, unless it vouches.
   static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
-  /// An ended pair is remembered this long, because the home's vouch for it may arrive afterwards.
+  /// An unvouched pair is remembered this long after it ends, as the home's vouch may arrive late.
   static constexpr Millis vouch_patience{10'000};
   /// Browsers retry a request when a reused connection closes, but not when a new one does. A new
   /// pair therefore lasts this long even if its home moves to another super-peer.
@@ -65,12 +65,12 @@ class BrowserPairs {
   [[nodiscard]] bool has_listeners(const NodeId& home) const;
   /// Makes the open pairs of a home or edge overdue: at once, or at `new_until` if `spares_new`.
   void abandon(const NodeId& node, bool spares_new);
-  /// Releases the open pairs of a home: each is overdue once it is unused for `unused_patience`.
+  /// Marks a home's open pairs as released: each is to close once unused for `unused_patience`.
   void release_home(const NodeId& home);
   /// Like `release_home`, for an edge's pairs. It skips new pairs, which may not have reached their
   /// home yet. Returns the pairs that were not released before.
   [[nodiscard]] std::vector<PairId> release_edge(const NodeId& edge, Instant now);
-  /// Returns the pairs that are due to be closed, each only once.
+  /// Returns the abandoned or released pairs now due to be closed. Some may have ended already.
   [[nodiscard]] std::vector<PairId> take_overdue(Instant now);
 
  private:
@@ -96,7 +96,7 @@ class BrowserPairs {
   SourceTable strangers_;
   std::set<PairId> released_;
   std::multimap<Instant, PairId> abandoned_;      ///< By the time at which they are overdue.
-  std::deque<std::pair<Instant, PairId>> ended_;  ///< Strangers' pairs, the oldest first.
+  std::deque<std::pair<Instant, PairId>> ended_;  ///< Ended unvouched pairs, oldest first.
 };
 
 }  // namespace hearth::relay

@@ -11,26 +11,28 @@ namespace hearth::relay {
 
 /// Ejection decides when a super-peer sends its users elsewhere because it is slow.
 ///
-/// A client reports it when a stream that was too slow here keeps up at another super-peer. Each
-/// client and each account counts once, so neither one bad line nor one liar ejects it. A failed
-/// test of its own line counts as one more account. An account that its own limit of bandwidth has
-/// just throttled does not count, because every super-peer grants it a fresh allowance. Call
-/// `report`, and `judge` if that returns true. It is pure.
+/// A client reports this super-peer when a stream that was too slow here keeps up at another one.
+/// Each client and each account counts once, so one bad network or one liar cannot eject it. A
+/// failed test of the super-peer's own network counts as one more account. An account just
+/// throttled by its own rate limit does not count, because every super-peer grants it a fresh
+/// allowance. Call `report`, and `judge` if that returns true. It is pure.
 class Ejection {
  public:
   static constexpr Millis report_life{60'000};
   static constexpr std::size_t accounts_least = 2;
-  /// Outlasts the 1.5 s in which a client measures its pace, and the 2 s that it has for its proof.
+  /// How long a throttled account's reports are ignored. It outlasts the 1.5 s in which a client
+  /// measures its rate, and the 2 s in which the stream must keep up at another super-peer.
   static constexpr Millis throttle_memory{5000};
-  /// One in so many of the accounts with streams must report.
+  /// An ejection needs reports from at least one in this many accounts that stream here or report.
   static constexpr std::size_t one_in = 4;
-  /// The time doubles for each ejection that follows another within `period_most`.
+  /// An ejection lasts `period_first`. One that begins within `period_most` after the end of the
+  /// previous one lasts twice as long as that did, up to `period_most`.
   static constexpr Millis period_first{120'000};
   static constexpr Millis period_most{1'920'000};
 
-  /// Takes `AccountThrottled`.
   void throttled(const AccountId& account, Instant now);
-  /// `account` owns the stream's home. Returns whether the report can change the verdict.
+  /// `account` owns the stream's home. Returns false, and ignores the report, during an ejection,
+  /// for a throttled account, or if `client` has reported within `report_life`.
   [[nodiscard]] bool report(const NodeId& client, const AccountId& account, Instant now);
   /// `streaming` are the accounts that have streams here. Returns whether an ejection begins.
   bool judge(std::set<AccountId> streaming, Instant now);

@@ -53,7 +53,7 @@ void FairShares::close(ConnectionId id, Instant now) {
   HEARTH_SLOW_INVARIANT(do_queues_match_accounts());
 }
 
-/// An account is queued exactly when one queue holds it, and whenever one of its streams waits.
+/// Checks that `is_queued` means being in exactly one queue, and is set while a stream waits.
 bool FairShares::do_queues_match_accounts() const {
   std::map<const Account*, int> places;
   for (const auto& [time, account] : ready_) {

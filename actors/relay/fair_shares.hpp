@@ -19,7 +19,7 @@ namespace hearth::relay {
 /// FairShares decides which connection's bytes are forwarded next, and how many. The result is
 /// max-min fair: accounts share the capacity equally (start-time fair queueing), the streams of an
 /// account share its part equally (round robin), and what one does not use goes to the others at
-/// once. New streams together get half of their account's part, however many old ones it has.
+/// once. While new and old streams both wait, each group gets half of their account's part.
 ///
 /// Each direction of a stream is one connection here. Call `open`, then `want` whenever it could
 /// move bytes, and at last `close`. Each turn from `next` is answered by `used` before any other
@@ -33,14 +33,14 @@ class FairShares {
   /// The depth of each token bucket, as a time at the limit's rate.
   static constexpr Millis capacity_burst{50};
   static constexpr Millis account_burst{250};
-  /// A third of the time over which a client measures its pace, so a notice precedes its report.
+  /// Throttling is reported after this long, before a client can measure it (1.5 s) and complain.
   static constexpr Millis throttle_notice{500};
 
   struct Turn {
     ConnectionId connection = 0;
     std::uint64_t bytes = 0;  ///< The most that the connection may send in this turn.
   };
-  /// For how long the limits were exhausted so far. The times of several accounts add up.
+  /// The time spent sending with a token bucket under half full. Several accounts' times add up.
   struct Throttled {
     std::chrono::nanoseconds by_capacity{0};
     std::chrono::nanoseconds by_account{0};
@@ -59,7 +59,7 @@ class FairShares {
   void want(ConnectionId id);
 
   [[nodiscard]] std::optional<Turn> next(Instant now);
-  /// Returns the account whenever it has waited at its own limit for another `throttle_notice`.
+  /// Charges a turn's `bytes`. Returns the account after each `throttle_notice` at its own limit.
   std::optional<AccountId> used(const Turn& turn, std::uint64_t bytes, Instant now);
   /// When to call `next` again, which may be in the past. Nothing while no connection waits.
   [[nodiscard]] std::optional<Instant> next_at() const;
@@ -78,11 +78,11 @@ class FairShares {
     Line new_streams;
     Line old_streams;
     std::int64_t lead_of_new = 0;  ///< Bytes by which new streams lead old ones, while both wait.
-    /// How long its own limit has held it back since the last notice.
+    /// How long the account has been at its own rate limit since `used` last returned it.
     std::chrono::nanoseconds throttled{0};
-    bool is_queued = false;    ///< It is in `ready_` or `throttled_until_`.
-    bool is_expiring = false;  ///< It is in `expiring_`.
-    Instant closed_at{};       ///< When a connection of it was last closed.
+    bool is_queued = false;    ///< The account is in `ready_` or `throttled_until_`.
+    bool is_expiring = false;  ///< The account is in `expiring_`.
+    Instant closed_at{};       ///< When one of its connections last closed.
   };
   struct Stream {
     Account* account = nullptr;

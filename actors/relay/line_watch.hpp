@@ -23,7 +23,6 @@ class LineWatch {
   }
   void lose(const NodeId& directory) { directories_.erase(directory); }
 
-  /// Whether every directory has answered several of the recent reports late.
   [[nodiscard]] bool is_poor() const {
     return !directories_.empty() && std::ranges::all_of(directories_, [](const auto& each) {
       return each.second.delays.count() >= delays_of_a_fault;

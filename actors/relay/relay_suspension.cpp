@@ -1,5 +1,5 @@
-// How the relay machine enforces suspensions. It checks a stream's client and home, and not their
-// ticket, so a home cannot evade a suspension by issuing a ticket itself.
+// How the relay machine enforces suspensions. It checks the identities of a stream's client and
+// home, so a home cannot evade a suspension by issuing a ticket itself.
 
 #include "actors/relay/relay_machine.hpp"
 #include "messages/envelope/codec.hpp"
@@ -54,7 +54,7 @@ Result<void> RelayMachine::check_suspension(const PeerInfo& client, const NodeId
                "the account is suspended"};
 }
 
-/// A revoked home is no longer a device of its account, but its certificate still names it.
+/// Also checks the account in the home's certificate, since a revoked home is not a listed device.
 bool RelayMachine::is_suspended(const ClientAndHome& parties) const {
   const auto* home = attached(parties.home);
   return suspended_.has(parties.client) || suspended_.has(parties.home) ||

@@ -35,7 +35,7 @@ class SpliceRules {
   virtual SpliceEffects drained(relay::ConnectionId id, Instant now) = 0;
   virtual SpliceEffects broken(relay::ConnectionId id, Instant now) = 0;
   virtual void moved(relay::ConnectionId /*id*/, std::uint64_t /*bytes*/) {}
-  /// Takes a notice of `relay::FairShares::used`.
+  /// Called when `relay::FairShares::used` reports that an account is held at its rate limit.
   virtual void throttled(const AccountId& /*account*/) {}
   virtual SpliceEffects tick(Instant now) = 0;
   virtual SpliceEffects stop() = 0;

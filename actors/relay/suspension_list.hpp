@@ -22,7 +22,7 @@ class SuspensionList {
   static constexpr std::size_t ids_max = 1'000'000;  ///< Accounts and devices together.
 
   [[nodiscard]] std::optional<directory::ListSuspended> due(Instant now);
-  /// Returns the accounts whose suspension has ended.
+  /// Takes one page. After the last page, returns the accounts that are no longer suspended.
   std::vector<AccountId> answered(const Result<directory::SuspendedListed>& page, Instant now);
 
   [[nodiscard]] bool has(const AccountId& id) const { return current_.accounts.contains(id); }

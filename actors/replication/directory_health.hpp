@@ -7,14 +7,14 @@
 
 namespace hearth::replication {
 
-/// DirectoryHealth pools what the Raft groups of one node know about slow links and disks. All
-/// groups share them, but an idle group writes nothing and would notice a slow disk only when a
+/// DirectoryHealth pools what the Raft groups of one node know about slow networks and disks. All
+/// groups share those, but an idle group writes nothing and would notice a slow disk only when a
 /// user waits. The node calls `learn_from` for every group, then `inform` for each. It is pure.
 class DirectoryHealth {
  public:
-  /// How long after a slow acknowledgement a directory is given no leadership.
+  /// How long a directory is given no leadership after a slow acknowledgement, or after being late.
   static constexpr Millis avoid_peer_for{30'000};
-  /// How long after a slow sync this directory hands its leaderships over.
+  /// How long this directory gives leaderships away after a slow sync, or after being found late.
   static constexpr Millis avoid_self_for{1000};
 
   void take(const PeerHealth& line) { lines_[line.node] = line; }

@@ -12,12 +12,12 @@ namespace hearth::replication {
 struct GroupOptions {
   RaftOptions raft;
   /// How many applied entries and bytes stay in the log for lagging followers; one that is further
-  /// behind gets a snapshot. The log is trimmed at twice either limit. Each group holds all of it
-  /// in memory, and reads it at the next start.
+  /// behind gets a snapshot. The log is trimmed at twice either limit. Each group holds its whole
+  /// log in memory, and reads it at the next start.
   std::uint64_t entries_kept = 10'000;
   std::size_t bytes_kept = std::size_t{8} << 20U;
-  /// Entries are trimmed after at most twice this time, or an hour after a restart, even if a
-  /// follower lacks them, because they still reveal data that was erased from the rows.
+  /// Applied entries are trimmed within about twice this time, or an hour after a restart, even if
+  /// a follower lacks them, because they still reveal data that was erased from the rows.
   Millis entry_life = std::chrono::hours(24);
 };
 

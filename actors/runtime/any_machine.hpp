@@ -36,7 +36,7 @@ class AnyMachine {
 
   [[nodiscard]] virtual const char* name() const = 0;
   [[nodiscard]] virtual bool decides_for_group() const = 0;
-  /// The machine itself if it has that type, or else null.
+  /// Returns the wrapped machine if its type is `type`, or else null.
   [[nodiscard]] virtual const void* target(const std::type_info& type) const = 0;
 
   virtual Result<void> recover(const storage::LogReader& log) = 0;

@@ -16,8 +16,8 @@ namespace hearth {
 /// also compares their reports, because edges have no sessions with each other.
 class EdgeSessions {
  public:
-  /// Edges notice a shared fault, and its end, at different times. So a report counts only when it
-  /// has been the same for this long.
+  /// Edges notice a shared fault, and its end, at different times. So an edge's state is flagged as
+  /// lasting, or as worse than another's, only after this long.
   static constexpr Millis lasting_after{8000};
   static constexpr Millis report_life{7000};
 

@@ -15,10 +15,10 @@ class Lateness {
  public:
   /// An answer is delayed if it exceeds the peer's best time by this much, and is twice as long.
   static constexpr Millis margin{200};
-  /// Stands in for the best time of a peer that has been delayed from the start.
+  /// Caps a peer's best time, so that a peer that was slow from the start can count as delayed.
   static constexpr Millis best_max{300};
   static constexpr Millis late_after{2000};
-  /// A peer stays late for this long after its last delayed answer, so that work does not flap.
+  /// The least time that a peer stays late once it is found late, so that work does not flap.
   static constexpr Millis late_for{20'000};
   /// `late_for` doubles, up to this limit, each time a peer is late again soon after recovering.
   static constexpr Millis late_for_most{640'000};

@@ -27,7 +27,7 @@ struct MachineActor::State {
     self->quit(caf::exit_reason::unhandled_exception);
   }
 
-  /// Streams are read lazily: a directory has one for each account that is in use.
+  /// A log stream's last sequence number is read on first use, as a directory has one per account.
   bool set_expected(storage::Append& append) {
     auto known = sequences.find(append.stream);
     if (known == sequences.end()) {

@@ -15,11 +15,11 @@ namespace hearth {
 /// servers that it can do without, so that a returning server is not called by everybody at once.
 /// The spread grows with the largest server that it has met, and is zero in a small service.
 ///
-/// Report every server with `met`. Call `review` whenever a server comes, goes or fails. It is pure
-/// and stores nothing.
+/// Report every server with `met`. Call `review` whenever a server comes, goes or fails. It is
+/// pure.
 class RedialPace {
  public:
-  /// The spread doubles with each size class, so that a server gets 100 to 200 calls a second.
+  /// The spread doubles per size class, up to `spread_most`, aiming at 100 to 200 calls a second.
   static constexpr Millis spread_least{20'000};
   static constexpr Millis spread_most = std::chrono::minutes(10);
 

@@ -9,7 +9,7 @@
 
 namespace hearth {
 
-/// SourceTable counts connections by their source, and picks the one to close when there are too
+/// SourceTable counts connections by source address, and picks the one to close when there are too
 /// many. Ids grow with time, so the lowest is the oldest.
 class SourceTable {
  public:
@@ -27,7 +27,6 @@ class SourceTable {
   /// The source with the most connections, or among equals the one with the oldest.
   /// Precondition: the table is not empty.
   [[nodiscard]] const std::string& heaviest() const;
-  /// Returns the connection to close: the oldest one of the source with the most connections.
   [[nodiscard]] Id victim() const { return oldest_of(heaviest()); }
 
  private:
