@@ -17,18 +17,18 @@ namespace hearth::home {
 /// Whether the device and the share that a grant depends on are still in the account's chain.
 enum class Standing : std::uint8_t {
   valid,
-  unknown,  ///< The home's copy of the chain may be outdated, so the grant is suspended.
+  unknown,  ///< The home cannot confirm that its chain is current, so the grant is refused for now.
   ended,
 };
 
 /// AccessCaller identifies who sent a request to a home. The default value has no rights.
 struct AccessCaller {
   AccountId account = {};   ///< Set only for a guest.
-  NodeId device = {};       ///< The calling device, or the one behind `grant`. Zero: the home.
-  GrantId grant = {};       ///< The login, app password or TV grant of a keyless caller.
+  NodeId device = {};       ///< The calling device, or the one that issued `grant`. Zero: the home.
+  GrantId grant = {};       ///< The grant that a browser, app or TV presented. Zero for a device.
   std::string person = {};  ///< The family member who holds `grant`. Empty: the account's owner.
   Rights rights = {};
-  bool knows_cards = true;  ///< False for an older gateway, which lists a film's files singly.
+  bool knows_cards = true;  ///< False if an old gateway needs a film's files as separate items.
   GrantId tv = {};          ///< The grant of the calling household TV, or else zero.
 
   /// Returns the caller who holds `held`, which is a verified grant or `local_token()`.
@@ -87,7 +87,7 @@ class AccessMachine {
   [[nodiscard]] std::vector<std::string> persons() const;
   /// The folders that `person` may see. An unknown name gets none.
   [[nodiscard]] GivenFolders<ItemId> folders_of(const std::string& person) const;
-  /// Passes every share link through `context.updated`, and stores those that it changes.
+  /// Refreshes each share link's record of its files with `context.updated`, and stores changes.
   void note_contents(const AccessContext& context, Appends& appends);
   /// Removes grants whose `Standing` is `ended`, so that no new share or enrolment revives them.
   void review(const AccessContext& context, Appends& appends);

@@ -23,7 +23,7 @@ class GrantLog {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   /// Applies `change` in memory, and returns the append that the caller must write to the log.
   [[nodiscard]] storage::Append record(const AccessChanged& change);
-  /// Removes the grants like `record`, and remembers the logins among them for `was_revoked`.
+  /// Removes the grants `ids`, notes the logins for `was_revoked`, and returns the append to write.
   [[nodiscard]] storage::Append revoke(const std::vector<GrantId>& ids);
   /// Whether `revoke` removed `login`. Expiry, replacement or a restore does not count.
   [[nodiscard]] bool was_revoked(const GrantId& login) const { return revoked_.contains(login); }

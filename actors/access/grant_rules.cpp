@@ -200,7 +200,8 @@ Result<void> point_at(const Item& item, Grant& link) {
 
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context) {
-  constexpr std::size_t long_lists_max = 20;  // Bounds the reply, so that all share links fit.
+  // Only this many share links keep their full list of withheld files, so that all fit in a reply.
+  constexpr std::size_t long_lists_max = 20;
   std::size_t long_lists = 0;
   for (auto& grant : grants) {
     if (question.is<ListGrants, ListViewers>() || is_change(question)) {
@@ -243,7 +244,8 @@ Result<void> check_folders(const std::vector<ItemId>& ids, const Grant* person,
 }
 
 std::optional<Grant> similar_person(std::string_view typed, const std::vector<Grant>& persons) {
-  constexpr std::size_t name_bytes_min = 3;  // Any two initials are one typo apart.
+  // Two names that are both shorter than this never match, as any two initials are one typo apart.
+  constexpr std::size_t name_bytes_min = 3;
   auto word = fold_letters(name_key(typed));
   std::erase(word, ' ');
   std::optional<Grant> found;
@@ -304,8 +306,9 @@ Result<Grant> confirmed(Grant link, const ConfirmLink& command, const AccessCont
   if (command.digest == 0 || command.digest == found.doubts.digest) {
     return context.updated(link, true);
   }
+  // If the link withholds nothing now, the command is a retry or the files are gone.
   if (found.doubts == LinkDoubts{}) {
-    return link;  // The command is a retry, or the withheld files are gone.
+    return link;
   }
   return Error{ErrorCode::item_changed, "the link withholds other files now"};
 }
@@ -326,9 +329,10 @@ bool ends_with(const Grant& grant, const RevokeGrant& command, const Grant* revo
   if (revoked != nullptr && revoked->kind == GrantKind::person) {
     return grant.person == revoked->person;
   }
+  // An invitation ends with the grant that issued it, because no list shows it to the user.
   if (grant.kind == GrantKind::invitation && !grant.creators.empty() &&
       grant.creators.back() == command.grant) {
-    return true;  // Users see no list of invitations, so it would stay valid unnoticed.
+    return true;
   }
   if (revoked != nullptr && is_twin_of(grant, *revoked)) {
     return true;

@@ -64,7 +64,7 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context);
 
-/// Returns a log record with the new version of each share link that `context.updated` changes.
+/// Refreshes each share link's record of its files, and returns the changed links as a log record.
 [[nodiscard]] AccessChanged with_new_contents(const std::vector<Grant>& links,
                                               const AccessContext& context);
 [[nodiscard]] GivenFolders<ItemId> folders_given(const Grant& person);

@@ -93,7 +93,7 @@ Result<ScreenKey> ScreenPolicy::find_household_tv(const std::string& code, const
 
 const Screen& ScreenPolicy::sign_in(const ScreenKey& key, const Grant& grant, Instant now) {
   waiting_.remove(key);
-  screens_.erase(key);  // Somebody may have approved the code while the grant was being stored.
+  screens_.erase(key);  // The browser may meanwhile have been approved as a temporary screen.
   auto& screen = screens_[grant.id];
   screen = {grant.id,
             key,

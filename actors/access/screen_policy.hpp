@@ -26,7 +26,7 @@ struct Screen {
   Grant login = {};     ///< The login that approved the screen, or a household TV's own grant.
   bool in_lan = false;  ///< The screen's secrets crossed the LAN, so they are valid only there.
   WallTime ends_at = {};
-  Instant deadline = {};  ///< A second end time, which setting the wall clock back cannot delay.
+  Instant deadline = {};  ///< Also ends the screen, even if the wall clock is set back.
   std::map<ScreenKey, ItemId> played = {};  ///< Playable items, by digest of their URL secret.
 
   [[nodiscard]] bool is_household() const { return login.kind == GrantKind::screen; }
@@ -82,7 +82,7 @@ class ScreenPolicy {
   [[nodiscard]] Result<Grant> waiting_with(const std::string& code, const Grant& login,
                                            Instant now);
 
-  LoginRequests waiting_;  ///< A request of the kind `screen` may become a household TV.
+  LoginRequests waiting_;  ///< Browsers that await approval. The kind is `screen` if on the LAN.
   directory::GuessLimit<GrantId> wrong_codes_{wrong_codes_max};
   std::map<ScreenKey, Screen> screens_;
 };

@@ -18,8 +18,8 @@ inline constexpr std::uint64_t transcode_credit_max = 4U << 20U;
 /// bandwidth-delay product, outgrows TCP's slow start, and shrinks when the consumer slows down.
 class CreditWindow {
  public:
-  /// Bounds of the period in which the rate is measured. The upper one keeps a window above
-  /// `credit_min` to three seconds of what the consumer takes.
+  /// Bounds of the period over which the consumer's rate is measured. The credit is twice a
+  /// period's bytes, so above `credit_min` it covers at most three seconds of consumption.
   static constexpr Millis period_min{250};
   static constexpr Millis period_max{1500};
 

@@ -32,8 +32,8 @@ struct HeldTicket {
   [[nodiscard]] bool names(const NodeId& super_peer) const {
     return std::ranges::count(super_peers, super_peer) > 0;
   }
-  /// Whether this ticket names `super_peer` and the previous one did not. The home has then just
-  /// attached there, so the entry is not left over from a dead connection.
+  /// Whether this ticket names `super_peer`, and a previous one exists that did not. The home has
+  /// then just attached there, so the ticket does not merely repeat a dead connection.
   [[nodiscard]] bool adds(const NodeId& super_peer) const {
     return !named_before.empty() && names(super_peer) &&
            std::ranges::count(named_before, super_peer) == 0;

@@ -25,7 +25,7 @@ Result<void> LanSearch::recover(const storage::LogReader& log) {
   return log.rows(stream_, lan_row_prefix, [this](std::string_view key, BytesView value) {
     const auto home = NodeId::parse(key.substr(lan_row_prefix.size()));
     const auto shown = decode<home::AddressesShown>(value);
-    if (home && shown && !shown.value().addresses.empty()) {  // A bad row is only a lost hint.
+    if (home && shown && !shown.value().addresses.empty()) {  // Skip a bad row: it is only a hint.
       const auto& address = shown.value().addresses.front();
       places_.insert_or_assign(*home, Place{address, address});
     }

@@ -55,7 +55,7 @@ void ManagerMachine::end_late(Instant now, Effects& effects) {
 void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effects& effects) {
   const auto waiting = std::find_if(wishes_.begin(), wishes_.end(),
                                     [id](const auto& each) { return each.id == id; });
-  // The pin records how far the account's chain was verified, so it must never move backwards.
+  // Return no pin (checkpoint of the verified account chain) that is older than the stored one.
   const bool has_pin = known_.chain() != nullptr && !known_.is_behind_pin();
   const auto pin = has_pin ? std::optional(known_.pin()) : std::nullopt;
   effects.commands.push_back({id, std::max(waiting->appends, 1U), std::move(answer), pin});

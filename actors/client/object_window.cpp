@@ -20,7 +20,7 @@ void ObjectWindow::expire(Instant now) {
 
 std::optional<ObjectWindow::Reservation> ObjectWindow::reserve(std::optional<std::uint64_t> size,
                                                                Instant now) {
-  // A guess that is too low costs a second round trip, so a wide window guesses generously.
+  // Guess an unknown object size generously, because too low a guess costs a second round trip.
   const auto guess = std::max(usual_bytes_ + usual_bytes_ / 4, window_bytes_ / requests_max);
   const auto credit = std::min(size.value_or(guess), object_bytes_max());
   if (requests_ >= requests_max || (requests_ > 0 && reserved_bytes_ + credit > window_bytes_)) {

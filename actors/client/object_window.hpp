@@ -41,14 +41,15 @@ class ObjectWindow {
 
   /// An object above this size would hold up the session for too long, and needs a stream.
   [[nodiscard]] std::uint64_t object_bytes_max() const;
-  /// Resets an empty window if its measurements are too old. Call it before the other methods.
+  /// Forgets all measurements if no request is pending and no bytes have arrived for `memory`. Call
+  /// it before the other methods.
   void expire(Instant now);
 
  private:
   void measure(const Reservation& reservation, Millis making, Instant now);
 
   std::uint64_t window_bytes_ = bytes_first;
-  std::uint64_t usual_bytes_ = 32U << 10U;  ///< A maximum of recent sizes that decays.
+  std::uint64_t usual_bytes_ = 32U << 10U;  ///< A decaying maximum of recent object sizes.
   Millis round_trip_{500};                  ///< The shortest seen, or this initial value.
   std::uint64_t reserved_bytes_ = 0;
   std::size_t requests_ = 0;

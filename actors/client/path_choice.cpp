@@ -206,8 +206,9 @@ void PathChoice::route(StreamPlan& plan, Instant now) {
   if (!is_allowed_ || !has_answered_ || home_.is_outdated || plan.route.direct) {
     return;
   }
+  // The stream belongs to a new session, whose key the home's listener for direct connections
+  // learns only when we ask for its addresses. So ask now, and probe again later.
   if (seal::data_key(plan.context.master).name != home_.key.name) {
-    // The home's listener learns a new session's key only once we ask for addresses in it.
     doubt_all(now + ask_again_after);
     ask_at_ = now;
     return;
@@ -231,14 +232,15 @@ bool PathChoice::is_better_than(const StreamRoute& route, Instant now) const {
 }
 
 void PathChoice::broke(const StreamRoute& route, const StreamBroken& broken, Instant now) {
-  // These errors mean a busy home or a stream that moves on purpose, and not a broken path.
+  // The path is not to blame if the home is busy, or if the stream moves on purpose.
   const auto code = broken.error.code;
   if (!broken.resumable || code == ErrorCode::overloaded || code == ErrorCode::limit_reached) {
     return;
   }
   auto* failed = route.direct ? find(*route.direct) : nullptr;
+  // Ignore a break while the path is already avoided, so streams that break together count once.
   if (failed == nullptr || now < failed->held_until) {
-    return;  // Streams that break together count once.
+    return;
   }
   failed->breaks = now - failed->broke_at < memory ? std::min(failed->breaks + 1, 16U) : 1;
   HEARTH_PROBE(true, "client: a direct path breaks");
@@ -258,7 +260,8 @@ void PathChoice::was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, I
     doubt_all(now + doubt_lasts);
     return;
   }
-  // If the relay is hardly faster, the bottleneck is the home's or the player's own connection.
+  // Allow a slow direct path again if the relay is at most 25 % faster, because the bottleneck is
+  // then the home's or the player's own connection.
   for (auto& each : candidates_) {
     if (!route.direct && each.trouble == PathReason::too_slow && now < each.held_until &&
         bytes_per_s <= each.slow_rate + each.slow_rate / 4) {
@@ -309,8 +312,8 @@ PathReason PathChoice::why_relayed() const {
       return each.trouble;
     }
   }
-  // The router's fault is the better explanation: a silent LAN address may only mean that the
-  // client is in another household with the same private subnet.
+  // Report a failed port mapping rather than `unreachable`: a silent LAN address may only mean that
+  // the client is in another household with the same private subnet.
   switch (home_.shown.mapped) {
     case PathObstacle::searching: return PathReason::searching;
     case PathObstacle::no_router: return PathReason::no_router;

@@ -39,7 +39,7 @@ class PathChoice {
   /// The home's addresses are fetched and probed this often, until it is unused for `use_lasts`.
   static constexpr Millis ask_period{10'000};
   static constexpr Millis use_lasts{30'000};
-  /// Replaces `ask_period` for a home that has direct paths turned off, or is too old for them.
+  /// How often a home's addresses are fetched if direct paths are off there, or it is too old.
   static constexpr Millis ask_period_off{60'000};
   static constexpr Millis ask_again_after{2000};
   /// How long a probe's result is valid, a slow path is avoided, and breaks are remembered.
@@ -56,7 +56,7 @@ class PathChoice {
   /// Records that a request or a stream of this home is under way.
   void used(Instant now) { used_at_ = now; }
   [[nodiscard]] bool is_in_use(Instant now) const;
-  /// Sets the subnets of the device's interfaces. Call it before `listed`, and when use begins.
+  /// Sets this device's subnets. Call it before `listed`, and when an idle home is used again.
   void set_subnets(std::vector<AddressRange> subnets, Instant now);
   /// Measures the path again for display. `view` is current once `is_settled` returns true.
   void refresh(Instant now);
@@ -95,7 +95,7 @@ class PathChoice {
     unsigned breaks = 0;
     Instant broke_at{};
     std::uint64_t slow_rate = 0;
-    Instant stay_until{};  ///< Until then even slow streams stay, as the relay was no faster.
+    Instant stay_until{};  ///< Until then slow streams stay on this path: the relay was no faster.
   };
 
   void take_addresses(Instant now);

@@ -24,8 +24,8 @@ StreamRoute RelayChoice::choose(std::vector<NodeId> candidates, const PlanStream
                    [&left_at](const auto& a, const auto& b) { return left_at(a) < left_at(b); });
   const auto turn = question.slow ? 0 : question.attempt % candidates.size();
   StreamRoute route{candidates[turn]};
-  // A stream may leave even a sole candidate once, since only that makes an idle client connect to
-  // the standby super-peer.
+  // With one candidate, that one's own mark of slowness decides how long the stream stays. It may
+  // thus leave once, since only that makes an idle client connect to the standby super-peer.
   const auto next = marks_.find(candidates[candidates.size() > 1 ? 1 : 0]);
   if (turn > 0) {
     route.stay_for = stay_after_failure;

@@ -57,7 +57,7 @@ AvatarMachine::Effects AvatarMachine::step(const Delivered& input, Instant now) 
   }
   auto request = header ? decide(input, header.value(), now) : header.error();
   if (!request) {
-    // An unreadable replica stops the node anyway, and the client can ask another directory.
+    // A fatal error will stop this node, so answer `stopping`: the client tries another directory.
     const bool is_fatal = kind_of(request.error().code) == ErrorKind::fatal;
     effects.replies.push_back(
         {*input.reply_to, is_fatal ? Error{ErrorCode::stopping, {}} : request.error()});
@@ -161,12 +161,13 @@ AvatarMachine::Effects AvatarMachine::step(const TimerFired& /*input*/, Instant 
   return effects;
 }
 
-/// A removal that fails is repeated by the next sweep.
+/// Removes the unused avatars in one page of the store's listing. If that fails, the next pass
+/// through the store tries again.
 void AvatarMachine::on_listed(const AvatarStoreAnswer& page, Instant now, Effects& effects) {
   sweep_due_ = now + page_pause;
   if (page.error != ErrorCode::none) {
     if (kind_of(page.error) != ErrorKind::transient) {
-      cursor_.clear();  // The store may no longer accept the cursor.
+      cursor_.clear();  // Restart the listing, as the store may have rejected the cursor.
     }
     return;
   }

@@ -29,7 +29,8 @@ class AvatarMachine {
   /// An avatar that no profile names is kept this long, as its profile may be about to change. This
   /// also covers the store's clock error.
   static constexpr std::chrono::hours unnamed_grace{1};
-  static constexpr Millis page_pause{5'000};  ///< Between two pages of a sweep, or after an error.
+  /// The pause between two pages of the store's listing for unused avatars, and after an error.
+  static constexpr Millis page_pause{5'000};
   static constexpr Millis sweep_pause{30'000};
 
   /// `clock` and the rows of the groups outlive the machine.

@@ -42,7 +42,7 @@ struct AvatarStoreAnswer {
   std::string cursor = {};  ///< Empty after the last page.
 };
 
-/// The port must not block. It may run the callback on any thread.
+/// Sends a request to the object store without blocking. The callback may run on any thread.
 using AvatarPort = std::function<void(AvatarStoreRequest, std::function<void(AvatarStoreAnswer)>)>;
 
 }  // namespace hearth::directory

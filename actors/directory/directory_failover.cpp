@@ -51,8 +51,8 @@ Effects<ToGroup> DirectoryMachine::step(const PeerHealth& input, Instant /*now*/
   return effects;
 }
 
-/// Fails the requests whose directory has not led their group at two checks in a row, and retries
-/// parked ones. The second check gives a leader that is only handing over time to answer.
+/// Fails each request sent to a directory that was not its Raft group's leader at two checks in a
+/// row (one check could hit a mere handover). Retries the requests that wait for a leader.
 Effects<ToGroup> DirectoryMachine::watch_leaders(std::uint32_t timer) {
   Effects<Command> effects;
   if (timer == election_timer) {

@@ -9,7 +9,7 @@ namespace hearth::directory {
 
 namespace {
 
-/// Returns the new value of one setting, given the votes (`voices`) of the `listed` directories.
+/// Returns the new value of one setting, given the votes (`voices`) of `listed` directories in all.
 ServiceSetting elect_setting(ServiceSetting ServiceSettings::*which, const ServiceSetting& agreed,
                              const std::map<NodeId, CompareService>& voices, std::size_t listed) {
   const auto votes_for = [&](const Bytes& value) {
@@ -90,7 +90,8 @@ Result<void> ServiceAgreement::take(const Delivered& message) {
       (!edge::is_domain(theirs.edges.domain) || theirs.edges.port == 0)) {
     return Error{ErrorCode::message_malformed, "the domain is no DNS name with a port"};
   }
-  // Concurrent records of one version are ordered by their bytes. A lost change is decided again.
+  // Adopt the newer `ServiceRecord`. The encoded bytes break a tie, so all directories pick the
+  // same one. A change that only the losing record had is made again by a later `review`.
   if (theirs.version > record_.version ||
       (theirs.version == record_.version && encode(theirs) > encode(record_))) {
     record_ = theirs;
@@ -197,7 +198,8 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
   }
   const bool is_first = record_.edges.domain.empty();
   if (listed_ > 1) {
-    // A directory not yet heard from may have a record, or run a release that keeps none.
+    // Wait longer to adopt a first domain while a directory has not reported: it may already have
+    // agreed on a domain, or run an older release that keeps no `ServiceRecord`.
     if (is_first) {
       return after(heard.size() == listed_ ? settle_time : settle_time_in_doubt);
     }
@@ -209,7 +211,8 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
     return alone == record_.sole_edge || is_of_the_only_server_with_one ? after(settle_time)
                                                                         : std::nullopt;
   }
-  // A lone directory follows its own server's edge. Without one, more edges may yet connect.
+  // A service's only directory takes the domain from the edge in its own process, if it has one.
+  // Otherwise it may wait before it follows a lone edge, because more edges may yet connect.
   if (!own_.own_edge.is_zero()) {
     return alone == own_.own_edge ? after(Millis{0}) : std::nullopt;
   }
@@ -218,7 +221,7 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
 
 void ServiceAgreement::tell(Instant now, std::vector<Tell>& tells) {
   if (own_ == CompareService{} && edges_.empty()) {
-    return;  // There is nothing to agree on.
+    return;
   }
   const bool is_due = now >= repeat_at_;
   repeat_at_ = is_due ? now + repeat_period : repeat_at_;

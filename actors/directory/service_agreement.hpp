@@ -15,10 +15,10 @@ namespace hearth::directory {
 
 /// ServiceAgreement keeps a directory's copy of the `ServiceRecord`, so that no single server's
 /// flags change the domain, store, CAs or default quota. A setting stays as it is until a majority
-/// of the listed directories want another. The domain stays until two edges want another, and are
-/// more than those of any other domain; only a service's sole edge changes it alone. Nothing
-/// changes at a directory that is cut off from the majority. docs/dev/formats/service.md has the
-/// rules.
+/// of the directories in the node list want another. The domain stays until two edges want another,
+/// and are more than those of any other domain; only a service's sole edge changes it alone.
+/// Nothing changes at a directory that is cut off from the majority. docs/dev/formats/service.md
+/// has the rules.
 ///
 /// Report every session and `CompareService` of another directory. Call `review` after each, after
 /// an edge's introduction, and every second. Its only side effect is to update `ServiceView`.
@@ -26,30 +26,30 @@ class ServiceAgreement {
  public:
   /// The usual delay before a new domain is adopted, because edges connect one after the other.
   static constexpr Millis settle_time{2000};
-  /// Replaces `settle_time` while servers or edges are missing that may be about to connect.
+  /// The delay before a new domain is adopted while more directories or edges may yet connect.
   static constexpr Millis settle_time_in_doubt{15'000};
   /// An edge that is alone for this long, while every directory runs, is recorded as `sole_edge`.
   static constexpr Millis alone_time{600'000};
   /// `CompareService` is resent at this period, because one-way messages can get lost.
   static constexpr Millis repeat_period{10'000};
 
-  /// A directory's index among the directories that take part in the agreement and are not silent.
+  /// This directory's position among the responsive directories that exchange `CompareService`.
   struct Place {
-    std::size_t number = 0;  ///< From 0, in the order of their ids.
+    std::size_t number = 0;  ///< From 0, with the directories sorted by node id.
     std::size_t of = 1;
   };
 
-  /// If `view` is null, this directory has no settings of its own, and starts without a record.
+  /// If `view` is null, this directory has no settings of its own, and starts with none agreed.
   ServiceAgreement(const NodeId& self, std::shared_ptr<ServiceView> view);
 
   void directory_up(const PeerInfo& peer);
   void directory_down(const NodeId& node, std::uint64_t session);
   void set_silent(const NodeId& node, bool is_silent);
-  /// Errors: `not_allowed`, `message_malformed`.
+  /// Handles another directory's `CompareService`. Errors: `not_allowed`, `message_malformed`.
   [[nodiscard]] Result<void> take(const Delivered& message);
 
-  /// Changes the record as the rules allow, and sends it to the other directories. `edges` are the
-  /// connected edges. Returns whether the settings given to homes have changed since the last call.
+  /// Updates the agreed settings from the directories' votes and the connected `edges`, and queues
+  /// messages to other directories in `tells`. Returns whether the domain or CA policy has changed.
   [[nodiscard]] bool review(std::vector<seal::EdgePermit> edges, const seal::NodeList& nodes,
                             Instant now, std::vector<Tell>& tells);
 
@@ -67,7 +67,8 @@ class ServiceAgreement {
     bool is_told = false;  ///< Whether `own_` has been sent in this session.
     std::optional<CompareService> said = {};
   };
-  /// A change of the domain or of the sole edge. It takes effect once it has stood for `wait`.
+  /// A pending change of the service's domain, or of which edge is recorded as its only one. It is
+  /// adopted once its domain has been proposed without interruption for `wait`.
   struct Proposal {
     edge::EdgeService edges;
     NodeId sole_edge;
@@ -84,14 +85,15 @@ class ServiceAgreement {
   NodeId self_;
   std::shared_ptr<ServiceView> view_;
   ServiceRecord record_;
-  CompareService own_;  ///< As of the last review.
+  CompareService own_;  ///< This directory's settings and `record_`, as of the last `review`.
   std::map<NodeId, Peer> peers_;
   std::vector<seal::EdgePermit> edges_;
   std::size_t listed_ = 1;  ///< Directories in the node list.
   std::optional<Proposal> proposal_;
   Instant proposed_at_{};
   Instant repeat_at_{};
-  std::pair<edge::EdgeService, edge::CertificatePolicy> for_homes_;  ///< As of the last review.
+  /// The domain and CA policy that homes are given, as of the last `review`.
+  std::pair<edge::EdgeService, edge::CertificatePolicy> for_homes_;
   bool has_news_ = true;  ///< Whether `view_` needs an update.
 };
 

@@ -28,15 +28,15 @@ struct ServiceState {
 /// Encodes a monthly quota as decimal digits. 0 means no limit, and is the default.
 [[nodiscard]] ServiceSetting quota_setting(std::uint64_t bytes);
 
-/// ServiceView is shared by a directory's node and its machines. The node sets what its flags and
-/// files say, and stores the record. `ServiceAgreement` publishes the agreed state through `show`.
-/// With a `Lock`, any thread may call any method.
+/// ServiceView is shared by a directory's node and its machines. The node sets the locally
+/// configured settings, and persists the `ServiceRecord`. `ServiceAgreement` publishes the agreed
+/// state through `show`. With a `Lock`, any thread may call any method.
 class ServiceView {
  public:
   /// Returns a guard that excludes other threads while it lives. The simulator needs no lock.
   using Lock = std::function<std::shared_ptr<const void>()>;
 
-  /// `stored` is the record of the directory's last run.
+  /// `stored` holds the agreed settings that the directory saved in its last run.
   explicit ServiceView(ServiceRecord stored = {}, Lock lock = {})
       : lock_(std::move(lock)), state_{.record = std::move(stored)} {}
 

@@ -2,7 +2,7 @@
 
 namespace hearth::directory {
 
-/// The first round waits one tick, so that the edges know a new domain before a CA connects to it.
+/// Starts waking all homes, one tick late so that edges know a new domain before a CA connects.
 void WakeRounds::begin() {
   rounds_left_ = 2;
   ticks_to_wait_ = 1;

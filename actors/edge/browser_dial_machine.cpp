@@ -110,7 +110,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerDown& down, Insta
     if (takes_parked(server->second)) {
       out.commands.emplace_back(link::ParkingWish{down.node, {}});
     }
-    if (server->second.role == Role::super_peer) {  // Its browsers may still be connected.
+    // Connections of browsers through a super-peer may outlive the home's session with it.
+    if (server->second.role == Role::super_peer) {
       out.commands.emplace_back(WindDownBrowsers{down.node});
     }
     servers_.erase(server);
@@ -134,8 +135,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const TimerFired& fired, In
   return out;
 }
 
-/// Directories also have `AccountChanging` sent when the domain or the CAs change. Several may
-/// arrive together, so the home waits a moment and asks once.
+/// A super-peer sends `AccountChanging` when an account changes, and also when the domain or CAs
+/// do. Several may arrive together, so the home waits a moment and asks a directory only once.
 BrowserDialMachine::Effects BrowserDialMachine::step(const AccountChanging& /*news*/,
                                                      Instant /*now*/) {
   Effects out;
@@ -193,7 +194,7 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Ins
     if (!described.value().service.domain.empty()) {
       service_ = described.value().service;
     }
-    // The policy comes first, because the home orders its certificate when it hears of an edge.
+    // Send the CA policy before the domain, as the home orders a certificate once it has a domain.
     if (const auto& policy = described.value().certificates;
         std::exchange(policy_, policy) != policy) {
       out.commands.emplace_back(policy);

@@ -42,7 +42,7 @@ struct DialBrowser {
 /// their next requests take another route.
 struct WindDownBrowsers {
   NodeId super_peer;
-  std::uint64_t pair = 0;  ///< Zero: all connections through `super_peer`.
+  std::uint64_t pair = 0;  ///< The id of one relayed connection, or 0 for all via `super_peer`.
 };
 
 /// BrowserDialMachine, a home's actor "browsers", decides whether to accept a super-peer's command
@@ -91,9 +91,9 @@ class BrowserDialMachine {
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
   std::vector<CertificateOrder> untold_;  ///< Not yet reported to a directory, oldest first.
-  bool tells_order_ = false;              ///< The pending request carries `untold_.front()`.
+  bool tells_order_ = false;              ///< The pending `DescribeEdge` reports `untold_.front()`.
   CertificatePolicy policy_;              ///< The last policy passed to the node.
-  EdgeService service_;                   ///< The last domain and port that a directory sent.
+  EdgeService service_;                   ///< The last non-empty domain and port accepted.
   bool is_enabled_ = false;
   bool takes_name_ = false;
   bool has_met_older_ = false;  ///< The directory connected last lacks `feature_names`.
