@@ -325,14 +325,15 @@ EdgeEffects EdgeEngineMachine::refused(std::uint64_t attempt, ErrorCode why, Ins
   const auto found = browser_by_attempt_.find(attempt);
   if (found != browser_by_attempt_.end()) {
     auto& browser = browsers_.at(found->second);
-    // Only a super-peer's first refusal counts: on a retry, the home may be back but starting.
+    // Record the reason only at the first attempt through each super-peer. At a later one, the home
+    // may be back but still starting, and its refusal must not stop the retries.
     if (auto& route = browser.pending->route;
         route && std::ranges::count(route->tried, browser.super_peer) == 1) {
       route->was_turned_away = route->was_turned_away || !shows_an_absent_home(why);
       route->was_cut_off = why == ErrorCode::unreachable;
     }
   }
-  // A used-up quota or a suspension is final, because another super-peer may not know of it yet.
+  // After a used-up quota or a suspension, try no other super-peer: it might not enforce it yet.
   if (found == browser_by_attempt_.end() ||
       (why != ErrorCode::quota_exceeded && why != ErrorCode::account_suspended)) {
     return connected(attempt, std::nullopt, now);
@@ -378,7 +379,8 @@ EdgeEffects EdgeEngineMachine::broken(ConnectionId id, Instant /*now*/) {
     return out;
   }
   auto& browser = browsers_.at(owner);
-  const bool abort = browser.drained != id;  // A reset would drop a finished side's data.
+  // Reset the other side, unless `id` had finished sending: a reset would drop data in transit.
+  const bool abort = browser.drained != id;
   if (id == owner) {
     close_upstream(browser, abort, out);
     forget(owner);

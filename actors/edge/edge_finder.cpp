@@ -10,7 +10,7 @@
 namespace hearth::edge {
 
 EdgeFinder::Effects EdgeFinder::step(const PeerUp& up, Instant /*now*/) {
-  // A directory without this feature would close the session of a client that sends the request.
+  // A directory without `feature_films` closes the session of a client that sends `DescribeEdge`.
   if (up.peer.role != Role::directory || (up.peer.features & link::feature_films) == 0) {
     return {};
   }

@@ -17,7 +17,7 @@ constexpr std::size_t percent_of(std::size_t misses) {
   return 100 * misses / EdgeFitness::requests_judged;
 }
 
-/// Whether `server` stopped counting as late within `late_for`. One miss can make it late again.
+/// Whether `server` ceased to be late in the last `late_for`. One slow answer then marks it again.
 bool has_returned(const Lateness& lateness, const NodeId& server, Instant now) {
   return !lateness.is_late(server, now) && lateness.is_late(server, now - Lateness::late_for);
 }
@@ -47,7 +47,8 @@ void EdgeFitness::note(const NodeId& server, bool is_missed, Instant now) {
   judged.noted_at = now;
   judged.misses <<= 1U;
   judged.misses[0] = is_missed;
-  // `Lateness` detects a steady delay. The code below detects an intermittent one, as from loss.
+  // Catch intermittent delay, as from packet loss, which `Lateness` misses: a server that is often
+  // late is marked as late, provided that most connected servers had no late request.
   int clean_majority = 0;
   for (const auto& [id, each] : servers_) {
     if (each.role != Role::none) {
@@ -97,7 +98,7 @@ std::vector<NodeId> EdgeFitness::tick(Instant now) {
   std::vector<NodeId> due;
   for (auto& [id, server] : servers_) {
     server.shares_doubt = server.shares_doubt || has_returned(lateness_, id, now);
-    // A slow edge or super-peer looks healthy when idle, so probes replace the browsers that left.
+    // A slow edge or super-peer looks healthy once browsers avoid it, so keep probing it.
     const bool lacks_browsers = server.role == Role::super_peer && (is_out || is_late(id, now));
     if ((server.is_suspected || lacks_browsers) && server.role != Role::none &&
         !server.is_on_trial && now >= server.trial_at && !(is_slow && is_busy)) {
@@ -120,7 +121,8 @@ void EdgeFitness::tried(const NodeId& server, bool has_worked, Instant now) {
   }
   judged.is_on_trial = false;
   judged.is_suspected = judged.has_failed = !has_worked;
-  // Only slow probes are recorded. Fast ones would dilute the samples from padded introductions.
+  // Only slow probes are recorded. Probes are small, so fast ones would hide the low bandwidth that
+  // the padded `IntroduceEdge` requests reveal.
   const auto took = std::chrono::ceil<Millis>(now - (judged.trial_at - trial_time));
   if (has_worked && lateness_.is_delayed(server, took, round_trips_of_a_trial)) {
     note(server, true, now);
@@ -132,7 +134,7 @@ void EdgeFitness::compare(const TroublesListed& listed, const NodeId& self, Inst
     if (each.edge == self && each.is_outdone && is_fault(trouble())) {
       withdraw(now);
     }
-    // Another edge reports a new fault. Check for it here, since an idle edge would not notice it.
+    // If another edge reports a new fault, test the same servers, as an idle edge would miss it.
     if (!each.is_lasting && each.trouble == Trouble::no_directory) {
       suspect_all(Role::directory);
     } else if (!each.is_lasting && each.trouble == Trouble::few_super_peers) {

@@ -31,11 +31,12 @@ class EdgeFitness {
   static constexpr Millis hold_first{60'000};
   static constexpr Millis hold_most{960'000};
 
-  /// Records how long `server` took to accept an `IntroduceEdge`, or to let it time out.
+  /// Records how long an `IntroduceEdge` took, even a failed one, if `server` accepts the permit.
   void timed(const NodeId& server, Role role, Millis took, Instant now);
-  /// Reports an unanswered `IntroduceEdge`. Once overdue, it adds a miss every `pause_in_doubt`.
+  /// Reports that an `IntroduceEdge` is still unanswered after `so_far`. Once it is overdue, it
+  /// counts as one more late request every `pause_in_doubt`.
   void awaited(const NodeId& server, Millis so_far, Instant now);
-  /// Marks `server` as disconnected. Its misses are kept, because a bad network also ends sessions.
+  /// Marks `server` as disconnected, but still counts its late requests: a bad network causes both.
   void lose(const NodeId& server);
   void suspect(const NodeId& server);
   /// Returns the servers to probe now. Report each outcome with `tried`.
@@ -47,9 +48,9 @@ class EdgeFitness {
   /// The percentage of late or failed requests to directories or to super-peers, whichever is
   /// worse. After a slow edge has left DNS, the value it had then is a lower bound for a while.
   [[nodiscard]] std::uint8_t missed_percent() const;
-  /// Returns the kind of fault if `missed_percent` amounts to one, or else `crowded` or `none`.
+  /// The kind of fault if `missed_percent` is high, else `crowded` if `is_crowded`, else `none`.
   [[nodiscard]] Trouble trouble() const;
-  /// The recent peak of connections per second, because misses outlast the load that caused them.
+  /// The recent peak connection rate. A peak, as `missed_percent` outlasts the load that raised it.
   [[nodiscard]] std::uint32_t calls_per_s() const {
     return static_cast<std::uint32_t>(calls_per_s_);
   }
@@ -74,7 +75,8 @@ class EdgeFitness {
     Role role = Role::none;  ///< `none` while it is disconnected.
     std::bitset<requests_judged> misses;
     Instant noted_at{};
-    bool shares_doubt = false;  ///< Polled more often until its next answer.
+    /// A fault is suspected somewhere, so this server is polled more often until its next answer.
+    bool shares_doubt = false;
     bool is_suspected = false;
     bool is_on_trial = false;
     bool has_failed = false;  ///< The last probe of this server failed.
@@ -86,7 +88,7 @@ class EdgeFitness {
   void suspect_all(Role role);
   void withdraw(Instant now);
   [[nodiscard]] std::size_t working(Role role) const;
-  /// The miss percentage of the `rank`-th best working server of `role` (0 is best), or else 100.
+  /// The late percentage of the `rank`-th best working server of `role` (0 is best). 100 if none.
   [[nodiscard]] std::size_t missed_at(Role role, std::size_t rank) const;
 
   std::map<NodeId, Server> servers_;

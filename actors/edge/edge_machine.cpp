@@ -16,12 +16,14 @@ namespace {
 constexpr Timer edge_tick{1, Millis{250}};
 constexpr Millis lookup_budget{1500};
 constexpr Millis introduction_pause{2000};
-/// A repeated `IntroduceEdge` waits this long, so even a slow edge learns that others do better.
+/// The timeout of `IntroduceEdge` once the server has accepted the permit. It is long, so that even
+/// a slow edge gets the answer, which may tell it to leave DNS because other edges do better.
 constexpr Millis verdict_budget{20'000};
 constexpr Millis domain_pause{1000};
 /// For this long, a super-peer that failed to connect a home is the last choice for that home.
 constexpr Millis failure_memory{30'000};
-/// For this long, the edge tells a slow super-peer that it is draining, so open connections move.
+/// For this long, the edge claims to be draining to a super-peer that has become slow, so that the
+/// browsers connected through that super-peer reconnect through another.
 constexpr Millis leave_late_for{12'000};
 
 bool has(const std::vector<NodeId>& nodes, const NodeId& node) {
@@ -77,7 +79,7 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
     fitness_.count_calls(calls->per_s);
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
-    // Every server must get the new permit before the old one's signer leaves the node list.
+    // Send the new permit to every server now, before the old one's signer leaves the node list.
     for (auto& [id, server] : servers_) {
       server.introduce_at = server.introduction == 0 ? Instant{} : server.introduce_at;
     }
@@ -114,7 +116,7 @@ EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
   Effects out;
   const auto* listed = config_.nodes.find(up.peer.node);
   if (listed != nullptr && (up.peer.features & link::feature_edge) != 0) {
-    // The only connected server of a role may have just restarted, and its homes are not back yet.
+    // A role's only connected server may have just restarted, so wait for homes to reconnect.
     const auto has_its_role = [&up](const auto& each) {
       return each.first != up.peer.node && each.second.info.role == up.peer.role;
     };
@@ -153,7 +155,8 @@ Header EdgeMachine::header_to(const PeerInfo& server) const {
 }
 
 /// Sends `IntroduceEdge` where due. A server that refused is retried, as its node list may be old.
-/// Super-peers and servers that compare edges are polled. A draining super-peer says `stopping`.
+/// The request is repeated periodically to servers with `feature_troubles`, which report faulty
+/// edges, and to super-peers, which answer `stopping` while they drain.
 void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
     const bool compares = (server.info.features & link::feature_troubles) != 0;
@@ -168,7 +171,8 @@ void EdgeMachine::introduce(Instant now, Effects& out) {
       server.introduce_at = now;
       const bool is_late = fitness_.is_late(id, now);
       server.timely_at = is_late ? server.timely_at : now;
-      // Persistent connections should leave a late super-peer, and an edge that has left DNS.
+      // Announce a drain, so that browsers' open connections move elsewhere, if this edge is
+      // stopping or has just left DNS, or if this server has recently become slow.
       const bool leaves = is_leaving_ || fitness_.has_just_withdrawn(now) ||
                           (is_late && now - server.timely_at < leave_late_for);
       const bool is_padded = server.info.role == Role::super_peer &&
@@ -394,7 +398,8 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
       best = server;
     }
   }
-  // One late packet can make a home decline, so retry the first super-peer rather than a poor one.
+  // One late packet can make a home abandon a stream. So after one `unreachable`, retry the same
+  // super-peer if it is healthy and the best untried one is slow or has failed a probe.
   const auto first = wanted.was_cut_off && wanted.tried.size() == 1
                          ? servers_.find(wanted.tried.front())
                          : servers_.end();
@@ -466,7 +471,7 @@ void EdgeMachine::take_location(const Lookup& lookup, const Answered& answer, In
     fitness_.knows_routes = true;
     return serve_waiting(lookup.label, now, out);
   }
-  // A directory that is cut off from the super-peers knows no homes, so prefer another next time.
+  // This directory found no home. It may be cut off from the super-peers, so prefer another next.
   if (const auto directory = servers_.find(lookup.directory); directory != servers_.end()) {
     directory->second.failed_at = now;
   }

@@ -33,7 +33,7 @@ struct EdgeStatus {
   std::size_t super_peers = 0;
   bool is_refused = false;  ///< A server has refused the permit, and none has accepted it.
   std::map<std::string, RegionStatus> regions = {};
-  EdgeService service = {};  ///< As agreed by the directories. An empty domain means unknown.
+  EdgeService service = {};  ///< The edges' agreed domain and port. Empty domain: unknown.
   Trouble trouble = Trouble::none;
   bool is_withdrawn = false;  ///< The edge has left DNS, because other edges do better.
   std::size_t servers_late = 0;
@@ -126,7 +126,7 @@ class EdgeMachine {
   void take_introduction(const Answered& answer, Instant now, Effects& out);
   void take_location(const Lookup& lookup, const Answered& answer, Instant now, Effects& out);
   void admit(const RouteWanted& wanted, Instant now, Effects& out);
-  /// Returns false if the browser has to wait for a directory or for a session with a super-peer.
+  /// Tries to answer `wanted`. False means it must wait for a directory or a super-peer's session.
   [[nodiscard]] bool serve(const RouteWanted& wanted, Instant now, Effects& out);
   void serve_waiting(const std::optional<HomeLabel>& only, Instant now, Effects& out);
   [[nodiscard]] const Server* best_super_peer(const Route& route, const RouteWanted& wanted,

@@ -20,8 +20,10 @@ struct RouteWanted {
   ConnectionId browser = 0;
   HomeLabel label;
   std::vector<NodeId> tried = {};  ///< The super-peers that have failed this browser, in order.
-  bool was_turned_away = false;    ///< A super-peer refused, but not for an absent home.
-  bool was_cut_off = false;  ///< The last refusal was `unreachable`: the home may have declined.
+  /// A super-peer refused this browser with an error that does not suggest an offline home.
+  bool was_turned_away = false;
+  /// The last super-peer answered `unreachable`, as it does when the home abandons the stream.
+  bool was_cut_off = false;
 };
 
 struct RouteFound {
@@ -37,7 +39,8 @@ struct NoRoute {
   ConnectionId browser = 0;
 };
 
-/// Reports a lost session, without which connections through a hung super-peer would stay open.
+/// Reports that the session with a super-peer has ended. The engine then closes or reroutes the
+/// connections through that super-peer, which would stay open if it hangs.
 struct SuperPeerLost {
   NodeId super_peer;
 };

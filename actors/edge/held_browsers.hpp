@@ -26,7 +26,7 @@ class HeldBrowsers {
   static constexpr std::size_t held_max = 512;
   static constexpr std::size_t held_per_home_max = 64;
 
-  /// Call it when the servers may have just started.
+  /// Treats every home as about to reconnect. Call it when the servers may have just restarted.
   void expect_all(Instant now) { all_expected_until_ = now + all_expected_for; }
 
   /// Call it when `route` has no super-peer left to try. Returns true if `wanted` will be retried.

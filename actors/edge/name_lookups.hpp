@@ -22,7 +22,7 @@ struct NameFound {
 };
 
 /// NameLookups gathers the directories' answers to lookups of DOMAIN/NAME. All are asked, because
-/// with older servers only a directory connected to the home knows that this address is turned on.
+/// with older servers only a directory connected to the home knows that the home allows this URL.
 class NameLookups {
  public:
   static constexpr std::size_t questions_max = 512;

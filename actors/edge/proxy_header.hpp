@@ -21,8 +21,8 @@ struct ProxyHeader {
   friend bool operator==(const ProxyHeader&, const ProxyHeader&) = default;
 };
 
-/// Reads the header at the start of `bytes`, or returns nothing while it is incomplete. It inspects
-/// at most 107 bytes, even of a longer header. Errors: `message_malformed`, `frame_oversized`.
+/// Parses the PROXY header that starts `bytes`, or returns nothing while it is incomplete. It skips
+/// extensions, and so inspects at most 107 bytes. Errors: `message_malformed`, `frame_oversized`.
 [[nodiscard]] Result<std::optional<ProxyHeader>> parse_proxy_header(BytesView bytes);
 
 }  // namespace hearth::edge

@@ -16,9 +16,9 @@ namespace hearth::edge {
 ///
 /// The edge is overloaded if it accepts connections late, and either falls behind or routes slowly.
 /// One sign alone may be a pause or a slow home. When overloaded, it limits concurrent routing to a
-/// fraction of the connections joined in the last `routing_time`, so that each takes that fraction
-/// of the time (Little's law). The queue must be short, because a phone's first response passes
-/// through it several times.
+/// fraction of the browsers spliced to homes in the last `routing_time`, so that each takes that
+/// fraction of the time (Little's law). The edge's backlog must stay short, because a phone waits
+/// in it several times before it gets its first response.
 class RoutingLimit {
  public:
   static constexpr Millis routing_time{500};
@@ -34,7 +34,7 @@ class RoutingLimit {
     for (auto* times : {&joins_, &refusals_}) {
       times->erase(times->begin(), std::ranges::lower_bound(*times, now - routing_time));
     }
-    // Browsers older than `memory` are waiting for their homes, not for the edge, so drop them.
+    // Stop counting browsers older than `memory`: they wait for their homes, not for the edge.
     while (!routing_.empty() && now - routing_.begin()->second > memory) {
       routing_.erase(routing_.begin());
     }
@@ -71,8 +71,8 @@ class RoutingLimit {
     mean += (std::min<Instant::duration>(sample, routing_time) - mean) / samples;
   }
 
-  /// The concurrency limit. A queue only has to bridge gaps between arrivals, so it shrinks as more
-  /// browsers are refused. It stays large enough for the round trips to distant homes.
+  /// The most browsers that may be routed at once under overload. It shrinks as more are refused,
+  /// since the next one then arrives sooner, but allows for the round trips to distant homes.
   [[nodiscard]] std::size_t at_once() const {
     const auto joins = joins_.size();
     const auto for_gaps = joins * joins / (joins + refusals_.size() + 1);
@@ -84,8 +84,9 @@ class RoutingLimit {
     return (joins_.empty() ? now - routing_.begin()->second : last_took_) > routing_time;
   }
 
-  /// Whether the accept lag keeps rising while fewer browsers are joined. A pause raises the lag
-  /// only once, and a burst brings more joins. Waiting for slow joins would admit seconds of work.
+  /// Whether the wait for `accept` keeps rising while fewer browsers get spliced. A process pause
+  /// raises the wait only once, and a burst brings more splices, so neither counts. This detects
+  /// overload early: by the time splices are slow, the edge would have admitted seconds of work.
   [[nodiscard]] bool falls_behind(Instant now) {
     const bool rises = std::exchange(lag_before_, lag_) < lag_ && 3 * lag_ > lag_max_;
     if (rises && now - std::exchange(risen_at_, now) > 2 * routing_time) {
@@ -98,7 +99,7 @@ class RoutingLimit {
 
   Millis lag_max_;
   Instant::duration lag_{0};
-  Instant::duration usual_{0};  ///< The mean time to join while the edge is not late.
+  Instant::duration usual_{0};  ///< The mean time until a splice, while accepts are timely.
   Instant::duration last_took_{0};
   Instant::duration lag_before_{0};
   Instant risen_at_{};

@@ -77,7 +77,8 @@ Coverage coverage_of(std::vector<ObjectName> names) {
     return std::tie(a.node, a.boot, a.first, a.last) < std::tie(b.node, b.boot, b.first, b.last);
   });
   Coverage coverage;
-  std::uint64_t covered = 0;  // The highest event number so far in the previous object's boot.
+  // The highest event number in the objects seen so far from the previous object's process run.
+  std::uint64_t covered = 0;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const auto& name = names[i];
     const bool is_same_node = i > 0 && names[i - 1].node == name.node;

@@ -45,7 +45,7 @@ struct SpoolStatus {
   std::uint64_t next = 1;  ///< The number that the next event gets.
   std::uint64_t bytes = 0;
   WallTime oldest = {};  ///< When `head` was accepted, if the spool is not empty.
-  // The next four fields count from the start of the process.
+  /// `accepted`, `refused`, `shipped` and `failed_puts` count from the start of the process.
   std::uint64_t accepted = 0;
   std::uint64_t refused = 0;
   std::uint64_t shipped = 0;
@@ -98,7 +98,7 @@ class SpoolMachine {
   [[nodiscard]] bool is_full(std::size_t line_bytes) const;
   /// When to upload an object whose first event arrives at `now`.
   [[nodiscard]] Instant next_due(Instant now) const;
-  /// Emits a `PutObject` if one is due, or else sets the timer for it.
+  /// Emits a `PutObject` if one is due, or sets the timer for it, unless an upload is in flight.
   void ship(Instant now, Effects& out);
   /// Builds the next object. Returns nothing while the oldest event is not yet on disk.
   [[nodiscard]] Result<std::optional<PutObject>> gather();
@@ -120,7 +120,7 @@ class SpoolMachine {
   Instant burst_refilled_at_{};  ///< When the token bucket that limits uploads is full again.
   Millis retry_pause_ = retry_first;
   std::optional<Instant> timer_at_;
-  std::uint32_t timer_ = 0;  ///< Earlier timers are ignored.
+  std::uint32_t timer_ = 0;  ///< The id of the latest timer. Earlier timers are ignored.
 };
 
 }  // namespace hearth::events

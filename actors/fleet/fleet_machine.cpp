@@ -17,7 +17,8 @@ namespace {
 
 constexpr Timer absence_tick{1, Millis{1000}};
 
-/// Strips the root key changes, which a member has already downloaded and old releases cannot read.
+/// Returns the signed node list without the attached history of root key changes, which a joining
+/// server has already downloaded and old releases cannot read.
 Bytes list_for_member(BytesView signed_list) {
   const auto plain = seal::split_root_changes(signed_list).list;
   return {plain.begin(), plain.end()};
@@ -193,7 +194,7 @@ void FleetMachine::evict_unproven(Instant now, Effects& out) {
   // is then waived, because a member that rejoins proves its token to only one directory.
   std::erase_if(unproven_, [](const auto& each) { return each.second.ticks_unlisted >= 2; });
   if (!late.empty()) {
-    // This fails only if this directory has itself been removed from the list.
+    // The error is ignored: amending fails only if this directory is no longer in the node list.
     (void)amend(without_members(list_, root_list_, late), {Outcome::struck, late}, out);
   }
 }
@@ -221,7 +222,7 @@ FleetMachine::Effects FleetMachine::step(const TimerFired& /*fired*/, Instant no
     }
   }
   if (!vanished.empty()) {
-    // This fails only if this directory has itself been removed from the list.
+    // The error is ignored: amending fails only if this directory is no longer in the node list.
     (void)amend(without_members(list_, root_list_, vanished), {Outcome::struck, vanished}, out);
   }
   return out;

@@ -26,7 +26,8 @@ struct OwedProofs {
   friend bool operator==(const OwedProofs&, const OwedProofs&) = default;
 };
 
-/// Reports a change to the fleet, or a refusal, to the directory's link, log and metrics.
+/// Reports the outcome of a join, a removal or an edge's permit request, or a change of the owed
+/// proofs. The directory logs and counts it, and distributes any amended node list.
 struct FleetNews {
   Outcome outcome = Outcome::refused;
   std::vector<NodeId> members = {};

@@ -47,7 +47,7 @@ class JoinMachine {
   [[nodiscard]] Effects step(const PeerUp& up, Instant now);
   [[nodiscard]] Effects step(const Answered& answer, Instant now);
   [[nodiscard]] Effects step(const TimerFired& fired, Instant now);
-  /// These inputs need no action. A lost session also fails the pending request, as `Answered`.
+  /// Does nothing, because a lost session also fails the pending request, through `Answered`.
   [[nodiscard]] static Effects step(const PeerDown& /*down*/, Instant /*now*/) { return {}; }
   [[nodiscard]] static Effects step(const Delivered& /*message*/, Instant /*now*/) { return {}; }
   [[nodiscard]] static Effects step(const External& /*input*/, Instant /*now*/) { return {}; }

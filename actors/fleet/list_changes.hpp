@@ -25,9 +25,9 @@ namespace hearth::fleet {
                                                      const seal::NodeList& root_list,
                                                      const std::vector<NodeId>& members);
 
-/// Returns `signed_next` amended with the members of `before` whose addresses are still free, so
-/// that no node sees a list without them. Nothing is amended if `next` is not a newer root-signed
-/// list under the same root keys, or if `directory` may not amend it. Verify both lists first.
+/// Returns `signed_next` plus the token-joined super-peers of `before` whose addresses are still
+/// free, so that no node sees a list without them. Adds none unless `next` is a newer root-signed
+/// list under the same root keys, which `directory` may amend. Verify both lists first.
 [[nodiscard]] Bytes keep_members(BytesView signed_before, const seal::NodeList& before,
                                  const Bytes& signed_next, const seal::NodeList& next,
                                  const seal::Identity& directory);

@@ -13,7 +13,8 @@ class RejoinTimer {
   static constexpr Millis pause_min{2000};
   static constexpr Millis pause_max{8000};
 
-  /// Call it about every second. Returns true when a rejoin is due. `has_place` resets the backoff.
+  /// Call it about every second. Returns true when a rejoin is due. Pass `has_place` as true while
+  /// no rejoin is needed, which resets the backoff.
   [[nodiscard]] bool is_due(bool has_place, Instant now);
 
  private:

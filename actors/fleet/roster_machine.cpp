@@ -56,7 +56,7 @@ void RosterMachine::note_edges() {
       known.noted_at = std::max(now, known.noted_at + 1);
     }
   }
-  // A permit that this directory has accepted overrides what other directories have reported.
+  // Record each connected edge's permit, overriding what other directories have reported about it.
   std::set<NodeId> connected;
   for (const auto& [issuer, id, service] : facts_.accepted) {
     connected.insert(id);

@@ -28,7 +28,7 @@ struct RosterFacts {
 struct RosterState {
   std::map<NodeId, KnownEdge> edges = {};
   std::map<NodeId, std::string> disk_problems = {};  ///< Reported by the connected servers.
-  /// The load of each connected listed server, and the last reported load of each known edge.
+  /// The load of each connected directory and super-peer, and the last one of each known edge.
   std::map<NodeId, ServerLoad> loads = {};
   Bytes permit = {};               ///< The last valid permit that a directory sent to this edge.
   edge::EdgeService service = {};  ///< The domain and port in `permit`.
@@ -40,8 +40,9 @@ struct RosterState {
 
 /// RosterMachine, every server's actor "roster", decides when to report the server's load to each
 /// directory. At a directory it also tracks the edges, connected or not, and delivers permits that
-/// the operator has renewed. It signs nothing and records no unknown client. It has no timer, and
-/// relies on the node to supply `RosterFacts` every second and to store the edges that it emits.
+/// the operator has renewed. It signs nothing, and stores a client's report only if the client is a
+/// known edge. It has no timer, and relies on the node to supply `RosterFacts` every second and to
+/// store the edges that it emits.
 class RosterMachine {
  public:
   using External = RosterFacts;

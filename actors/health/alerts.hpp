@@ -47,7 +47,7 @@ struct CheckInfo {
   std::string_view metric = {};
 };
 
-/// In the order of `Check`.
+/// Returns the name, alert and metric of every check, in the order of the enum `Check`.
 [[nodiscard]] std::span<const CheckInfo> known_checks();
 [[nodiscard]] const CheckInfo& info_of(Check check);
 /// Returns the first check of that name, or `other`.

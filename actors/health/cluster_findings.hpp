@@ -28,7 +28,7 @@ using ClusterHealth = std::vector<replication::GroupHealth>;
 [[nodiscard]] std::vector<Finding> group_findings(const ClusterHealth& cluster);
 [[nodiscard]] HealthCheck quorum_check(std::uint32_t groups, std::uint32_t with_quorum);
 
-/// The overload and the edge troubles that a directory or super-peer reports to any client.
+/// What a directory or super-peer tells any client about its own overload and about faulty edges.
 struct ServerTroubles {
   Role role = Role::none;
   bool is_overloaded = false;

@@ -78,7 +78,7 @@ HealthChecks link_checks(const LinkFacts& facts) {
   // Homes and gateways go by the time of the service, whatever their own clock says.
   const auto now = facts.now - (link::is_listed(facts.role) ? Millis{0} : facts.clock_ahead);
   if (auto warning = expiry_warning(facts.list, now)) {
-    // If all clocks are wrong by the same amount, no other check reveals it.
+    // The list may only seem expired: no other check notices if all clocks are equally wrong.
     const bool may_be_the_clock = link::is_listed(facts.role) && now > facts.list.not_after;
     expiry.problems.push_back(
         *warning +
@@ -116,7 +116,8 @@ void LoadChecks::look(const Facts& facts, Instant now) {
   session_load_ = static_cast<double>(facts.sessions) / static_cast<double>(facts.sessions_max);
   is_overloaded_ = now < facts.overloaded_until;
   syncs_.look(facts.syncs, 0, now);
-  if (facts.does_sync_hang) {  // Keep the check failing between two hanging syncs.
+  // A hung log write fails the check for a whole window, so repeated hangs do not make it flap.
+  if (facts.does_sync_hang) {
     hang_shown_until_ = now + DelayTrend::window;
   }
   has_sync_hung_ = now < hang_shown_until_;
@@ -177,7 +178,8 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
   // An edge that has heard from no server since its start also has no usable super-peer.
   const bool has_no_way = std::ranges::none_of(
       status.regions, [](const auto& each) { return each.second.super_peers_open > 0; });
-  // A slow edge still finds homes, so its `home_unreachable` may just mean a made-up host name.
+  // `home_unreachable` is the service's fault only if the edge cannot use the servers. A merely
+  // slow edge still finds homes, so there it may just mean a made-up host name.
   const bool is_cut_off = has_no_way || (is_fault(status.trouble) && !is_late());
   if (why == edge::Refusal::overloaded ||
       (why == edge::Refusal::too_many && load >= crowded_share) ||

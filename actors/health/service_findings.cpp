@@ -55,7 +55,7 @@ void find_other_domains(const ServiceState& state, const ServerNames& server_nam
 struct SettingWords {
   ServiceSetting ServiceSettings::*which;
   const char* noun;
-  const char* source;  ///< Where the operator sets it.
+  const char* source;  ///< The flag or file in which the operator configures the setting.
 };
 
 void find_other_setting(const ServiceState& state, const ServerNames& server_named,
@@ -82,7 +82,7 @@ void find_other_setting(const ServiceState& state, const ServerNames& server_nam
                       own.text == agreed.text ? same_words : agreed.text, words.source));
     } else if (const bool is_own_folder = own.is_default && words.which == &ServiceSettings::store;
                !is_own_folder && std::ranges::any_of(state.directories, differs)) {
-      // Default folders always differ between servers, so they are not reported.
+      // `is_own_folder` excludes default store folders, which always differ between servers.
       problems.push_back(fmt::format(
           "server {} differs from others in {}: it has {}. Give every server the same {}", server,
           words.noun, own.text, words.source));
@@ -95,7 +95,8 @@ void find_other_setting(const ServiceState& state, const ServerNames& server_nam
 ServiceFindings service_findings(const ServiceState& state, const ServerNames& server_named) {
   ServiceFindings found;
   find_other_domains(state, server_named, found.problems);
-  // Unshared stores are the default, and harm only avatars, packages and events, so just warn.
+  // By default each server has its own object store. That harms only avatars, packages and events,
+  // so it is only a warning if no server has a shared store configured.
   const bool has_no_store =
       state.record.settings.store.value.empty() || state.record.settings.store.is_default;
   std::vector<std::string> without_store;

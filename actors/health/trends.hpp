@@ -35,7 +35,8 @@ class DelayTrend {
   };
   struct Rule {
     const char* check = "";
-    double late_seconds = 0;  ///< One of `Durations::bounds`.
+    /// Slower operations count as bad. It must be one of the histogram's `Durations::bounds`.
+    double late_seconds = 0;
     std::uint64_t bad_least = 0;
     const char* problem = "";
   };
@@ -49,9 +50,10 @@ class DelayTrend {
 /// the only sign that households cannot reach the servers. Call `look` about once a second.
 class HomeTrend {
  public:
-  /// Short enough that homes being switched off for the night do not halve the count within it.
+  /// The check fails if the number of online homes halves within this time. It is short, so that
+  /// homes being switched off for the night do not trigger it.
   static constexpr Millis window{60'000};
-  /// After this time, the reduced number of homes counts as normal.
+  /// This long after most homes went offline, the lower count is normal and the check passes again.
   static constexpr Millis memory{3'600'000};
   static constexpr std::size_t lost_least = 4;
 
