@@ -57,12 +57,14 @@ class GuestAccounts {
   void closed(const AccountId& account, Instant now) { followed_.at(account).due = now + period; }
   void ask_at(const AccountId& account, Instant when) { followed_.at(account).due = when; }
   void ask_all_at(Instant when);
-  /// Moves each poll up to `pause_least` after the last one, as a device may just have enrolled.
+  /// Brings each account's next poll forward to `pause_least` after its last poll. Call it when an
+  /// unknown device connects, because a guest may just have enrolled that device.
   void hasten();
 
-  /// Whether to keep polling: `account` is due again, or there are more accounts than fit a batch.
+  /// Whether another poll may be due right after the answer about `account`: that account is due
+  /// again, or the limit `asked_at_once_max` may have held other accounts back.
   [[nodiscard]] bool has_more_to_ask(const AccountId& account, Instant now) const;
-  /// Whether no request is pending, and no account is due within `retry`, as it is after a failure.
+  /// Whether no poll is pending or due within `retry`. A failed poll therefore makes it false.
   [[nodiscard]] bool are_known(Instant now) const;
   /// Whether the last request about any account went to `directory`.
   [[nodiscard]] bool rely_on(const NodeId& directory) const;

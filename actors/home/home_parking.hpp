@@ -20,13 +20,15 @@ class HomeParking {
   void offered(const NodeId& client, const NodeId& super_peer);
   /// Records a request of `client`. Kinds that programs send periodically do not count as activity.
   void asked(const NodeId& client, MessageKind kind);
-  /// Returns updates for the pool. `super_peers` are those where the home is attached and may park.
+  /// Returns the changes in where the connection pool should keep idle data connections for
+  /// `clients`. `super_peers` are those where the home is attached and may keep such connections.
   [[nodiscard]] std::vector<link::ParkingWish> changes(const std::vector<PeerInfo>& clients,
                                                        const SuperPeers& super_peers, Instant now);
 
  private:
   link::ParkingWishes wishes_;
-  std::map<NodeId, NodeId> primary_by_client_;  ///< At most one for each trusted device.
+  /// The super-peer of each client's last tunnel. It has at most one entry per trusted device.
+  std::map<NodeId, NodeId> primary_by_client_;
 };
 
 }  // namespace hearth::home

@@ -97,7 +97,7 @@ void HomeMachine::work(Instant now, HomeEffects& effects) {
   schedule_work(effects);
 }
 
-/// Prepares the lists of the first few persons. Each takes memory, so the rest are built on demand.
+/// Prebuilds the lists that apps open with, for only a few family members, as lists take memory.
 void HomeMachine::warm_persons(Instant now) {
   constexpr std::size_t warm_persons_max = 4;
   auto persons = access_.persons();

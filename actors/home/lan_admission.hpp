@@ -28,8 +28,8 @@ class LanAdmission {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   /// Call it when a directory has sent the account's devices. It renews the offline grace.
   void heard(Appends& out);
-  /// `is_served`: the home is attached to a super-peer, and directories answer. `unheard_for`: the
-  /// time since `heard`, or since the start.
+  /// Updates whether LAN sessions are accepted. `is_served`: the home is attached to a super-peer,
+  /// and directories answer. `unheard_for`: the time since the last `heard`, or since the start.
   void review(bool is_served, Millis unheard_for, Instant now, Appends& out);
 
   [[nodiscard]] bool is_open() const { return !is_served_ && is_due_ && !is_grace_over_; }

@@ -27,7 +27,7 @@ struct Reachability {
   ErrorCode refusal = ErrorCode::none;  ///< The error of the last request to a super-peer, if any.
   std::size_t attachments = 0;  ///< Super-peers that have confirmed that the home is attached.
   std::uint64_t time_corrections = 0;  ///< Jumps of the service time beyond `clock_error_max`.
-  Millis last_correction{0};           ///< Negative if the time went back.
+  Millis last_correction{0};           ///< The service time's last jump; negative if backwards.
   friend bool operator==(const Reachability&, const Reachability&) = default;
 };
 
@@ -56,7 +56,8 @@ class ReachabilityTracker {
   ServerTime time_;
   std::map<NodeId, std::uint64_t> super_peers_;  ///< The session of each connected super-peer.
   std::map<std::uint64_t, Role> asked_;          ///< The peer's role, by request token.
-  bool is_unknown_ = false;  ///< A directory said `device_unknown`, and none has succeeded since.
+  /// A directory answered the home with `device_unknown`, and no directory has accepted it since.
+  bool is_unknown_ = false;
   Reachability state_;
 };
 

@@ -50,7 +50,8 @@ class CatalogueLog {
   storage::Sequence sequence_ = 0;
   Position position_;
   storage::Sequence marker_at_ = 0;  ///< The last snapshot's sequence, or zero without valid rows.
-  std::set<std::string> leftovers_;  ///< The row keys that an interrupted conversion wrote.
+  /// The keys of stale rows, left by an interrupted conversion of an older log to rows.
+  std::set<std::string> leftovers_;
 };
 
 }  // namespace hearth::home

@@ -21,7 +21,8 @@ class FolderCopies {
                  const CatalogueStore& store);
   /// Call it before removing an item for which no copy was found, for children before their folder.
   void note_deleted(const StoredEntry& entry, WallTime now, bool awaits_copy);
-  /// Forgets deletions that predate `oldest` or were undone, and target folders that fail `is_new`.
+  /// Forgets the deletions that predate `oldest` or were undone, and the counts of children that
+  /// were copied into a folder for which `is_new` is now false.
   void prune(WallTime oldest, const std::function<bool(const ItemId&)>& is_new,
              const CatalogueStore& store);
 

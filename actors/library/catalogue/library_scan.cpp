@@ -51,8 +51,10 @@ bool relocate(const std::string& former, const std::string& folder,
   }
   for (const auto slot : slots) {
     auto entry = store.entry(slot);
+    // Skip the old media folder's own entry if at least half of the files in `folder` are not from
+    // it, so that a share of the old folder does not expose them.
     if (entry.path.empty() && 2 * found <= layout.size()) {
-      continue;  // Mostly other files are here, so shares of the old root must not move to it.
+      continue;
     }
     entry.folder = folder;
     auto& mount = entry.disk.mount_bytes;
@@ -293,7 +295,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
     return relocate(former, path, walked.layout, step.catalogue, counting_writer(step));
   };
   if (std::exchange(run.may_relocate, false) && std::ranges::any_of(retired_, moves_here)) {
-    // Restart the run, so that the scanner gets the relocated entries as known files.
+    // The entries were relocated. Restart the run, so that the scanner gets them as known files.
     folder->is_wanted = folder->is_wanted || run.is_requested;
     folder->pending = {path};
     end_run(*folder);

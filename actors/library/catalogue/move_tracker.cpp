@@ -19,7 +19,7 @@ GoneItem traced_item(const CatalogueStore& store, Slot slot) {
   return {store.at(slot).id, store.at(slot).added_at_ms, trace_of(store, slot)};
 }
 
-/// Whether no scanned file has taken the item's id: it is listed as it was traced, or not at all.
+/// Whether no moved file has taken the id of `item`: its catalogue entry is unchanged or removed.
 bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
   const auto slot = store.find(item.item);
   return slot == no_slot || trace_of(store, slot) == item.trace;
@@ -30,7 +30,8 @@ bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
 ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueStore& store) {
   const auto first = item_id_of(file.is_folder ? salt + file.folder : file.folder, file.path);
   for (auto id = first;; id = item_id_of(to_text(id), file.path)) {
-    // A deleted file without a trace predates move tracking, so it had this path and reuses the id.
+    // A file may reuse the id of a deleted item that has no recorded path (`trace.place`). That
+    // deletion predates move tracking, when an id always belonged to the same path.
     const auto gone = store.gone().find(id);
     if (store.find(id) == no_slot &&
         (gone == store.gone().end() || (gone->second.trace.place == 0 && !file.is_folder))) {

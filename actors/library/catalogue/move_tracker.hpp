@@ -53,7 +53,8 @@ class MoveTracker {
   /// Items that may have moved, each with its `DiskState::key`.
   using Suspects = std::vector<std::pair<ItemId, std::uint64_t>>;
   struct Run {
-    std::vector<TraceIndex> departed;  ///< Move candidates. The first index has the absent items.
+    /// Items that may have moved: first those not found, then those whose key is at a new path.
+    std::vector<TraceIndex> departed;
     Suspects replaced;
     std::vector<std::uint64_t> arrived;
     std::vector<ItemId> unsettled;

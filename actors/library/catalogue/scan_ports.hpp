@@ -33,7 +33,7 @@ struct FileSeen {
 struct FileProbed {
   FileSeen file;
   Item item;  ///< The probed metadata and extensions. Its ids, version and times are not set.
-  std::string art_path;  ///< As in `CatalogueEntry`.
+  std::string art_path;  ///< The folder's cover image, relative to the media folder, if any.
   std::string keywords = {};
   std::vector<std::string> subtitle_paths = {};
   std::vector<std::string> playlist = {};
@@ -50,14 +50,14 @@ struct FileProbed {
 struct FileBroken {
   FileSeen file;
   std::uint32_t probe_version = 0;
-  std::uint32_t hidden_stamp = 0;  ///< As in `FileRejected`.
+  std::uint32_t hidden_stamp = 0;  ///< The `DiskState::sidecars` that hides it; zero if broken.
 };
 
 /// Reports that the cover image beside an unchanged file was added, removed or renamed.
 struct CoverSeen {
   ItemId item;
-  std::string art_path;       ///< As in `CatalogueEntry`.
-  std::string art_extension;  ///< As in `Item`.
+  std::string art_path;       ///< The folder's cover image, relative to the media folder, if any.
+  std::string art_extension;  ///< The cover's file extension; empty if the item has no cover.
 };
 
 /// Files in `scope` may have changed. The library scans them once that folder's current run ends.
@@ -84,7 +84,8 @@ struct ScanWalked {
   std::vector<std::string> unreadable;
   std::vector<std::string> ignored;  ///< The folders that an exclusion or skip rule hides.
   bool is_emptied = false;  ///< The media folder seems empty, and no deletion explains that.
-  /// The files with other content in a replaced folder, and those recognised at a new path unread.
+  /// Known files that their folder has not kept: those whose content changed in a folder that was
+  /// replaced, and those that the scanner recognised at a new path without reading them.
   std::vector<ItemId> rewritten = {};
   bool leads_outside = false;  ///< The media folder links to a forbidden place, and was not read.
 };
@@ -105,7 +106,7 @@ struct ScanBatch {
 struct ScanFinished {
   std::uint64_t run = 0;
   ScanProgress progress;     ///< Its state is idle, and it counts all files of the run.
-  std::vector<ItemId> seen;  ///< Sorted.
+  std::vector<ItemId> seen;  ///< The sorted `item_id_of` of each path that the run found.
   /// Absolute paths that could not be read, or not to the end: a media folder or a place in one.
   /// They and what is below them are kept as they are.
   std::vector<std::string> unreadable;
@@ -170,7 +171,7 @@ struct ForgetFolder {
 struct LibraryNotice {
   enum class Kind : std::uint8_t { scan_finished, changed, folder_missing, folder_back };
   Kind kind = Kind::changed;
-  std::uint64_t added = 0;  ///< The numbers of files, for `scan_finished` and `changed`.
+  std::uint64_t added = 0;  ///< Files added. Only `scan_finished` and `changed` have counts.
   std::uint64_t changed = 0;
   std::uint64_t removed = 0;
   MissingFolder folder = {};  ///< For `folder_missing` and `folder_back`.

@@ -15,12 +15,13 @@ namespace hearth::home {
 /// user's albums and favourites need. Hashing is slow, so unchanged files are reread only if here.
 class WantedProofs {
  public:
-  /// Requests a scan of each file not yet listed. If it fails, later scans of that path retry.
+  /// Requests a content hash for `files`, and a scan for each that was not requested before. If
+  /// hashing fails, later scans of that path retry it.
   void add(const std::vector<Slot>& files, const CatalogueStore& store);
   [[nodiscard]] bool is_due() const { return !due_.empty(); }
   /// The paths to scan, by media folder, for the files that `add` has listed since the last call.
   [[nodiscard]] std::map<std::string, ScanScope> take_due() { return std::exchange(due_, {}); }
-  /// Sets `KnownFile::wants_proof` for a run, and forgets the files that already have a proof.
+  /// Sets `wants_proof` in `known` files that await a content hash, and forgets those with one.
   void flag(std::vector<std::pair<ItemId, KnownFile>>& known);
 
  private:

@@ -225,7 +225,8 @@ struct RecordWriter {
   }
 };
 
-/// Copies `change` for `item`. The derived id is stable across retries and keeps the device prefix.
+/// Returns a copy of `change` that targets `item`. Its id is derived from both ids, so a retry gets
+/// the same one, and keeps the leading bytes that identify the sending device.
 PersonalChange further_change(PersonalChange change, const ItemId& item) {
   change.set_target(item);
   for (auto at = change_device_bytes; at < ChangeId::size; ++at) {
@@ -237,7 +238,7 @@ PersonalChange further_change(PersonalChange change, const ItemId& item) {
 /// Returns the series, book, album or playlist whose playback `wanted` advances, if any.
 std::optional<Ref> played_further_by(const PersonalChange& wanted, const LibraryItems& items) {
   if (const auto* saved = wanted.as<SaveQueue>()) {
-    // Players also save their queue periodically within one song, which does not count.
+    // A periodic save of the queue within one song does not count as advancing its list.
     const auto& former = items.view().personal().queue();
     const auto list = with_its_list(*saved, items).list;
     const bool stays = list == former.list && saved->index == former.index &&

@@ -65,7 +65,7 @@ const Playlist* playlist_like(const std::string& name, std::int64_t created_at_m
     } else if (is_edited && was_copied_as(trimmed, playlist, view.account())) {
       return &playlist;
     } else if (is_edited && created_at_ms % 1000 != 0) {
-      renamed.push_back(&playlist);  // A creation time in ms can identify a playlist.
+      renamed.push_back(&playlist);  // A creation time exact to the ms can identify it if renamed.
     }
   }
   return named == nullptr && renamed.size() == 1 ? renamed.front() : named;

@@ -36,7 +36,8 @@ CatalogueStore former_files(const storage::LogReader& log, const CatalogueStore&
     }
     return Result<void>();
   };
-  // The log's start may be trimmed. Unreadable records only turn more relinks into guesses.
+  // If the log's start was trimmed, replay from its snapshot. Errors are ignored, because a missing
+  // file only makes a relink count as `RelinkKind::guess`.
   if (const auto marker = log.snapshot(CatalogueLog::stream);
       !log.replay(CatalogueLog::stream, 0, take) && marker && marker.value()) {
     static_cast<void>(log.replay(CatalogueLog::stream, marker.value()->sequence, take));
@@ -68,8 +69,9 @@ std::optional<CatalogueEntry> EarlierRelinks::describe(const ItemId& id) {
 }
 
 RelinkKind EarlierRelinks::judge(const ItemId& from, const ItemId& to) {
+  // If `to` was never a file, accept this relink. A later one from `to` to a file is judged then.
   if (store_.find(to) == no_slot && !store_.gone().contains(to)) {
-    return RelinkKind::renamed;  // `to` is no file. A later relink from it is judged instead.
+    return RelinkKind::renamed;
   }
   const auto former = describe(from);
   const auto heir = describe(to);
@@ -86,7 +88,8 @@ bool EarlierRelinks::migrate(PersonalChanged& event, const PersonalData& data) {
     }
     return true;
   }
-  // Release 0.5 logged split or merged entries as an edit whose change id is the playlist's id.
+  // When files were split or merged, release 0.5 logged the effect on a playlist as a
+  // `ReplaceEntries` whose change id is the playlist's id. Only those records are migrated below.
   const auto& change = event.change;
   const auto edited = data.playlists().find(change.target());
   if (!change.is<ReplaceEntries>() || change.id.bytes != change.target().bytes ||

@@ -7,9 +7,9 @@
 
 namespace hearth::home {
 
-/// EarlierRelinks fills in the `RelinkKind` that releases before 0.6 did not record. It reads the
-/// replaced files from the records that remain in the catalogue's log. Unless those prove an
-/// upgrade, the relink counts as a guess.
+/// EarlierRelinks fills in the `RelinkKind` that releases before 0.6 did not record when they moved
+/// an account's data from a replaced file to its successor. It reads the replaced files from the
+/// catalogue's log. The kind is `upgrade` if they prove one, and otherwise `guess`.
 class EarlierRelinks {
  public:
   /// The arguments must outlive this. `known` gets the replaced files, so their ids still resolve.

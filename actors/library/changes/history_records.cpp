@@ -22,9 +22,11 @@ constexpr std::int64_t rest_ms = 120'000;
 constexpr std::int64_t play_speed_max_percent = 250;
 /// Favourites removed within this interval count as one selection, and share a history entry.
 constexpr std::int64_t together_ms = 2000;
-/// Seeks within this interval share a history entry. It is no longer than one skip on a TV.
+/// Seeks within this interval share a history entry. It is short enough that no more is watched
+/// between them than a TV skips at once.
 constexpr std::int64_t skip_run_ms = 30'000;
-/// A full history of entries with this many ids still has room for one entry of the largest size.
+/// History entries with at most this many item ids are never evicted to free ids: a history full of
+/// them still has room for one entry of the largest size.
 constexpr std::size_t small_entry_ids_max =
     (history_ids_max - playlist_items_max) / history_steps_max;
 
@@ -138,7 +140,8 @@ struct EntryWriter {
     return ref ? items.marks(*ref) : data.marks_of(id);
   }
 
-  /// Takes the time from the stamp, because `event.at_ms` of a restored favourite is its old date.
+  /// Builds the change's history step. Its time comes from the `ChangeStamp`, if there is one,
+  /// because `event.at_ms` of a restored favourite is the favourite's old date.
   [[nodiscard]] HistoryStep step(HistoryKind kind, const ItemId& item) const {
     const auto book = kind <= HistoryKind::jump ? book_of(items, item) : no_slot;
     const bool is_queued = kind <= HistoryKind::jump &&
@@ -190,7 +193,7 @@ struct EntryWriter {
     return entry;
   }
 
-  /// Returns the files of the audiobook that `id` belongs to, in order, or else just the file `id`.
+  /// Returns the files of the audiobook that `id` belongs to, in order, else `id` if it is a file.
   [[nodiscard]] Refs files_with(const ItemId& id) const {
     if (const auto book = book_of(items, id); book != no_slot) {
       return open_list(items, {Ref(Ref::Table::groups, book)}).sorted();
@@ -199,8 +202,8 @@ struct EntryWriter {
     return ref && items.is_media(*ref) ? Refs{*ref} : Refs{};
   }
 
-  /// Returns an entry if the new position is a jump or a restart, measured across all files of the
-  /// work. The old position is in the file played last, or at its end if that has no position.
+  /// Returns an entry if the new position is a jump or a restart, measured across all files of an
+  /// audiobook. The old position is that of the file played last, or its end if it has none.
   [[nodiscard]] HistoryEntry of_move(const ItemId& item, std::uint64_t position_ms) const {
     const auto files = files_with(item);
     PersonalMarks last;
@@ -303,7 +306,8 @@ void join_skips(PersonalChanged& event, const PersonalHistory& history) {
     event.forgotten.push_back(move.step.id);
     return;
   }
-  // The first seek after a pause was recorded as a start, so undo to the position before that.
+  // A seek that resumed playback was recorded as a start (`before`). If no position was saved
+  // since, an undo of the next seek returns to the position before that start.
   const auto is_saved_later = [before](const MarkedItem& each) {
     return each.marks.played_at_ms > before->step.at_ms;
   };
@@ -346,8 +350,8 @@ EntryRooms::iterator oldest_of_heaviest_kind(EntryRooms& rooms, const auto& weig
   return oldest;
 }
 
-/// Chooses the entry to evict when the history holds too many ids. A long queue is saved in the
-/// next queue entry. Evicting the entry that started it frees that copy and keeps the next entry.
+/// Chooses the entry to evict when the history holds too many ids. A queue entry saves the queue
+/// that it replaced, so a long queue is freed by evicting the earlier entry that started it.
 EntryRooms::iterator entry_to_free_ids(EntryRooms& rooms) {
   const auto large = oldest_of_heaviest_kind(
       rooms, [](const EntryRoom& room) { return room.ids > small_entry_ids_max ? room.ids : 0; });
@@ -371,7 +375,8 @@ void make_room(PersonalChanged& event, const PersonalHistory& history) {
   for (const auto& entry : history.entries()) {
     const auto room = room_of(entry);
     ids += std::ranges::count(event.forgotten, room.id) == 0 ? room.ids : 0;
-    if (room.id != added.id) {  // The new entry replaces or extends one with the same id.
+    // Leave out an entry with the new entry's id, because the new one replaces or extends it.
+    if (room.id != added.id) {
       rooms.push_back(room);
     }
   }
@@ -383,9 +388,10 @@ void make_room(PersonalChanged& event, const PersonalHistory& history) {
     if (leaving == rooms.end()) {
       return;
     }
+    // Evicting a queue entry also clears the copy of its queue that the next queue entry saved.
     if (const auto next = next_queue(rooms, leaving);
         leaving->kind == HistoryKind::queue && next != rooms.end()) {
-      ids -= std::exchange(next->ids, 0);  // `forget` also clears the next entry's saved queue.
+      ids -= std::exchange(next->ids, 0);
     }
     ids -= leaving->ids;
     event.forgotten.push_back(leaving->id);
@@ -432,13 +438,15 @@ Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOr
 }
 
 SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items) {
-  // When a single file or the saved queue is played, `queue.list` holds that id and no real list.
+  // Apps also send the id of a single file or of the saved queue as `queue.list`. Neither is a
+  // list, so clear it, or use the audiobook that the file belongs to.
   const auto list = queue.list.is_zero() ? std::nullopt : items.find(queue.list);
   if (!list || items.is_media(*list) || queue.list == view_id(View::queue)) {
     const auto book = book_of(items, queue.list);
     queue.list = list && book != no_slot ? items.groups().at(book).id : ItemId{};
   }
-  // A continued queue keeps its list. A far longer one may be a mix that includes a short album.
+  // An edited queue keeps the album or playlist that it was started from, unless it is over three
+  // times as long: it may then be a new mix that happens to contain most of a short album.
   if (const auto& former = items.view().personal().queue();
       queue.list.is_zero() && !replaces_queue(former, queue) &&
       queue.items.size() <= 3 * former.items.size()) {
