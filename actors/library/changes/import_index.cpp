@@ -67,7 +67,8 @@ WholeTitle whole_title_of(const Item& item) {
   return {import_letters(title), item.details.year};
 }
 
-/// Only part 1 of a split film gets a title. Episodes get no year, as imports may give the series'.
+/// The title and year by which imports match a video. Later parts of a split film get neither. An
+/// episode gets no year, because an import may state the year of its series instead.
 WholeTitle whole_title_of(const StoredEntry& entry) {
   const auto& facts = film_facts(entry);
   if (entry.kind != ItemKind::video || facts.part > 1) {
@@ -306,8 +307,8 @@ struct ImportRank {
 std::optional<ImportRank> import_rank(const ImportClues& wanted, const ImportClues& file) {
   const auto tail = common_tail(wanted.path, file.path);
   const bool is_exact = wanted.path == file.path;
-  // A script that states no kind gets the default, which is audio.
   const bool has_kind = wanted.kind == file.kind;
+  // An import that states no kind has the default, audio, and so may mean another kind of file.
   const bool may_be_kind =
       has_kind || (wanted.kind == ItemKind::audio && wanted.artist.empty() &&
                    wanted.album.empty() && (file.kind == ItemKind::video || tail.has_extension));

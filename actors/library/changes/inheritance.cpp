@@ -105,7 +105,8 @@ PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const
     own.play_count = std::min(own.play_count, now.play_count);
     former.play_count = now.play_count - own.play_count;
   } else {
-    // A split file takes a higher play count only from its last piece, and a lower one from any.
+    // If the heir's play count changed since it inherited, the former file takes it over. An
+    // increase counts only if the heir holds the former file's end, unlike a film's first part.
     if (now.play_count < then.play_count ||
         (now.play_count > then.play_count && heir.cut_at_ms == 0)) {
       former.play_count = now.play_count;
@@ -309,8 +310,9 @@ std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& 
     }
     // Undo this move and the later ones in reverse order, then redo the later ones.
     const auto undone = with_later_ones(*first, data.successions());
+    // Marks stay with the replacement files if moving them back could exceed the account's limit.
     if (data.marks().size() + undone.size() > personal_items_max) {
-      continue;  // Undoing could exceed the limit on marks, so they stay with the heirs.
+      continue;
     }
     for (const auto& [revision, each] : undone | ranges::views::reverse) {
       const auto event = return_of_marks(account, each, data);

@@ -67,7 +67,7 @@ bool ChangeOrder::admit() {
       [&](const OneOf<HideSeries, UnhideSeries> auto&) { return claim(MarkAspect::watched, item); },
       [&](const CountPlay&) { return admit_play(item); },
       [](const OneOf<SetWatched, SetUnwatched, RestoreProgress, UndoChange> auto&) { return true; },
-      // The remaining commands have no stamps, so the last one to arrive wins.
+      // No change times are kept for the commands below, so the last one to arrive wins.
       [](const OneOf<CreatePlaylist, SetLanguages, ForgetHistory> auto&) { return true; },
       [](const PlaylistCommand auto&) { return true; },
       [](const ImportCommand auto&) { return true; }};

@@ -11,10 +11,10 @@ namespace hearth::home {
 /// ChangeOrder resolves one change against the account's earlier ones: the last writer wins.
 class ChangeOrder {
  public:
-  /// The arguments must outlive this. It writes the time and the stamps of `wanted` into `event`.
+  /// Backdates `event` to when `wanted` was made, for a mark or queue. Arguments must outlive this.
   ChangeOrder(const PersonalChange& wanted, PersonalChanged& event, const LibraryItems& items);
 
-  /// Adds stamps for what the change alters. Returns false if a newer change supersedes it.
+  /// Records in the event when the affected marks changed. Returns false if a newer change wins.
   /// Commands on many files, such as `SetWatched`, always pass, and must `claim` each file.
   [[nodiscard]] bool admit();
   /// Records in the event when that aspect of `item` changed. Returns false instead if the change

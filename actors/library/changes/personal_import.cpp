@@ -1,4 +1,5 @@
-// The imports of `PersonalLibrary`. Each adds only what the account lacks, so it is idempotent.
+// The imports of `PersonalLibrary`. Marks and playlists gain only what the account lacks, and a
+// queue replaces only an empty or older one, so repeating an import changes nothing.
 
 #include "actors/library/changes/earlier_imports.hpp"
 #include "actors/library/changes/import_index.hpp"
@@ -38,7 +39,8 @@ struct ImportedPart {
 
 std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
                                              const ImportedPart& part) {
-  auto event = part.record_of(RemoveFavourite{}, at_ms);  // A no-op, like `neutral_change`.
+  // The marks go into `event.imported`. The command is a no-op, as it unmarks the id zero.
+  auto event = part.record_of(RemoveFavourite{}, at_ms);
   for (std::size_t i = 0; i < part.ids.size(); ++i) {
     const auto& item = wanted.described[i];
     const auto* playlist = item.collection == Collection::playlist
@@ -80,7 +82,8 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
     return new_playlist(wanted, part);
   }
   AppendEntries command{playlist->id, part.ids};
-  if (playlist->items.size() != wanted.offset) {  // Only a direct continuation may add duplicates.
+  // Unless this request continues exactly at the playlist's end, skip the items already in it.
+  if (playlist->items.size() != wanted.offset) {
     std::set<ItemId> lacking(part.ids.begin(), part.ids.end());
     for (auto id = playlist->items.begin(); id != playlist->items.end() && !lacking.empty(); ++id) {
       lacking.erase(*id);
@@ -113,7 +116,8 @@ std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const Im
   command.index = std::min(wanted.index, static_cast<std::uint32_t>(command.items.size() - 1));
   command.position_ms = wanted.position_ms;
   auto event = part.record_of(std::move(command));
-  event.at_ms = wanted.changed_at_ms;  // Even if zero, since the next part matches on this time.
+  // Keep the export's time even if it is zero, as the import's next request is recognised by it.
+  event.at_ms = wanted.changed_at_ms;
   return event;
 }
 
@@ -128,8 +132,8 @@ std::optional<PersonalChanged> import_event(const PersonalChange& wanted,
   return lacking_queue(std::get<ImportQueue>(wanted.command), part);
 }
 
-/// If a playlist file matches the imported playlist, returns the reply item that names the file. An
-/// import arrives in parts, so entries are compared only at the last, which is not full.
+/// If a playlist file matches the imported playlist, returns the reply item that names the file.
+/// Entries are compared only at the import's last request, which has under `imported_items_max`.
 std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector<ItemId>& ids,
                                  const LibraryItems& items) {
   const auto origin = origin_in(wanted);
@@ -229,7 +233,7 @@ void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems
   imported.unmatched.items.back().title = entry.item.title;
   imported.unmatched.items.back().versions.clear();
   imported.unmatched.items.back().context.child_count = match.rivals;
-  // An ambiguous playlist entry is kept as a placeholder, so that the user can replace it.
+  // Unmatched items get placeholders that the user can replace. Ambiguous items' marks are dropped.
   if (match.rivals == 0 || !wanted.is<ImportMarks>()) {
     imported.ids[at] = imported.unknown.at(imported.unknown.put(entry)).id;
   }

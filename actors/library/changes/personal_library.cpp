@@ -44,10 +44,11 @@ bool is_stale_edit(const PersonalChange& change, const CatalogueIndex& index,
 
 struct RecordDecision {
   PersonalChanged event;
-  std::optional<PersonalChange> unhiding;  ///< The change to make once `event` is applied.
+  /// Unhides the hidden series, book, album or playlist that `event` plays. It is made afterwards.
+  std::optional<PersonalChange> unhiding;
 };
 
-/// Checks `wanted` and builds its first record, without applying it. Returns nullopt if a newer
+/// Checks `wanted` and builds its main log record, without applying it. Returns nullopt if a newer
 /// change supersedes it. `drops_missing` says that it removes the favourite of a missing item.
 Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& wanted,
                                                           bool drops_missing,
@@ -76,13 +77,14 @@ Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& 
   }
   auto change = wanted;
   change.set_entries(std::move(files.value()));
-  auto unhiding = unhiding_by(change, items);  // It must see the queue before the change.
+  // `unhiding_by` compares the saved queue with the new one, so call it before applying the change.
+  auto unhiding = unhiding_by(change, items);
   HEARTH_TRY(complete_record(std::move(change), event, order, bool(caller.family), items));
   return std::optional(RecordDecision{std::move(event), std::move(unhiding)});
 }
 
-/// Returns the slots in `missing` of the items that `event` marks or adds to a playlist, except
-/// those in `known`. Other descriptions are not stored, because no quota would account for them.
+/// Returns the placeholders in `missing` whose metadata must be stored: those that `event` marks or
+/// adds to a playlist, and that `known` lacks. No quota would account for any others.
 std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
                                const CatalogueStore& known) {
   std::set<Slot> slots;
@@ -176,7 +178,8 @@ Result<ItemsPage> PersonalLibrary::change(const PersonalChange& wanted, const Li
     }
     return step.index.show({succession.heirs.front().id}, view);
   }
-  // Store the entries under their old ids, then relink them, so that share links see their origin.
+  // Some entries name replaced files. Store the old ids and then relink them, so that each entry
+  // records which file its owner chose, which share links need.
   if (auto made = make_change(wanted, caller, step); !made) {
     return made;
   }

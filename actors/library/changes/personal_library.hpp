@@ -29,9 +29,10 @@ struct PersonalStep {
 class PersonalLibrary {
  public:
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const CatalogueStore& store);
-  /// Returns `PersonalLog::stamp`, or nullopt before `begin` and while rows remain to be appended.
+  /// Returns the running hash of all log appends, which tells whether a saved index is current. It
+  /// is nullopt before `begin`, and while changes to the known items remain unwritten.
   [[nodiscard]] std::optional<std::uint64_t> stamp() const;
-  /// Saves the known items and the index of recordings to `image`, or loads them before `recover`.
+  /// Saves the known items and the recording index to a snapshot, or loads them before `recover`.
   void transfer_tracker(ImageStream& image);
   [[nodiscard]] LibraryView view_for(const LibraryCaller& caller,
                                      const CatalogueMachine& catalogue) const;
@@ -64,8 +65,8 @@ class PersonalLibrary {
     relinker_.note(event, store, tracker_.known());
   }
   void touch(const std::vector<Slot>& slots);
-  /// Schedules relinking for what `note` and `touch` reported, or for everything after startup.
-  /// Call it only between scans.
+  /// Schedules moving marks to replacement files, for the files that scans changed since the last
+  /// call, or for all files after startup. Call it only between scans.
   void settle(const PersonalStep& step);
 
   // The functions below that take a `budget` return true when finished, and false if it ran out.
@@ -112,8 +113,9 @@ class PersonalLibrary {
   Relinker relinker_;
   std::vector<ItemId> undescribed_;            ///< Playlist entries not yet in the known items.
   std::shared_ptr<ImportIndex> import_index_;  ///< Null until somebody imports.
-  WallTime now_ = {};                          ///< The latest request's time, for share links.
-  bool are_files_followed_ = false;            ///< The playlist files need no rereading.
+  /// The latest time of any request. Views use it where a caller, such as a share link, has none.
+  WallTime now_ = {};
+  bool are_files_followed_ = false;  ///< The playlist files need no rereading.
   bool has_begun_ = false;
   std::size_t known_after_forgetting_ = 0;
 };

@@ -47,7 +47,8 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }
 
-/// Returns the known files below the folder of the episode's series, or none if it is no episode.
+/// Returns the known files below the folder of the episode's series, or below its own folder if the
+/// series has none. The result is empty unless `episode` has an episode number.
 std::vector<Slot> known_beside(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto folder = episode.series.title.empty() ? split_path(episode.path).first
                                                    : std::string_view(episode.series.path);
@@ -83,7 +84,7 @@ std::vector<Slot> retitled_by(const CatalogueEntry& episode, const CatalogueStor
   return slots;
 }
 
-/// Returns the one file that holds exactly the exported film or episode `id`, or `no_slot`.
+/// Returns the local copy of the exported video `id`, or `no_slot` if absent, split or merged.
 Slot other_release(const ItemId& id, const CatalogueStore& described, const LibraryItems& items) {
   const auto found = find_succession(items, &described, id, true);
   return found && found->heirs.size() == 1 && !found->heirs.front().is_merged
@@ -132,7 +133,8 @@ std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const Catalogue
   return slots;
 }
 
-/// Sets a moved episode's series folder to the same level above it, unless that folder stayed.
+/// Updates `moved.series.path` after a folder above the episode moved, unless the series' folder
+/// lies above that folder and still holds the episode. The sizes are lengths of the old paths.
 void move_series_folder(CatalogueEntry& moved, std::size_t former_path_size,
                         std::size_t moved_folder_size) {
   auto& series = moved.series.path;
@@ -220,7 +222,8 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
     const auto slot = known.find(id);
     const auto now = slot == no_slot || known.at(slot).is_folder() ? no_slot : store.find(id);
     const bool was_missing = returned_.erase(id) != 0;
-    // A retitled episode replaces a known one only if that is gone. Otherwise both are kept.
+    // A new file with the numbers of a tracked episode but another title stays a candidate to
+    // replace that episode only if the episode's own file is gone.
     if (const auto file = was_missing && slot == no_slot ? store.find(id) : no_slot;
         file != no_slot &&
         std::ranges::any_of(retitled_by(store.entry(file), known),
@@ -238,7 +241,7 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
           renumbered_copy(known.at(slot), store) != no_slot) ||
          (was_missing && is_next_picture({known, slot}, {store, now})))) {
       auto former = known.entry(slot);
-      // Find an unused id, since a file that returned and is overwritten again already has one.
+      // Give the overwritten content an unused id. The first may be taken by an earlier overwrite.
       while (known.find(former.item.id) != no_slot) {
         former.item.id = overwritten_id(former.item);
       }

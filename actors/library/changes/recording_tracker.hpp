@@ -66,8 +66,9 @@ class RecordingTracker {
   /// Maps a fingerprint to the file in which a known episode reappeared under another number.
   std::map<std::uint64_t, ItemId> renumbered_;
   std::set<ItemId> returned_;  ///< Reappeared files, and episodes that may be retitled known ones.
-  std::map<LibraryPlace, ItemId> changed_folders_;  ///< Keyed by path at the last `move_missing`.
-  std::map<AccountId, std::set<ItemId>> sought_;    ///< Lost files that `follow` sought before.
+  /// The ids of the folders that changed since the last `move_missing`, keyed by their old paths.
+  std::map<LibraryPlace, ItemId> changed_folders_;
+  std::map<AccountId, std::set<ItemId>> sought_;  ///< Lost files that `follow` sought before.
 };
 
 }  // namespace hearth::home

@@ -25,7 +25,8 @@ constexpr std::size_t touched_max = 10'000;
 constexpr std::size_t compared_changes_max = 64;
 constexpr std::size_t ids_at_once = 128;
 constexpr std::size_t seeking_units = 20;
-/// Caps the deleted files remembered, in all and per scan: a few MB, more than a phone has offline.
+/// The most deleted songs and videos whose metadata is kept, in all and per scan. That takes a few
+/// MB, and exceeds the number of files that a phone keeps for offline play.
 constexpr std::size_t departed_max = 5000;
 
 /// Rates how poor a replacement is. Above zero, a better one such as a new rip is still sought.
@@ -200,7 +201,8 @@ void Relinker::watch(const AccountId& account, const std::vector<ItemId>& ids,
                      const CatalogueStore& store) {
   const auto follower = followers_.find(account);
   for (const auto& id : ids) {
-    // Watch all but plain files in scope. A cue track can vanish or be replaced without an event.
+    // Later scans recheck every id except an existing file in the account's scope. They also
+    // recheck a cue track, which can vanish or be replaced without a scan event.
     if (const auto slot = store.find(id);
         follower != followers_.end() &&
         (slot == no_slot || store.at(slot).is_folder() || store.at(slot).is_cue_track() ||
@@ -278,7 +280,7 @@ bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudg
     }
     follower.watched.clear();
     budget.spend(queue.size() / 2);
-    // A deleted file that was upgraded in place needs no watching, as a scan reports its return.
+    // Skip a deleted file whose marks moved to a good replacement, as a scan reports its return.
     std::erase_if(queue, [&, &successions = step.log.of(account).successions()](const ItemId& id) {
       const auto* moved = successions.find(id);
       return moved != nullptr && remoteness(*moved) == 0 && store.gone().contains(id);

@@ -20,9 +20,9 @@ struct RelinkStep {
   RecordingTracker& tracker;
 };
 
-/// After a scan, Relinker finds the items whose marks may have to move to another file, and hands
-/// them to `RecordingTracker` in small steps. It checks what the scan changed, and each account's
-/// items that are not plain files in its scope. After startup or a large scan it checks all items.
+/// After a scan, Relinker hands `RecordingTracker`, in small steps, the items whose marks may have
+/// to move: those that the scan changed, containers, cue tracks, and files that are missing or
+/// outside an account's scope. After startup or a large scan it checks all items.
 class Relinker {
  public:
   /// Must be called with each event of a scan, before the event is applied to `store`.
@@ -30,7 +30,7 @@ class Relinker {
   /// Protects a deleted file's metadata from `forget_unused` until newer deletions displace it.
   void keep_departed(const ItemId& id);
   void touch(const std::vector<Slot>& slots);
-  /// Schedules the work for what `note` and `touch` reported. Call it only between scans.
+  /// Schedules the recheck of items that scans changed since the last call. Call it between scans.
   void settle(const RelinkStep& step);
   /// Sets the scope within which the account is relinked. A new scope has all its items rechecked.
   void meet(const AccountId& account, const LibraryScope& scope);
@@ -44,7 +44,7 @@ class Relinker {
               bool takes_all = false);
   [[nodiscard]] bool has_unused() const { return !maybe_unused_.empty(); }
 
-  // The next three functions work within `budget`, and return true once their work is finished.
+  /// `advance`, `follow_all` and `forget_unused` return true when done, false if `budget` ran out.
   [[nodiscard]] bool advance(const RelinkStep& step, WorkBudget& budget);
   /// Rechecks all items of an account to which `meet` gave a new scope, without waiting for a scan.
   [[nodiscard]] bool follow_all(const AccountId& account, const RelinkStep& step,

@@ -52,7 +52,7 @@ struct Witness {
   std::uint32_t replacements = 0;  ///< How often `file` was replaced by another file.
 };
 
-// A container is stored like a file, with its `Witness` in the parent, track and disc fields.
+// An album's or other container's known entry holds its `Witness` in parent, track and disc.
 
 Witness witness_of(const StoredEntry& described) {
   return {described.parent, described.track, described.disc};

@@ -151,8 +151,8 @@ Slot ArtworkJudge::subject_of(const StoredEntry& entry) {
 
 std::vector<Slot> AmbiguousImages::update(const CatalogueStore& store,
                                           const std::vector<Slot>& changed) {
-  // Short clips, and undated images with a doubtful name or in a scans folder, are always tracked.
-  // An image with an ordinary name is added below, once a film or photo of the same name changes.
+  // Nearby files decide whether to hide a short clip, or an undated image with a doubtful name or
+  // in a scans folder. Other images are tracked only once a film or photo of their name changes.
   const auto is_ambiguous = [&store](const StoredEntry& entry) {
     if (!is_undated_image(entry)) {
       return may_be_motion(entry);

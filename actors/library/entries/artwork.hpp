@@ -15,7 +15,8 @@ namespace hearth::home {
 /// How strongly an image's file name suggests artwork rather than a photo, weakest first.
 enum class ArtworkName : std::uint8_t {
   none,
-  ends_like_it,   ///< "Sea front": artwork beside music, or beside a video named "Sea".
+  /// "Sea front" ends in an artwork word. It is artwork beside music or a video named "Sea".
+  ends_like_it,
   needs_subject,  ///< "back" or "Up-poster": artwork beside any music or film.
   unless_dated,   ///< "poster" or "fanart2": artwork unless it has a capture date.
   certain,        ///< "cover" or "folder": always artwork.
@@ -38,7 +39,8 @@ class ArtworkJudge {
  private:
   struct Subjects {
     Slot music = no_slot;
-    Slot film = no_slot;                 ///< A film, an episode or the folder of a season.
+    /// Any film, episode, extra or season folder in this folder that an image may be artwork for.
+    Slot film = no_slot;
     std::map<std::string, Slot> videos;  ///< By the lower-case stem of the name.
   };
 

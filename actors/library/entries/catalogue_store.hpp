@@ -29,7 +29,7 @@ struct StoredSeries {
   TextId plot = {};
   TextId genre = {};
   std::uint32_t year = 0;
-  TextId credits = {};  ///< See `pack_credits`.
+  TextId credits = {};  ///< The series' `FilmCredits`, as encoded by `pack_credits`.
 };
 
 struct StoredFilm {
@@ -47,7 +47,8 @@ struct StoredLists {
   std::vector<Subtitle> picture_subtitles = {};
   PictureTraits picture = {};
   std::unique_ptr<StoredCue> cue = {};
-  std::unique_ptr<StoredFilm> film = {};  ///< Set for a video with a role, or a motion photo.
+  /// Set for a video whose `VideoRole` is not `none`, such as a film, and for a motion photo.
+  std::unique_ptr<StoredFilm> film = {};
 };
 
 /// The fields of a `StoredEntry` that own no memory.
@@ -227,8 +228,8 @@ class CatalogueStore {
   /// The `item_id_of` the entry's current folder and path, which is not its id after a move.
   [[nodiscard]] ItemId place_id(Slot slot) const;
   [[nodiscard]] TextTags tags(Slot slot) const;
-  /// The ids of the entry's pooled `PackedTags`: one for all tags of `TagLevel::album`, then one
-  /// for each shared tag. Credits recur in many combinations, and so each is stored only once.
+  /// The `TextPool` ids of the entry's `PackedTags`: one for all `TagLevel::album` tags, then one
+  /// per `TagLevel::shared` tag. Credits recur in many combinations, so each is stored once.
   [[nodiscard]] TextIds tag_parts(const StoredEntry& entry) const { return {text(entry.tags)}; }
   [[nodiscard]] std::string_view album_tags(const StoredEntry& entry) const {
     return entry.tags == TextId::empty ? std::string_view() : text(tag_parts(entry)[0]);

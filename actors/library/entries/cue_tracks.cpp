@@ -79,8 +79,8 @@ std::string cue_track_file_name(const CueTrack& track) {
   return name + ".flac";
 }
 
-/// A disc image's disc number. Each side of a record is a disc, whether the second record has sides
-/// C and D or A and B. The name overrides a tag of 1, which separate rips often all have.
+/// A disc image's disc number. Each vinyl side is a disc, so "side C" and "disc 2, side A" give 3.
+/// The file name overrides a disc tag of 1, which separate rips often all have.
 std::uint32_t disc_of_image(std::string_view file_name, std::uint32_t tagged) {
   const auto [rest, side] = split_side(name_stem(file_name));
   const auto disc = tagged > 1 ? tagged : std::max(tagged, split_disc(rest).disc);

@@ -174,7 +174,7 @@ std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& f
       file.lists->film->series.title == TextId::empty) {
     return directory;
   }
-  // A series that only an online lookup named has the episode's path, so this yields `directory`.
+  // For a series known only online, `series.path` is the episode's path, so `directory` is uncut.
   return directory.substr(0, store.text(file.lists->film->series.path).size());
 }
 

@@ -48,8 +48,8 @@ struct SeenSeries {
 /// The series' folder for an episode that has one, or else the file's own, within its media folder.
 [[nodiscard]] std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& file);
 
-/// If a new Hearth release or an online lookup puts an episode into another series or season,
-/// `after` keeps the old ids, for favourites and share links. A move to another series drops them.
+/// If a new Hearth release or an online lookup changes an episode's series or season, `after` keeps
+/// the old ids for favourites and share links. Moving the file to another series drops them.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after);
 
 /// The episode's number for sorting. An unnumbered episode gets `UINT32_MAX`, and so comes last.

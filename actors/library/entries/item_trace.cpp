@@ -11,7 +11,8 @@ namespace hearth::home {
 
 namespace {
 
-constexpr std::uint64_t own_name_bits = 0xffff'ffff;  ///< The high bits hash the parent's name.
+/// The bits of `ItemTrace::name` that hash the item's own name. The rest hash its folder's name.
+constexpr std::uint64_t own_name_bits = 0xffff'ffff;
 constexpr std::size_t duplicates_visited_max = 256;
 
 std::uint32_t fold_hash(std::uint64_t hash) {

@@ -39,14 +39,15 @@ class TraceIndex {
 
   explicit TraceIndex(std::vector<GoneItem> items);
 
-  /// Visits the items with the same disk key, path or content, some more than once. Of very many
-  /// duplicates it visits a bounded number, and looks up those with the same name separately.
+  /// Visits the items with the same inode or other disk key, path or content, some more than once.
+  /// Each lookup is capped, so equal content is also looked up by name, to find the likeliest copy.
   void visit_similar(const ItemTrace& trace, const Visit& visit) const;
   [[nodiscard]] const std::vector<GoneItem>& items() const { return items_; }
 
  private:
   std::vector<GoneItem> items_;
-  std::vector<std::pair<std::uint32_t, std::uint32_t>> by_hash_;  ///< Sorted hashes and positions.
+  /// Pairs of a hash to look up (of disk key, path or content) and an index in `items_`, sorted.
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> by_hash_;
 };
 
 }  // namespace hearth::home

@@ -175,7 +175,8 @@ std::vector<ArtistCredit> credits_of(const Item& item) {
   // artists and album artists at an older home, which sends no `context.album_artist`.
   const auto last_role =
       context.album_artist.empty() ? ArtistRole::album_artist : ArtistRole::narrator;
-  constexpr std::ptrdiff_t compared_max = 16;  // Beyond this, hashing the name is cheaper.
+  // How many earlier credits are searched for the same name. Beyond this, hashing it is cheaper.
+  constexpr std::ptrdiff_t compared_max = 16;
   for (auto at = credits.begin(); at != credits.end(); ++at) {
     if (!context.artist.is_zero() && at->role <= last_role) {
       const auto same = std::ranges::find(at - std::min(at - credits.begin(), compared_max), at,

@@ -95,7 +95,7 @@ bool is_same_moment(const StoredEntry& one, const StoredEntry& other) {
          (apart_min && one.clock != other.clock);
 }
 
-/// A photo's lowest-ranked file is shown. Undated files rank last, as an mtime may date a copy.
+/// The file of a photo with the least key is shown. Undated ones sort last, as copying sets mtime.
 auto showing_rank(const CatalogueStore& store, const StoredEntry& photo) {
   return std::tuple(!photo.has_taken_at, shot_name_of(store, photo).form, -photo.mtime_ns,
                     photo.name());
