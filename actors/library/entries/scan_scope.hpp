@@ -17,7 +17,7 @@ using PathSet = std::set<std::string, std::less<>>;
 /// ScanScope is the part of one media folder that a scan looks at: some files or folders with all
 /// that is in them. The default is everything.
 struct ScanScope {
-  std::string folder = {};  ///< Absolute. Empty: every media folder.
+  std::string folder = {};  ///< The media folder's absolute path. Empty: every media folder.
   PathSet paths = {std::string()};
 
   [[nodiscard]] bool is_whole() const { return paths.contains(std::string_view()); }

@@ -45,7 +45,7 @@ std::uint32_t disc_in_name(const StoredEntry& track) {
   return number != 0 && number == track.track ? disc : 0;
 }
 
-/// The start and end of the first separator from `at` on, or twice the tag's length without one.
+/// The start and end offsets of the first separator from `at` on. Both are `tag.size()` if none.
 std::pair<std::size_t, std::size_t> next_separator(
     std::string_view tag, std::size_t at, std::initializer_list<std::string_view> separators) {
   const auto is_same = [](char own, char other) { return ascii_lower(own) == other; };
@@ -115,7 +115,8 @@ DiscName split_side(std::string_view name) {
 }
 
 DiscName split_disc(std::string_view name) {
-  // "Side B" counts only as the whole name, as it may end a title. "Faced" must not be side D.
+  // Only a whole name such as "Side B" is a disc, because an album title may end in those words.
+  // The name must have a separator, so that "Faced" is not read as "Face D".
   if (name.size() <= 8 && name.find_first_of(" ._-") != std::string_view::npos) {
     if (const auto side = split_side(name); side.disc != 0 && side.rest.empty()) {
       return side;

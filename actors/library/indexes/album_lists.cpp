@@ -105,7 +105,7 @@ bool lists_one_album(const CatalogueStore& store, Slot playlist) {
   if (!ripped || ripped->names.empty()) {
     return false;
   }
-  // Some rippers put the playlist file beside the album's folder, which is then `below`.
+  // Some rippers put the playlist file beside the album's folder. `below` is that folder, if any.
   const auto& directory = store.text(entry.directory);
   const auto below = ripped->directory.empty()
                          ? no_slot

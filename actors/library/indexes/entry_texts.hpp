@@ -30,7 +30,7 @@ class EntryTexts {
     }
     SearchText text;
     if (!entry.is_folder()) {
-      // Search folding normalises Unicode, so only names in a legacy code page need `display_name`.
+      // Only a name that is not UTF-8 needs converting: `add_file_name` normalises Unicode itself.
       const auto name = entry.name();
       text.add_file_name(is_utf8(name) ? std::string(name) : display_name(name));
     }

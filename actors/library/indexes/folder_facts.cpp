@@ -122,7 +122,7 @@ FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibrarySc
   auto& subfolders = facts.first_subfolders;
   for (const auto slot : store.children(within)) {
     if (!store.is_in(scope, slot)) {
-      continue;  // The folder has moved into the scope, but this child has not yet.
+      continue;  // While a folder moves into the scope, a child may still have its old path.
     }
     const auto& entry = store.at(slot);
     counted_in_[slot] = own;

@@ -63,7 +63,8 @@ constexpr bool is_copied_as_bytes =
     std::is_trivially_copyable_v<Value> && !std::is_pointer_v<Value> &&
     !std::is_same_v<Value, std::string_view>;
 
-/// ImageCopier writes or reads a value member by member. An unsupported type does not compile.
+/// ImageCopier writes a value to an index snapshot, or reads it back, member by member. An
+/// unsupported type does not compile.
 class ImageCopier {
  public:
   explicit ImageCopier(ImageStream& image) : image_(image) {}
@@ -141,7 +142,7 @@ class ImageCopier {
     using Element = typename Sequence::value_type;
     const auto count = copy_size(sequence.size());
     if (count != sequence.size()) {
-      sequence = Sequence();  // Growing the old one might allocate spare capacity.
+      sequence = Sequence();  // Resizing a non-empty sequence might allocate spare capacity.
       sequence.resize(count);
     }
     if constexpr (is_copied_as_bytes<Element> && requires { sequence.data(); }) {

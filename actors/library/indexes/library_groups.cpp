@@ -182,7 +182,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
       note_other_ids(store, slot);
     }
   }
-  // `link_album` and `link_season` have put the affected artists, genres and series in `stale_`.
+  // Separates artists of equal name in `stale_`, which now holds only artists, genres and series.
   divide_artists();
   stale_holders_.merge(stale_);
   stale_ = std::move(waiting);

@@ -155,8 +155,9 @@ Slot PlaylistFiles::find_similar(const CatalogueStore& store, Slot playlist,
     return no_slot;
   }
   const auto own = folded_parts(absolute_directory(store, playlist));
-  // A candidate's folder must be named like the one in `path`. If `path` is outside the media
-  // folder, the file may have been copied with the playlist, so the playlist's folders count too.
+  // The folder names under which to look for the file: that of its folder in `path` and, if `path`
+  // is outside the playlist's media folder, those in the playlist's own path, because the file may
+  // have been copied along with the playlist.
   std::set<std::string> directories;
   if (!path.starts_with(store.text(store.at(playlist).folder) + '/')) {
     directories.insert(own.begin(), own.end());

@@ -32,7 +32,8 @@ class PlaylistFiles {
   [[nodiscard]] Slot find_similar(const CatalogueStore& store, Slot playlist,
                                   std::string_view path) const;
 
-  std::map<ItemId, std::set<Slot>> album_lists_;  ///< Known rippers' playlists, by their folder.
+  /// The playlist files that `is_album_list` found to be written by a CD ripper, by their folder.
+  std::map<ItemId, std::set<Slot>> album_lists_;
   bool has_index_ = false;
   SlotIndex by_tail_;  ///< Media files by the last two components of their path.
   SparseSlots<bool> is_indexed_;

@@ -17,7 +17,8 @@ namespace hearth::home {
 namespace {
 
 constexpr std::size_t path_key_bytes_max = 640;
-/// Beyond this many changes the whole library's file list is updated at once, so no search waits.
+/// With more pending changes than this, the sorted list of all files is brought up to date right
+/// away instead of on its next use, so that no search has to wait for it.
 constexpr std::size_t tree_backlog_max = 128;
 
 std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
@@ -64,7 +65,7 @@ std::pair<std::string, std::string> sort_name_and_id(TextTags artist) {
   return {std::move(artist["artistsort"]), std::move(artist["musicbrainz_artistid"])};
 }
 
-/// Whether an unchanged `entry_stamp` hash shows that, for lists, at most the entry's path changed.
+/// Whether `entry_stamp` hashes everything about `entry` that affects lists, except for its path.
 bool is_told_by_stamp(const StoredEntry& entry) {
   return entry.is_folder() ||
          (entry.kind == ItemKind::audio && !entry.version.is_zero() &&
@@ -134,7 +135,8 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     const auto old = stamps_.get(slot);
     const bool is_present = store.is_used(slot) && store.is_in(scope_, slot);
     if (old == 0 && !is_present) {
-      // `cards_` may hold a film's external audio file before `catch_up` has reached that file.
+      // While `catch_up` is filling the index, `cards_` may already hold this slot as a film's
+      // external audio file. Reporting the slot as absent removes it from there.
       if (next_unread_ && !scope_.is_all()) {
         absent.push_back(slot);
       }
@@ -344,7 +346,7 @@ const TimeZones& ScopeIndex::zones(const CatalogueStore& store) {
     return store.at(slot).clock != ClockKind::utc || !is_in_timeline(slot);
   });
   if (!changed.empty()) {
-    // These files may change their month, but no other file moves, so the result is ignored.
+    // Regroups `changed` by month. That moves no other file, so the returned list is not needed.
     groups_.update(store, scope_, zones_, changed, {});
   }
   return zones_;

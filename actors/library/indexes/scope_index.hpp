@@ -35,7 +35,7 @@ struct ScopeLists {
   ListCache with_missing{24};
   ListCache containers{32};
   ListCache searches{4};
-  std::shared_ptr<SmartLists> smart = {};  ///< Shared by all scopes.
+  std::shared_ptr<SmartLists> smart = {};  ///< Smart playlists' results, shared by all scopes.
 };
 
 /// ScopeIndex holds all that is derived from one scope, the part of the library that a user may
@@ -65,13 +65,14 @@ class ScopeIndex {
   [[nodiscard]] const LibraryScope& scope() const { return scope_; }
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] bool has(Ref ref) const { return ref.is_entry() && stamps_.get(ref.slot()) != 0; }
-  /// False for a disc image, a cue track that also exists as a file, and the only media folder.
+  /// Whether lists show the entry. They omit a disc image, a cue track that also exists as a file,
+  /// and the media folder itself if there is only one.
   [[nodiscard]] bool lists(const CatalogueStore& store, Slot slot) const {
     return folders_.splits().is_listed(store, slot) && !store.at(slot).is_lone_folder();
   }
   /// A hash of the entry. Zero: it is not in the scope.
   [[nodiscard]] std::uint32_t stamp(Slot slot) const { return stamps_.get(slot); }
-  /// The entry's hash, or zero if the hash could miss a change other than that of the entry's path.
+  /// The entry's `stamp` if that hash covers all that affects lists except the path, or else zero.
   [[nodiscard]] std::uint32_t whole_stamp(const CatalogueStore& store, Slot slot) const;
   /// A hash of the scope's entries and their availability. A restart alone does not change it.
   [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }
@@ -85,7 +86,7 @@ class ScopeIndex {
   /// Returns the groups, after bringing all their summaries up to date.
   const LibraryGroups& groups(const CatalogueStore& store);
   [[nodiscard]] bool summarise(const CatalogueStore& store, WorkBudget& budget);
-  /// The text tags of an album or an artist. Those of track artists and album artists are cached.
+  /// An album's or artist's tags. A track or album artist has only a cached sort name and id.
   [[nodiscard]] TextTags group_tags(const CatalogueStore& store, Slot group);
   /// Returns the search index of albums, artists and other groups, after bringing it up to date.
   const SearchIndex& group_texts(const CatalogueStore& store);

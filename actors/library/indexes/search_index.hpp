@@ -45,7 +45,7 @@ class SearchText {
   std::size_t title_at_ = 0;
   std::size_t title_bytes_ = 0;
   std::string letters_;
-  std::string punctuation_;  ///< Kept so that names such as "!!!" can be found.
+  std::string punctuation_;  ///< The fields' punctuation, so that a name like "!!!" can be found.
 };
 
 /// SearchQuery matches a text that contains each of its words in one of the word's spellings.
@@ -117,7 +117,8 @@ class SearchIndex {
     std::optional<std::vector<Slot>> similar = {};
     std::optional<std::vector<Slot>> titled = {};
     std::vector<std::optional<std::uint8_t>> ranks = {};
-    std::vector<std::optional<bool>> name_is_similar = {};  ///< By name: it resembles a query word.
+    /// By the `TextId` of a name: whether it resembles a query word. Unset until first tested.
+    std::vector<std::optional<bool>> name_is_similar = {};
   };
 
   [[nodiscard]] Results& results_of(const SearchQuery& query) const;

@@ -45,8 +45,8 @@ bool is_whole(std::string_view word, std::string_view text) {
   return word.empty() && (text.empty() || ends_word(text.front()));
 }
 
-/// Whether `word` and `text` differ only by one wrong, missing, extra or swapped letter at their
-/// start. Digits are never typos, because "Part 1" is not "Part 2".
+/// Whether one typo (a wrong, missing, extra or swapped letter) at the start of `word` is all that
+/// sets it apart from the first words of `text`. Digits are never typos: "Part 1" is not "Part 2".
 bool is_one_typo_apart(std::string_view word, std::string_view text) {
   const auto is_digit = [](std::string_view letter) {
     return !letter.empty() && letter.front() >= '0' && letter.front() <= '9';
@@ -198,7 +198,8 @@ std::uint8_t SearchRank::of(const RankedTexts& texts) const {
       continue;
     }
     worth += own;
-    // A word with a typo (score 3) counts one byte more, as it may lack a letter.
+    // Counts the title's bytes that whole words (score 9) and mistyped words (score 3) cover. A
+    // mistyped word counts one byte more, as it may lack a letter.
     in_title += own == 9 || own == 3 ? word.size() + (own == 3 ? 1 : 0) : 0;
   }
   const auto title = without_the(texts.title);

@@ -230,7 +230,7 @@ bool SortedList::advance(const ListSource& source, WorkBudget& budget) {
     is_built_ = is_sorted_ = true;
   }
   if (!touched_.empty() && budget.has_room()) {
-    // Most touched refs are not in this list, but each one that is costs a binary search.
+    // The average cost of a changed ref. Most are not members, but a member needs a binary search.
     constexpr std::size_t patch_units = 32;
     budget.spend(refs_.size() / 256);
     patch(source, std::max<std::size_t>(budget.take(touched_.size(), patch_units), 1));
@@ -265,7 +265,7 @@ const Refs& SortedList::sorted(const ListSource& source) {
   return refs_;
 }
 
-/// Removes all touched refs from the list, and re-inserts up to `count_max` of them.
+/// Removes all changed refs from the list, and re-inserts up to `count_max`. The rest stay pending.
 void SortedList::patch(const ListSource& source, std::size_t count_max) {
   auto touched = std::exchange(touched_, {});
   std::sort(touched.begin(), touched.end());
@@ -278,7 +278,7 @@ void SortedList::patch(const ListSource& source, std::size_t count_max) {
     return suspects[ref.slot() % suspects.size()] &&
            std::binary_search(touched.begin(), touched.end(), ref);
   });
-  // Skipping a ref that is no member costs a fraction of inserting a member.
+  // Testing this many refs for membership counts as much toward `count_max` as inserting one.
   constexpr std::size_t looks_per_member = 8;
   touched_ = std::exchange(touched, {});
   std::size_t looks = 0;

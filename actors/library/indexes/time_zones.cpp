@@ -16,13 +16,14 @@ namespace {
 
 constexpr Slot zone_lenders = 0;
 constexpr Slot zone_borrowers = 1;
-/// The set of files with a UTC time so near the turn of a month that the zone decides the month.
+/// The number of the set of files whose UTC time is within a day of the turn of a month, so that
+/// the inferred zone may decide their month.
 constexpr Slot month_borrowers = 2;
 constexpr std::int64_t zone_day_s = 86'400;
 
 /// A file that states its time zone, which files without one may adopt.
 struct ZoneLender {
-  TextId directory = {};  ///< Empty when files are compared across all folders.
+  TextId directory = {};  ///< The file's folder, or empty for a search across all folders.
   std::int64_t local_s = 0;
   std::int32_t offset_min = 0;
   friend auto operator<=>(const ZoneLender&, const ZoneLender&) = default;
@@ -103,7 +104,8 @@ std::vector<Slot> TimeZones::settle(const CatalogueStore& store) {
     if (zone.distance_s > zone_day_s) {
       zone = nearest_zone(by_time, TextId::empty, file);
     }
-    // Sorting uses even a distant file's zone: a cut-off would separate photos taken together.
+    // Sorting uses the zone even of a file taken long before or after: a time limit would separate
+    // photos that were taken together.
     const Borrowed borrowed{static_cast<std::int16_t>(zone.offset_min),
                             zone.distance_s <= 3 * zone_day_s};
     const auto before = std::exchange(borrowed_[slot], borrowed);

@@ -24,7 +24,7 @@ class TimeZones {
   [[nodiscard]] std::int64_t date_of(const CatalogueStore& store, Slot slot) const;
   /// The month that lists a photo or a clip, such as "2021-03".
   [[nodiscard]] std::string month_of(const CatalogueStore& store, Slot slot) const;
-  /// Gives `item` its inferred time zone, if the file that supplied the zone is within three days.
+  /// Sets `item`'s inferred zone, if it comes from a file taken within three days of this one.
   void describe(Slot slot, Item& item) const;
 
  private:
@@ -34,7 +34,7 @@ class TimeZones {
     friend bool operator==(const Borrowed&, const Borrowed&) = default;
   };
 
-  SlotSets files_;  ///< Files with a time zone, and in two further sets those without one.
+  SlotSets files_;  ///< The dated files, in sets by whether they state a time zone or need one.
   SparseSlots<Borrowed> borrowed_;
   bool is_stale_ = false;
 };

@@ -18,7 +18,7 @@ constexpr std::size_t expansion_steps_max = 10 * playlist_items_max;
 
 struct PendingRef {
   Ref ref;
-  const LibraryGroup* holder;  ///< The artist or genre through which it was reached, or null.
+  const LibraryGroup* holder;  ///< The artist or genre whose expansion led to `ref`, or null.
 };
 
 const LibraryGroup* holder_for_members(const LibraryItems& items, const PendingRef& container) {

@@ -171,7 +171,8 @@ const FilmDescriber::Pictures& FilmDescriber::pictures_of(Slot group) {
     found = {image(folder->path, posters),
              image(folder->path, {"fanart", "backdrop", "background"})};
   } else if (first.lists->film->series.title != TextId::empty) {
-    found.poster = image(first.directory, posters);  // The series' folder is outside the scope.
+    // The series' folder is outside the scope, so the poster is sought in an episode's folder.
+    found.poster = image(first.directory, posters);
   }
   fall_back_on_kept(found.poster, store, groups.at(group).picture, KeptPicture::series_poster);
   fall_back_on_kept(found.backdrop, store, groups.at(group).picture, KeptPicture::backdrop);

@@ -100,7 +100,8 @@ PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
   return marks;
 }
 
-/// Turns the command in `event` into a no-op, and stores its effect on `before` in `replaced`.
+/// Replaces the relative command in `event`, such as counting a play, by its result: `replaced`
+/// gets the marks that the command makes of `before`, and the command becomes a no-op.
 void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   const auto& change = event.change;
   const auto id = change.target();

@@ -85,7 +85,7 @@ FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* s
     const auto file =
         items.index().playlist_files().locate(store, items.view().scope(), slot, locations[i]);
     if (file != no_slot) {
-      // Replacing a deleted item by a file that is no upgrade of it is recorded as a guess.
+      // If `file` is no better copy of the entry's deleted item, the match is recorded as a guess.
       if (const auto former = items.find_missing(id);
           former && !is_upgrade(items.view().known()->entry(former->slot()), store.entry(file))) {
         set_origin(followed.playlist, i,
@@ -157,7 +157,8 @@ Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing
     if (file != no_slot && !items.index().has({Ref::Table::entries, file})) {
       file = no_slot;
     }
-    // A caller who sees only some folders may have a copy of the entry's file in one of them.
+    // Looks the path up if the playlist file has no current stored copy, or if the caller sees only
+    // some folders, one of which may have a copy of the entry's file.
     if (file == no_slot && (!is_followed || !scope.is_all())) {
       file = items.index().playlist_files().locate(store, scope, playlist, locations[i]);
     }

@@ -15,7 +15,8 @@ struct FollowedFile {
   std::vector<CatalogueEntry> unknown = {};
 };
 
-/// Returns the copies of playlist files to add, update or drop. `items` is the whole library.
+/// Returns the M3U and PLS files whose stored playlist must be added, updated or dropped. `items`
+/// must be the whole library.
 [[nodiscard]] std::vector<FollowedFile> changed_playlist_files(const LibraryItems& items);
 
 /// The files of an M3U or PLS file that the caller sees, in order and with repeats.

@@ -44,7 +44,7 @@ std::vector<std::uint64_t> identities_of(const StoredEntry& entry, const Work& w
   return identities;
 }
 
-/// Whether two durations are close enough for `is_upgrade`. Its other checks are made to pass.
+/// Whether two durations are close enough for one file to count as a better copy of the other.
 bool have_upgrade_lengths(std::uint32_t former_ms, std::uint32_t heir_ms) {
   return is_upgrade(Work{.name = 1, .length_ms = former_ms}, Work{.name = 1, .length_ms = heir_ms});
 }
@@ -56,8 +56,8 @@ bool is_rival(const LinkReach& reach, const GivenFile& content) {
   });
 }
 
-/// Whether the content of `given` still exists, but only under other successor keys, say as another
-/// episode or in another folder. `given` may be stale: only files that are served are refreshed.
+/// Whether the shared content `given` still exists, but only in another folder or as another work,
+/// such as another episode. `given` may be stale: only files that are served are refreshed.
 bool has_left_its_key(const GivenFile& given, const CatalogueStore& store, std::uint64_t salt) {
   std::vector<Slot> copies;
   for (const auto slot : store.slots()) {
@@ -112,7 +112,7 @@ bool holds(const std::vector<GivenFile>& rows, const GivenFile& content) {
         rows, std::pair(sound, content.fingerprint), {},
         [](const GivenFile& each) { return std::pair(each.sound, each.fingerprint); });
   };
-  // Earlier releases stored no audio hash, and the first release stored no fingerprint either.
+  // Rows that earlier releases stored have no audio hash, so a `sound` of zero matches too.
   if (content.fingerprint != 0 && (has_bytes(content.sound) || has_bytes(0))) {
     return true;
   }
@@ -332,10 +332,11 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
   const auto consider = [&](const GivenFile& given, const Arrival& arrival, bool has_its_key) {
     const auto found = content_of(store, arrival.slot);
     const bool is_retagged = given.sound != 0 && have_same_data(given, found);
-    // Two songs that end in silence share the hash `sound`, so `proof` must tell them apart.
+    // `sound` hashes only part of the audio, so different songs that end in silence can share it.
+    // If it equals that of `given`, the stronger hash `proof` identifies the recording.
     const auto recording =
         found.sound == given.sound && found.sound != 0 ? found.proof : found.sound;
-    // A file that was overwritten is admitted only if its old content was that of `given`.
+    // A file that overwrote another is shared only if the content that it overwrote was `given`.
     if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
         have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
         !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&

@@ -15,8 +15,9 @@ namespace hearth::home {
 
 /// Returns the content hashes and id hash of `file`. A cue track gets those of its disc image.
 [[nodiscard]] GivenFile content_of(const CatalogueStore& store, Slot file);
-/// Returns the sorted records that allow a share link to serve `files`. `salt` goes into each
-/// `successor_key`. A restore or repair changes it, so that rescanned files replace nothing.
+/// Returns the sorted records that allow a share link to serve `files`. `salt` is hashed into the
+/// key by which a better copy is recognised (`successor_key`). A restore or repair changes `salt`,
+/// so that no rescanned file passes for a better copy.
 [[nodiscard]] std::vector<GivenFile> rows_of(const CatalogueStore& store,
                                              const std::vector<Slot>& files, std::uint64_t salt);
 [[nodiscard]] std::uint32_t item_hash(const ItemId& id);
@@ -28,13 +29,14 @@ namespace hearth::home {
   return one.sound == other.sound && proof_of(one) != 0 && proof_of(one) == proof_of(other);
 }
 
-/// Whether one of the sorted `rows` has the fingerprint of `content`, or has its id and either the
-/// same audio or picture data or, as in the first release, no hashes.
+/// Whether a share link's sorted `rows` cover `content`: a row has its fingerprint, or has its id
+/// and either the same audio or picture data or no hashes (the first release stored none).
 [[nodiscard]] bool holds(const std::vector<GivenFile>& rows, const GivenFile& content);
 /// Adds `rows` to `reach.files`, replacing rows of equal content. If it is full, old rows drop out.
 void add_rows(const std::vector<GivenFile>& rows, LinkReach& reach);
-/// Lets a share link serve `files`. Other copies in their folders become `reach.rivals`, which no
-/// scan adds. Without `notes_all_rivals`, only those with a `successor_key` new to `reach` do.
+/// Lets a share link serve `files`. Unshared copies of the same works in their folders are noted in
+/// `reach.rivals`, so that no scan adds them to the link. If `notes_all_rivals` is false, this is
+/// skipped for a work that the link already served from that folder.
 void give_files(const CatalogueStore& store, const std::vector<Slot>& files, std::uint64_t salt,
                 bool notes_all_rivals, LinkReach& reach);
 
@@ -85,7 +87,7 @@ class Arrivals {
 
   std::vector<Arrival> noted_;
   std::unordered_set<std::uint64_t> departed_;  ///< Hashes of removed or replaced content.
-  /// The arrivals by fingerprint, by audio hash and by each `GivenFile::successor_key`.
+  /// The scan's new files, by each of their content hashes and each `GivenFile::successor_key`.
   std::unordered_multimap<std::uint64_t, Arrival> by_key_;
   /// How many files the catalogue knows with each fingerprint or audio hash in `by_key_`.
   std::optional<std::unordered_map<std::uint64_t, std::size_t>> counts_;
