@@ -119,7 +119,8 @@ std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile
   const auto& index = items.index().cards();
   const auto here =
       items.store().find(former.store.text(former.entry().folder), former.store.path(former.slot));
-  if (here == no_slot || former.entry().year == 0) {  // Video editors reuse names like "Export".
+  // A video without a year is never taken for a recut: editors reuse file names like "Export".
+  if (here == no_slot || former.entry().year == 0) {
     return {};
   }
   work.cut = ~work.cut;
@@ -249,7 +250,8 @@ std::optional<FoundSuccession> succession_of_book(const LibraryItems& items,
   if (files.size() == 1) {
     const auto heir = heir_with_chapter(items.store().at(files.front().slot()), entry);
     succession.heirs = {heir.value_or(Heir{})};
-    succession.is_guess = true;  // A chapter's share link must not get the whole book.
+    // As a guess, the whole book is not served by a share link that was made for one chapter.
+    succession.is_guess = true;
     return heir ? std::optional(std::move(succession)) : std::nullopt;
   }
   std::uint64_t start_ms = 0;

@@ -16,7 +16,8 @@ namespace hearth::home {
 
 /// The last section of the index file, which also depends on personal data.
 struct PersonalPart {
-  std::optional<std::uint64_t> stamp = {};  ///< The personal data's version. Unset: no section.
+  /// The version of the personal data. Without a value, the index file gets no such section.
+  std::optional<std::uint64_t> stamp = {};
   /// Writes or reads the section. What was read is valid only if the stream `is_good` afterwards.
   std::function<void(ImageStream&)> transfer = {};
 };

@@ -96,7 +96,8 @@ std::optional<Ref> LibraryItems::find_missing(const ItemId& id) const {
   if (slot == no_slot) {
     return std::nullopt;
   }
-  // A file without a media folder was imported by the one account that knows its id.
+  // An entry without a media folder is an unmatched import. It needs no scope check, because only
+  // the account that imported it knows its id.
   const auto& entry = known->at(slot);
   const bool is_seen = entry.is_folder()
                            ? view_.scope().is_all() && !find(id)

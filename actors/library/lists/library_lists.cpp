@@ -260,7 +260,7 @@ ListSource view_source(const LibraryItems& items, View view, const ListChoice& c
   }
 }
 
-/// Precondition: `container` is neither a folder nor the root.
+/// Precondition: `choice.container` is neither a folder nor the root.
 ListSource collection_source(const LibraryItems& items, const ListChoice& choice) {
   const auto container = choice.container;
   switch (container.table()) {
@@ -354,7 +354,8 @@ bool is_personal(Ref container) {
            (view >= View::mix && view != View::episodes)));
 }
 
-/// Returns `hidden` in some cases where `choice.missing` has no effect, so the list is cached once.
+/// Returns `choice.missing`, or `hidden` if no deleted items are recorded or if it is `shown` for a
+/// `View` other than favourites. The list is the same then, so it needs only one cache entry.
 Missing missing_in(const LibraryItems& items, const ListChoice& choice) {
   const auto container = choice.container;
   const bool shows_none = container.table() == Ref::Table::views &&

@@ -87,7 +87,8 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
   }
   link.reach.is_series = items.groups().at(ref->slot()).collection == Collection::series;
   std::erase_if(files, [&](Slot file) {
-    // A new episode may inherit `added_at_ms` from one of the same name, so check its folder too.
+    // Drop the files that were added after the link was made. A new episode may inherit
+    // `added_at_ms` from one of the same name, so a video's folder is checked too.
     const auto& entry = store.at(file);
     const bool is_in_new_folder = entry.kind == ItemKind::video &&
                                   folder_for_link(store, file).added_at_ms > link.created_at_ms;
@@ -95,7 +96,8 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
   });
   give_folders(files, store, link);
   sample_contents(files, store, link);
-  link.contents.resize(std::max<std::size_t>(link.contents.size(), 1));  // Zero matches nothing.
+  // An empty sample would match any content, so it gets a zero entry, which matches nothing.
+  link.contents.resize(std::max<std::size_t>(link.contents.size(), 1));
   return link;
 }
 
@@ -230,8 +232,9 @@ void describe_item(Ref ref, const LinkedFiles& files, const LibraryItems& items,
   }
 }
 
-/// Fills `reach.files` of a new or pre-0.7 share link with what it serves now and its playlist's
-/// missing files. Sets `has_earlier_heirs` if an entry had been replaced by unapproved content.
+/// Records in `reach.files` what a new or pre-0.7 share link may serve: the files that it shows now
+/// and its playlist's missing files. If an entry was replaced by other content without the owner's
+/// approval, a photo is left out, and any other file sets `reach.has_earlier_heirs`.
 void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
   const auto& store = with.items.store();
   const auto& view = with.items.view();
@@ -380,7 +383,8 @@ Grant LinkUpdates::edited(Grant link, const std::vector<ItemId>& before) const {
       removed.insert(item_hash(id));
     }
   }
-  // An entry that stays may have the same content as one that goes.
+  // The files that the link still shows are granted again below, because a remaining entry may have
+  // the same content as a removed one, whose record is erased.
   auto files = removed.empty() ? std::vector<Slot>() : files_shown(*ref, link, items);
   std::erase_if(link.reach.files,
                 [&](const GivenFile& each) { return removed.contains(each.item); });
@@ -451,7 +455,8 @@ LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
   auto files = files_of_link(link, items);
   LinkDoubts doubts;
   if (ref && ref->is_group()) {
-    // An album's disc folders share one parent. With several, some may never have been shared.
+    // An album's disc folders share one parent folder. If a link that its owner has not approved
+    // has files under several parents, some of those files may never have been shared.
     std::set<ItemId> places;
     for (const auto file : files.given) {
       places.insert(folder_for_link(store, file).parent);

@@ -31,8 +31,9 @@ class LinkedItem {
   ItemId root_;
   ItemId alias_;
   bool is_folder_;
-  bool has_all_parts_;  ///< See `Grant::has_all_parts`.
-  LibraryView view_;    ///< The owner's view, narrowed to `root_` if that is a folder.
+  /// Whether a share link to the first part of a film also serves the later parts.
+  bool has_all_parts_;
+  LibraryView view_;  ///< The owner's view, narrowed to `root_` if that is a folder.
 };
 
 }  // namespace hearth::home

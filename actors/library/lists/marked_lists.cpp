@@ -43,7 +43,8 @@ bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing)
     case Ref::Table::entries: return items.index().has(ref) && listed_for_marks(items, ref) == ref;
     case Ref::Table::groups: return items.groups().at(ref.slot()).collection != Collection::folder;
     case Ref::Table::playlists:
-      return true;  // Never stale: a change of playlists drops the cached lists that hold one.
+      // A playlist's ref is always valid, as a change of playlists drops the cached lists with one.
+      return true;
     case Ref::Table::missing:
       return missing != Missing::hidden && items.view().known() != nullptr &&
              items.view().known()->is_used(ref.slot()) &&

@@ -114,8 +114,8 @@ void MusicDescriber::describe_artist(Slot artist, Item& item) {
       look_near(slot, !album.is_compilation && album.artist.starts_with(link.spelling));
     }
   }
-  // Albums that only credit the artist can add a picture only from a folder with the artist's name,
-  // which the search of the artist's own albums has usually found already.
+  // An album that only credits the artist can supply a picture only from a folder named after the
+  // artist. So an album is searched here only if such a folder above it has a better picture.
   for (const auto image : items_.index().folders().portraits_named(store, item)) {
     const auto& folder = store.text(store.at(image).directory);
     for (auto at = group.albums.begin(); at != group.albums.end() && is_better(image); ++at) {
@@ -130,8 +130,9 @@ void MusicDescriber::describe_artist(Slot artist, Item& item) {
   }
 }
 
-/// Finds the artist's picture in `album`'s folder or the two above, in one named after the artist.
-/// With `is_its_own`, "artist.jpg" also counts in any of them not named after another artist.
+/// Searches `album`'s folder and the two above it for the artist's picture. A folder counts if it
+/// is named after the artist. If the album is the artist's own (`is_its_own`), a folder that has an
+/// "artist.jpg" also counts, unless it is named after another artist.
 Slot MusicDescriber::portrait_near(const LibraryGroup& album, const Item& artist, bool is_its_own) {
   const auto& store = items_.store();
   auto folder = store.find(store.at(album.witness).parent);

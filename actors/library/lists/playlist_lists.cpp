@@ -176,7 +176,7 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
     }
   } else if (container.table() == Ref::Table::views &&
              is_marked_view(static_cast<View>(container.slot()))) {
-    // A favourite or rated item may be a shared playlist, whose slot shifts as playlists change.
+    // Hash the slot of each shared playlist that the caller marked: it shifts as playlists change.
     auto place = items.view().personal().playlists().size();
     for (const auto& foreign : items.view().foreign_playlists()) {
       ++place;
@@ -226,8 +226,9 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
     facts.is_shared = stored.is_shared;
     facts.is_foreign = foreign != nullptr;
     facts.author = foreign != nullptr ? foreign->owner : "";
+    // Another person's smart rules may name songs and folders outside the caller's scope.
     if (facts.is_foreign && !items.view().scope().is_all()) {
-      facts.rules.clear();  // They may name songs and folders that the caller may not see.
+      facts.rules.clear();
     }
     facts.changed_at_ms = std::max({stored.changed_at_ms, stored.created_at_ms, std::int64_t{1}});
   }

@@ -14,8 +14,9 @@ namespace hearth::home {
 
 namespace {
 
-/// Of several playlists with one name, only those of the highest rank count. A file that a path
-/// names ranks above all of these, and higher the longer the common suffix of the two paths is.
+/// If a smart rule names several playlists, only those of the highest rank count. From the lowest:
+/// the rule's own playlist, a family member's, a smart one, a plain one. A file that the rule names
+/// by path ranks above all, and higher the longer the common suffix of the two paths is.
 constexpr std::ptrdiff_t rank_of_itself = 0;
 constexpr std::ptrdiff_t rank_of_family = 1;
 constexpr std::ptrdiff_t rank_of_smart = 2;

@@ -18,12 +18,14 @@ using KeyOf = std::function<std::string(Ref)>;
 
 struct SelectedPart {
   Ref container;
-  bool is_nested = false;  ///< The candidates are the members of its members.
+  /// Whether the candidates lie two levels below `container`, as the episodes of a series do.
+  bool is_nested = false;
 };
 
 struct SelectedParts {
   std::vector<SelectedPart> parts = {};
-  bool is_in_name_order = false;  ///< The parts' own order serves as `Rank::name`.
+  /// Whether the lists in `parts` are already in the order that `Rank::name` asks for.
+  bool is_in_name_order = false;
   bool may_repeat = false;
 };
 
@@ -94,7 +96,8 @@ SelectedParts parts_for(const LibraryItems& items, Ref parent, const Selection& 
 
 KeyOf rank_keys(const LibraryItems& items, Rank rank) {
   if (rank == Rank::name) {
-    // An episode's key begins with its series' title. 0xFF keeps a title's key from being a prefix.
+    // An episode's key begins with its series' title. 0xFF is appended to any other item's title
+    // key, so that it is not a prefix of an episode's key.
     return [&items, episodes = videos_source(items, VideoRole::episode).key,
             titles = field_keys(items, {SortField::title})](Ref ref) {
       return item_type_of(items, ref) == ItemType::episode ? episodes(ref) : titles(ref) + '\xFF';
@@ -251,7 +254,8 @@ OpenList open_selected_list(const LibraryItems& items, const ListChoice& choice)
   const auto account = to_text(items.view().account());
   bool is_personal = reads_marks(choice) || !wanted.ids.empty();
   auto name = to_text(items.id(choice.container)) + selection_name(wanted, choice.filter);
-  if (!wanted.ids.empty()) {  // The ids may name playlists, whose slots shift.
+  // The ids may name playlists, whose slots shift, so the cache key must change with the playlists.
+  if (!wanted.ids.empty()) {
     name += playlist_stamp(items, ref_of_view(View::playlists), Missing::hidden);
   }
   std::vector<OpenList> lists;

@@ -142,8 +142,9 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
   if (path.size() > smart_depth_max || std::ranges::count(path, query.id) != 0) {
     return nullptr;
   }
+  // The cache grows this large mostly from entries of deleted playlists, so it is emptied.
   if (path.empty() && lists_.size() > smart_results_max) {
-    lists_.clear();  // Most entries belong to deleted playlists.
+    lists_.clear();
   }
   auto& list = lists_[{query.id, query.account}];
   if (!list || !list->is_current(reader, query, library_revision_)) {
@@ -151,8 +152,9 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
   }
   if (!list->rules.references.empty() && !(list->links && list->links->is_current(reader))) {
     auto links = resolve(reader, *list, path);
+    // The cycle or excess depth may be due to the playlists in `path`, so `links` is not cached.
     if (links.is_circular && !path.empty()) {
-      return nullptr;  // The cause may lie in `path`, so `links` is not cached.
+      return nullptr;
     }
     if (list->links && list->links->named != links.named) {
       list = std::make_shared<List>(reader, query, library_revision_);

@@ -61,7 +61,8 @@ class SmartLists {
   std::uint64_t library_revision_ = 0;  ///< Changes even if an entry only moves to another slot.
   std::map<std::pair<ItemId, AccountId>, std::shared_ptr<List>> lists_;
   std::optional<PlaylistNames> names_;
-  std::pair<std::uint64_t, std::uint64_t> names_revisions_;  ///< When `names_` was built.
+  /// The values of `library_revision_` and `revision_of_accounts` when `names_` was built.
+  std::pair<std::uint64_t, std::uint64_t> names_revisions_;
 };
 
 }  // namespace hearth::home

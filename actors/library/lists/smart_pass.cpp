@@ -119,7 +119,8 @@ bool SmartPass::passes_number(const SmartRule& rule, const SmartSong& song) cons
   }
   if (rule.test == SmartTest::in_last) {
     const auto start = now_ms_ - rule.low;
-    // Navidrome accepts any time on the period's first day, but not a tag with only that date.
+    // For an "in the last N days" rule, Navidrome accepts any time on the period's first day, but
+    // not a tag that has that date without a time.
     const SmartDate first{std::floor(start / smart_day_ms) * smart_day_ms,
                           SmartDate::Precision::time};
     return (value && *value >= (is_navidromes ? first.rank() : start)) != rule.is_negated;

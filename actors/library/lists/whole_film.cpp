@@ -94,7 +94,8 @@ std::vector<Slot> add_sound_files(const LibraryItems& items, const FilmVersion& 
     if (!items.view().gives(slot) || std::ranges::count(cards.sounds_of(parts.back()), slot) == 0 ||
         (!has_own_name && longer_ms - shorter_ms > same_cut_slack_ms) ||
         details.sounds.size() == sounds_max ||
-        (details.sounds.empty() && !details.audio_codec.empty())) {  // Its tracks are unprobed.
+        // Also skip it if the video has audio whose tracks have not been probed yet.
+        (details.sounds.empty() && !details.audio_codec.empty())) {
       continue;
     }
     added.push_back(slot);
@@ -186,8 +187,8 @@ void add_subtitle_of_part(const CatalogueStore& store, Slot part, std::uint32_t 
   }
 }
 
-/// If timestamps jump inside a part, FFmpeg needs the continuous segments of all parts. The first
-/// segment of each part begins at byte zero.
+/// If timestamps jump inside any part of a film, stores the stretches between jumps of all parts in
+/// `source.item`, as FFmpeg needs them. The first stretch of each part begins at byte zero.
 void list_stretches(StreamSource& source) {
   std::vector<RecordingPart> all;
   for (const auto& part : source.item.parts) {

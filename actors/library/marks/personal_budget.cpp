@@ -23,7 +23,8 @@ std::size_t stored_personal_bytes(const PersonalData& data, const CatalogueStore
     bytes += budget_playlist_bytes + playlist.items.size() * budget_entry_bytes +
              playlist.comment.size() + playlist.rules.size();
   }
-  // Of all metadata, only placeholders for unmatched imports count. They have no media folder.
+  // The metadata in `known` counts toward the quota only for imported items that matched no file.
+  // These are the entries without a media folder.
   std::vector<Slot> imported;
   for (const auto& id : data.referenced()) {
     if (const auto slot = known.find(id);

@@ -23,9 +23,9 @@ class PersonalBudget {
  public:
   enum class Count : std::uint8_t { running, stale };
 
-  /// Call it before `bytes` are added to `data`. If it returns `stale`, apply the change, drop the
-  /// unreferenced items from `known`, and call `recount`. Fails with `value_invalid` if the account
-  /// would exceed its limit.
+  /// Call it before `bytes` are added to `data`. The result `stale` means that they fit, but that
+  /// the running total is outdated: apply the change, drop the unreferenced items from `known`, and
+  /// call `recount`. Fails with `value_invalid` if the account would exceed its limit.
   [[nodiscard]] Result<Count> charge(const AccountId& account, std::size_t bytes,
                                      const PersonalData& data, const CatalogueStore& known);
   void recount(const AccountId& account, const PersonalData& data, const CatalogueStore& known);

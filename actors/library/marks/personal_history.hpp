@@ -18,8 +18,8 @@ class PersonalHistory {
  public:
   /// Appends `entry`, or merges it into the last entry if their ids match. Ignores a zero id.
   void add(const HistoryEntry& entry);
-  /// Removes the entries with these ids. A queue entry holds the queue that it replaced, so that
-  /// copy is cleared if the entry that started the replaced queue is removed.
+  /// Removes the entries with these ids. An entry for starting a play queue stores the previous
+  /// queue for undo. That copy is cleared if the entry that started the previous queue is removed.
   void forget(const std::vector<ChangeId>& ids);
   void relink(const std::map<ItemId, Relink>& by_former);
 
