@@ -11,7 +11,8 @@ namespace {
 constexpr DataJob declines_above = DataJob{1} << 63U;
 /// Caps the measured round trip, which is far too long if the handshake lost a packet.
 constexpr Millis round_trip_most{1000};
-/// After an unacknowledged order, a job waits this long plus four round trips for a new connection.
+/// If TCP does not acknowledge a stream request on an idle connection, the job waits this long plus
+/// four round trips for a new connection.
 constexpr Millis doubt_patience{1000};
 
 Millis whole(std::chrono::microseconds round_trip) {
@@ -167,7 +168,8 @@ void DataPoolMachine::release(DataJob id, Instant now) {
 
 // ---- orders that may be lost ----
 
-/// Handles an unacknowledged order. Connections parked before it was sent are closed as suspect.
+/// Retries or declines a stream whose request TCP did not acknowledge on the connection `id`. Idle
+/// connections to the same place that predate the request are closed, as they may be dead too.
 void DataPoolMachine::doubt(DataId id, bool is_closed, Instant now, PoolEffects& out) {
   auto& connection = connections_.at(id);
   auto& site = sites_.at(connection.place);
@@ -194,7 +196,7 @@ void DataPoolMachine::doubt(DataId id, bool is_closed, Instant now, PoolEffects&
   find_connection(job, now, out);
 }
 
-/// Ends a job's wait for a second connection, and returns true, if its order was acknowledged late.
+/// If TCP has acknowledged the job's stream request after all, cancels the retry and returns true.
 bool DataPoolMachine::settle_doubt(DataJob id, Instant now, PoolEffects& out) {
   auto& job = jobs_.at(id);
   if (job.dial == 0 || job.ordered == 0 || !is_delivered_(job.ordered)) {

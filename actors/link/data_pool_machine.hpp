@@ -16,10 +16,10 @@
 
 namespace hearth::link {
 
-/// DataPoolMachine decides when an initiator dials data connections, parks them (keeps them idle
-/// and ready, as `ParkingPolicy` says) and sends on them the order that starts a stream. It holds
-/// each in memory until its preface is complete, and relies on a driver, real or simulated, for all
-/// I/O. See docs/dev/formats/data_connection.md.
+/// DataPoolMachine decides when a client or a home dials data connections, parks them (keeps them
+/// idle and ready, as `ParkingPolicy` says) and sends on them the order, a request that starts a
+/// stream. It holds each in memory until its preface (handshake and order) is complete, and relies
+/// on a driver, real or simulated, for all I/O. See docs/dev/formats/data_connection.md.
 ///
 /// An order on a parked connection must be acknowledged by TCP within two round trips and
 /// `ack_slack`. If it is not, a client repeats it on a new connection. A home cannot encrypt a
@@ -55,7 +55,7 @@ class DataPoolMachine {
   [[nodiscard]] PoolEffects connected(DataId id, Instant now);
   /// How many bytes the driver may read from the connection now. 0 if the pool must not read it.
   [[nodiscard]] std::size_t wants(DataId id) const;
-  /// Takes 1 to `wants(id)` bytes.
+  /// Takes bytes that the driver has read from connection `id`: from 1 to `wants(id)` of them.
   [[nodiscard]] PoolEffects bytes(DataId id, BytesView bytes, Instant now);
   /// Reports that a dial or a connection has failed. The effects include its `CloseData`.
   [[nodiscard]] PoolEffects closed(DataId id, Instant now);
@@ -82,15 +82,15 @@ class DataPoolMachine {
     PlaceId place;
     Instant deadline{};
     DataId dial = 0;     ///< The connection dialled for this job, while the job waits.
-    DataId ordered = 0;  ///< Carries the order, which may be lost if `dial` is set too.
+    DataId ordered = 0;  ///< The connection with the stream request; in doubt if `dial` is set.
     unsigned redials = 0;
-    bool is_retry = false;  ///< Whether the order went unacknowledged. It is retried only once.
+    bool is_retry = false;  ///< The stream request was lost once, and gets no further retry.
   };
   struct Site {
     DataPlace place;
     std::size_t target = 0;
     std::size_t connections = 0;  ///< Counts connections in any state.
-    std::set<DataJob> waiting;    ///< The jobs that have an order and wait for a connection.
+    std::set<DataJob> waiting;    ///< The jobs that wait for a connection to start a stream.
     std::set<DataId> spare;       ///< Dials without a job.
     std::set<DataId> parked;
   };
@@ -126,7 +126,7 @@ class DataPoolMachine {
   std::set<std::pair<Instant, DataId>> deadlines_;
   std::set<std::pair<Instant, DataJob>> job_deadlines_;
   DataId last_id_ = 0;
-  DataJob last_decline_;  ///< The pool's own jobs are numbered far above the caller's.
+  DataJob last_decline_;  ///< The last id of an internal `DeclinePair` job, far above callers' ids.
   PoolCounts counts_;
 };
 

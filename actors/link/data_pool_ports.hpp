@@ -17,13 +17,13 @@ namespace hearth::link {
 using DataId = std::uint64_t;   ///< A connection of a pool. Never 0, never reused.
 using DataJob = std::uint64_t;  ///< A request to a pool. Never 0, never reused.
 
-/// DataRequest asks for a connection whose preface is complete.
+/// DataRequest asks a pool for a data connection that is authenticated and ready to carry a stream.
 struct DataRequest {
   DataPlace place;
-  NodeId peer;  ///< As in `ParkingWish`. The peer counts as in use until the job is forgotten.
+  NodeId peer;  ///< The node that the stream is with. It is in use until the job is forgotten.
   /// Without an order the request is a probe: it makes a new handshake, and reports its round trip.
   std::optional<DataOrder> order;
-  Millis patience{5000};  ///< The timeout for connecting, and again for a client order's answer.
+  Millis patience{5000};  ///< The timeout for connecting, and again for a client's stream request.
 };
 
 // ---- effects, to be done in their order ----
@@ -38,19 +38,21 @@ struct SendData {
   DataId id = 0;
   Bytes bytes;
 };
-/// Close the connection, or abandon its dial. For one handed over with `is_watched`, `abort` ends
-/// its stream too; without `abort` the driver only stops reporting on it.
+/// Tells the driver to close a connection or abandon its dial. If a stream already owns it (see
+/// `HandOverData::is_watched`), only `abort` closes it; otherwise the driver just stops watching.
 struct CloseData {
   DataId id = 0;
   bool abort = false;
 };
-/// Completes a job. Unless it is a probe, it now owns the connection; further bytes are its stream.
+/// Completes a job and gives the caller its connection, whose further bytes are the stream's. A
+/// probe, which only measures the round trip, gets no connection.
 struct HandOverData {
   DataJob job = 0;
-  DataId id = 0;                            ///< 0 for a probe.
+  DataId id = 0;                            ///< 0 if the job only measured the round trip.
   std::chrono::microseconds round_trip{0};  ///< Measured in the handshake.
   bool was_parked = false;
-  /// If set, the driver keeps answering `IsDelivered` and reports resets until `CloseData`.
+  /// The pool still awaits TCP's acknowledgement of the stream request. Until `CloseData`, the
+  /// driver must keep answering `IsDelivered` for this connection and reporting resets.
   bool is_watched = false;
   Instant ordered_at{};
 };
@@ -63,9 +65,9 @@ using PoolEffects = std::vector<PoolEffect>;
 
 struct PoolCounts {
   std::size_t parked = 0;
-  std::uint64_t hits = 0;    ///< Streams that found a parked connection.
+  std::uint64_t hits = 0;    ///< Streams that found an idle connection ready.
   std::uint64_t misses = 0;  ///< Streams that waited for a dial.
-  std::uint64_t dead = 0;    ///< Orders on parked connections that went unacknowledged.
+  std::uint64_t dead = 0;    ///< Stream requests on idle connections that TCP did not acknowledge.
 };
 
 }  // namespace hearth::link

@@ -54,7 +54,8 @@ enum class SmartType : std::uint8_t { text, number, date };
 /// What a field describes: the song, its album or its first artist.
 enum class SmartSubject : std::uint8_t { song, album, artist };
 
-/// What a field is computed from. `files` and `marks` fields also exist for albums and artists.
+/// Where a field's value comes from: one song's metadata, the files (as size and duration do), or
+/// the user's ratings and plays (`marks`). The last two also exist for albums and artists.
 enum class SmartBasis : std::uint8_t { song, files, marks };
 
 struct SmartField {

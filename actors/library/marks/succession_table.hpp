@@ -10,8 +10,9 @@
 
 namespace hearth::home {
 
-/// SuccessionTable records how an account's marks moved from old files to their replacements
-/// (heirs), so that a move can be undone. Revisions rise along a chain, so it has no cycle.
+/// SuccessionTable records how an account's marks (ratings, plays and so on) moved from old files
+/// to their replacements (heirs), so that a move can be undone. A move has a higher revision number
+/// than the move that it continues, so a chain of moves has no cycle.
 class SuccessionTable {
  public:
   /// Stores `succession` under its former item. If it has no heirs, that item's record is erased.
@@ -20,10 +21,11 @@ class SuccessionTable {
   void rename(const ItemId& from, const ItemId& to);
 
   [[nodiscard]] const std::map<ItemId, Succession>& all() const { return by_former_; }
-  /// Returns the move of marks away from `former`, or null if none is newer than revision `after`.
+  /// Returns the record of which files replaced `former`, or null unless its revision is > `after`.
   [[nodiscard]] const Succession* find(const ItemId& former, std::uint64_t after = 0) const;
   [[nodiscard]] std::vector<const Succession*> to(const ItemId& heir) const;
-  /// Whether marks reached `heir`, even indirectly, by a guessed match between the two revisions.
+  /// Whether `heir` inherited ratings or other marks, even through other files, by an uncertain
+  /// match. Only moves with a revision strictly between `after` and `before` count.
   [[nodiscard]] bool has_guessed(const ItemId& heir, std::uint64_t after,
                                  std::uint64_t before = UINT64_MAX) const;
 

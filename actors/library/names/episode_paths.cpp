@@ -182,7 +182,7 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
     facts.before_season = stated.before_season;
     facts.before_episode = stated.before_episode;
   }
-  // The title from the file name is preferred, because title tags often repeat the release name.
+  // A numbered episode prefers its file name's title, as title tags often repeat the release name.
   if (!read.title.empty() &&
       (read.episode != 0 || read.is_zero || !read.variant.empty() || video.title.empty())) {
     video.title = read.title;

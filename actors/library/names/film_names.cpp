@@ -193,8 +193,8 @@ std::optional<NameMatch> find_bare_number(std::string_view name, std::string_vie
   };
   static const std::array clear{
       around("[ _.]-[ _.]", R"((?=$|[ _.]-[ _.]|[ _.]?[\[(]))"),
-      around(R"([\[{【]第?(?!(?:480|720|1080)\])(?=\d\d))",  // In brackets.
-             R"((?: ?end| fin|[话話集完])?[\]}】])"),
+      // An episode number in brackets, as in "[12]", unless it is a resolution.
+      around(R"([\[{【]第?(?!(?:480|720|1080)\])(?=\d\d))", R"((?: ?end| fin|[话話集完])?[\]}】])"),
       around("#", R"((?![\p{L}\d]))"),
       around(R"((?<![\p{L}\d]))", R"((?: ?of ?\d\d?|[. ]*(?:b[oö]l[uü]m|blm))(?![\p{L}\d]))")};
   static const std::array vague{
@@ -281,7 +281,7 @@ FilmName read_film_name(std::string_view name) {
 }
 
 std::optional<FilmName> read_name_after_year(std::string_view name) {
-  // "2001: A Space Odyssey" and "2010: The Year We Make Contact" are exempt: the year is the title.
+  // Matches a leading year, except in the titles "2001: A Space Odyssey" and "2010: The Year...".
   static const NamePattern year(
       R"(^(?:[(\[](19\d\d|20[0-2]\d)[)\]]|(19\d\d|20[0-2]\d)(?=[ ._]?-)))"
       R"([ ._-]*+(?!a.space.odyssey|the.year.we.make)(?=\p{L}|\d+ \p{L}))");
@@ -416,8 +416,9 @@ std::optional<SeasonName> read_season_name(std::string_view folder) {
     return SeasonName{read_series_name(found->before), found->number(1)};
   }
   if (const auto found = numbered.find(folder)) {
+    // "Open Season 2 (2008)" is a film's folder, not a season's.
     if (!found->before.empty() && found->groups[0].size() > 3 && film_year.find(found->after)) {
-      return std::nullopt;  // A film such as "Open Season 2 (2008)".
+      return std::nullopt;
     }
     return SeasonName{read_series_name(found->before), found->number(1)};
   }

@@ -14,7 +14,7 @@ inline constexpr std::uint64_t same_cut_slack_ms = std::uint64_t{8} * 60'000;
 
 /// The name of a film or a series, such as "Red.Desert.2021.1080p.BluRay.x264-GRP".
 struct FilmName {
-  std::string title = {};  ///< The unchanged name if nothing in it was recognised.
+  std::string title = {};  ///< The title, or the whole input if nothing in it was recognised.
   std::uint32_t year = 0;
   std::string edition = {};
   std::uint32_t part = 0;
@@ -39,7 +39,7 @@ struct EpisodeName {
 
 /// The name of a folder such as "Season 01", "Specials" or "Harbour.Lights.S01.720p".
 struct SeasonName {
-  FilmName series = {};  ///< Its title may be empty.
+  FilmName series = {};  ///< The series named before the season. Its title may be empty.
   std::uint32_t season = 0;
 };
 

@@ -36,7 +36,8 @@ TrailingWords read_trailing_words(std::string_view words) {
   static const NamePattern late_title(R"(^[\])]?(?: -)?( (?-i:\p{Lu}\p{Ll})[\p{L}\d' ]*)$)");
   static const NamePattern named_cut(
       R"((?<![\p{L}\d])[\p{L}\d'’]+[ ._]?(?:(?<!\p{L})cut|edition|version|fassung)(?!\p{L}))");
-  // These words are stripped only from the end, so that "Italian Grand Prix" keeps its first word.
+  // Matches a final word that describes the copy, such as its resolution or language. Only the end
+  // is matched, so that "Italian Grand Prix" keeps its first word.
   static const NamePattern copy_word(
       R"((?:\[(?:(?-i:[A-Z]{3,})|\w+subs|[\w.]+\.\p{L}{2,3})\]|(?<![\p{L}\d])(?:)"
       R"(\d{2,4}[pi]|480|576|720|1080|2160|[248]k|\d+ ?(?:bit|fps|[mg]b)|[257][. ][01](?: mix)?|)"

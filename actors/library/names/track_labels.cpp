@@ -47,8 +47,9 @@ Subtitle track_labelled(std::string_view label) {
   for (std::string word; words >> word;) {
     word.erase(0, word.find_first_not_of('-'));
     const auto lower = ascii_lower(word);
+    // These flags also go into the title, because an older gateway shows only a track's title.
     if (lower == "forced" || lower == "sdh") {
-      title.append(word).append(" ");  // An older gateway has no flags and shows only the title.
+      title.append(word).append(" ");
     }
     if (lower == "forced" || lower == "foreign") {
       subtitle.is_forced = true;

@@ -65,7 +65,8 @@ void VideoPath::find_series(const VideoEvidence& evidence) {
     if (own == Shelf::none || own > Shelf::mixed) {
       series = outer == Shelf::series ? std::optional(above) : std::nullopt;
     } else if (own != Shelf::mixed && (own != Shelf::series || outer != Shelf::films)) {
-      outer = own;  // A series folder below a films folder, as in "Films/Anime", holds films.
+      // A folder named for series is ignored below one for films: "Films/Anime" holds films.
+      outer = own;
     }
   }
   is_episode = outer == Shelf::series && shelf() != Shelf::family;

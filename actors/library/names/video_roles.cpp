@@ -43,7 +43,7 @@ std::string title_of_extra(std::string_view name) {
   } else if (kind.starts_with("deleted")) {
     kind = "deleted scene";
   }
-  // The caseless pattern also matches non-ASCII letters such as "ſ", which must not be shifted.
+  // Capitalises only ASCII, since the case-insensitive pattern also matches letters such as "ſ".
   if (kind.front() >= 'a' && kind.front() <= 'z') {
     kind.front() = static_cast<char>(kind.front() - 'a' + 'A');
   }
@@ -82,7 +82,8 @@ bool is_extra_video(const VideoPath& path) {
     return read_film_name(folder.name).is_understood() || read_season_name(folder.name) ||
            (path.series && folder.path.starts_with(path.folder(*path.series).path));
   };
-  // Endings as in "The-Big-Short" or "Boat trailer" count only if name or folder suggests a film.
+  // An ambiguous ending, as in "The-Big-Short" or "Boat trailer", marks an extra only if the name
+  // before it or the folder looks like a film or a series.
   if (const auto suffix = find_extra_suffix(path.name);
       suffix && !ends_title_of_episode(path, *suffix) &&
       (!suffix->groups[1].empty() || read_film_name(suffix->before).is_understood() ||
@@ -108,7 +109,7 @@ bool is_extra_video(const VideoPath& path) {
 struct PathName {
   FilmName name;
   std::string version;
-  bool shows_part = true;  ///< False for a Blu-ray clip, whose number means nothing to people.
+  bool shows_part = true;  ///< Whether the title shows the part number; not for Blu-ray clips.
 };
 
 /// Names a numbered file of a disc or a rip, such as "VTS_01_1" or "title01", after its folder.
@@ -162,7 +163,8 @@ PathName film_name_of(const VideoPath& path, const VideoEvidence& evidence) {
       bare && shelf_named(path.name) == Shelf::disc) {
     name.part = bare->number(1);
   }
-  // "Box/Disc 2/Another Film.avi" is no part of a film named "Box".
+  // A file in a disc folder is a part of the film that the folder above names, unless it has
+  // another title of its own, as "Box/Disc 2/Another Film.avi" does.
   const bool is_on_its_disc = disc && !outer.title.empty() &&
                               (name.title.size() <= 3 || is_same_title(name.title, outer.title));
   const bool says_little = outer.year != 0 || (!outer.title.empty() && name.part != path.film.part);

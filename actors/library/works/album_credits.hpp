@@ -26,7 +26,7 @@ class AlbumCredits {
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
   /// Returns the album artist as the text of a tag, which may name several artists or none.
   [[nodiscard]] std::string_view credit(const CatalogueStore& store, Slot track) const;
-  /// Like `credit`, but an album artist tag always applies to its own track, and to no other.
+  /// Returns the track's own album artist tag, or else an artist inferred from untagged tracks.
   [[nodiscard]] std::string_view own_credit(const CatalogueStore& store, Slot track) const;
 
  private:
@@ -34,8 +34,8 @@ class AlbumCredits {
 
   struct Cluster {
     std::size_t name_hash = 0;
-    std::string artist;  ///< For tracks without an album artist tag. If empty, each has its own.
-    std::string common;  ///< The artist of all tracks, if they are one album despite their tags.
+    std::string artist;  ///< Inferred for tracks without an album artist tag; may be empty.
+    std::string common;  ///< If not empty, the album artist that overrides all tracks' tags.
   };
 
   void move(Slot track, Slot cluster);

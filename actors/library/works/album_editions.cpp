@@ -16,7 +16,7 @@ namespace hearth::home {
 
 namespace {
 
-/// If a trait has more values than this in one folder, it describes tracks rather than editions.
+/// A folder is not split by a tag, such as the year, that would give more editions than this.
 constexpr std::size_t folder_editions_max = 4;
 
 enum EditionTrait : std::uint8_t { release_trait, version_trait, year_trait, format_trait };
@@ -58,7 +58,8 @@ bool is_plainly_one_album(const CatalogueStore& store, const std::vector<Slot>& 
   return std::ranges::adjacent_find(numbers) == numbers.end();
 }
 
-/// Splits a folder's tracks into editions only if track numbers repeat and one trait explains that.
+/// Splits a folder's tracks into editions if track numbers repeat, and grouping them by one of
+/// release, version, format or year removes all repeats.
 std::vector<std::vector<Slot>> divide_folder(const CatalogueStore& store,
                                              const std::vector<Slot>& tracks) {
   const auto is_unsorted = [&store](const auto& part) { return repeats_a_number(store, part); };
@@ -127,7 +128,7 @@ struct EditionPart {
 
   std::string_view folder;
   std::vector<Slot> tracks;
-  EditionTraits traits;  ///< Each is empty unless all tracks have the same value for it.
+  EditionTraits traits;  ///< Release, version, year and format; empty where tracks differ.
   std::set<std::uint32_t> discs;
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::string_view>> places;
   bool is_tagged = false;

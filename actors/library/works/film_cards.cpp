@@ -253,7 +253,7 @@ void FilmCards::arrange(const CatalogueStore& store, const LibraryScope& scope, 
     return;
   }
   auto versions = versions_among(store, videos);
-  // The best identified versions create the cards, so an ambiguous one sees all its matches.
+  // Sorts the best identified versions first, so that an ambiguous one is compared with all films.
   std::ranges::sort(versions, {}, [&](const FilmVersion& version) {
     const auto& work = work_at(version.front());
     return std::tuple(work.ids == WorkIds{}, work.length_ms == 0 || work.cut != 0, work.label == 0,
@@ -302,8 +302,9 @@ void FilmCards::assign_sounds(const CatalogueStore& store, const ItemId& folder,
   }
   std::ranges::sort(sounds, {}, [&store](Slot slot) { return store.at(slot).name(); });
   for (const auto sound : sounds) {
-    // While a folder moves, its files are in two places, of which one may be out of the scope.
     auto owners = videos_of_sound(store, store.at(sound), videos);
+    // Keeps only videos in the audio file's directory. While a folder moves, its files are in two
+    // places, of which one may be out of the scope.
     std::erase_if(owners, [&](Slot video) {
       return store.at(video).directory != store.at(sound).directory ||
              store.at(video).folder != store.at(sound).folder;

@@ -36,8 +36,8 @@ class FilmCards {
   [[nodiscard]] Slot lead_of(Slot file) const;
   /// Returns all versions of the film of `file`, or none if the film is a single video file.
   [[nodiscard]] const std::vector<FilmVersion>& versions(Slot file) const;
-  /// Returns the cards that match `work` or share an episode with it, at most one for each range of
-  /// episodes. Unlike with `versions`, a card with a single video includes that video.
+  /// Returns the films (each with all its versions, even if it has just one) that match `work` or
+  /// share an episode with it, at most one for each range of episodes.
   [[nodiscard]] std::vector<FilmCard> cards_of(const Work& work) const;
   /// Precondition: `video` is a film or an episode of the scope.
   [[nodiscard]] const Work& work_at(Slot video) const { return videos_.at(video).work; }

@@ -13,8 +13,8 @@ namespace hearth::home {
 
 namespace {
 
-// The tolerated difference of two lengths, in percent of the longer one. PAL is 4 % faster,
-// broadcasts lose their credits, and some cuts are twice as long as the film.
+// How far two lengths may differ, in percent of the longer, for a better copy (PAL is 4 % faster),
+// a version (broadcasts lose their credits), and another cut (some are twice as long).
 constexpr std::uint64_t upgrade_gap_percent = 10;
 constexpr std::uint64_t version_gap_percent = 16;
 constexpr std::uint64_t cut_gap_percent = 66;
@@ -57,8 +57,9 @@ Work work_of(const CatalogueStore& store, const LibraryScope& scope, const Store
   work.place = hash_of(folder);
   if (facts.role == VideoRole::episode && keys.film != 0) {
     auto series = series_of(store, scope, entry);
+    // The scope hides the series' folder and "Season 1" is no title, so look outside the scope.
     if (series.folder == nullptr && !scope.is_all() && read_season_name(series.title)) {
-      series = series_of(store, LibraryScope::all(), entry);  // "Season 1" names no series.
+      series = series_of(store, LibraryScope::all(), entry);
     }
     work.season = stable_hash(keys.film, facts.season) | 1U;
     work.name = title_hash(series.title, stable_hash(work.season, series.year));
@@ -92,8 +93,9 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   }
   const bool lengths_differ =
       differ_in_length(one, other, one.cut == other.cut ? version_gap_percent : cut_gap_percent);
-  // A shared id or dedicated folder excuses a film's other length or other label, but not both. For
-  // episodes it identifies only the series, so it counts only if they have a number.
+  // Whether both files have the same database id, or lie in one folder named after the film. A film
+  // may then differ in length or in descriptive words, but not in both. For episodes this
+  // identifies only the series, so it counts only if they have a number.
   const bool is_vouched_for =
       (have_same_id || (one.own_folder != 0 && one.own_folder == other.own_folder)) &&
       (one.season == 0 || one.last != 0);
@@ -101,7 +103,7 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   if (is_vouched_for && one.season == 0) {
     differ = lengths_differ && one.label != other.label;
   } else if (is_vouched_for) {
-    // Only two known, unequal titles separate these episodes, as of two cartoons with one number.
+    // Episodes with one number, such as two cartoons, differ only if their known titles do too.
     differ = differ && differ_if_known(one.label, other.label);
   }
   return differ ? WorkVerdict::different : WorkVerdict::same;
@@ -122,7 +124,7 @@ CatalogueEntry with_complete_keys(CatalogueEntry video) {
       role > VideoRole::episode) {
     return video;
   }
-  // The stored title and year stand in for what the folder's name and the NFO file contributed.
+  // No folder listing or NFO file is at hand, so the stored title and year are used in their place.
   const auto folder = display_name(split_path(split_path(video.path).first).second);
   VideoEvidence evidence{video.folder, video.path,
                          item.title.starts_with(read_film_name(folder).title)};

@@ -9,8 +9,9 @@
 
 namespace hearth::home {
 
-/// Accepts any entry. The result's `name` is zero unless it is a film or an episode that may have
-/// versions. If `scope` lacks the series' folder, the series is named by the episode's own name.
+/// Returns what identifies the film or episode in `entry`. Its `name` is zero for any other entry,
+/// or one that cannot have versions. If `scope` lacks the series' folder, the series is named by
+/// the episode's own name.
 [[nodiscard]] Work work_of(const CatalogueStore& store, const LibraryScope& scope,
                            const StoredEntry& entry);
 

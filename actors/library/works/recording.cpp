@@ -94,14 +94,16 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
   if (is_inode_key(lost.disk_key) && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
     return Evidence::file;
   }
-  if (lost.has_card && found.has_card) {  // Only `weigh` says whether they are one film.
+  // Two films or episodes are compared by `weigh` instead of by the tests below.
+  if (lost.has_card && found.has_card) {
     return Evidence::none;
   }
   const bool have_ids = !lost.id.empty() && !found.id.empty();
   if (have_ids && lost.id == found.id) {
     return Evidence::id;
   }
-  if (have_same_sound(lost, found)) {  // A tagger may have corrected the id.
+  // Equal audio counts even if the recording ids differ, as a tagger may have corrected one.
+  if (have_same_sound(lost, found)) {
     return Evidence::sound;
   }
   if (have_ids) {
@@ -189,7 +191,8 @@ bool is_replaced(const Recording& before, const Recording& after) {
   if (before.kind != after.kind) {
     return true;
   }
-  if (before.kind == ItemKind::image) {  // A corrected date alone hardly changes the size.
+  // A photo with a new date counts as replaced only if its size changed too, by over 4 KiB.
+  if (before.kind == ItemKind::image) {
     const bool has_same_picture = before.proof != 0 && before.proof == after.proof;
     return !has_same_picture && before.taken_at_s && after.taken_at_s &&
            before.taken_at_s != after.taken_at_s && gap_between(before.size, after.size) > 4096;
@@ -226,7 +229,8 @@ bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir) {
            (former.sound != 0 && former.sound == heir.sound &&
             former.item.title == heir.item.title && former.item.track == heir.item.track);
   }
-  // For a share link, an equal video elsewhere would expose that folder's subtitles and audio.
+  // An identical video qualifies only in the same folder, or if it is the same file on disk. A copy
+  // elsewhere would expose that folder's subtitles and audio through the share link.
   if (has_bytes && (is_neighbour || former.disk.key == heir.disk.key)) {
     return true;
   }

@@ -39,7 +39,7 @@ struct Recording {
   std::string artist;
   std::string album;
   std::string stem;
-  std::string_view folder;  ///< `folder` and `directory` point into the store.
+  std::string_view folder;  ///< The media folder. This and `directory` point into the store.
   std::string_view directory;
 };
 

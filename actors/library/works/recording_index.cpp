@@ -80,7 +80,8 @@ bool RecordingIndex::catch_up(const CatalogueStore& store, WorkBudget& budget) {
 
 void RecordingIndex::add(std::uint64_t key, Slot slot) {
   auto& bucket = buckets_[index_hash(key) % buckets_.size()];
-  if (bucket.size() == bucket.capacity()) {  // Doubling would waste a third of the memory.
+  // Grows by about an eighth, because the default doubling would waste a third of the memory.
+  if (bucket.size() == bucket.capacity()) {
     bucket.reserve(bucket.size() + bucket.size() / 8 + files_per_bucket);
   }
   bucket.push_back({index_hash(key), slot});

@@ -11,7 +11,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The tolerance in length: a splitter may drop the gaps or put them before the next track.
+/// How far a cue track and its separate file may differ in length: splitters drop or move gaps.
 constexpr std::uint64_t split_slack_ms = 5000;
 
 /// Whether `file`, which has the number of `cue_track`, is that track as a separate file. A lossy

@@ -30,7 +30,7 @@ class SplitImages {
   void judge(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder,
              std::vector<Slot>& reversed);
 
-  std::set<ItemId> folders_;    ///< The folders that have a disc image.
+  std::set<ItemId> folders_;    ///< The folders with a whole-CD audio file and its cue sheet.
   std::map<Slot, Slot> files_;  ///< Maps a cue track to its separate file.
 };
 
