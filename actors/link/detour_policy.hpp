@@ -43,7 +43,8 @@ class DetourPolicy {
   Role role_;
   const LinkLimits& limits_;
   SessionTable& sessions_;
-  std::set<std::uint64_t> calls_;  ///< The sessions that a super-peer carries, or may carry next.
+  /// A home's sessions with directories that go through a super-peer, or may be retried that way.
+  std::set<std::uint64_t> calls_;
 };
 
 }  // namespace hearth::link

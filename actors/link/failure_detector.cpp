@@ -85,18 +85,19 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
 }
 
 void FailureDetector::review_own_lines(Instant now) {
-  // Silence counts only after `late_after`, as all peers pause when the whole network slows down.
+  // A silent peer counts here only `late_after` later, as a slow network makes all peers pause.
   const auto is_silent = [this, now](const auto& each) {
     return now - Lateness::late_after >= silent_at(sessions_.at(each.first), each.second);
   };
-  // One peer that finds us late is enough: its groups use this route, and a late peer blames none.
+  // One peer that reports us as late makes us poorly connected: its Raft groups use that route, and
+  // a peer that is late itself reports nobody.
   const auto blames_us = [this](const auto& each) {
     return sessions_.at(each.first).finds_us_late;
   };
   const bool stays_poor = is_poorly_connected(now) && lateness_[Role::directory].are_all_delayed();
   const bool is_poor = stays_poor || std::ranges::any_of(probes_, blames_us) ||
                        2 * std::ranges::count_if(probes_, is_silent) > std::ssize(probes_);
-  // Once all sessions have ended, this function is no longer called, so the last verdict stands.
+  // A poor verdict has no expiry, so it stands if all sessions end and these reviews stop.
   poorly_connected_until_ =
       is_poor ? Instant::max()
               : std::min<Instant>(poorly_connected_until_, now + Lateness::late_for);
@@ -150,7 +151,7 @@ Instant FailureDetector::probe_due(const LinkSession& session, const PeerProbe& 
   const auto after_use =
       session.peer->role == Role::directory ? limits_.probe_after_use : limits_.probe_after_page;
   const bool is_in_use = waits || quiet_since < *session.used_at + after_use;
-  // A session that is never quiet is still measured now and then, because its route may change.
+  // A session that is never quiet is still pinged once in this many periods, as routes change.
   constexpr int busy_periods = 12;
   const auto busy_due =
       std::max(probe.last_sent(), session.up_since) + busy_periods * limits_.probe_period;

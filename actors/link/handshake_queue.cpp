@@ -10,7 +10,8 @@ namespace hearth::link {
 namespace {
 
 constexpr std::int64_t samples_max = 64;
-/// Retry slots are overbooked by this factor, because many callers go to another server instead.
+/// Refused callers are told to return at this multiple of the rate at which handshakes are
+/// answered, because many of them go to another server instead.
 constexpr int overbooking = 2;
 constexpr Millis return_after_least{200};
 constexpr Millis long_return{1000};
@@ -49,7 +50,7 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
 }
 
 std::optional<HandshakeQueue::Turn> HandshakeQueue::next(Instant now) {
-  // Slow handshakes run one at a time: a first page load waits behind them a dozen times.
+  // Slow handshakes run one at a time, as loading a first page queues behind them a dozen times.
   const bool is_long =
       static_cast<std::int64_t>(working_ + 1) * interval_ > limits_->hello_wait / 2;
   const bool is_free = working_ < (is_long ? 1 : limits_->hellos_at_once);
@@ -85,8 +86,9 @@ void HandshakeQueue::on_answered(Instant now) {
   --working_;
 }
 
-/// Returns the delay until the next free retry slot. The slots wrap around, because homes of older
-/// releases ignore the delay, call again, and would book ever later slots.
+/// Returns a refused caller's retry delay, which ends just after the previous caller's. Past
+/// `return_after_max` it wraps to half of that, because homes of older releases ignore the delay,
+/// call again, and would push it ever higher.
 Millis HandshakeQueue::book(Line& line, Instant now) {
   HEARTH_PROBE(true, "link: a caller is told when to return");
   line.booked_until = std::max<Instant>(line.booked_until, now + return_after_least) +

@@ -42,7 +42,7 @@ class HandshakeQueue {
   /// `limits` outlive the queue.
   explicit HandshakeQueue(const LinkLimits& limits) : limits_(&limits) {}
 
-  /// Set it if callers can use a second server instead. Retry slots are then overbooked further.
+  /// Set it if callers can use another server. Refused callers' retries are then spaced closer.
   void set_rivalled(bool is_rivalled) { is_rivalled_ = is_rivalled; }
   /// Queues `caller` and returns nothing, or refuses it and returns its retry delay.
   [[nodiscard]] std::optional<Millis> add(Caller caller, Instant now);
@@ -70,7 +70,8 @@ class HandshakeQueue {
   Instant::duration interval_ = std::chrono::microseconds(500);
   std::int64_t samples_ = 4;
   Instant answered_at_{};
-  std::size_t refusals_ = 0;  ///< Counted since the last pause longer than `long_return`.
+  /// The length of the current run of refusals. A gap longer than `long_return` starts a new run.
+  std::size_t refusals_ = 0;
   Instant refused_at_{};
   Instant overloaded_until_{};
 };

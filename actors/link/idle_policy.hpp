@@ -10,9 +10,9 @@
 namespace hearth::link {
 
 /// IdlePolicy reduces the traffic of an unused home, which sends its super-peers beats (empty
-/// frames) in place of pings. While it is dormant, and unless `keep_directories` is set, dials of
-/// directories are deferred (parked), like those of unlisted nodes. After `set`, `keep_directories`
-/// or a new node list, the link tries each of `take_deferred` again. It is pure.
+/// frames) in place of pings. A dormant home also defers (parks) its dials of directories, unless
+/// `keep_directories` is set. Dials of nodes missing from the node list are deferred too. After
+/// `set`, `keep_directories` or a new node list, the link retries each of `take_deferred`. Pure.
 class IdlePolicy {
  public:
   IdlePolicy(const seal::NodeList& nodes, const LinkLimits& limits)

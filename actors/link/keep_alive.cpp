@@ -52,8 +52,9 @@ void KeepAlive::on_beats_ended(LinkSession& session, Instant now) {
 }
 
 void KeepAlive::on_closed(const LinkSession& session) {
+  // A session lost at an idle ping suggests a router that drops idle connections, so ping sooner.
   if (session.awaits_keep_alive && ping_at_rest_ / 2 >= limits_.ping_at_rest_min) {
-    ping_at_rest_ /= 2;  // A router on the way may forget idle connections sooner.
+    ping_at_rest_ /= 2;
   }
 }
 

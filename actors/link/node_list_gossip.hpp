@@ -20,7 +20,7 @@ namespace hearth::link {
 /// other call and at `wake_at`. Pure.
 class NodeListGossip {
  public:
-  /// A server with thousands of sessions sends a new list in bursts of this size and period.
+  /// The bytes of node lists sent per `burst_period`, which paces a server with many sessions.
   static constexpr std::size_t burst_bytes = std::size_t{4} << 20U;
   static constexpr Millis burst_period{250};
   /// A super-peer sends the directories its `RootCensus` at most this often.
@@ -30,7 +30,7 @@ class NodeListGossip {
   NodeListGossip(std::vector<SigningKey> roots, seal::SignedListBytes signed_list,
                  seal::NodeListVersion version);
 
-  /// `gets_reports` is set by a super-peer for its sessions with directories.
+  /// `gets_reports` means that the peer, a directory, is sent this super-peer's `RootCensus`.
   void add(std::uint64_t session, Role role = Role::client, bool gets_reports = false);
   void remove(std::uint64_t session);
 
@@ -59,8 +59,9 @@ class NodeListGossip {
   struct Peer {
     Role role = Role::none;
     bool has_announced = false;
-    std::optional<std::uint64_t> generation = {};  ///< Root key changes; empty in old releases.
-    Rank sent = {};                                ///< The rank of the last list sent to the peer.
+    /// How many root key changes the peer has. Empty if its release is too old to announce that.
+    std::optional<std::uint64_t> generation = {};
+    Rank sent = {};            ///< The rank of the last list sent to the peer.
     RootCensus reported = {};  ///< The peer's own census, if it is a super-peer.
   };
 
@@ -73,11 +74,11 @@ class NodeListGossip {
   Rank rank_;
   std::map<std::uint64_t, Peer> peers_;  ///< By session.
   std::set<std::uint64_t> to_announce_;
-  std::set<std::uint64_t> behind_;  ///< Sessions that wait for the list.
+  std::set<std::uint64_t> behind_;  ///< Sessions that are due to be sent our newer node list.
   Instant burst_end_{};
   std::size_t burst_sent_ = 0;
   RootCensus attached_;  ///< The homes that have a session with this node.
-  RootCensus heard_;     ///< The super-peers' reports, plus servers that lack a root change.
+  RootCensus heard_;     ///< The sum of super-peers' censuses, and servers with old root keys.
   std::int64_t super_peers_ = 0;
   std::set<std::uint64_t> to_report_;  ///< The sessions of directories, in a super-peer.
   RootCensus reported_;

@@ -28,8 +28,8 @@ class ParkingPolicy {
   static constexpr std::size_t under_load = 4;
   static constexpr std::size_t at_standby = 1;
   static constexpr Millis use_lasts{90'000};
-  /// Two streams that begin at a place within this time raise its target to `under_load` for as
-  /// long. A client keeps its standby connection this long after a stream, in case of a seek.
+  /// Two streams that begin at a place within this time raise its idle connections to `under_load`
+  /// for this time. A client also stays parked at standbys this long after a stream, for seeks.
   static constexpr Millis load_window{10'000};
   static constexpr Millis life_least = std::chrono::minutes{13};
   static constexpr Millis life_most = std::chrono::minutes{17};
@@ -43,7 +43,8 @@ class ParkingPolicy {
     bool may_dial = true;  ///< False during the pause after a failure.
   };
 
-  /// A client parks at a standby place only around streams, a home whenever the peer is in use.
+  /// `role` matters at standby destinations: a home keeps an idle connection there whenever the
+  /// peer is in use, a client only during and just after streams.
   ParkingPolicy(Role role, std::uint64_t seed) : role_(role), random_(seed) {}
 
   void want(ParkingWish wish, Instant now);

@@ -27,7 +27,7 @@ struct ParkingWish {
   enum class Path : std::uint8_t { relay, direct };
 
   NodeId peer;                    ///< A client's home, a home's client, or an edge's super-peer.
-  std::vector<DataPlace> places;  ///< The primary comes first. Empty if the session has ended.
+  std::vector<DataPlace> places;  ///< The primary comes first. Empty to withdraw the request.
   bool is_use = false;            ///< Whether a user has just made a request.
   Path path = Path::relay;
 };
@@ -41,8 +41,8 @@ class ParkingWishes {
   static constexpr Millis use_period{5000};
 
   void use(const NodeId& peer) { used_.insert(peer); }
-  /// `current` has the places of each peer with a session. A recorded `use` is kept while its peer
-  /// has no places in `current`, and is dropped if the peer is missing from `current`.
+  /// Returns the requests to send, given the data destinations of each connected peer. A `use`
+  /// waits while its peer has no destination, and is dropped if the peer is not in `current`.
   [[nodiscard]] std::vector<ParkingWish> changes(const Places& current, Instant now);
 
  private:

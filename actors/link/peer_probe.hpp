@@ -41,7 +41,7 @@ class PeerProbe {
     Instant sent;
   };
 
-  std::vector<Ping> unanswered_;  ///< Oldest first, like the samples.
+  std::vector<Ping> unanswered_;  ///< Oldest first.
   std::vector<Millis> samples_;
   Millis round_trip_;
   Millis reported_round_trip_{0};

@@ -9,7 +9,7 @@ struct RootCensus {
   std::int64_t following = 0;  ///< Homes that have every root key change; 0 before any change.
   std::int64_t behind = 0;     ///< Homes that lack a root key change.
   std::int64_t too_old = 0;    ///< Homes whose release cannot follow a root key change.
-  std::int64_t servers = 0;    ///< Directories and super-peers that are behind or too old.
+  std::int64_t servers = 0;    ///< Directories and super-peers not known to have the newest keys.
   friend bool operator==(const RootCensus&, const RootCensus&) = default;
 };
 

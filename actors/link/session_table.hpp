@@ -57,7 +57,7 @@ class SessionTable {
     }
     return numbers;
   }
-  /// Like `select`, but only for unauthenticated sessions: `strangers` first, then `expected`.
+  /// Returns the numbers of the matching unauthenticated sessions, those in `strangers` first.
   template <class Predicate>
   [[nodiscard]] std::vector<std::uint64_t> select_unproven(const Predicate& matches) const {
     std::vector<std::uint64_t> numbers;

@@ -63,7 +63,8 @@ void SpareTable::sent(std::uint64_t session, std::uint64_t offset, BytesView byt
   if (offset + bytes.size() - copy->offset <= copy_bytes_max) {
     copy->bytes.insert(copy->bytes.end(), bytes.begin(), bytes.end());
   } else {
-    copy->bytes.clear();  // The empty copy still shows that the spare is alive.
+    // The bytes are too many to repeat. An empty copy is still sent, to keep the spares alive.
+    copy->bytes.clear();
   }
 }
 

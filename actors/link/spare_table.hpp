@@ -21,7 +21,7 @@ namespace hearth::link {
 class SpareTable {
  public:
   static constexpr std::size_t spares_max = 3;  ///< The limit for each session.
-  /// If a session sends more bytes than this between two copies, those bytes are not copied.
+  /// The largest batch of a session's bytes that its spares repeat. A larger one is skipped.
   static constexpr std::size_t copy_bytes_max = std::size_t{16} << 10U;
 
   struct Copy {
@@ -43,18 +43,18 @@ class SpareTable {
   /// Beyond `spares_max`, the spare that was silent longest is closed. Precondition: `allows`.
   void adopt(std::uint64_t session, std::uint64_t connection, ChannelMachine channel, Instant now);
 
-  /// Adds `bytes`, sent at `offset`, to the session's next copy, unless that grows too large.
+  /// Queues `bytes`, sent at `offset`, to be repeated on the session's spares, up to a size limit.
   void sent(std::uint64_t session, std::uint64_t offset, BytesView bytes);
-  /// Makes the session's next copy due as soon as it sends anything, not after the batch period.
+  /// Lets the session's spares repeat its next bytes without waiting for the batch period.
   void hurry(std::uint64_t session);
 
-  // These three take socket events, and ignore connections that are not spares.
+  /// Returns the session bytes that a spare has repeated, or nothing if `connection` is no spare.
   [[nodiscard]] std::vector<Copy> received(std::uint64_t connection, BytesView bytes,
                                            const LinkTime& at);
   void written(std::uint64_t connection, std::size_t unsent);
   void closed(std::uint64_t connection) { spares_.erase(connection); }
 
-  /// Sends the copies that are due, and closes silent spares.
+  /// Sends the due batches of repeated bytes on the spare connections, and closes silent spares.
   void sweep(Instant now);
   [[nodiscard]] Instant wake_at() const;
   [[nodiscard]] std::size_t size() const { return spares_.size(); }
@@ -66,7 +66,6 @@ class SpareTable {
     Instant heard;
     std::size_t unsent = 0;
   };
-  /// The state that all spares of one session share.
   struct Set {
     std::optional<Copy> gathered;
     Instant copy_at{};

@@ -14,14 +14,14 @@ class TimeSync {
  public:
   static constexpr Millis period_in_use{10'000};
   static constexpr Millis period_at_rest{1'800'000};
-  /// If the wall clock jumps further than this against the steady clock, a round starts at once.
-  /// Such a jump means a suspend, or a clock that was set.
+  /// If the wall clock jumps further than this against the steady clock, the servers are asked for
+  /// the time at once. Such a jump means a suspend, or a clock that was set.
   static constexpr Millis step_max{500};
-  /// An answer that takes longer than this is too imprecise, and is ignored.
+  /// A server's time that takes longer than this to arrive is too imprecise, and is ignored.
   static constexpr Millis round_trip_max{2000};
 
-  /// Starts a round if one is due, and returns the request for every server. It needs no timer of
-  /// its own: call it whenever the link is awake.
+  /// If it is time to ask the servers for the time, returns the request to send to each of them. It
+  /// needs no timer of its own: call it whenever the link is awake.
   [[nodiscard]] std::optional<OutFrame> start_round(const LinkTime& at, bool is_at_rest);
 
   /// The time in a `time` frame, unless it is late, malformed or of an earlier round.

@@ -12,7 +12,8 @@ namespace {
 
 /// Closer start times count as equal, because ages are sent in whole seconds and arrive delayed.
 constexpr std::chrono::seconds ages_differ_after{2};
-/// How long the twin with the lower run number ignores refusals. A refused rival stops by then.
+/// If two processes with the same keys are both told to stop, the one with the lower `run` id
+/// ignores that for this long. The other has stopped by then.
 constexpr Millis told_in_vain_for{5000};
 constexpr Millis word_forgotten_after{60'000};
 
@@ -46,7 +47,8 @@ std::string way_out_of(Role role) {
                    std::string(name_of(role)) + " is made with `hearth node init`";
 }
 
-/// Returns the address only of a listed server, so that stolen keys do not reveal where a home is.
+/// Returns the peer's address for the message that stops its duplicate. It is empty unless the peer
+/// is a server, so that stolen keys do not reveal where a home is.
 std::string address_to_tell(const LinkSession& session, const seal::NodeList& nodes) {
   const auto* node = nodes.find(session.peer ? session.peer->node : session.waiting->node);
   if (node == nullptr) {
@@ -80,7 +82,7 @@ TwinArbiter::Verdict TwinArbiter::judge(LinkSession& old) {
   }
   HEARTH_PROBE(true, "link: two processes run with the same keys");
   if (is_elder(*fresh, old)) {
-    // If the new handshake was long delayed, its process may have ended before the other connected.
+    // If `fresh` began its handshake before `old` connected, its process may have ended since.
     return fresh->spoke < old.up_since ? Verdict::drop_fresh : Verdict::refuse_old;
   }
   old.heir = 0;
@@ -108,8 +110,9 @@ std::vector<std::uint64_t> TwinArbiter::overdue(Instant now) const {
   return gone;
 }
 
-/// Whether to ignore a refusal for now. Each server measures ages itself, so near the threshold
-/// both twins may be refused. The one with the lower run number then waits for the other to stop.
+/// Whether to ignore, for now, an order to stop as a duplicate of the process `elder`. Each server
+/// measures ages itself, so two processes that started about `ages_differ_after` apart may both be
+/// refused. The one with the lower `run` id then waits for the other to stop.
 bool TwinArbiter::may_outlive(std::uint64_t elder, Instant now) {
   if (self_.run >= elder) {
     return false;

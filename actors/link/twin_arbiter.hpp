@@ -26,11 +26,12 @@ class TwinArbiter {
   [[nodiscard]] LinkSession* hold(LinkSession& fresh, const PeerProven& proven, Instant now);
 
   enum class Verdict : std::uint8_t { none, drop_fresh, refuse_old, refuse_fresh };
-  /// Call it when `old` has answered the ping, so both run. The new session is `old.heir`.
+  /// Decides which of two live processes with the same keys stays. Call it when `old` has answered
+  /// its ping. The rival's session is `old.heir`.
   [[nodiscard]] Verdict judge(LinkSession& old);
   /// The frame that tells the younger process about `elder`.
   [[nodiscard]] OutFrame refusal(const LinkSession& elder) const;
-  /// Returns the old sessions that have neither answered nor closed in time. They count as dead.
+  /// Returns the sessions that a duplicate waits to replace, and that missed their ping's deadline.
   [[nodiscard]] std::vector<std::uint64_t> overdue(Instant now) const;
 
   /// Handles a peer's claim that this process is the younger twin; the session ends anyway. Returns

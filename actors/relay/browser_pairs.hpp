@@ -24,13 +24,13 @@ class BrowserPairs {
  public:
   /// The bytes that a home may send to one browser before its account pays, unless it vouches.
   static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
-  /// An unvouched pair is remembered this long after it ends, as the home's vouch may arrive late.
+  /// An ended browser connection is remembered this long, as its home may still vouch and so pay.
   static constexpr Millis vouch_patience{10'000};
   /// Browsers retry a request when a reused connection closes, but not when a new one does. A new
   /// pair therefore lasts this long even if its home moves to another super-peer.
   static constexpr Millis first_request_time{5000};
-  /// A drain waits this long for a released pair that carries nothing, as under a paused player.
-  /// A slow download can look the same for many seconds, while it empties the buffers behind us.
+  /// A connection marked for closing stays until unused this long, as under a paused player. A slow
+  /// download can look unused for many seconds, while it empties the buffers behind us.
   static constexpr Millis unused_patience{60'000};
   /// Fewer bytes in one report are pings or keep-alives, and not use.
   static constexpr std::uint64_t use_bytes_min = 1024;
@@ -52,7 +52,7 @@ class BrowserPairs {
 
   /// Returns the pairs to evict so that the new one fits.
   [[nodiscard]] std::vector<PairId> add(PairId pair, Opened opened);
-  /// Records that the home has accepted the order to dial.
+  /// Records that the home has agreed to connect for `pair`, which starts the pair's timers.
   void dialled(PairId pair, Instant now);
   /// Records that `home` accepts the pair's browser. It is ignored unless the pair is that home's.
   [[nodiscard]] Vouched vouch(PairId pair, const NodeId& home);
@@ -63,14 +63,15 @@ class BrowserPairs {
 
   [[nodiscard]] bool has(PairId pair) const { return pairs_.contains(pair); }
   [[nodiscard]] bool has_listeners(const NodeId& home) const;
-  /// Makes the open pairs of a home or edge overdue: at once, or at `new_until` if `spares_new`.
+  /// Schedules the open pairs of the home or edge `node` for closing: at once, or with `spares_new`
+  /// not before a pair has had its `first_request_time`.
   void abandon(const NodeId& node, bool spares_new);
   /// Marks a home's open pairs as released: each is to close once unused for `unused_patience`.
   void release_home(const NodeId& home);
-  /// Like `release_home`, for an edge's pairs. It skips new pairs, which may not have reached their
-  /// home yet. Returns the pairs that were not released before.
+  /// Marks an edge's open pairs to close once unused for `unused_patience`. It skips new pairs,
+  /// which may not have reached their home yet. Returns the pairs that were not marked before.
   [[nodiscard]] std::vector<PairId> release_edge(const NodeId& edge, Instant now);
-  /// Returns the abandoned or released pairs now due to be closed. Some may have ended already.
+  /// Returns the pairs whose scheduled closing is now due. Some may have ended already.
   [[nodiscard]] std::vector<PairId> take_overdue(Instant now);
 
  private:
@@ -79,7 +80,7 @@ class BrowserPairs {
     directory::UsageBytes unpaid = {};
     bool is_vouched = false;
     bool is_over = false;
-    Instant new_until{};  ///< Zero until the home has accepted the order to dial.
+    Instant new_until{};  ///< End of `first_request_time`. Zero until `dialled` is called.
     Instant used_until{};
   };
   struct Home {
@@ -87,7 +88,7 @@ class BrowserPairs {
     SourceTable vouched;
   };
 
-  /// Removes the pair from the source tables that enforce the limits, and returns its id.
+  /// Stops counting `pair` against the limits on browser connections, and returns `pair`.
   PairId unlist(PairId pair);
 
   BrowserLimits limits_;
@@ -95,8 +96,9 @@ class BrowserPairs {
   std::map<NodeId, Home> homes_;
   SourceTable strangers_;
   std::set<PairId> released_;
-  std::multimap<Instant, PairId> abandoned_;      ///< By the time at which they are overdue.
-  std::deque<std::pair<Instant, PairId>> ended_;  ///< Ended unvouched pairs, oldest first.
+  std::multimap<Instant, PairId> abandoned_;  ///< By the time at which they are overdue.
+  /// The pairs that ended before their home vouched for them, with their end times, oldest first.
+  std::deque<std::pair<Instant, PairId>> ended_;
 };
 
 }  // namespace hearth::relay

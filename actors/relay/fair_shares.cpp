@@ -7,9 +7,9 @@
 namespace hearth::relay {
 namespace {
 
-/// A turn takes at most 5 ms of the capacity, which is how long another account waits for it, and
-/// at most 20 ms of the account's rate.
+/// One turn to send takes at most 5 ms of the total capacity, as other accounts must wait for it.
 constexpr std::uint64_t capacity_turns_per_s = 200;
+/// One turn to send takes at most 20 ms of its account's rate limit.
 constexpr std::uint64_t account_turns_per_s = 50;
 /// Each waiting stream gets about this many turns a second, as a client gives up on a silent one.
 constexpr std::uint64_t stream_turns_per_s = 10;

@@ -40,7 +40,7 @@ class FairShares {
     ConnectionId connection = 0;
     std::uint64_t bytes = 0;  ///< The most that the connection may send in this turn.
   };
-  /// The time spent sending with a token bucket under half full. Several accounts' times add up.
+  /// The time spent sending at a rate limit (token bucket under half full). Accounts' times add up.
   struct Throttled {
     std::chrono::nanoseconds by_capacity{0};
     std::chrono::nanoseconds by_account{0};
@@ -111,7 +111,8 @@ class FairShares {
   std::unordered_map<ConnectionId, Stream> streams_;
   std::multimap<std::uint64_t, Account*> ready_;  ///< By virtual time.
   std::multimap<Instant, Account*> throttled_until_;
-  std::deque<std::pair<Instant, AccountId>> expiring_;  ///< Oldest first.
+  /// When each account that lost its last connection may be forgotten, earliest first.
+  std::deque<std::pair<Instant, AccountId>> expiring_;
 };
 
 }  // namespace hearth::relay

@@ -10,13 +10,13 @@
 namespace hearth::relay {
 
 /// ParkedTable holds the data connections that have asked to stay open while idle (parked), by
-/// their authenticated peer. One gets a slot only if its peer is allowed to park and both limits
-/// hold. The others are candidates, which the caller closes soon.
+/// their authenticated peer. One gets a slot only if its peer is allowed to park, within a limit
+/// per peer and one in all. The others are candidates, which the caller closes soon.
 class ParkedTable {
  public:
   ParkedTable(std::size_t per_peer, std::size_t in_all) : per_peer_(per_peer), in_all_(in_all) {}
 
-  /// Returns whether the connection got a slot, and is not merely a candidate.
+  /// Returns whether the connection may stay parked. If not, it is kept as a candidate for `allow`.
   bool add(const NodeId& peer, ConnectionId id);
   /// An unknown connection is ignored.
   void remove(ConnectionId id);

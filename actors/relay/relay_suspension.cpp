@@ -36,7 +36,8 @@ void RelayMachine::on(const SuspensionsAsked& /*asked*/, const Answered& answer,
   const auto page = answer.answer ? unpack<directory::SuspendedListed>(answer.answer.value())
                                   : answer.answer.error();
   for (const auto& account : suspended_.answered(page, now)) {
-    usage_.forget_used_up(account, this_month());  // Its bills were refused while suspended.
+    // Refusals of the account's bills during its suspension must not count as a used-up quota.
+    usage_.forget_used_up(account, this_month());
   }
   if (page && suspended_.accounts() > 0) {
     cut_suspended(out);
@@ -54,7 +55,8 @@ Result<void> RelayMachine::check_suspension(const PeerInfo& client, const NodeId
                "the account is suspended"};
 }
 
-/// Also checks the account in the home's certificate, since a revoked home is not a listed device.
+/// Whether the client, the home, or the account in the home's certificate is suspended. The account
+/// is checked because the list of suspended devices omits revoked homes.
 bool RelayMachine::is_suspended(const ClientAndHome& parties) const {
   const auto* home = attached(parties.home);
   return suspended_.has(parties.client) || suspended_.has(parties.home) ||

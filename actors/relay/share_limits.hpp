@@ -6,7 +6,7 @@ namespace hearth::relay {
 
 /// ShareLimits are the rates at which a super-peer sends, in bytes a second. 0 means no limit.
 struct ShareLimits {
-  /// The range of a nonzero limit. A lower rate could not keep all streams of an account alive.
+  /// The lowest nonzero limit, in bytes a second. Less could not keep an account's streams alive.
   static constexpr std::uint64_t rate_min = 125'000;
   static constexpr std::uint64_t rate_max = 125'000'000'000;
 

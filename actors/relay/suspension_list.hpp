@@ -40,7 +40,7 @@ class SuspensionList {
   };
 
   Ids current_;
-  Ids arriving_;  ///< The pages of this round so far.
+  Ids arriving_;  ///< The ids from the pages of the unfinished fetch.
   AccountId after_;
   Instant due_at_ = {};  ///< `Instant::max()` while a request is under way.
   std::size_t failures_ = 0;

@@ -21,7 +21,8 @@ void DirectoryHealth::learn_from(const NodeId& self, const RaftMachine& raft, In
     }
   }
   for (const auto& peer : raft.peers()) {
-    // A peer that does not find us late shares our slow network, and would hand leadership back.
+    // While we are late, leadership avoids a peer that does not report us as late: it shares our
+    // slow network, and would hand leadership back.
     const auto line = lines_.find(peer.member.node);
     if (is_late && (line == lines_.end() || !line->second.finds_us_late)) {
       auto& until = avoided_until_[peer.member.node];

@@ -11,7 +11,7 @@
 namespace hearth {
 
 struct HomeSettings {
-  std::string name;                        ///< The home's display name.
+  std::string name;
   std::vector<std::string> media_folders;  ///< Absolute.
   home::LibraryLimits library = {};
   Millis offline_grace = home::offline_grace_default;

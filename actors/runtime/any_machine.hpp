@@ -20,7 +20,7 @@
 
 namespace hearth {
 
-/// CommandBatch holds the commands of one step until the shell lets them reach the node.
+/// CommandBatch holds one step's commands to the node, until all log writes so far are durable.
 class CommandBatch {
  public:
   virtual ~CommandBatch() = default;
@@ -46,7 +46,7 @@ class AnyMachine {
   virtual AnyEffects step(const PeerUp& input, Instant now) = 0;
   virtual AnyEffects step(const PeerDown& input, Instant now) = 0;
   virtual AnyEffects step(const TimerFired& input, Instant now) = 0;
-  // If the machine has no `step` for one of the next six inputs, that input is ignored.
+  // This and the following `step` overloads do nothing if the machine has no `step` for the input.
   virtual AnyEffects step(const NodesListed& input, Instant now) = 0;
   virtual AnyEffects step(const PeerTime& input, Instant now) = 0;
   virtual AnyEffects step(const PeerHealth& input, Instant now) = 0;

@@ -42,7 +42,8 @@ Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeL
   auto& known = edges_[message.from];
   const bool is_same = known.session == message.session &&
                        is_fault(known.report.trouble) == is_fault(report.trouble);
-  // A very slow edge reconnects before its fault counts as lasting, so the fault is backdated.
+  // Whether a session's first report says "late". An edge that slow reconnects, which restarts its
+  // timers, before `lasting_after` has passed, so its fault may be backdated below.
   const bool returns_late = known.session == message.session &&
                             known.report.trouble == edge::Trouble::untold &&
                             report.trouble == edge::Trouble::late;

@@ -24,7 +24,7 @@ class Lateness {
   static constexpr Millis late_for_most{640'000};
 
   void observe(const NodeId& peer, Millis took, Instant now);
-  /// Leaves `peer` out of the comparison. Its best time is kept for its return.
+  /// Stops comparing the answer times of `peer` with the others'. Its best time is remembered.
   void lose(const NodeId& peer) { present_.erase(peer); }
   /// Marks `peer` as late, when the caller has found that out by other means.
   void find_late(const NodeId& peer, Instant now);

@@ -27,7 +27,8 @@ struct MachineActor::State {
     self->quit(caf::exit_reason::unhandled_exception);
   }
 
-  /// A log stream's last sequence number is read on first use, as a directory has one per account.
+  /// Sets `append.expected` to its stream's last sequence number, which is read on first use, as a
+  /// directory has a stream per account. If the read fails, stops the actor and returns false.
   bool set_expected(storage::Append& append) {
     auto known = sequences.find(append.stream);
     if (known == sequences.end()) {
@@ -132,7 +133,8 @@ struct MachineActor::State {
     run(machine->step(change, now()));
   }
 
-  /// Load is shed only here, before the step: once a machine has decided, its events are written.
+  /// Answers `overloaded` and returns true if the log is too far behind. Load is shed only here,
+  /// before the machine's step: once a machine has decided, its events are written.
   [[nodiscard]] bool refuse_load(const Delivered& request) const {
     if (!request.reply_to || ports.door == nullptr || ports.door->open(now())) {
       return false;

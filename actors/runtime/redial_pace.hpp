@@ -19,7 +19,8 @@ namespace hearth {
 /// pure.
 class RedialPace {
  public:
-  /// The spread doubles per size class, up to `spread_most`, aiming at 100 to 200 calls a second.
+  /// The shortest time over which redials are spread. It doubles as a server's sessions double, up
+  /// to `spread_most`, aiming at 100 to 200 calls a second.
   static constexpr Millis spread_least{20'000};
   static constexpr Millis spread_most = std::chrono::minutes(10);
 
@@ -29,7 +30,7 @@ class RedialPace {
     }
   }
 
-  /// `has_enough` says that this node has all the working servers of `role` that it needs.
+  /// Has the link spread out redials of `role` only while this node `has_enough` such servers.
   void review(Role role, bool has_enough, std::vector<LinkOrder>& orders) {
     const auto spread = has_enough ? spread_ : Millis{0};
     if (std::exchange(told_[role], spread) != spread) {
@@ -39,7 +40,7 @@ class RedialPace {
 
  private:
   Millis spread_{0};
-  std::map<Role, Millis> told_;  ///< The spread last sent to the link, for each role.
+  std::map<Role, Millis> told_;  ///< The redial window last sent to the link, for each role.
 };
 
 }  // namespace hearth

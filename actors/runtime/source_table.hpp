@@ -30,7 +30,7 @@ class SourceTable {
   [[nodiscard]] Id victim() const { return oldest_of(heaviest()); }
 
  private:
-  using Rank = std::pair<std::ptrdiff_t, Id>;  ///< The negated count, and the oldest id.
+  using Rank = std::pair<std::ptrdiff_t, Id>;  ///< A source's sort key: -connections, oldest id.
   [[nodiscard]] static Rank rank_of(const std::set<Id>& ids);
 
   std::map<Id, std::string> source_by_id_;
