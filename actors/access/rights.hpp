@@ -12,7 +12,7 @@ enum class UserKind : std::uint8_t {
   link,      ///< Has the URL of a share link.
   screen,    ///< A TV of the household. It browses, plays and records progress.
   guest,     ///< A friend with an account of their own, with whom folders are shared.
-  person,    ///< A member of the owner's family.
+  person,    ///< A family member other than the owner, using a login or an app password.
   owner,     ///< A login, app password or device of the home's owner.
   local,     ///< The holder of the local token, who is the owner at the machine itself.
 };

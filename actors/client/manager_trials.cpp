@@ -1,4 +1,4 @@
-// ManagerMachine: how a command ends, especially one that was retried until its deadline.
+// ManagerMachine: finishes commands, and fails overdue ones with their most informative error.
 
 #include "actors/client/manager_machine.hpp"
 #include "messages/base/probe.hpp"

@@ -147,7 +147,7 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const AccountChanging& /*ne
   return out;
 }
 
-/// Whether the answer would change the domain or the CAs, but its directory reaches no majority.
+/// Whether a domain is known and an unconfirmed answer would change it, its port or the CA policy.
 bool BrowserDialMachine::may_be_outdated(const EdgeDescribed& described) const {
   const bool renames = !described.service.domain.empty() && described.service != service_;
   return described.is_unconfirmed && !service_.domain.empty() &&

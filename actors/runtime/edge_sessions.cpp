@@ -24,8 +24,8 @@ int missed_percent_of(const edge::IntroduceEdge& report) {
   return report.trouble == edge::Trouble::no_directory ? edge::missed_without_directories : 100;
 }
 
-/// Whether `one` is clearly worse than `other`. Being late with over twice the other's load does
-/// not count, because that load would overwhelm the other too, and anybody can cause it.
+/// Whether edge `one` reports clearly worse health than `other`. Lateness is excused well above
+/// twice the other's load, which would overwhelm the other too, and which anybody can cause.
 bool is_worse(const edge::IntroduceEdge& one, const edge::IntroduceEdge& other) {
   const bool is_loaded = one.calls_per_s > 2ULL * other.calls_per_s + calls_of_any_edge;
   return is_fault(one.trouble) && !other.is_leaving &&

@@ -29,7 +29,7 @@ struct Network {
 
 struct Device {
   std::string address = {};
-  std::string mac = {};   ///< Empty until it is known.
+  std::string mac = {};   ///< Empty until seen. Once set, `is_allowed` holds only for this MAC.
   std::string name = {};  ///< The name that the device reports.
   bool is_allowed = false;
 };

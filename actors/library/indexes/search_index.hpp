@@ -21,7 +21,7 @@ namespace hearth::home {
 /// A Bloom filter of the byte pairs in a text.
 using PairFilter = std::array<std::uint64_t, 4>;
 
-/// SearchText collects the searchable fields of one item. No word matches across two fields.
+/// SearchText collects an item's searchable fields. Only punctuation can match across two fields.
 class SearchText {
  public:
   void add(std::string_view field);

@@ -145,7 +145,7 @@ SelectedOrder plan_order(const LibraryItems& items, std::vector<SelectionKey> or
   if (order.empty()) {
     return {};
   }
-  // The cached lists are descending by date added, and ascending by every other field.
+  // Request the first key descending if it is date added, else ascending, and reverse as needed.
   SelectedOrder plan{.is_reversed =
                          order[0].is_descending != (order[0].field == Field(SortField::added))};
   if (const auto name = std::ranges::find(order, Field(Rank::name), &SelectionKey::field);

@@ -37,7 +37,7 @@ class VideoPath {
 
   std::string name;
   FilmName film;
-  std::size_t discs = 0;  ///< How many folders such as "CD1" or "VIDEO_TS" enclose the video.
+  std::size_t discs = 0;  ///< Consecutive folders like "CD1" or "VIDEO_TS" right above the video.
   /// How many levels up the series' folder is. It has a tvshow.nfo, or is just below one like "TV".
   std::optional<std::size_t> series;
   bool is_episode = false;  ///< The video's folders show that it belongs to a series.

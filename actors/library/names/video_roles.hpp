@@ -19,7 +19,7 @@ struct VideoEvidence {
   bool is_among_photos = false;  ///< Its folder has pictures that a camera named.
   bool is_from_takeout = false;
   std::optional<Item> nfo = {};  ///< From the video's NFO file. Its role is `film` or `episode`.
-  /// What the nearest tvshow.nfo in its folder or above says. All but the path may be empty.
+  /// From the nearest tvshow.nfo that applies. Any field may be empty; no path: the media folder.
   std::optional<SeriesFolder> series_nfo = {};
   /// For a Blu-ray clip: its position in the main playlist, from 1, or zero if it is not in it.
   std::optional<std::uint32_t> place_in_playlist = {};

@@ -68,7 +68,7 @@ bool have_same_sound(const Recording& lost, const Recording& found) {
 
 /// Matches a photo that was moved and had its metadata edited, or a song's reissue in its folder.
 bool are_alike(const Recording& lost, const Recording& found) {
-  constexpr std::uint64_t metadata_bytes_max = 8192;  // ExifTool pads new XMP data to about 3 KiB.
+  constexpr std::uint64_t metadata_bytes_max = 8192;  // Size change by an edit; XMP adds ~3 KiB.
   if (lost.kind != found.kind || lost.folder.empty()) {
     return false;
   }
