@@ -1,12 +1,9 @@
 #include "messages/base/invariant.hpp"
 
+#include <array>
 #include <atomic>
 #include <cstdio>
 #include <cstdlib>
-#include <mutex>
-#include <optional>
-#include <set>
-#include <utility>
 
 namespace hearth {
 namespace {
@@ -14,10 +11,21 @@ namespace {
 struct InvariantState {
   std::atomic<bool> are_fatal = false;
   std::atomic<std::uint64_t> broken = 0;
-  std::mutex mutex;  ///< For the members below.
-  std::optional<std::uint64_t> seed;
-  void (*log)(const std::string&) = nullptr;
-  std::set<std::pair<const char*, int>> logged;
+  std::atomic<bool> has_seed = false;
+  std::atomic<std::uint64_t> seed = 0;
+  std::atomic<void (*)(const std::string&)> log = nullptr;
+  /// The conditions that were logged, by the address of their text. There are fewer assertions.
+  std::array<std::atomic<const char*>, 256> logged{};
+
+  [[nodiscard]] bool is_first_failure(const char* condition) {
+    for (auto& slot : logged) {
+      if (const char* seen = nullptr;
+          slot.compare_exchange_strong(seen, condition) || seen == condition) {
+        return seen == nullptr;
+      }
+    }
+    return false;
+  }
 };
 
 InvariantState& invariant_state() {
@@ -36,12 +44,11 @@ bool are_invariants_fatal() {
 }
 
 void set_invariant_seed(std::uint64_t seed) {
-  const std::lock_guard lock(invariant_state().mutex);
   invariant_state().seed = seed;
+  invariant_state().has_seed = true;
 }
 
 void set_invariant_log(void (*log)(const std::string& message)) {
-  const std::lock_guard lock(invariant_state().mutex);
   invariant_state().log = log;
 }
 
@@ -52,15 +59,14 @@ std::uint64_t broken_invariants() {
 void invariant_broken(const char* condition, const char* file, int line) {
   auto& state = invariant_state();
   ++state.broken;
-  const std::lock_guard lock(state.mutex);
-  if (!state.logged.emplace(file, line).second && !state.are_fatal) {
+  if (!state.is_first_failure(condition) && !state.are_fatal) {
     return;
   }
   const auto message = "broken invariant at " + std::string(file) + ':' + std::to_string(line) +
-                       (state.seed ? " on seed " + std::to_string(*state.seed) : "") + ": " +
-                       condition;
-  if (state.log != nullptr) {
-    state.log(message);
+                       (state.has_seed ? " on seed " + std::to_string(state.seed.load()) : "") +
+                       ": " + condition;
+  if (const auto log = state.log.load(); log != nullptr) {
+    log(message);
   } else {
     std::fprintf(stderr, "hearth: %s\n", message.c_str());
   }
