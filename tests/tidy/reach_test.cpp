@@ -29,7 +29,7 @@ const std::regex vocabulary(
 const std::regex shared_by_units(
     "messages/(?!.*(_commands|_wire|library_question)).*|nodes/common/(http|sandbox|support)/.*"
     "|storage/(event_log|input/bounded_json)\\.hpp"
-    "|actors/(chain/account_chain|client/home_views|link/"
+    "|actors/(chain/account_chain|client/(home_views|media_stream)|link/"
     "(data_pool_ports|data_preface|parking_wish)"
     "|library/(catalogue/scan_ports|entries/(music_tags|scan_scope|slot))"
     "|runtime/(clock|peer_clocks|source_table|step|telemetry_event))\\.hpp");
