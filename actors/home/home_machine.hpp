@@ -185,7 +185,7 @@ class HomeMachine {
                           HomeEffects& effects);
   Result<Envelope> answer_super_peer(const Asker& asker, const Header& header,
                                      const Envelope& request, Instant now, HomeEffects& effects);
-  Result<Envelope> answer_client(const Asker& asker, const Header& header, const Envelope& request,
+  Result<Envelope> answer_client(const Asker& asker, const Header& header,
                                  const Result<LibraryQuestion>& question, Instant now,
                                  HomeEffects& effects);
   [[nodiscard]] Result<Envelope> describe(const Header& header, bool is_guest) const;

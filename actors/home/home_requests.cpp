@@ -170,7 +170,11 @@ Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
   parking_.asked(asker.node, header.value().kind);
-  return answer_client(asker, header.value(), request, question, now, effects);
+  if (header.value().kind != HandEvents::kind) {
+    return answer_client(asker, header.value(), question, now, effects);
+  }
+  return trust_.find(asker.node) == nullptr ? Error{ErrorCode::not_allowed, "not for guests"}
+                                            : on_handed(header.value(), request, now, effects);
 }
 
 Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header& header,
@@ -186,19 +190,14 @@ Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header
 }
 
 Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& header,
-                                            const Envelope& request,
                                             const Result<LibraryQuestion>& question, Instant now,
                                             HomeEffects& effects) {
   const bool is_guest = trust_.find(asker.node) == nullptr;
-  if (is_guest && header.kind == HandEvents::kind) {
-    return Error{ErrorCode::not_allowed, "not for guests"};
-  }
   switch (header.kind) {
     case RenewTicket::kind: return new_ticket(asker, header, now);
     case DescribeHome::kind: return describe(header, is_guest);
     case ShowAddresses::kind:
       return pack(answer_header(header), direct_.show(sessions_, asker.session, effects.commands));
-    case HandEvents::kind: return on_handed(header, request, now, effects);
     default: break;
   }
   if (is_guest && !trust_.find_guest(asker.node)) {

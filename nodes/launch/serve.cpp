@@ -73,11 +73,10 @@ Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, Serve
   self.region = flags.region.empty() ? self.own_region() : flags.region;
   if (flags.invitation) {
     const auto invitation = read_invitation(*flags.invitation);
-    if (invitation) {
-      HEARTH_TRY(ServerFolder::join(data, invitation.value()));
-    } else if (!ServerFolder::is_set_up(data)) {  // Afterwards its file may be deleted.
+    if (!invitation && !ServerFolder::is_set_up(data)) {  // Afterwards its file may be deleted.
       return invitation.error();
     }
+    HEARTH_TRY(invitation ? ServerFolder::join(data, invitation.value()) : Result<void>());
   } else if (!ServerFolder::is_set_up(data)) {
     HEARTH_TRY(ServerFolder::found(data, self, SystemClock().now()));
   }

@@ -254,9 +254,7 @@ Result<void> trust_invitation(const std::string& given, const std::string& data)
   HEARTH_TRY(confirm_roots(folders, invitation));
   for (const auto& node : changing) {
     const auto folder = node.cluster_file.parent_path();
-    if (load_invitation(folder)) {
-      HEARTH_TRY(save_invitation(folder, invitation));
-    }
+    HEARTH_TRY(load_invitation(folder) ? save_invitation(folder, invitation) : Result<void>());
     HEARTH_TRY(pin_roots(node, offered.roots, list.bytes));
   }
   fmt::print("done: all data is kept. Restart Hearth on this computer.\n");

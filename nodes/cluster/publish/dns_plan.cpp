@@ -99,9 +99,10 @@ Result<void> assign(std::vector<DnsRegion>& regions, const std::vector<std::stri
 /// A server of `hearth serve` has its edge at the address of its super-peer.
 Result<void> add_listed_hosts(DnsRegion& region, const seal::NodeList& nodes) {
   for (const auto& node : nodes.nodes) {
-    if (node.role == Role::super_peer && node.region == region.name) {
-      HEARTH_TRY(add_edge(region, node.control.front().host));
+    if (node.role != Role::super_peer || node.region != region.name) {
+      continue;
     }
+    HEARTH_TRY(add_edge(region, node.control.front().host));
   }
   return {};
 }
@@ -187,9 +188,7 @@ Result<DnsPlan> plan_dns(const seal::NodeList& nodes, const DnsFlags& flags) {
   HEARTH_TRY(check_geoip(flags.geoip));
   HEARTH_TRY(add_servers(plan, flags));
   for (auto& region : plan.regions) {
-    if (region.addresses.empty()) {
-      HEARTH_TRY(add_listed_hosts(region, nodes));
-    }
+    HEARTH_TRY(region.addresses.empty() ? add_listed_hosts(region, nodes) : Result<void>());
   }
   std::error_code ignored;
   plan.geoip = std::filesystem::absolute(flags.geoip, ignored);

@@ -237,15 +237,17 @@ class FolderBackend final : public Backend {
       const auto key = folder + *name;
       const bool is_wanted = key.starts_with(query.prefix);
       struct stat status {};
-      if (key.ends_with('/')) {
-        const bool has_more = key > query.cursor || query.cursor.starts_with(key);
-        if ((is_wanted || query.prefix.starts_with(key)) && has_more) {
-          HEARTH_TRY(walk(key, query, deadline, found));
-        }
-      } else if (is_wanted && key > query.cursor && ::lstat((root_ / key).c_str(), &status) == 0) {
+      const bool is_folder = key.ends_with('/');
+      if (!is_folder && is_wanted && key > query.cursor &&
+          ::lstat((root_ / key).c_str(), &status) == 0) {
         found.push_back({key, static_cast<std::uint64_t>(status.st_size),
                          WallTime(std::chrono::seconds(status.st_mtime))});
       }
+      const bool has_more = key > query.cursor || query.cursor.starts_with(key);
+      if (!is_folder || !has_more || !(is_wanted || query.prefix.starts_with(key))) {
+        continue;
+      }
+      HEARTH_TRY(walk(key, query, deadline, found));
     }
     return {};
   }
