@@ -24,7 +24,7 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   SimEdge(Network& network, Timers& timers, HostId host, edge::EdgeEngineMachine engine)
       : MachineRules(std::move(engine)),
         timers_(timers),
-        splicer_(network, timers, host, edge_port, *this),
+        splicer_(network, timers, {host, edge_port}, *this),
         pool_(network, timers, host, Role::client) {}
 
   /// Takes a command of the edge machine.

@@ -31,7 +31,7 @@ class SimConnection final : public client::DataConnection {
  private:
   /// Wraps `action` so that it does nothing once this connection is destroyed.
   template <class Action>
-  auto guarded(Action action) {
+  auto guarded(const Action& action) {
     return [alive = std::weak_ptr(alive_), action](const auto&... arguments) {
       if (!alive.expired()) {
         action(arguments...);

@@ -7,7 +7,7 @@ namespace hearth::sim {
 SimRelayEngine::SimRelayEngine(Network& network, Timers& timers, HostId host, std::uint16_t port,
                                MovedBytes& moved, relay::ShareLimits limits)
     : rules_({}, [this](relay::RelayExternal event) { machine(std::move(event)); }),
-      splicer_(network, timers, host, port, rules_, limits) {
+      splicer_(network, timers, {host, port}, rules_, limits) {
   splicer_.passing = [this, &moved](HostId client, HostId home, bool is_to_client, Bytes& chunk) {
     auto& counted = moved[{client, home}];
     (is_to_client ? counted.to_client : counted.to_home) += chunk.size();

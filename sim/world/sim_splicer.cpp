@@ -14,17 +14,17 @@ constexpr std::size_t pair_holds = std::size_t{512} << 10U;
 
 }  // namespace
 
-SimSplicer::SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port,
-                       SpliceRules& engine, relay::ShareLimits limits)
+SimSplicer::SimSplicer(Network& network, Timers& timers, Listener listener, SpliceRules& engine,
+                       relay::ShareLimits limits)
     : network_(network),
       timers_(timers),
       engine_(engine),
-      host_(host),
+      host_(listener.host),
       shares_(limits),
       next_turn_(timers, [this] { run_turns(); }) {
-  network_.listen(host, port, task_sink(network, timers, alive_, [this](SocketEvent& event) {
-                    on_event(event);
-                  }));
+  network_.listen(
+      host_, listener.port,
+      task_sink(network, timers, alive_, [this](SocketEvent& event) { on_event(event); }));
 }
 
 SimSplicer::Leg* SimSplicer::find(relay::ConnectionId id) {

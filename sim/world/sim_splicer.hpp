@@ -23,8 +23,13 @@ class SimSplicer final {
   using Task = std::function<SpliceEffects(Instant now)>;
   using Adopted = std::function<SpliceEffects(relay::ConnectionId, Instant now)>;
 
-  /// Listens on `port`. `engine` outlives it. The source of a connection is its peer's host.
-  SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port, SpliceRules& engine,
+  struct Listener {
+    HostId host;
+    std::uint16_t port = 0;
+  };
+
+  /// `engine` outlives it. The source of a connection is its peer's host.
+  SimSplicer(Network& network, Timers& timers, Listener listener, SpliceRules& engine,
              relay::ShareLimits limits = {});
   SimSplicer(const SimSplicer&) = delete;
   SimSplicer& operator=(const SimSplicer&) = delete;
