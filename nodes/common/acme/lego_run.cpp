@@ -30,8 +30,8 @@ std::uint16_t free_loopback_port() {
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   socklen_t size = sizeof address;
   auto* generic = reinterpret_cast<sockaddr*>(&address);
-  const bool is_bound =
-      ::bind(probe.get(), generic, size) == 0 && ::getsockname(probe.get(), generic, &size) == 0;
+  const bool is_bound = probe && ::bind(probe.get(), generic, size) == 0 &&
+                        ::getsockname(probe.get(), generic, &size) == 0;
   return is_bound ? ntohs(address.sin_port) : 0;
 }
 

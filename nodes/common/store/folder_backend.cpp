@@ -61,8 +61,8 @@ Result<std::vector<std::string>> sorted_entries(const fs::path& folder) {
        entry.increment(error)) {
     std::error_code unknown;
     const bool is_folder = !entry->is_symlink(unknown) && entry->is_directory(unknown);
-    if (auto name = entry->path().filename().string(); check_key(name)) {
-      names.push_back(is_folder ? name + "/" : std::move(name));
+    if (const auto name = entry->path().filename().string(); check_key(name)) {
+      names.push_back(is_folder ? name + "/" : name);
     }
   }
   if (error && error != std::errc::no_such_file_or_directory) {

@@ -427,9 +427,7 @@ Result<std::string> salvage_log(const fs::path& data) {
   const auto replace_log = [&]() -> Result<fs::path> {
     HEARTH_TRY_VALUE(staged, begin_replacement(data));
     HEARTH_TRY(build_log(staged, folder, folder.intact, backup));
-    if (!has_catalogue) {
-      HEARTH_TRY(draw_id_salt(staged));
-    }
+    HEARTH_TRY(has_catalogue ? Result<void>() : draw_id_salt(staged));
     folder.log.reset();
     return commit_replacement(data, {"log"});
   };

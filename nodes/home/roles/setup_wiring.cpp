@@ -180,9 +180,7 @@ setup::SetupPorts setup_ports(const HomeOptions& options, HomeRunner& runner) {
     });
     HEARTH_TRY(forget_remembered_folders(data));
     // The choice of the first run is what a later --media replaces.
-    if (!is_first_run(data)) {
-      HEARTH_TRY(note_added_folders(data, folders));
-    }
+    HEARTH_TRY(is_first_run(data) ? Result<void>() : note_added_folders(data, folders));
     HEARTH_TRY(runner.set_media(folders));
     if (drops_one) {  // Added folders stay beside those of the flag anyway.
       override_flag(data / "media_folders");
