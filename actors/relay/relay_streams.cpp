@@ -198,6 +198,8 @@ void RelayMachine::end_overdue(Instant now, Effects& out) {
   }
   overdue_at_ = now + certificates_period;
   HEARTH_SLOW_INVARIANT(do_counts_match_pairs());
+  HEARTH_SLOW_INVARIANT(std::ranges::all_of(
+      presence_.homes(), [this](const NodeId& home) { return attached(home) != nullptr; }));
   CutPairs cut;
   for (auto at = standings_.begin(); at != standings_.end();) {
     auto& [parties, standing] = *at;
