@@ -86,7 +86,8 @@ class LeftBehindTest(RootSite):
                                          for each in self.servers_on_the_page()), pause=0.5)
         self.signed("retire", SECOND)
         wait_for("a closed port", lambda: not accepts(21443), pause=0.2)
-        self.assertEqual([each["up"] for each in self.servers_on_the_page()], [True, True])
+        wait_for("a page with only the server that stays",
+                 lambda: [each["up"] for each in self.servers_on_the_page()] == [True, True])
         self.signed("admit", second.request)
         wait_for("an open port", lambda: accepts(21443), pause=0.2)
 
