@@ -46,7 +46,10 @@ void LinkMachine::dial(const DialPlan::Try& attempt, const LinkTime& at) {
     return;
   }
   auto& session = connect(*node, attempt.number, std::nullopt, at.now);
-  detours_.on_dial(session.number, node->role, attempt.number);
+  // Homes that lost a directory together dial in step, and their detours would evict each other
+  // there in every round. So after the first try, each home counts from an offset of its own.
+  const std::uint32_t offset = attempt.number == 0 ? 0 : self_.identity.id.bytes.back();
+  detours_.on_dial(session.number, node->role, attempt.number + offset);
   session.expected = attempt.node;
 }
 

@@ -33,6 +33,7 @@ struct Found {
   std::uint64_t seed;
 };
 constexpr Found found_something[] = {{"ticket-in-hand", 28},
+                                     {"detours-in-step", 1},
                                      {"full-link", 340},
                                      {"file-without-scan", 2027},
                                      {"unreadable-directory", 5001641},
