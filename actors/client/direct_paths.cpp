@@ -7,7 +7,7 @@ namespace hearth::client {
 
 namespace {
 
-/// The timeout of `AskAddresses`. It is long, because a dormant home must wake before it answers.
+/// The timeout of `AskAddresses`, which is as long as that of a gateway's other questions.
 constexpr Millis addresses_budget{15'000};
 /// A longer gap between two pieces of media is a pause, which says nothing about the rate.
 constexpr Millis rate_gap_max{2000};
