@@ -61,8 +61,8 @@ Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
   return {};
 }
 
-/// RecordWriter writes one command into `event`. A command that the first release did not know is
-/// stored as its result, such as new marks, beside a `neutral_change`, which has no effect.
+/// RecordWriter writes one command into the log record `event`. So that every release can read it,
+/// a command that the first release lacked is stored as its effect, such as the item's new marks.
 struct RecordWriter {
   const PersonalChange& change;
   PersonalChanged& event;
@@ -70,13 +70,14 @@ struct RecordWriter {
   const LibraryItems& items;
 
   Result<void> operator()(const AddFavourite& command) const {
-    // An undo restores the favourite's old date. The stamp in `event` keeps the current time.
+    // `since_ms` backdates a favourite that an undo restores. `event.stamps` keeps the real time.
     event.at_ms = std::min(event.at_ms, command.since_ms.value_or(event.at_ms));
     event.change = {AddFavourite{command.item}, change.id, change.made_at_ms};
     return {};
   }
 
-  /// A position in an audiobook clears those in its other files, unless it is zero or a bookmark.
+  /// An audiobook has one resume position, so setting a nonzero one clears those in the book's
+  /// other files. A bookmark leaves them alone.
   Result<void> operator()(const SetPosition& command) const {
     const auto& store = items.store();
     const auto& personal = items.view().personal();
@@ -117,7 +118,8 @@ struct RecordWriter {
     }
     if (const auto group = items.find(command.item); group && group->is_group()) {
       for (const auto episode : deleted_episodes_in(items, group->slot())) {
-        files.value().push_back(items.id(episode));  // "Next up" counts deleted episodes too.
+        // Reset deleted episodes too, as "Next up" still counts them as watched.
+        files.value().push_back(items.id(episode));
       }
     }
     return set_watched(files.value(), false);
@@ -186,7 +188,7 @@ struct RecordWriter {
     return {};
   }
 
-  /// Adds the present marks of `id` to the record, for the caller to change.
+  /// Adds the current marks of `id` to the log record, and returns that copy for editing.
   [[nodiscard]] PersonalMarks& replace_marks(const ItemId& id) const {
     const auto ref = items.find(id);
     event.replaced.push_back({id, ref ? items.marks(*ref) : items.view().personal().marks_of(id)});
@@ -214,7 +216,7 @@ struct RecordWriter {
       auto& marks = replace_marks(id);
       if (order.claim(MarkAspect::position, id)) {
         marks.position_ms = 0;
-        // A book resumes after its last played file, so all its files get the same date.
+        // A watched file keeps its date, except in a book, which resumes after its latest file.
         if (!is_watched || marks.play_count == 0 || book_of(items, id) != no_slot) {
           marks.played_at_ms = is_watched ? event.at_ms : 0;
         }
@@ -225,8 +227,8 @@ struct RecordWriter {
   }
 };
 
-/// Returns a copy of `change` that targets `item`. Its id is derived from both ids, so a retry gets
-/// the same one, and keeps the leading bytes that identify the sending device.
+/// Copies `change` for a follow-up change to `item`. The copy's id is derived from both ids, so a
+/// retry is recognised. Its leading bytes, which identify the sending device, stay the same.
 PersonalChange further_change(PersonalChange change, const ItemId& item) {
   change.set_target(item);
   for (auto at = change_device_bytes; at < ChangeId::size; ++at) {
@@ -320,7 +322,7 @@ std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& ch
     const auto& own = cards.work_at(file);
     const auto& other = cards.work_at(version.front());
     const auto [shorter_ms, longer_ms] = std::minmax(own.length_ms, other.length_ms);
-    // A film that is split into parts has length zero here, and is skipped.
+    // Only versions of about equal length qualify. One split into parts has length zero here.
     if (version.front() != file && own.cut == other.cut && shorter_ms != 0 &&
         longer_ms - shorter_ms <= same_cut_slack_ms) {
       changes.push_back(further_change(change, store.at(version.front()).id));

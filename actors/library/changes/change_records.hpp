@@ -8,13 +8,13 @@
 
 namespace hearth::home {
 
-/// Fills `event` with what the log stores for `change`. Precondition: `order.admit()` was true.
-/// Errors: `value_invalid`, `not_allowed`.
+/// Fills the log record `event` with the effect of `change` and its undo entry. `order.admit()`
+/// must have returned true. Errors include `value_invalid`, `not_allowed` and `not_found`.
 [[nodiscard]] Result<void> complete_record(PersonalChange change, PersonalChanged& event,
                                            ChangeOrder& order, bool has_family,
                                            const LibraryItems& items);
 
-/// Translates `wanted`, which marks a replaced file, into changes of the files that replaced it.
+/// Redirects a rating, position or other mark for a replaced file to the files that replaced it.
 [[nodiscard]] std::vector<PersonalChange> changes_for_heirs(const PersonalChange& wanted,
                                                             const Succession& succession);
 

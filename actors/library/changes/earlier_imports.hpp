@@ -11,15 +11,15 @@
 
 namespace hearth::home {
 
-/// Finds the account's playlist for an import called `name`: an imported copy that was renamed
-/// since, else one with that name, else the only edited one created in the same millisecond, else
-/// null. A nonzero `created_at_ms` and a given `is_smart` must match.
+/// Returns the playlist that an earlier import of `name` created, or null. It prefers a copy that
+/// was imported as `name` and renamed, then a playlist called `name`, then the only edited one
+/// created at exactly `created_at_ms`. That time (unless zero) and `is_smart` (if set) must match.
 [[nodiscard]] const Playlist* playlist_like(const std::string& name, std::int64_t created_at_ms,
                                             const LibraryView& view,
                                             std::optional<bool> is_smart = {});
 
-/// Adds imported `marks` to `event`, unless the account has them already or cleared them since. An
-/// undated position gets the time of `event`, or is ignored if the item was played here.
+/// Adds imported `marks` to `event`, unless the account has them already or cleared them since. A
+/// resume position without a date gets the time of `event`, but loses to any playback at this home.
 void add_lacking_marks(const ItemId& id, PersonalMarks marks, const LibraryItems& items,
                        PersonalChanged& event);
 

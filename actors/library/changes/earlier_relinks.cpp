@@ -36,8 +36,8 @@ CatalogueStore former_files(const storage::LogReader& log, const CatalogueStore&
     }
     return Result<void>();
   };
-  // If the log's start was trimmed, replay from its snapshot. Errors are ignored, because a missing
-  // file only makes a relink count as `RelinkKind::guess`.
+  // If the log's start was trimmed, replay from its snapshot. Errors are ignored: without a file's
+  // old metadata, its replacement is merely classed as uncertain (`RelinkKind::guess`).
   if (const auto marker = log.snapshot(CatalogueLog::stream);
       !log.replay(CatalogueLog::stream, 0, take) && marker && marker.value()) {
     static_cast<void>(log.replay(CatalogueLog::stream, marker.value()->sequence, take));
@@ -69,7 +69,7 @@ std::optional<CatalogueEntry> EarlierRelinks::describe(const ItemId& id) {
 }
 
 RelinkKind EarlierRelinks::judge(const ItemId& from, const ItemId& to) {
-  // If `to` was never a file, accept this relink. A later one from `to` to a file is judged then.
+  // If `to` never was a file, this was only a change of id. A later move to a file is judged then.
   if (store_.find(to) == no_slot && !store_.gone().contains(to)) {
     return RelinkKind::renamed;
   }

@@ -7,9 +7,9 @@
 
 namespace hearth::home {
 
-/// EarlierRelinks fills in the `RelinkKind` that releases before 0.6 did not record when they moved
-/// an account's data from a replaced file to its successor. It reads the replaced files from the
-/// catalogue's log. The kind is `upgrade` if they prove one, and otherwise `guess`.
+/// EarlierRelinks migrates log records from before release 0.6, which moved user data to a
+/// replacement file without saying whether that was a better copy (`upgrade`) or only a similar
+/// file (`guess`). It decides that from the old files' metadata in the catalogue's log.
 class EarlierRelinks {
  public:
   /// The arguments must outlive this. `known` gets the replaced files, so their ids still resolve.
@@ -26,7 +26,7 @@ class EarlierRelinks {
   const storage::LogReader& log_;
   const CatalogueStore& store_;
   KnownItems& known_;
-  /// The deleted files, and the old contents of overwritten files under their `overwritten_id`.
+  /// Metadata of deleted files, and of overwritten ones under `overwritten_id`. Loaded on demand.
   std::optional<CatalogueStore> former_;
 };
 

@@ -22,11 +22,11 @@ constexpr std::int64_t rest_ms = 120'000;
 constexpr std::int64_t play_speed_max_percent = 250;
 /// Favourites removed within this interval count as one selection, and share a history entry.
 constexpr std::int64_t together_ms = 2000;
-/// Seeks within this interval share a history entry. It is short enough that no more is watched
-/// between them than a TV skips at once.
+/// Seeks at most this far apart share one entry in the undo history. The interval is short, so that
+/// undoing them together discards no more viewing between two seeks than one skip on a TV.
 constexpr std::int64_t skip_run_ms = 30'000;
-/// History entries with at most this many item ids are never evicted to free ids: a history full of
-/// them still has room for one entry of the largest size.
+/// When the undo history exceeds its limit on item ids, only entries with more ids than this are
+/// chosen for eviction. A history full of smaller ones still has room for one of the largest size.
 constexpr std::size_t small_entry_ids_max =
     (history_ids_max - playlist_items_max) / history_steps_max;
 
@@ -90,7 +90,7 @@ struct EntryWriter {
   HistoryEntry operator()(const SetUnwatched&) const { return of_marks(HistoryKind::unwatched); }
   HistoryEntry operator()(const SetRating&) const { return of_marks(HistoryKind::rating); }
 
-  /// Only series get an entry. Hiding an album or playlist just removes a tile until it is played.
+  /// Only a series gets an undo entry. A hidden album or playlist reappears when it is played.
   HistoryEntry operator()(const OneOf<HideSeries, UnhideSeries> auto& command) const {
     if (items.item(items.find(command.item).value()).collection != Collection::series) {
       return {};
@@ -120,7 +120,7 @@ struct EntryWriter {
     if (replaces_queue(data.queue(), queue)) {
       return of_queue(queue);
     }
-    // A list that was removed from the history returns to it when another of its songs begins.
+    // If the playing album or playlist has no history entry left, a change of song adds one.
     const auto is_its_entry = [&queue](const HistoryEntry& entry) {
       return entry.step.kind == HistoryKind::queue && entry.step.list == queue.list;
     };
@@ -153,7 +153,7 @@ struct EntryWriter {
             .list = is_queued ? data.queue().list : ItemId{}};
   }
 
-  /// Saves the marks that the change overwrites. A film's files share marks, which are saved once.
+  /// Builds an undo entry with the marks as they were before the change, once for a film's files.
   [[nodiscard]] HistoryEntry of_marks(HistoryKind kind, const ItemId& named = {}) const {
     HistoryEntry entry{step(kind, named.is_zero() ? change.target() : named)};
     std::set<ItemId> noted;
@@ -202,8 +202,8 @@ struct EntryWriter {
     return ref && items.is_media(*ref) ? Refs{*ref} : Refs{};
   }
 
-  /// Returns an entry if the new position is a jump or a restart, measured across all files of an
-  /// audiobook. The old position is that of the file played last, or its end if it has none.
+  /// Returns an undo entry if `position_ms` is a seek or resumes after a break, else an empty one.
+  /// An audiobook's files form one timeline, on which the file played last gives the old position.
   [[nodiscard]] HistoryEntry of_move(const ItemId& item, std::uint64_t position_ms) const {
     const auto files = files_with(item);
     PersonalMarks last;
@@ -237,7 +237,7 @@ struct EntryWriter {
     return entry;
   }
 
-  /// The queue has not been checked yet, so its index may lie past its end.
+  /// Builds the undo entry that saves the old queue. `queue.index` is not validated yet.
   [[nodiscard]] HistoryEntry of_queue(const SaveQueue& queue) const {
     const auto& former = data.queue();
     const auto left = former.items.empty() ? ItemId{} : former.items[former.index];
@@ -252,7 +252,8 @@ struct EntryWriter {
   }
 };
 
-/// Restores from `former` the marks that a change of `kind` alters, as far as `order` permits.
+/// Returns `marks` with the fields that a change of `kind` alters reset to their values in
+/// `former`. A field stays as it is if `order` finds that another device changed it later.
 PersonalMarks marks_put_back(PersonalMarks marks, const MarkedItem& former, HistoryKind kind,
                              ChangeOrder& order) {
   const auto& was = former.marks;
@@ -280,8 +281,8 @@ bool is_move(const HistoryStep& step) {
   return step.kind <= HistoryKind::jump && !step.is_undo;
 }
 
-/// Returns the latest entry for the item of `move` within `skip_run_ms`, if it is a start or jump
-/// with the same `tv`. Otherwise returns null.
+/// Finds the earlier history entry that the seek `move` continues: the item's latest one within
+/// `skip_run_ms`, if that is a playback start or seek on the same TV (or on none). Otherwise null.
 const HistoryEntry* move_before(const HistoryEntry& move, const PersonalHistory& history) {
   const auto& entries = history.entries();
   for (auto entry = entries.rbegin(); entry != entries.rend() && !move.marks.empty(); ++entry) {
@@ -306,8 +307,8 @@ void join_skips(PersonalChanged& event, const PersonalHistory& history) {
     event.forgotten.push_back(move.step.id);
     return;
   }
-  // A seek that resumed playback was recorded as a start (`before`). If no position was saved
-  // since, an undo of the next seek returns to the position before that start.
+  // The first seek after a break looks like resumed playback, and was recorded as a start. If no
+  // position was saved since, undoing this seek returns to the position before that start.
   const auto is_saved_later = [before](const MarkedItem& each) {
     return each.marks.played_at_ms > before->step.at_ms;
   };
@@ -335,7 +336,8 @@ EntryRooms::iterator next_queue(EntryRooms& rooms, EntryRooms::iterator after) {
   return std::ranges::find(after + 1, rooms.end(), HistoryKind::queue, &EntryRoom::kind);
 }
 
-/// Returns the oldest entry of the kind with the highest total weight, skipping weights of zero.
+/// Picks a history entry to evict: the oldest of the kind whose `weight_of` sum is the largest, so
+/// that one busy kind does not displace the others. Entries of weight zero are never picked.
 EntryRooms::iterator oldest_of_heaviest_kind(EntryRooms& rooms, const auto& weight_of) {
   std::map<HistoryKind, std::size_t> sums;
   for (const auto& room : rooms) {
@@ -350,8 +352,8 @@ EntryRooms::iterator oldest_of_heaviest_kind(EntryRooms& rooms, const auto& weig
   return oldest;
 }
 
-/// Chooses the entry to evict when the history holds too many ids. A queue entry saves the queue
-/// that it replaced, so a long queue is freed by evicting the earlier entry that started it.
+/// Chooses the entry to evict when the history holds too many item ids. For a long saved queue that
+/// is the entry which started that queue, as evicting it also clears the next entry's copy.
 EntryRooms::iterator entry_to_free_ids(EntryRooms& rooms) {
   const auto large = oldest_of_heaviest_kind(
       rooms, [](const EntryRoom& room) { return room.ids > small_entry_ids_max ? room.ids : 0; });
@@ -438,8 +440,8 @@ Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOr
 }
 
 SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items) {
-  // Apps also send the id of a single file or of the saved queue as `queue.list`. Neither is a
-  // list, so clear it, or use the audiobook that the file belongs to.
+  // `queue.list` should be the container that the queue was started from, but apps also send the id
+  // of a file or of the queue itself. Clear those, or use the file's audiobook if it has one.
   const auto list = queue.list.is_zero() ? std::nullopt : items.find(queue.list);
   if (!list || items.is_media(*list) || queue.list == view_id(View::queue)) {
     const auto book = book_of(items, queue.list);

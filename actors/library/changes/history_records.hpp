@@ -13,9 +13,9 @@ namespace hearth::home {
                                             const PersonalChanged& event,
                                             const LibraryItems& items);
 
-/// Merges `event.noted` with directly preceding seeks, and lists in `event.forgotten` the entries
-/// that are evicted for it. Both results are logged, so that replaying the log of an earlier
-/// release still gives the history that the user saw, and has perhaps cleared.
+/// Merges the new undo entry `event.noted` with directly preceding seeks, and lists the entries
+/// evicted for it in `event.forgotten`. Both are logged instead of recomputed, so that a later
+/// release still replays the history that the user saw, and has perhaps cleared.
 void fit_into_history(PersonalChanged& event, const PersonalHistory& history);
 
 /// Fills `event` with the marks or queue that the undone change overwrote, for the items that the
@@ -23,7 +23,8 @@ void fit_into_history(PersonalChanged& event, const PersonalHistory& history);
 [[nodiscard]] Result<void> write_undo(const UndoChange& undo, PersonalChanged& event,
                                       ChangeOrder& order, const LibraryItems& items);
 
-/// Returns `queue` with the album or playlist it was started from. An edited queue keeps its own.
+/// Returns `queue` with `list` set to the album, playlist or other container that it was started
+/// from, or to zero. A mere edit of the stored queue inherits that queue's `list`.
 [[nodiscard]] SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items);
 
 }  // namespace hearth::home

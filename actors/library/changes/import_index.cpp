@@ -22,10 +22,10 @@ namespace hearth::home {
 namespace {
 
 constexpr Slot import_key_count = 8;
-/// Keys from this index on match many files, and are tried only if the earlier keys find nothing.
+/// `ImportClues::keys` from this index on (such as a bare title) are tried only if no other fits.
 constexpr Slot first_broad_import_key = 5;
 constexpr std::size_t import_indexing_units = 4;
-/// Limits the files that are compared for one key. Only titles such as "Track 01" reach it.
+/// Limits the files compared for one lookup key. It takes a name such as "Track 01" to reach it.
 constexpr std::size_t import_candidates_max = 64;
 /// This many equal trailing path components (artist, album and name) identify a file.
 constexpr std::size_t import_telling_parts = 3;
@@ -39,7 +39,7 @@ std::string artist_letters(std::string_view artist) {
   return import_letters(without_article(main_artist(artist)));
 }
 
-/// Navidrome appends a song's subtitle to its title, and an album's version to its name.
+/// Returns "name (tag)", as Navidrome shows a subtitle or album version, or "" if `tag` is empty.
 std::string with_suffix(std::string_view name, std::string_view tag) {
   return tag.empty() ? ""
                      : std::string(name) + " (" + std::string(tag.substr(0, tag.find("; "))) + ')';
@@ -127,7 +127,7 @@ struct ImportClues {
     }
   }
 
-  /// Returns the hashes under which the item is indexed. Zero means that it lacks that key.
+  /// Returns the lookup keys, such as a hash of title and artist. Zero means a field is missing.
   [[nodiscard]] std::array<std::uint64_t, import_key_count> keys() const {
     const auto [directory, name] = split_path(path);
     auto folder = split_path(directory);
@@ -171,7 +171,7 @@ bool contradict(const Value& one, const Value& other) {
 
 struct CommonTail {
   std::size_t parts = 0;       ///< The number of equal trailing components, ignoring the extension.
-  bool is_whole = false;       ///< The match covers the wanted path, or the file's visible path.
+  bool is_whole = false;       ///< All of the imported path matches, or all of the file's.
   bool has_extension = false;  ///< The file names match including their extensions.
 };
 
@@ -200,7 +200,7 @@ CommonTail common_tail(std::string_view wanted, std::string_view own) {
   return tail;
 }
 
-/// Allows for rounding to seconds, for gaps in rips of a song, and for a film's playback speed.
+/// Whether durations match, allowing for rounding, gaps in rips and a film's speed. Zero fits any.
 bool have_like_durations(const ImportClues& one, const ImportClues& other) {
   const auto [shorter, longer] = std::minmax(one.duration_ms, other.duration_ms);
   const auto slack =
@@ -226,7 +226,7 @@ bool is_remake(const ImportClues& wanted, const ImportClues& file) {
   return earlier != 0 && later - earlier > 1;
 }
 
-/// Matches a film by title. Its first part may be shorter than the duration that was imported.
+/// Whether a video's title and duration fit the import. Part 1 of a split film may be shorter.
 bool whole_title_agrees(const ImportClues& wanted, const ImportClues& file) {
   return !wanted.whole.letters.empty() && wanted.whole.letters == file.whole.letters &&
          !contradict(wanted.track, file.track) && !contradict(wanted.disc, file.disc) &&
@@ -239,8 +239,8 @@ bool may_be_extended(const std::string& one, const std::string& other) {
   return one.starts_with(other) || other.starts_with(one);
 }
 
-/// Files of equal duration often have equal sizes, so the artist and album must agree too, unless
-/// the whole path matches. The server gonic names an album after its folder, and picks any artist.
+/// Whether equal file sizes prove a match. They are common at equal durations, so the tags must fit
+/// too, unless the whole path does, since the server gonic reports unreliable albums and artists.
 bool size_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const bool has_path = tail.is_whole && tail.has_extension && tail.parts > 1;
   return wanted.size != 0 && wanted.size == file.size &&
@@ -249,7 +249,8 @@ bool size_agrees(const ImportClues& wanted, const ImportClues& file, const Commo
                        may_be_extended(wanted.album, file.album)));
 }
 
-/// Whether the path may mean another album: "Ann/Live/01 Intro" may, but "Ann/01 Intro" does not.
+/// Whether the imported path may name an album other than the file's. For a song by Ann on "Debut",
+/// "Ann/Live/01 Intro" may, but "Ann/01 Intro" names no album.
 bool may_name_another_album(const ImportClues& wanted, const ImportClues& file) {
   const auto [directory, name] = split_path(wanted.path);
   return wanted.album.empty() &&
@@ -258,8 +259,8 @@ bool may_name_another_album(const ImportClues& wanted, const ImportClues& file) 
          import_letters(name).find(file.artist) == std::string::npos;
 }
 
-/// Whether the paths identify the file. Three equal trailing components or a whole path normally
-/// do. With fewer, a tagged file needs its artist, or else its album, in the wanted path.
+/// Whether the imported path identifies the file. Three equal trailing components or a whole path
+/// normally do. With fewer, the imported path must contain a tagged file's artist, or else album.
 bool path_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const auto is_in_path = [&wanted](const std::string& tag) {
     return !tag.empty() && import_letters(wanted.path).find(tag) != std::string::npos;
@@ -303,7 +304,7 @@ struct ImportRank {
   friend auto operator<=>(const ImportRank&, const ImportRank&) = default;
 };
 
-/// Returns nothing if the file is not the wanted one. The higher rank fits better.
+/// Rates how well `file` fits the imported item (higher is better), or nullopt if it is no match.
 std::optional<ImportRank> import_rank(const ImportClues& wanted, const ImportClues& file) {
   const auto tail = common_tail(wanted.path, file.path);
   const bool is_exact = wanted.path == file.path;
@@ -336,7 +337,7 @@ std::optional<ImportRank> import_rank(const ImportClues& wanted, const ImportClu
                     .has_year = wanted.whole.year != 0 && wanted.whole.year == file.whole.year};
 }
 
-/// Identifies a work. All versions and parts of a film or episode share it, so they never tie.
+/// Identifies a song, film or episode. A film's files share it, so they are not rival matches.
 using ImportSubject = std::tuple<Slot, std::uint64_t, ItemId, std::uint32_t, std::uint32_t>;
 
 ImportSubject import_subject(const LibraryView& view, Slot file) {

@@ -11,7 +11,7 @@ namespace hearth::home {
 
 struct ImportMatch {
   Slot file = no_slot;
-  std::uint32_t rivals = 0;  ///< If ambiguous, how many works tied (at least 2). Otherwise zero.
+  std::uint32_t rivals = 0;  ///< If ambiguous, how many songs or films tied (2 or more), else 0.
 };
 
 /// ImportIndex finds the file that another program or a script means by a path or a few tags. It
@@ -20,7 +20,7 @@ class ImportIndex {
  public:
   /// Queues the slots that a scan has changed for reindexing.
   void touch(const std::vector<Slot>& slots);
-  /// Indexes some of what is new or changed, and returns whether nothing is left.
+  /// Indexes new and changed files until `budget` runs out. Returns true once the index is current.
   bool advance(const CatalogueStore& store, WorkBudget& budget);
   /// Finishes indexing, then looks up `wanted`, whose path is in `context.file_name`.
   [[nodiscard]] ImportMatch find(const Item& wanted, const LibraryItems& items);

@@ -14,8 +14,8 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the marks of the replacement file `heir` after it has inherited: its own merged with the
-/// old file's. The newer position wins. At equal times a played one wins, then the further one.
+/// Returns the marks of the replacement file `heir`, merged with those of the file it replaces. The
+/// position saved last wins. On a tie, one with a counted play wins, then the further one.
 PersonalMarks marks_after(const Succession& succession, const Heir& heir) {
   const auto& own = heir.own_marks;
   const auto inherited = marks_for_heir(succession.marks, succession, heir);
@@ -35,7 +35,7 @@ std::int64_t stamped_at_ms(const PersonalData& data, MarkAspect aspect, const It
   return stamp == nullptr ? 0 : stamp->at_ms;
 }
 
-/// Copies newer change times from `from` to `to`, so that a delayed change still loses to them.
+/// Copies when each mark last changed to the item `to`, so that stale offline changes still lose.
 void pass_stamps(const PersonalData& data, const ItemId& from, const ItemId& to,
                  PersonalChanged& event) {
   for (const auto aspect :
@@ -58,7 +58,7 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
     heir.favoured_at_ms = std::max(stamped_at_ms(data, MarkAspect::favourite, heir.id),
                                    stamped_at_ms(data, MarkAspect::favourite, succession.former));
     pass_stamps(data, succession.former, heir.id, event);
-    // The first heir reuses the former file's share of the limit on marks. Further heirs need room.
+    // The old file's marks free one place in the account's limit. Further replacements need room.
     const auto added = event.replaced.size() - 1;
     if (const auto marks = marks_after(succession, heir);
         marks != PersonalMarks{} &&
@@ -70,17 +70,15 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
   return event;
 }
 
-/// Undoes a move of marks: returns the marks that `heir` keeps, and updates those of `former`. A
-/// favourite or rating that was set meanwhile applies to both. A song's plays go to `former` alone.
+/// Undoes a move of marks when a replaced file returns: returns the marks that its replacement
+/// `heir` keeps, and updates the returned file's marks `former`. A favourite or rating that was set
+/// meanwhile applies to both. A song's new plays go to `former` alone.
 ///
-/// For example, a film is replaced by two parts, and the second begins at 50:00. The film had two
-/// stars, which the parts inherit. Its owner gives the second part four stars, and stops it at
-/// 10:00. Then the whole film comes back. Both it and that part keep four stars, because the rating
-/// differs from what the succession left. The part keeps its place, and the film gets 60:00.
-/// Had nothing changed, the part would have returned to `own_marks`, and the film to its own.
-///
-/// A song with three plays is replaced by a copy that had one, so the copy has four. After two more
-/// plays the song comes back. It gets five, and the copy is left with its one.
+/// For example, a film with two stars is replaced by two parts, and the second begins at 50:00. The
+/// user gives that part four stars and stops it at 10:00. When the film returns, both have four
+/// stars, the part keeps its position, and the film gets 60:00. Without such changes, each would
+/// get its old marks back. A song with three plays is replaced by a copy with one, which then has
+/// four. If the song returns after two more plays, it gets five, and the copy keeps its one.
 PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const PersonalData& data,
                            PersonalMarks& former) {
   const auto then = marks_after(succession, heir);
@@ -105,8 +103,8 @@ PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const
     own.play_count = std::min(own.play_count, now.play_count);
     former.play_count = now.play_count - own.play_count;
   } else {
-    // If the heir's play count changed since it inherited, the former file takes it over. An
-    // increase counts only if the heir holds the former file's end, unlike a film's first part.
+    // The returning file takes over a changed play count. An increase counts only if this
+    // replacement contains the file's end: finishing a film's first part is not watching the film.
     if (now.play_count < then.play_count ||
         (now.play_count > then.play_count && heir.cut_at_ms == 0)) {
       former.play_count = now.play_count;
@@ -145,7 +143,8 @@ PersonalChanged return_of_marks(const AccountId& account, const Succession& succ
   return event;
 }
 
-/// Returns `first` and all later moves into or out of its heirs, transitively, keyed by revision.
+/// Returns the move of marks `first` and all later moves that touch its target files, directly or
+/// indirectly, keyed by revision. They must all be undone, newest first, to undo `first`.
 std::map<std::uint64_t, Succession> with_later_ones(const Succession& first,
                                                     const SuccessionTable& table) {
   std::map<std::uint64_t, Succession> by_revision{{first.revision, first}};
@@ -176,7 +175,7 @@ void append_entry(Playlist& playlist, const ItemId& id, const EntryOrigin& origi
   set_origin(playlist, playlist.items.size() - 1, origin);
 }
 
-/// Logs the result of `edited` for each playlist, unless it is nullopt or exceeds the size limits.
+/// Calls `edited` on each playlist and logs the result, unless that is nullopt or grows too large.
 void edit_playlists(const AccountId& account, PersonalLog& log, const auto& edited) {
   const auto& data = log.of(account);
   for (auto at = data.playlists().begin(); at != data.playlists().end();) {
@@ -219,7 +218,7 @@ std::optional<Playlist> with_reshaped_entries(const Playlist& before,
 std::optional<Playlist> with_returned_entries(const Playlist& before,
                                               const std::set<ItemId>& formers,
                                               const SuccessionTable& table) {
-  // Returns the first of `formers` in the chain of files that an entry has pointed to, or zero.
+  // Follows an entry's chain of replacements to the first file that is back. Zero if none is.
   const auto way_back = [&](const EntryOrigin& origin) {
     const auto* step = table.find(origin.former);
     while (step != nullptr && !formers.contains(step->former)) {
@@ -250,7 +249,8 @@ std::optional<Playlist> with_returned_entries(const Playlist& before,
 
 PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession, const Heir& heir) {
   auto reached_ms = marks.position_ms;
-  if (heir.goes_on && marks.play_count != 0) {  // The former file ends in the middle of the heir.
+  // The replacement continues past the old file's end, so a finished play becomes a position.
+  if (heir.goes_on && marks.play_count != 0) {
     reached_ms = reached_ms == 0 ? succession.length_ms : reached_ms;
     marks.play_count = 0;
   }

@@ -41,13 +41,14 @@ bool ChangeOrder::claim(MarkAspect aspect, const ItemId& item) {
     if (!is_same_device(last->change, wanted_.id)) {
       return false;
     }
-    event_.at_ms = last->at_ms;  // One device's changes are in order, even if its clock jumps.
+    // A device sends its own changes in order, so this one wins even if its clock went back.
+    event_.at_ms = last->at_ms;
   }
   event_.stamps.push_back({aspect, subject, event_.at_ms, wanted_.id});
   return true;
 }
 
-/// Every play counts, unless the item has been marked as unwatched since.
+/// Whether to count a reported play. A late one counts, unless the item was marked unwatched since.
 bool ChangeOrder::admit_play(const ItemId& item) {
   claim(MarkAspect::position, item);
   const bool is_latest = claim(MarkAspect::watched, item);

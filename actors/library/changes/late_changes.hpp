@@ -11,11 +11,11 @@ namespace hearth::home {
 /// ChangeOrder resolves one change against the account's earlier ones: the last writer wins.
 class ChangeOrder {
  public:
-  /// Backdates `event` to when `wanted` was made, for a mark or queue. Arguments must outlive this.
+  /// Backdates `event` to when the device made a mark or queue change. Arguments must outlive this.
   ChangeOrder(const PersonalChange& wanted, PersonalChanged& event, const LibraryItems& items);
 
-  /// Records in the event when the affected marks changed. Returns false if a newer change wins.
-  /// Commands on many files, such as `SetWatched`, always pass, and must `claim` each file.
+  /// Returns false if a newer change supersedes this one, and otherwise records its time in the
+  /// event. Commands on many files, such as `SetWatched`, always pass, and must `claim` each file.
   [[nodiscard]] bool admit();
   /// Records in the event when that aspect of `item` changed. Returns false instead if the change
   /// states when it was made, and another device has changed that aspect since.

@@ -39,7 +39,7 @@ struct ImportedPart {
 
 std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
                                              const ImportedPart& part) {
-  // The marks go into `event.imported`. The command is a no-op, as it unmarks the id zero.
+  // The marks go into `event.imported`. A record needs a command, so it gets one without effect.
   auto event = part.record_of(RemoveFavourite{}, at_ms);
   for (std::size_t i = 0; i < part.ids.size(); ++i) {
     const auto& item = wanted.described[i];
@@ -62,8 +62,8 @@ PersonalChanged new_playlist(const ImportPlaylist& wanted, ImportedPart part) {
   CreatePlaylist command{wanted.name, part.ids, wanted.edit};
   command.edit.is_shared = command.edit.is_shared && part.caller.family;
   const auto created_at_ms = wanted.created_at_ms != 0 ? wanted.created_at_ms : part.now_ms;
-  // A copy is created with a derived change id, by which `origin_of` recognises it later. That id
-  // is skipped if it is in use, which happens when an earlier copy was renamed.
+  // Derive the change id from the import, so that `origin_of` can tell later that the playlist is
+  // an imported copy. If a renamed earlier copy already has that id, keep the request's own id.
   if (const auto origin = origin_in(wanted); origin != PlaylistOrigin::own) {
     const Playlist copy{.name = trimmed_name(wanted.name), .created_at_ms = created_at_ms};
     const auto id = copy_change_id(part.caller.account, copy, origin);
@@ -101,7 +101,7 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
   return part.record_of(std::move(command));
 }
 
-/// Returns a record if the stored queue is empty or older, or if this part continues its import.
+/// Builds the record for one chunk of an imported queue. Nullopt if the stored queue is to stay.
 std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const ImportedPart& part) {
   const auto& queue = part.view.personal().queue();
   const bool begins =
@@ -132,8 +132,8 @@ std::optional<PersonalChanged> import_event(const PersonalChange& wanted,
   return lacking_queue(std::get<ImportQueue>(wanted.command), part);
 }
 
-/// If a playlist file matches the imported playlist, returns the reply item that names the file.
-/// Entries are compared only at the import's last request, which has under `imported_items_max`.
+/// If a playlist file in the library duplicates the imported playlist, returns the reply item that
+/// names the file. Entries are compared only at the last request, recognised by not being full.
 std::optional<Item> file_instead(const ImportPlaylist& wanted, const std::vector<ItemId>& ids,
                                  const LibraryItems& items) {
   const auto origin = origin_in(wanted);
@@ -219,7 +219,7 @@ void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems
   }
   const auto entry = entry_from_elsewhere(item, items.view().account(), match.rivals != 0);
   if (match.file != no_slot) {
-    // A title alone means the film with all its versions. A path or a later part means one file.
+    // An import without a path means the whole film. A path or a later part means just that file.
     const bool means_card =
         item.context.file_name.empty() && film_facts(items.store().at(match.file)).part <= 1;
     const auto file = means_card ? items.index().cards().lead_of(match.file) : match.file;
@@ -239,8 +239,8 @@ void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems
   }
 }
 
-/// Finds `album` through its sample song, since servers alter album titles and artists, and
-/// editions share both. The titles must still agree, as the song may be on a different album too.
+/// Finds an imported album by its sample song in `versions[0]`, as names differ between servers and
+/// are shared by editions. The titles must still agree, as the song may be on other albums too.
 std::optional<Ref> album_of_song(const Item& album, const LibraryItems& items, ImportIndex& index) {
   const auto song = album.versions.empty() ? no_slot : index.find(album.versions[0], items).file;
   const auto group = song == no_slot ? no_slot : items.groups().group_of(song);

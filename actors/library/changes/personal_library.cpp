@@ -44,7 +44,7 @@ bool is_stale_edit(const PersonalChange& change, const CatalogueIndex& index,
 
 struct RecordDecision {
   PersonalChanged event;
-  /// Unhides the hidden series, book, album or playlist that `event` plays. It is made afterwards.
+  /// A follow-up change that unhides the series, book, album or playlist that `event` plays.
   std::optional<PersonalChange> unhiding;
 };
 
@@ -77,14 +77,13 @@ Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& 
   }
   auto change = wanted;
   change.set_entries(std::move(files.value()));
-  // `unhiding_by` compares the saved queue with the new one, so call it before applying the change.
   auto unhiding = unhiding_by(change, items);
   HEARTH_TRY(complete_record(std::move(change), event, order, bool(caller.family), items));
   return std::optional(RecordDecision{std::move(event), std::move(unhiding)});
 }
 
-/// Returns the placeholders in `missing` whose metadata must be stored: those that `event` marks or
-/// adds to a playlist, and that `known` lacks. No quota would account for any others.
+/// Returns the placeholders for unmatched imports (`missing`) that `event` marks or adds to a
+/// playlist, and that `known` lacks. Only those are stored, as others would escape the quota.
 std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
                                const CatalogueStore& known) {
   std::set<Slot> slots;
@@ -178,8 +177,8 @@ Result<ItemsPage> PersonalLibrary::change(const PersonalChange& wanted, const Li
     }
     return step.index.show({succession.heirs.front().id}, view);
   }
-  // Some entries name replaced files. Store the old ids and then relink them, so that each entry
-  // records which file its owner chose, which share links need.
+  // Some playlist entries name replaced files. Store the old ids first and then redirect them, so
+  // that each entry records which file its owner chose. Share links depend on that.
   if (auto made = make_change(wanted, caller, step); !made) {
     return made;
   }
@@ -425,7 +424,7 @@ bool PersonalLibrary::follow_playlist_files(const PersonalStep& step, WorkBudget
 bool PersonalLibrary::meet(const LibraryCaller& caller, const PersonalStep& step,
                            WorkBudget& budget) {
   now_ = std::max(now_, caller.now);
-  // Use the account's scope and not a TV's narrower one, or marks would leave files the TV lacks.
+  // Use all that the account may see. In a TV's narrower view, hidden videos would look deleted.
   relinker_.meet(caller.account, view_for(caller, step.catalogue).scope_of(caller.account));
   const bool is_done = relinker_.follow_all(caller.account, relinking(step), budget);
   write(step);

@@ -42,8 +42,8 @@ class PersonalLibrary {
   [[nodiscard]] Result<ItemsPage> change(const PersonalChange& wanted, const LibraryCaller& caller,
                                          const PersonalStep& step);
 
-  /// For each of `ids` whose file was replaced, returns the replacements that the caller sees. It
-  /// also logs the moves that were not recorded because the account did not refer to the file.
+  /// For each of `ids` whose file was replaced, returns the replacements that the caller sees. If
+  /// the account had no data on such a file yet, the replacement is looked up and logged first.
   [[nodiscard]] Successions find_heirs(std::vector<ItemId> ids, const LibraryCaller& caller,
                                        const PersonalStep& step);
 
@@ -82,7 +82,8 @@ class PersonalLibrary {
   /// Builds the indexes that `change` needs for `wanted`, so that `change` itself is quick.
   [[nodiscard]] bool prepare(const PersonalChange& wanted, const LibraryCaller& caller,
                              const PersonalStep& step, WorkBudget& budget);
-  /// Counts quotas and indexes recordings early, so that the first mark or deletion is quick.
+  /// Precomputes each account's storage usage and the index for finding replacement files, so that
+  /// the first change of a mark or deletion of a file does not have to wait for them.
   [[nodiscard]] bool warm(const PersonalStep& step, WorkBudget& budget);
 
  private:
@@ -111,11 +112,11 @@ class PersonalLibrary {
   RecordingTracker tracker_;
   PersonalBudget budget_;
   Relinker relinker_;
-  std::vector<ItemId> undescribed_;            ///< Playlist entries not yet in the known items.
+  std::vector<ItemId> undescribed_;            ///< Items whose metadata is still to be saved.
   std::shared_ptr<ImportIndex> import_index_;  ///< Null until somebody imports.
   /// The latest time of any request. Views use it where a caller, such as a share link, has none.
   WallTime now_ = {};
-  bool are_files_followed_ = false;  ///< The playlist files need no rereading.
+  bool are_files_followed_ = false;  ///< No scan changed files since playlist files were read.
   bool has_begun_ = false;
   std::size_t known_after_forgetting_ = 0;
 };

@@ -21,7 +21,7 @@ std::string file_in_comment(std::string_view comment) {
   return caseless(comment.substr(start.size(), comment.size() - start.size() - 1));
 }
 
-/// Whether both list the same existing files. `file` may have more missing ones than `copy`.
+/// Whether `copy` lists the same existing files as the playlist file, and is no longer than it.
 bool has_entries_of(const LibraryItems& items, Slot file, const Playlist& copy) {
   return !copy.items.empty() &&
          entries_of_file(items, file, false) == items.files_among(copy.items) &&

@@ -47,15 +47,15 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }
 
-/// Returns the known files below the folder of the episode's series, or below its own folder if the
-/// series has none. The result is empty unless `episode` has an episode number.
+/// Returns the tracked files that may belong to the series of `episode`: those below the series'
+/// folder, or else below the episode's own. It is empty if `episode` has no episode number.
 std::vector<Slot> known_beside(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto folder = episode.series.title.empty() ? split_path(episode.path).first
                                                    : std::string_view(episode.series.path);
   return episode.item.details.film.episode == 0 ? std::vector<Slot>() : known.below(folder);
 }
 
-/// Whether an episode has the bytes of a known one of its series, but another number.
+/// Whether `episode` has the content of a tracked file of its series, but another episode number.
 bool is_renumbered(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto& facts = episode.item.details.film;
   return episode.fingerprint != 0 &&
@@ -84,7 +84,7 @@ std::vector<Slot> retitled_by(const CatalogueEntry& episode, const CatalogueStor
   return slots;
 }
 
-/// Returns the local copy of the exported video `id`, or `no_slot` if absent, split or merged.
+/// Finds another release of an exported video in this library. `no_slot` unless it maps one to one.
 Slot other_release(const ItemId& id, const CatalogueStore& described, const LibraryItems& items) {
   const auto found = find_succession(items, &described, id, true);
   return found && found->heirs.size() == 1 && !found->heirs.front().is_merged
@@ -96,7 +96,8 @@ Slot other_release(const ItemId& id, const CatalogueStore& described, const Libr
 CatalogueEntry entry_of_imported(const Item& imported, const AccountId& account) {
   CatalogueEntry entry;
   entry.item = imported;
-  entry.item.details.film = {};  // Exports have no film facts, and the quota does not count them.
+  // Exports never carry film facts. Drop any that were sent, as the quota would not count them.
+  entry.item.details.film = {};
   entry.path = imported.context.file_name;
   entry.item.id = item_id_of(
       to_text(account) + to_text(imported.id),
@@ -104,8 +105,8 @@ CatalogueEntry entry_of_imported(const Item& imported, const AccountId& account)
   return entry;
 }
 
-/// Returns the slots of `missing`, without imported items whose title and recording id no candidate
-/// has. That saves normalising all their texts at each startup and after each scan.
+/// Returns the `missing` items' slots in `known`, except for imported ones whose title or recording
+/// id matches none of `candidates`. That cheap filter avoids a full comparison after each scan.
 std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const CatalogueStore& known,
                                 const CatalogueStore& store, const std::vector<Slot>& candidates) {
   const auto start_of = [](std::string_view text) { return first_letters(text, 24); };
@@ -133,8 +134,8 @@ std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const Catalogue
   return slots;
 }
 
-/// Updates `moved.series.path` after a folder above the episode moved, unless the series' folder
-/// lies above that folder and still holds the episode. The sizes are lengths of the old paths.
+/// Updates the series folder of an episode whose path changed as an ancestor folder moved. The
+/// sizes are the old lengths of the episode's path and of the moved folder's path.
 void move_series_folder(CatalogueEntry& moved, std::size_t former_path_size,
                         std::size_t moved_folder_size) {
   auto& series = moved.series.path;
@@ -157,7 +158,7 @@ void RecordingTracker::track(const ItemId& id, const LibraryItems& items) {
 }
 
 void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
-  // Tell `review` that a missing file is back, even if it went missing before the last restart.
+  // Remember tracked files that reappear, and new episodes that may be retitled ones, for `review`.
   const auto* added = std::get_if<ItemAdded>(&event);
   if (added != nullptr && (known_.store().find(added->entry.item.id) != no_slot ||
                            !retitled_by(added->entry, known_.store()).empty())) {
@@ -254,7 +255,8 @@ std::vector<Relink> RecordingTracker::review(const std::vector<ItemId>& ids,
   return detached;
 }
 
-/// Adds replacements to `found`, and erases from `missing` the files that have one or still exist.
+/// Looks for the files that replaced those in `missing`, and adds them to `found`. It removes from
+/// `missing` each file that has a replacement, or that still exists outside the account's scope.
 void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems& items,
                                   const std::vector<Slot>* changed, Relinking& found) {
   const auto& known = known_.store();
@@ -358,8 +360,7 @@ bool RecordingTracker::is_lost(const ItemId& id, const LibraryView& view) const 
     return false;
   }
   const auto& described = known_.store().at(slot);
-  // A container is lost if its representative file is gone. All accounts share that file, so scopes
-  // are ignored.
+  // A container is lost if its representative file is gone, whatever this account may see.
   if (described.is_folder()) {
     return known_.store().find(described.parent) != no_slot &&
            view.store().find(described.parent) == no_slot;

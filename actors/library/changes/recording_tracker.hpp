@@ -18,15 +18,15 @@ struct Relinking {
   std::set<ItemId> returned = {};  ///< Items that are back, and get their marks back.
 };
 
-/// RecordingTracker decides to which item personal data belongs after files have changed. After a
-/// scan call `move_missing`, `review` for what changed, `follow` for each account, and `forget`.
+/// RecordingTracker finds the item to which ratings, plays and playlist entries belong after files
+/// change. After a scan call `move_missing`, `review`, `follow` for each account, and `forget`.
 class RecordingTracker {
  public:
   [[nodiscard]] KnownItems& known() { return known_; }
   [[nodiscard]] const KnownItems& known() const { return known_; }
   [[nodiscard]] RecordingIndex& recordings() { return index_; }
 
-  /// Adds the item's metadata to `known`, unless it is there already.
+  /// Saves the item's metadata, if not yet saved, so that it can be found again after a move.
   void track(const ItemId& id, const LibraryItems& items);
   /// Must be called with each event of a scan, before the event is applied to `store`.
   void note(const CatalogueEvent& event, const CatalogueStore& store);
@@ -36,15 +36,15 @@ class RecordingTracker {
   /// recording gets a new id. The caller must apply the returned relinks to every account.
   [[nodiscard]] std::vector<Relink> review(const std::vector<ItemId>& ids,
                                            const CatalogueStore& store, WorkBudget& budget);
-  /// Whether a tracked file is gone or is a video outside the view's scope. For a container,
-  /// whether its representative file is gone.
+  /// Whether a replacement should be sought: the tracked file is gone, or is a video that the view
+  /// cannot see. For an album or other container, whether its representative file is gone.
   [[nodiscard]] bool is_lost(const ItemId& id, const LibraryView& view) const;
-  /// Returns which of `ids` were renamed, are back, or have replacements that the account sees. The
-  /// optional `changed` slots of a scan speed up the search for items that were sought before.
+  /// Returns which of `ids` got a new id, are back, or have replacements that the account sees. If
+  /// `changed` is given, items that were sought in vain before are compared only with those files.
   [[nodiscard]] Relinking follow(const std::vector<ItemId>& ids, const LibraryItems& items,
                                  const std::vector<Slot>* changed);
-  /// Returns the local id of each item of a Hearth export. A file that is unknown here gets the id
-  /// of its placeholder in `described`, and is listed as missing once that is put into `known`.
+  /// Maps each item of a Hearth export to a local id. A file without a match gets the id of a
+  /// placeholder in `described`, which lists show as missing once the caller adds it to `known`.
   [[nodiscard]] std::vector<ItemId> adopt(const std::vector<Item>& imported,
                                           const LibraryItems& items, CatalogueStore& described);
   void forget(const ItemId& id);
@@ -68,7 +68,7 @@ class RecordingTracker {
   std::set<ItemId> returned_;  ///< Reappeared files, and episodes that may be retitled known ones.
   /// The ids of the folders that changed since the last `move_missing`, keyed by their old paths.
   std::map<LibraryPlace, ItemId> changed_folders_;
-  std::map<AccountId, std::set<ItemId>> sought_;  ///< Lost files that `follow` sought before.
+  std::map<AccountId, std::set<ItemId>> sought_;  ///< Missing files already searched for once.
 };
 
 }  // namespace hearth::home

@@ -29,7 +29,8 @@ constexpr std::size_t seeking_units = 20;
 /// MB, and exceeds the number of files that a phone keeps for offline play.
 constexpr std::size_t departed_max = 5000;
 
-/// Rates how poor a replacement is. Above zero, a better one such as a new rip is still sought.
+/// Rates a replacement file from 0 (a sure match) to 3 (a guess on another album). Above zero,
+/// later scans keep looking for a better one.
 int remoteness(const Succession& succession) {
   return (succession.is_on_other_album ? 2 : 0) + (succession.is_guess ? 1 : 0);
 }
@@ -56,7 +57,7 @@ std::vector<ItemId> all_ids_in(const CatalogueStore& store) {
   return ids;
 }
 
-/// Moves those of `ids` that have marks, or are in a playlist or a succession, to the result.
+/// Removes from `ids` and returns those that the account's marks, playlists or recorded moves use.
 std::set<ItemId> take_referenced(const PersonalData& data, std::set<ItemId>& ids) {
   std::set<ItemId> referenced;
   for (auto id = ids.begin(); id != ids.end();) {
@@ -74,8 +75,8 @@ std::set<ItemId> take_referenced(const PersonalData& data, std::set<ItemId>& ids
   return referenced;
 }
 
-/// Leaves in `queue` at most `alike_imports_max` imported items with equal tags, and returns the
-/// rest. `find_recordings` has this limit too, but sees only a few items at a time.
+/// Removes from `queue` and returns the unmatched imports beyond `alike_imports_max` with equal
+/// tags, to bound the cost of matching. `find_recordings` sees too few at a time to enforce that.
 std::vector<ItemId> take_surplus_imports(std::vector<ItemId>& queue, const CatalogueStore& known) {
   std::unordered_map<std::uint64_t, std::size_t> counts;
   std::vector<ItemId> surplus;
@@ -231,7 +232,7 @@ bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
     const auto former =
         set_aside_displaced_album(id, step.index.items(whole), step.tracker.known());
     for (const auto& [account, follower] : followers_) {
-      // Skip accounts that cannot see the former album. For them the id always meant the new one.
+      // Another album took this id. Only accounts that see the displaced one have marks to move.
       if (!former.is_zero() && known.is_in(follower.scope, witness)) {
         relink(account, {.renamed = {{id, former}}}, step);
       }
@@ -280,7 +281,7 @@ bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudg
     }
     follower.watched.clear();
     budget.spend(queue.size() / 2);
-    // Skip a deleted file whose marks moved to a good replacement, as a scan reports its return.
+    // Skip a deleted file that has a sure replacement. If it returns, a scan will report that.
     std::erase_if(queue, [&, &successions = step.log.of(account).successions()](const ItemId& id) {
       const auto* moved = successions.find(id);
       return moved != nullptr && remoteness(*moved) == 0 && store.gone().contains(id);

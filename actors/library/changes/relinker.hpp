@@ -36,10 +36,11 @@ class Relinker {
   void meet(const AccountId& account, const LibraryScope& scope);
   /// Reports that the account may now refer to `ids`, so that later scans recheck them if needed.
   void watch(const AccountId& account, const std::vector<ItemId>& ids, const CatalogueStore& store);
-  /// Reports ids that may be unreferenced now. Their cleanup waits for a scan, to allow an undo.
+  /// Reports items whose saved metadata may be unused. It is kept until a scan, to allow an undo.
   void release(const std::vector<ItemId>& ids);
   void release_all(const CatalogueStore& known);
-  /// Logs the moves in `relinking` for the ids that the account refers to, or all with `takes_all`.
+  /// Moves the account's marks and playlist entries as `relinking` says, and logs that. Items that
+  /// the account has no data on are skipped, unless `takes_all` is set.
   void relink(const AccountId& account, Relinking relinking, const RelinkStep& step,
               bool takes_all = false);
   [[nodiscard]] bool has_unused() const { return !maybe_unused_.empty(); }
@@ -58,16 +59,17 @@ class Relinker {
     Due due = Due::nothing;
     std::set<ItemId> watched = {};
     std::vector<ItemId> queue = {};
-    bool is_thorough = false;  ///< Missing files are sought in the whole library again.
-    bool is_new = false;       ///< The first pass in this scope has not finished.
+    bool is_thorough = false;  ///< Seek missing files in the whole library, not just in changes.
+    bool is_new = false;       ///< The first check since the account got this scope is unfinished.
   };
 
   [[nodiscard]] bool follow(const AccountId& account, const RelinkStep& step, WorkBudget& budget);
 
   std::map<AccountId, Follower> followers_{{AccountId{}, {LibraryScope::all()}}};
   bool is_settled_ = false;
-  std::optional<std::vector<Slot>> touched_;  ///< Changed since `settle`. Nullopt means all.
-  std::vector<ItemId> removed_;               ///< The known files removed since `settle`.
+  /// The catalogue slots changed since `settle`. Nullopt, at startup or if too many, means all.
+  std::optional<std::vector<Slot>> touched_;
+  std::vector<ItemId> removed_;  ///< The known files removed since `settle`.
   std::vector<ItemId> released_;
   std::vector<Slot> changed_;  ///< The changed slots that `advance` still has to process.
   std::vector<ItemId> unreviewed_;

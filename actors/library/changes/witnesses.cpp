@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the ids of the file's artists, genres, parent folders or group, in a stable order.
+/// Returns the ids of the containers of type `collection` that hold `file`, in a stable order.
 std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryItems& items) {
   const auto& store = items.store();
   const auto& entry = store.at(file);
@@ -52,7 +52,7 @@ struct Witness {
   std::uint32_t replacements = 0;  ///< How often `file` was replaced by another file.
 };
 
-// An album's or other container's known entry holds its `Witness` in parent, track and disc.
+// A container's saved metadata stores its `Witness` in the fields parent, track and disc.
 
 Witness witness_of(const StoredEntry& described) {
   return {described.parent, described.track, described.disc};
@@ -132,7 +132,7 @@ ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, Kn
   const auto is_on_its_disc = [&](Slot file) {
     return disc_of(store, store.at(file)) == disc_of(described, song);
   };
-  // Years can differ within a compilation or between the discs of a set, and then prove nothing.
+  // A different year suggests another album, except in a compilation or between discs of a set.
   const auto& now = items.groups().at(album);
   const auto& files = items.groups().files(album);
   if (before.year == 0 || now.year == 0 || now.is_compilation || now.title.empty() ||

@@ -10,7 +10,7 @@
 
 namespace hearth::home {
 
-/// One account's quota. An exported file of this size can be imported even if no item matches.
+/// One account's quota in bytes. An export of this size can be imported even if no item matches.
 inline constexpr std::size_t personal_bytes_max = std::size_t{64} << 20U;
 
 /// PersonalBudget limits the bytes that each account stores: its marks, its playlists, room for a

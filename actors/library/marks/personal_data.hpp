@@ -21,10 +21,10 @@ class PersonalData {
 
   /// Detects a retry: whether `id` is among the remembered ids of recent changes and counted plays.
   [[nodiscard]] bool has_applied(const ChangeId& id) const;
-  /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
+  /// Validates `change` and the limits. Fails with `item_unknown` (playlist) or `value_invalid`.
   [[nodiscard]] Result<void> check(const PersonalChange& change) const;
   [[nodiscard]] Result<void> check(const PersonalChanged& event) const;
-  /// Precondition: `check` has passed. A record that only holds relinks needs no check.
+  /// Applies a command, dated `at_ms`, without validating it. Call `check` first.
   void apply(const PersonalChange& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
@@ -40,11 +40,11 @@ class PersonalData {
   [[nodiscard]] const SuccessionTable& successions() const { return successions_; }
   [[nodiscard]] const PersonalHistory& history() const { return history_; }
   [[nodiscard]] PersonalMarks marks_of(const ItemId& id) const;
-  /// False if a release before 0.6 wrote a snapshot, which lost the origins of playlist entries.
+  /// False if a snapshot from before 0.6 lost which playlist entries were redirected to new files.
   [[nodiscard]] bool has_all_origins() const { return has_all_origins_; }
   /// A counter of changes. A plain `SetPosition` does not raise it, as players send one so often.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
-  /// The last `revision` that invalidated cached results of smart playlists that read this data.
+  /// The `revision` at which a change, such as a rating, last invalidated cached smart playlists.
   [[nodiscard]] std::uint64_t taste_revision() const { return taste_revision_; }
 
  private:

@@ -8,8 +8,8 @@
 
 namespace hearth::home {
 
-/// Limits the item ids in one account's undo history. It leaves room to mark the largest container
-/// twice, and to undo the second change, before the first is dropped.
+/// Limits the item ids that one account's undo history holds in total. Three changes of the largest
+/// size fit, such as marking a huge folder twice and then undoing the second change.
 inline constexpr std::size_t history_ids_max = 3 * playlist_items_max;
 
 /// PersonalHistory holds an account's latest undoable changes, oldest first. It stores item ids,

@@ -28,7 +28,7 @@ std::uint64_t stamp_after(std::uint64_t stamp, const storage::Append& append) {
 
 }  // namespace
 
-/// Mixes in the log's last sequence number, as older releases append but keep the old stamp.
+/// Hashes in the last sequence number, as old releases append without updating the stored hash.
 Result<std::uint64_t> PersonalLog::stamp_in(const storage::LogReader& log) {
   HEARTH_TRY_VALUE(row, log.row(stream, personal_stamp_key));
   HEARTH_TRY_VALUE(last, log.last_sequence(stream));

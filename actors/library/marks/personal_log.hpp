@@ -23,7 +23,7 @@ class PersonalLog {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const Migration& migrate = {});
   [[nodiscard]] const PersonalData& of(const AccountId& account) const;
   [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const { return accounts_; }
-  /// Applies `event` and queues it for `take_append`. It must be valid by `PersonalData::check`.
+  /// Applies `event` in memory without validating it, and queues it for `take_append`.
   void add(const PersonalChanged& event);
   /// Returns the append that persists all changes since the last call, together with `rows`.
   [[nodiscard]] storage::Append take_append(std::vector<storage::Row> rows = {});
@@ -43,7 +43,7 @@ class PersonalLog {
   std::uint64_t stamp_ = 0;
   std::size_t bytes_since_snapshot_ = 0;
   bool holds_migrated_ = false;  ///< A `Migration` rewrote a record, so a snapshot is due.
-  bool holds_erased_ = false;    ///< The log has records of data that has been erased since.
+  bool holds_erased_ = false;    ///< An account was erased, so snapshot and trim the whole log.
 };
 
 }  // namespace hearth::home

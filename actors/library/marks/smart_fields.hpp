@@ -54,14 +54,14 @@ enum class SmartType : std::uint8_t { text, number, date };
 /// What a field describes: the song, its album or its first artist.
 enum class SmartSubject : std::uint8_t { song, album, artist };
 
-/// Where a field's value comes from: one song's metadata, the files (as size and duration do), or
+/// What a smart playlist field is computed from: one song's tags, file properties such as size, or
 /// the user's ratings and plays (`marks`). The last two also exist for albums and artists.
 enum class SmartBasis : std::uint8_t { song, files, marks };
 
 struct SmartField {
   SmartSource source = SmartSource::tag;
   SmartType type = SmartType::text;
-  std::string_view tag = {};  ///< A name in `text_tags`.
+  std::string_view tag = {};  ///< For `SmartSource::tag`, the tag to read, named as in `text_tags`.
   SmartBasis basis = SmartBasis::song;
   SmartSubject subject = SmartSubject::song;
   friend bool operator==(const SmartField&, const SmartField&) = default;
@@ -83,12 +83,12 @@ struct SmartDate {
 
   /// Ignores a time of day after the date.
   [[nodiscard]] static std::optional<SmartDate> parse(std::string_view text);
-  /// The number that rules compare: its start, with a millisecond more for each step of precision.
+  /// A sort key: the start in Unix ms plus 0 to 3 for the precision, so that "2020" < "2020-01".
   [[nodiscard]] double rank() const { return start_ms + static_cast<int>(precision); }
 };
 
-/// Splits `text` into a field's values, such as genres, or returns none for a field such as the
-/// title. `names` is the song's "artists" or "albumartists" tag, for those two fields.
+/// Splits a multi-valued field such as "Rock; Pop", so that rules can match each value. Empty for a
+/// field such as the title. For artist fields, `names` is the "artists" or "albumartists" tag.
 [[nodiscard]] std::vector<std::string_view> smart_values_in(const SmartField& field,
                                                             std::string_view text,
                                                             std::string_view names);

@@ -188,8 +188,8 @@ class SmartRuleReader {
     expect(rules_.sort.size() <= smart_sort_max, "sort by at most 16 fields");
   }
 
-  /// Returns the inclusive range of numbers that `value` stands for. A date covers its whole day,
-  /// except where Navidrome compares dates as strings, so that any time sorts after its bare date.
+  /// Returns the inclusive range that a rule's operand stands for. A date covers its whole day. In
+  /// Navidrome mode it is a single point for tags and range tests, to mimic comparing strings.
   std::pair<double, double> read_span(const SmartField& field, SmartBound bound,
                                       const RuleJson& value) {
     const bool is_date = field.type == SmartType::date;
@@ -233,7 +233,7 @@ class SmartRuleReader {
     expect(value.is_string() || value.is_number(), smart_quoted(value) + " is no text");
     rule.text = fold_letters(smart_text_of(value));
     if (field.source == SmartSource::lyrics) {
-      // Navidrome stores "[]" for a song without lyrics.
+      // Navidrome stores "[]" for no lyrics, so comparing with that or "" asks if they are missing.
       expect(rule.text == "[]" || (rule.text.empty() && rule.test == SmartTest::equals),
              "the words of lyrics cannot be searched: use isPresent or isMissing");
       rule.test = SmartTest::is_present;

@@ -66,9 +66,9 @@ struct SmartRules {
   std::uint32_t limit = 0;  ///< The maximum number of songs, or zero for no limit.
   std::uint32_t limit_percent = 0;
   std::uint32_t conditions = 0;
-  double media_folder_max = 0;  ///< The highest media folder number in an "is" on `library_id`.
+  double media_folder_max = 0;  ///< The highest `library_id` asked for, to warn if none has it.
   bool is_personal = false;     ///< The result depends on a user's data, such as ratings.
-  bool is_timed = false;        ///< The rules use a relative date or the field "random".
+  bool is_timed = false;        ///< Uses "random" or a relative date, so results expire hourly.
   bool reads_groups = false;    ///< The rules read fields of albums or artists.
   std::string comment = {};     ///< The "comment" member of the JSON.
   std::string warning = {};     ///< Tells the user which part is not applied as written.

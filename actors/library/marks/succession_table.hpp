@@ -21,7 +21,7 @@ class SuccessionTable {
   void rename(const ItemId& from, const ItemId& to);
 
   [[nodiscard]] const std::map<ItemId, Succession>& all() const { return by_former_; }
-  /// Returns the record of which files replaced `former`, or null unless its revision is > `after`.
+  /// Returns the move of marks away from `former`, or null if none has a revision above `after`.
   [[nodiscard]] const Succession* find(const ItemId& former, std::uint64_t after = 0) const;
   [[nodiscard]] std::vector<const Succession*> to(const ItemId& heir) const;
   /// Whether `heir` inherited ratings or other marks, even through other files, by an uncertain
