@@ -19,7 +19,7 @@ namespace {
 
 using Grants = std::vector<Grant>;
 
-/// The limit on wrong approval codes for one account in ten minutes.
+/// An account may enter this many wrong sign-in approval codes in ten minutes, to limit guessing.
 constexpr std::size_t wrong_codes_max = 10;
 
 struct AccessStep {
@@ -100,7 +100,7 @@ class AccessMachine::Impl {
                             const AccessStep& step) const {
     const auto* creator = log_.find(from.grant);
     auto id = key_.id_for(kind, from.account, step.question.nonce);
-    // A user name is only a prefix of the id, so draw another id if the name is taken.
+    // An app password's user name is a short prefix of its id. On a collision, derive another id.
     while (kind == GrantKind::app_password && log_.find(id) == nullptr &&
            log_.find_user(user_of(id)) != nullptr) {
       id = key_.id_for(kind, from.account, ChangeId{id.bytes});
@@ -115,7 +115,6 @@ class AccessMachine::Impl {
             .creators = creator != nullptr ? lineage_of(*creator) : std::vector<GrantId>()};
   }
 
-  /// Returns the new or updated grant of the person `name`, without storing it.
   [[nodiscard]] Result<Grant> draft_person(const std::string& name,
                                            const std::vector<ItemId>& folders,
                                            const AccessStep& step) const {
@@ -147,7 +146,7 @@ class AccessMachine::Impl {
     return grant;
   }
 
-  /// Gives `grant` to the person in `holder`. If that person is new, returns their record to store.
+  /// Assigns `grant` to the family member in `holder`, if any. Returns a new one's record to store.
   Result<Grants> give_to(const GrantHolder& holder, Grant& grant, const AccessStep& step) const {
     if (holder.person.empty()) {
       return Grants();
@@ -169,7 +168,7 @@ class AccessMachine::Impl {
     return only(person);
   }
 
-  /// Stores `grant` and `persons` and removes `replaced`, in one change. A retry changes nothing.
+  /// Logs `grant` and the new `persons`, and removes `replaced`, atomically. A retry is a no-op.
   Result<Grant> add(const Grant& grant, const AccessStep& step, Grants persons,
                     std::vector<GrantId> replaced = {}) {
     if (step.question.nonce.is_zero()) {
@@ -332,7 +331,7 @@ class AccessMachine::Impl {
     return only(put(draft_person(command.name, command.folders, step), step));
   }
 
-  /// The library erases the personal data. This only returns the person's record, if there is one.
+  /// Only validates the name and finds the person. The library erases their playlists and history.
   Result<Grants> decide(const ErasePerson& command, const AccessStep& /*step*/) const {
     if (const auto named = check_new_name(command.name); !named) {
       return named.error();
@@ -485,7 +484,7 @@ void AccessMachine::note_contents(const AccessContext& context, Appends& appends
 }
 
 void AccessMachine::review(const AccessContext& context, Appends& appends) {
-  constexpr std::size_t removals_max = 10'000;  // Fits one record. The rest go next time.
+  constexpr std::size_t removals_max = 10'000;  // Fits a log record. Later calls do the rest.
   AccessChanged change;
   for (const auto& [id, grant] : impl_->log().all()) {
     if (change.removed.size() < removals_max && context.standing(grant) == Standing::ended) {

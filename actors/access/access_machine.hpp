@@ -14,32 +14,34 @@
 
 namespace hearth::home {
 
-/// Whether the device and the share that a grant depends on are still in the account's chain.
+/// Whether the device that issued a grant (a login, share link, etc.) still has access. It has
+/// `ended` once the device is revoked, the friend's share is over or the account is deleted.
 enum class Standing : std::uint8_t {
   valid,
-  unknown,  ///< The home cannot confirm that its chain is current, so the grant is refused for now.
+  unknown,  ///< The home may have missed a revocation, so it refuses the grant but keeps it.
   ended,
 };
 
 /// AccessCaller identifies who sent a request to a home. The default value has no rights.
 struct AccessCaller {
-  AccountId account = {};   ///< Set only for a guest.
-  NodeId device = {};       ///< The calling device, or the one that issued `grant`. Zero: the home.
+  AccountId account = {};   ///< The account of a friend. Zero for the owner's household.
+  NodeId device = {};       ///< The calling device, or the issuer of `grant`. Zero: this server.
   GrantId grant = {};       ///< The grant that a browser, app or TV presented. Zero for a device.
   std::string person = {};  ///< The family member who holds `grant`. Empty: the account's owner.
   Rights rights = {};
-  bool knows_cards = true;  ///< False if an old gateway needs a film's files as separate items.
-  GrantId tv = {};          ///< The grant of the calling household TV, or else zero.
+  /// False for an old gateway that cannot show a film's files as one item.
+  bool knows_cards = true;
+  GrantId tv = {};  ///< The grant of the calling household TV, or else zero.
 
   /// Returns the caller who holds `held`, which is a verified grant or `local_token()`.
   [[nodiscard]] static AccessCaller of(const Grant& held) {
     AccessCaller caller{held.account, held.device, held.id, held.person, rights_of(held)};
     if (held.kind == GrantKind::screen) {
-      caller.tv = held.item.is_zero() ? held.id : held.item;  // A viewer's `item` is its TV.
+      caller.tv = held.item.is_zero() ? held.id : held.item;  // A viewer's grant names its TV.
     }
     return caller;
   }
-  /// True for the home's own process, which may verify the credentials of every account.
+  /// Whether the caller is this server's own process, which may verify any account's credentials.
   [[nodiscard]] bool is_home() const { return rights.kind == UserKind::local; }
   /// The id under which the library keeps this caller's playlists, queue, favourites and progress.
   [[nodiscard]] AccountId personal_account() const;
@@ -52,10 +54,10 @@ struct AccessContext {
   std::function<Standing(const Grant&)> standing;
   std::function<Result<Item>(const ItemId&)> find_item;  ///< Searches the owner's library.
   bool is_disk_full = false;
-  /// Returns the share link with an updated record of the files that it may serve. If
-  /// `is_approved`, these are all the files that its item has now.
+  /// Returns a copy of a share link with its list of permitted files brought up to date with the
+  /// library. With `is_approved`, the owner permits every file that the linked item has now.
   std::function<Grant(const Grant&, bool is_approved)> updated = {};
-  /// Adds warnings for the owner: `lost` (missing items) and `doubts` (withheld files).
+  /// Sets a grant's `lost` (its items that are gone) and `doubts` (files that a link won't serve).
   std::function<void(Grant&)> add_findings = {};
 };
 
@@ -76,7 +78,7 @@ class AccessMachine {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   void set_public_url(std::string url);
 
-  /// Carries out one command. `AccessQuestion` documents the errors.
+  /// Authorises and runs one command, and adds its log records to `appends`. See `AccessQuestion`.
   [[nodiscard]] Result<AccessShown> answer(const AccessQuestion& question,
                                            const AccessCaller& caller, const AccessContext& context,
                                            Appends& appends);
@@ -87,9 +89,10 @@ class AccessMachine {
   [[nodiscard]] std::vector<std::string> persons() const;
   /// The folders that `person` may see. An unknown name gets none.
   [[nodiscard]] GivenFolders<ItemId> folders_of(const std::string& person) const;
-  /// Refreshes each share link's record of its files with `context.updated`, and stores changes.
+  /// Updates which files each share link may serve, after the library or a playlist has changed.
   void note_contents(const AccessContext& context, Appends& appends);
-  /// Removes grants whose `Standing` is `ended`, so that no new share or enrolment revives them.
+  /// Revokes the grants whose device, share or account is gone, so that adding the same device or
+  /// share again does not revive them.
   void review(const AccessContext& context, Appends& appends);
 
  private:

@@ -11,17 +11,18 @@
 
 namespace hearth::home {
 
-/// CredentialKey derives the ids and secrets of a home's grants, so that none has to be stored.
+/// CredentialKey derives grant ids and secrets from the home's private key, so no secret is stored.
 class CredentialKey {
  public:
   explicit CredentialKey(const seal::Identity& home);
 
-  /// The id is deterministic, and begins with the first two bytes of the home's id.
+  /// Derives a grant id, so a retry with the same `nonce` gets the same id. Its first two bytes are
+  /// those of the home's id, which tells a gateway which home to ask.
   [[nodiscard]] GrantId id_for(GrantKind kind, const AccountId& account,
                                const ChangeId& nonce) const;
   /// The grant id of the person with this name. Names with the same `name_key` share an id.
   [[nodiscard]] GrantId id_of_person(std::string_view name) const;
-  /// Returns 100 easily typed bits for an app password, "" for a person, or else 128 bits in hex.
+  /// 20 typable characters for an app password, "" for a person, or else 32 hexadecimal digits.
   [[nodiscard]] std::string secret_of(const Grant& grant) const;
   /// Whether `secret` is the grant's secret. For an app password with a `salt`, it must be the
   /// Subsonic token instead: the MD5 of password and salt. It is false for a TV viewer's grant.
@@ -48,7 +49,7 @@ class CredentialKey {
 /// Returns the user name of an app password: the first ten hexadecimal digits of its id.
 [[nodiscard]] std::string user_of(const GrantId& id);
 
-/// Whether `text`, a user name or a token, has the prefix of the ids that `home` issues.
+/// Whether `home` may have issued the user name or token `text`, judged by its first four digits.
 [[nodiscard]] bool may_be_from(const NodeId& home, std::string_view text);
 
 /// Returns the grant's id and secret as one string, for a cookie or a URL.

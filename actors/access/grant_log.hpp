@@ -27,7 +27,7 @@ class GrantLog {
   [[nodiscard]] storage::Append revoke(const std::vector<GrantId>& ids);
   /// Whether `revoke` removed `login`. Expiry, replacement or a restore does not count.
   [[nodiscard]] bool was_revoked(const GrantId& login) const { return revoked_.contains(login); }
-  /// Removes all grants except persons, and returns the append that records the removal.
+  /// Removes all grants but the person records, since a restored backup may contain revoked ones.
   [[nodiscard]] storage::Append end_credentials();
   /// The number of logins, share links, app passwords and household TVs.
   [[nodiscard]] std::size_t credential_count() const;
@@ -44,7 +44,7 @@ class GrantLog {
 
   storage::StreamId stream_;
   std::map<GrantId, Grant> grants_;
-  std::map<GrantId, storage::Sequence> revoked_;  ///< When each login was revoked, in log order.
+  std::map<GrantId, storage::Sequence> revoked_;  ///< The log record that revoked each login.
   storage::Sequence sequence_ = 0;
   storage::Sequence snapshot_at_ = 0;
 };

@@ -19,7 +19,7 @@ bool is_persons_login(const Grant& grant) {
   return grant.kind == GrantKind::login && !grant.person.empty();
 }
 
-/// Whether `login` is a family member's and `grant` descends from it, as their LAN login does.
+/// Whether `login` belongs to a family member and created `grant`, directly or indirectly.
 bool is_twin_of(const Grant& grant, const Grant& login) {
   return is_persons_login(login) && std::ranges::count(grant.creators, login.id) != 0;
 }
@@ -34,8 +34,8 @@ bool signs_out(const AccessQuestion& question, const AccessCaller& caller) {
                               : caller.rights.kind == UserKind::person;
 }
 
-/// Whether a person's login asks to sign its browser in at the LAN address too. The resulting login
-/// is called its twin. A login has at most one, so that it cannot use up the account's logins.
+/// Whether a family member, signed in at the public address, asks for a login at the LAN address
+/// too. Each public login has at most one such LAN login, so it cannot use up the account's logins.
 bool continues_on_wifi(const Grant* asking, const AccessQuestion& question) {
   return asking != nullptr && is_persons_login(*asking) && !asking->is_lan_only &&
          question.is<CreateInvitation>() && question.in_lan;
@@ -225,7 +225,7 @@ AccessChanged with_new_contents(const std::vector<Grant>& links, const AccessCon
   return change;
 }
 
-/// An empty list means the whole library, so missing folders must never be pruned from the list.
+/// A person with no stored folders sees the whole library, so never prune deleted ones from them.
 GivenFolders<ItemId> folders_given(const Grant& person) {
   return {person.kind == GrantKind::person && person.folders.empty(), person.folders};
 }
@@ -306,7 +306,7 @@ Result<Grant> confirmed(Grant link, const ConfirmLink& command, const AccessCont
   if (command.digest == 0 || command.digest == found.doubts.digest) {
     return context.updated(link, true);
   }
-  // If the link withholds nothing now, the command is a retry or the files are gone.
+  // The owner saw an outdated list of withheld files. That is no error if none is withheld now.
   if (found.doubts == LinkDoubts{}) {
     return link;
   }

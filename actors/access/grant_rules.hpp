@@ -25,23 +25,22 @@ inline constexpr Millis login_idle_max = std::chrono::hours(180 * 24);
 /// A grant's time of last use is written to the log at most this often.
 inline constexpr Millis grant_use_period = std::chrono::hours(1);
 
-/// Returns how many grants of this kind an account may have.
 [[nodiscard]] std::size_t grants_max(GrantKind kind);
 /// Returns the Unix time in ms `lifetime_s` after the grant's creation, or 0 (never) if that is 0.
 [[nodiscard]] std::int64_t expiry_of(const Grant& grant, std::uint32_t lifetime_s);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
 [[nodiscard]] Error unknown_credential();
-/// The error that `CheckGrant` gives the home's own process for a revoked login.
+/// The error for a login that was revoked rather than expired. Its browser then erases its data.
 [[nodiscard]] Error revoked_login();
 [[nodiscard]] bool is_revocation(const Error& error);
 [[nodiscard]] Result<void> give_name(const std::string& name, Grant& grant);
 /// Returns `*grant` if it is not null and is valid now. Errors: see `AccessMachine::holding`.
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
 
-/// Whether the stream may reveal a recording's location. True for the original of cover art or of
-/// any item but audio, and for subtitles, even burnt in, of an item that `is_own_recording`.
+/// Whether the stream may contain GPS data, so a share link that hides originals must refuse it:
+/// original cover art, non-audio originals, and a home video's subtitles, even burnt in.
 [[nodiscard]] bool may_tell_place(const StreamRequest& request, const Item& item);
-/// Returns the ids of `creator`'s ancestors, oldest first, and then its own: the last 100 at most.
+/// The `creators` of a grant that `creator` issues: up to 99 ancestors, oldest first, then itself.
 [[nodiscard]] std::vector<GrantId> lineage_of(const Grant& creator);
 /// Returns the items of the unexpired share links that also work outside the LAN.
 [[nodiscard]] std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants,
@@ -52,19 +51,20 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] bool may_ask(const AccessQuestion& question, const AccessCaller& caller,
                            const Grant* asking);
 
-/// Fills in `approved`, a new login or app password, from the pending `request`. Errors:
-/// `value_invalid`, `not_allowed`.
+/// Copies the name and LAN restriction of a pending sign-in `request` into the new grant
+/// `approved`. Errors: `value_invalid` if a browser is given a lifetime, and `not_allowed` if a
+/// LAN-only login approves a request from outside the LAN.
 [[nodiscard]] Result<void> answer_request(const Grant& request, std::uint32_t lifetime_s,
                                           Grant& approved);
 
-/// Points a share link at `item`. Error: `value_invalid` for a fixed list, artist, genre or month.
+/// Makes `link` share `item`. Error: `value_invalid` for a built-in list, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
-/// Clears the fields of `grants` that are never sent. For a listing or a change, it also adds the
-/// warnings about missing items and withheld files.
+/// Strips internal fields from `grants` before they go into a reply. For a listing or a change, it
+/// adds warnings about items that are gone and files that a share link refuses to serve.
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,
                         const AccessContext& context);
 
-/// Refreshes each share link's record of its files, and returns the changed links as a log record.
+/// Updates which files each share link may serve, and returns the changed links as a log record.
 [[nodiscard]] AccessChanged with_new_contents(const std::vector<Grant>& links,
                                               const AccessContext& context);
 [[nodiscard]] GivenFolders<ItemId> folders_given(const Grant& person);
@@ -84,8 +84,8 @@ void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& questi
 [[nodiscard]] bool is_change(const AccessQuestion& question);
 [[nodiscard]] bool changes_persons(const AccessQuestion& question);
 [[nodiscard]] Result<Grant> amended(Grant link, const AmendLink& command);
-/// Returns the share link with all its item's current files approved. Error: `item_changed` if it
-/// now withholds other files than those that the owner was shown.
+/// Lets a share link serve all files that its item has now, including those that it withheld until
+/// the owner's approval. Error: `item_changed` if the owner was shown other withheld files.
 [[nodiscard]] Result<Grant> confirmed(Grant link, const ConfirmLink& command,
                                       const AccessContext& context);
 /// Returns the grants to remove when `invitation` is redeemed: the invitation itself and, if a

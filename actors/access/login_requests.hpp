@@ -11,7 +11,7 @@ namespace hearth::home {
 
 /// A browser that shows a code and waits for a signed-in device to approve it.
 struct LoginRequest {
-  Grant grant;  ///< Has the kind `request`. Its secret lets the browser collect the login.
+  Grant grant;  ///< A temporary grant, whose secret the browser shows to fetch its approved login.
   std::string code;
   std::string source;
   Instant expires_at = {};

@@ -6,8 +6,8 @@
 
 namespace hearth::home {
 
-/// Whether `caller` may verify `grant`. The home's own process always may. A gateway serves what it
-/// verifies with its own rights, so it may verify only its account's grants that name no person.
+/// Whether `caller` may verify `grant`. The home's own process always may. A gateway serves the
+/// holder with its own rights, so it may not verify another account's or a family member's grant.
 [[nodiscard]] bool may_see(const AccessCaller& caller, const Grant& grant);
 
 /// ProofCheck finds the grant that a presented credential belongs to. Each `find` returns null if

@@ -6,10 +6,10 @@ namespace hearth::home {
 
 namespace {
 
-/// The schema has no such value, so neither a stored record nor a peer can claim this kind.
+/// Marks the owner at the server itself. It is not in the schema, so no record or peer has it.
 constexpr GrantKind local_token_kind{255};
 
-/// A stored grant belongs to the owner if it names neither an account nor a person.
+/// A friend's grant has an `account`, a family member's has a `person`, and the owner's neither.
 UserKind holder_of(const Grant& grant) {
   if (!grant.account.is_zero()) {
     return UserKind::guest;

@@ -13,21 +13,21 @@
 
 namespace hearth::home {
 
-/// A digest of a screen's secret, or of the secret in one of its media URLs.
+/// Identifies a screen (a remote-controlled browser) or a media URL by the hash of its secret.
 using ScreenKey = GrantId;
 
-/// The network that a request came from. A VPN reaches the LAN address from anywhere.
+/// Where a request came from. `vpn` uses the LAN address, but may be physically anywhere.
 enum class Network : std::uint8_t { outside, vpn, home };
 
 struct Screen {
-  ScreenKey id = {};   ///< The screen's first `key`, or for a household TV its grant's id.
+  ScreenKey id = {};   ///< Stable id: the initial `key`, or a household TV's grant id.
   ScreenKey key = {};  ///< The digest of the secret that the screen's browser holds now.
   std::string name = {};
   Grant login = {};     ///< The login that approved the screen, or a household TV's own grant.
-  bool in_lan = false;  ///< The screen's secrets crossed the LAN, so they are valid only there.
+  bool in_lan = false;  ///< Paired over unencrypted LAN HTTP, so it is refused from outside.
   WallTime ends_at = {};
-  Instant deadline = {};  ///< Also ends the screen, even if the wall clock is set back.
-  std::map<ScreenKey, ItemId> played = {};  ///< Playable items, by digest of their URL secret.
+  Instant deadline = {};  ///< Expiry on the monotonic clock, in case the wall clock is set back.
+  std::map<ScreenKey, ItemId> played = {};  ///< What it may fetch, by hash of the URL's secret.
 
   [[nodiscard]] bool is_household() const { return login.kind == GrantKind::screen; }
   /// The whole family may control a household TV. Only the approving login controls other screens.
@@ -62,7 +62,7 @@ class ScreenPolicy {
   const Screen& sign_in(const ScreenKey& key, const Grant& grant, Instant now);
   /// Sets a household TV's deadline to `absence_max` after `now`. Other screens keep theirs.
   void renew(const ScreenKey& id, Instant now);
-  /// Replaces the set of items that the screen may fetch.
+  /// Sets the items that the screen may fetch, each keyed by the hash of the secret in its URL.
   void play(const ScreenKey& id, std::map<ScreenKey, ItemId> played);
 
   void expire(Instant now, WallTime time);
@@ -77,12 +77,13 @@ class ScreenPolicy {
   [[nodiscard]] const std::map<ScreenKey, Screen>& screens() const { return screens_; }
 
  private:
-  static constexpr std::size_t wrong_codes_max = 10;  ///< For one login in ten minutes.
+  static constexpr std::size_t wrong_codes_max = 10;  ///< Wrong guesses per login in 10 minutes.
 
   [[nodiscard]] Result<Grant> waiting_with(const std::string& code, const Grant& login,
                                            Instant now);
 
-  LoginRequests waiting_;  ///< Browsers that await approval. The kind is `screen` if on the LAN.
+  /// Browsers that await approval. `grant.kind` is `screen` for those in the LAN without a VPN.
+  LoginRequests waiting_;
   directory::GuessLimit<GrantId> wrong_codes_{wrong_codes_max};
   std::map<ScreenKey, Screen> screens_;
 };

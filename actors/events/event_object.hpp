@@ -1,6 +1,5 @@
 #pragma once
-// The objects that events are stored in: their keys, and what a reader checks.
-// docs/dev/formats/events.md has the format.
+// Names and checks the telemetry files in the object store. See docs/dev/formats/events.md.
 
 #include "messages/base/result.hpp"
 
@@ -18,7 +17,7 @@ inline constexpr std::string_view key_prefix = "events/day=";
 /// The most NDJSON that one object holds, before compression.
 inline constexpr std::size_t object_bytes_max = std::size_t{1} << 20U;
 
-/// ObjectName is what a key says about its object, which holds the events `first` to `last`.
+/// The parsed key of a stored file of telemetry events, which holds numbers `first` to `last`.
 struct ObjectName {
   std::string day;
   std::string region;
@@ -26,12 +25,12 @@ struct ObjectName {
   std::uint64_t boot = 0;
   std::uint64_t first = 0;
   std::uint64_t last = 0;
-  std::string hash;  ///< `hash_of_lines` of its NDJSON.
+  std::string hash;  ///< The checksum of the uncompressed content, from `hash_of_lines`.
 
   friend bool operator==(const ObjectName&, const ObjectName&) = default;
 };
 
-/// BLAKE2b-128, in hexadecimal.
+/// The checksum of an object's NDJSON that goes into its key: BLAKE2b-128, in hexadecimal.
 [[nodiscard]] std::string hash_of_lines(std::string_view lines);
 
 [[nodiscard]] std::string key_of(const ObjectName& name);

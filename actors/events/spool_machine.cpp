@@ -16,7 +16,7 @@ constexpr std::uint8_t spool_format = 1;
 constexpr std::size_t number_bytes = 8;
 constexpr std::size_t state_bytes = 1 + 5 * number_bytes;
 constexpr std::size_t row_head_bytes = 2 * number_bytes + 1;
-/// The polling interval while the oldest event is not on disk yet.
+/// How long a due upload waits before it checks again whether its first event has reached the disk.
 constexpr Millis disk_pause{20};
 
 struct SpooledEvent {
@@ -99,7 +99,8 @@ Result<void> SpoolMachine::recover(const storage::LogReader& log) {
   return status_.head > status_.next ? spool_damaged() : find_oldest();
 }
 
-/// The boot number is at least the Unix time in ms, so it is unique even with a new or copied log.
+/// Picks the boot number, which tags this run's events. It is at least the Unix time in ms, so it
+/// does not repeat even if the log is new or was copied.
 SpoolMachine::Effects SpoolMachine::start(Instant now) {
   Effects out;
   const auto clock_ms = std::max<std::int64_t>(clock_.now().time_since_epoch().count(), 0);
@@ -131,7 +132,8 @@ SpoolMachine::Effects SpoolMachine::step(const TimerFired& fired, Instant now) {
   return out;
 }
 
-/// The age limit applies only once this process has tried an upload, as downtime ages all events.
+/// Whether to refuse a new event because the backlog is too large or too old. Age counts only once
+/// this process has tried an upload, since downtime makes all waiting events old.
 bool SpoolMachine::is_full(std::size_t line_bytes) const {
   const bool has_tried = status_.shipped + status_.failed_puts > 0;
   const bool is_old = status_.events() > 0 && clock_.now() - status_.oldest >= limits_.age;
@@ -183,7 +185,8 @@ void SpoolMachine::on(const PutEnded& ended, Instant now, Effects& out) {
   status_.is_refusing = false;
   sealed_end_ = 0;
   write(std::move(shipped), out);
-  // Flushes and backlogs bypass the rate limit, and must not delay later events beyond one spacing.
+  // Takes a token from the upload rate limiter. Flushes and backlogs upload without one, so the
+  // debt is capped: they delay later events by at most one `object_spacing`.
   burst_refilled_at_ = std::min(std::max(burst_refilled_at_, now) + limits_.object_spacing,
                                 now + burst_objects * limits_.object_spacing);
   // After an outage the backlog goes out at once.
@@ -231,7 +234,8 @@ void SpoolMachine::ship(Instant now, Effects& out) {
   }
 }
 
-/// A new object ends at a change of day or boot, or at the size limit. A retry keeps its events.
+/// An object holds events of one UTC day and one process run, up to the size limit. A retry takes
+/// exactly the same events, so that it writes the same key.
 Result<std::optional<PutObject>> SpoolMachine::gather() {
   const bool is_sealed = sealed_end_ != 0;
   ObjectName object;

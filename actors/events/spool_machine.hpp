@@ -24,7 +24,7 @@ struct SpoolLimits {
 
 /// Asks to upload all spooled events now. `SpoolStatus::flush_ended` reports completion.
 struct Flush {
-  std::uint64_t id = 0;  ///< Counts up from 1.
+  std::uint64_t id = 0;  ///< Chosen by the sender, from 1 upwards. `flush_ended` echoes it.
 };
 
 /// The outcome of the last `PutObject`. After an error the object may or may not be stored.
@@ -44,13 +44,14 @@ struct SpoolStatus {
   std::uint64_t head = 1;  ///< The number of the oldest event not known to be uploaded.
   std::uint64_t next = 1;  ///< The number that the next event gets.
   std::uint64_t bytes = 0;
-  WallTime oldest = {};  ///< When `head` was accepted, if the spool is not empty.
+  WallTime oldest = {};  ///< When the oldest waiting event was accepted, if there is one.
   /// `accepted`, `refused`, `shipped` and `failed_puts` count from the start of the process.
   std::uint64_t accepted = 0;
   std::uint64_t refused = 0;
   std::uint64_t shipped = 0;
   std::uint64_t failed_puts = 0;
-  bool is_refusing = false;                ///< No event was accepted or shipped since a refusal.
+  /// The spool is full: an event was refused, and none has been accepted or uploaded since.
+  bool is_refusing = false;
   ErrorCode last_error = ErrorCode::none;  ///< The outcome of the last `PutObject`.
   /// The id of the last `Flush` whose events are all stored, or during which an upload failed.
   std::uint64_t flush_ended = 0;
@@ -77,7 +78,7 @@ class SpoolMachine {
   static constexpr Millis retry_last{15'000};
   static constexpr int burst_objects = 60;
 
-  /// `clock` and the log outlive the machine.
+  /// `clock`, and the log that is later passed to `recover`, must outlive the machine.
   SpoolMachine(Source source, const WallClock& clock, SpoolLimits limits = {});
 
   /// Errors: `log_corrupt`, `format_newer`.
@@ -96,7 +97,7 @@ class SpoolMachine {
   void on(const PutEnded& ended, Instant now, Effects& out);
 
   [[nodiscard]] bool is_full(std::size_t line_bytes) const;
-  /// When to upload an object whose first event arrives at `now`.
+  /// When to upload a batch that starts `now`: after the batching delay, as the rate limit allows.
   [[nodiscard]] Instant next_due(Instant now) const;
   /// Emits a `PutObject` if one is due, or sets the timer for it, unless an upload is in flight.
   void ship(Instant now, Effects& out);
@@ -110,7 +111,7 @@ class SpoolMachine {
   SpoolLimits limits_;
   const storage::LogReader* log_ = nullptr;
   SpoolStatus status_;
-  std::uint64_t sealed_end_ = 0;    ///< The next object holds [`head`, this). 0: not fixed yet.
+  std::uint64_t sealed_end_ = 0;  ///< One past the last event of the pending upload, or 0 if none.
   std::uint64_t sealed_bytes_ = 0;  ///< The uncompressed size of the upload in flight.
   std::uint64_t due_end_ = 0;       ///< Events below this number are uploaded without delay.
   std::uint64_t flush_id_ = 0;

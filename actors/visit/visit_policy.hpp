@@ -15,7 +15,7 @@ namespace hearth::visit {
 
 inline constexpr std::size_t devices_max = 64;
 
-/// The time on two clocks that both advance during a suspend. Only `wall` can jump.
+/// One instant on two clocks that keep running while the computer sleeps. Only `wall` can be reset.
 struct Moment {
   Millis since_boot = {};
   WallTime wall = {};
@@ -29,7 +29,7 @@ struct Network {
 
 struct Device {
   std::string address = {};
-  std::string mac = {};   ///< Empty until seen. Once set, `is_allowed` holds only for this MAC.
+  std::string mac = {};   ///< Empty until known. Another MAC at `address` loses `is_allowed`.
   std::string name = {};  ///< The name that the device reports.
   bool is_allowed = false;
 };
@@ -43,7 +43,7 @@ enum class EndReason : std::uint8_t { command, expired, revoked, network_changed
 /// not pass to the next holder of a DHCP lease, or to the same IP address in another LAN.
 class VisitPolicy {
  public:
-  /// The visit shows `homes`. It ends after `length`, or when one of their shares expires.
+  /// The visit serves `homes` for `length`, or until a share that gives access to one expires.
   VisitPolicy(Moment now, Millis length, Network network,
               const std::vector<client::HomeView>& homes);
 
@@ -52,11 +52,11 @@ class VisitPolicy {
   void observe_network(const Network& network);
   void observe_homes(const Result<client::HomesView>& view);
 
-  /// Returns whether `seen` is served. A new device is not, but may be listed to await `allow`.
+  /// Whether to serve a request from `seen`. A new device is refused, but may be listed in
+  /// `devices` so that the user can `allow` it.
   [[nodiscard]] bool admit(const Device& seen);
   /// Allows a device, which need not have made a request yet. Error: `limit_reached`.
   [[nodiscard]] Result<void> allow(const std::string& address);
-  /// Sets the name of the listed device at `address`, unless `name` is empty.
   void rename(const std::string& address, const std::string& name);
   /// The address of the listed device with this name, or with this part of a name.
   /// Errors: `not_found`; `value_invalid` if several match.

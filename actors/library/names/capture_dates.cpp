@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::int64_t capture_hour_s = 3600;
 constexpr std::int64_t capture_noon_s = 12 * capture_hour_s;
-/// Two times that are further apart than this do not differ by their time zones alone.
+/// Exceeds the gap between any two time zones, so times further apart are different moments.
 constexpr std::int64_t zones_apart_s = 27 * capture_hour_s;
 
 std::optional<std::int64_t> start_of_day_s(std::uint32_t year, std::uint32_t month,
@@ -60,7 +60,7 @@ CaptureTime with_zone_of_name(CaptureTime time, const DateEvidence& evidence) {
   constexpr std::int64_t slack_s = 60;
   const auto named = time.utc_offset_min == 0 ? time_in_name(evidence.name) : std::nullopt;
   if (named && *named % (2 * capture_noon_s) != capture_noon_s) {
-    // Android names a video by its start and dates it by its end.
+    // Android puts a recording's start time in the file name, and its end time in the metadata.
     const auto start_s = time.at_s - static_cast<std::int64_t>(evidence.duration_ms / 1000);
     auto offset_min = offset_between(*named, time.at_s, slack_s);
     offset_min = offset_min ? offset_min : offset_between(*named, start_s, slack_s);
@@ -114,7 +114,7 @@ std::optional<std::int32_t> offset_between(std::int64_t local_s, std::int64_t ut
 std::optional<CaptureTime> best_capture_time(const DateEvidence& evidence) {
   const auto& own = evidence.own;
   if (const auto& xmp = evidence.xmp) {
-    // If the XMP sidecar only repeats the file's local time, the file wins, as it may have a zone.
+    // The sidecar overrides the file, unless it has the same local time without the file's zone.
     const bool repeats = own && xmp->utc_offset_min == 0 &&
                          xmp->at_s == own->at_s + std::int64_t{60} * own->utc_offset_min;
     return repeats ? own : xmp;
@@ -125,7 +125,7 @@ std::optional<CaptureTime> best_capture_time(const DateEvidence& evidence) {
   }
   const bool is_trusted = own && (evidence.is_from_camera || evidence.takeout_s);
   const auto named = is_trusted ? std::nullopt : time_in_name(evidence.name);
-  // Copying can only make the file's own time later, so a clearly earlier time in the name wins.
+  // Copying can move the embedded time only forward, so a much earlier time in the name beats it.
   if (own && (!named || *named > own->at_s - zones_apart_s)) {
     return evidence.duration_ms == 0 ? *own : with_zone_of_name(*own, evidence);
   }

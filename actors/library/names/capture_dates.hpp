@@ -1,5 +1,5 @@
 #pragma once
-// When a photo or a clip was taken, by the best evidence.
+// Works out when a photo or video was taken, from its metadata, sidecar files and path.
 
 #include "messages/home/item_details.hpp"
 

@@ -18,7 +18,7 @@ struct SeasonFolder {
   std::size_t above = 0;
 };
 
-/// Finds the video's season folder. Inside a series' folder it may be further up, or a bare number.
+/// Finds a folder like "Season 2". Inside a known series it may be further up, or named just "2".
 std::optional<SeasonFolder> season_folder_of(const VideoPath& path) {
   static const NamePattern number(R"(^(?:\d\d?|(?:19|20)\d\d)$)");
   for (auto above = path.discs; above <= std::max(path.discs, path.series.value_or(0)); ++above) {
@@ -71,7 +71,7 @@ std::optional<EpisodeName> episode_outside_series(const VideoPath& path) {
   return daily && !daily->series.title.empty() && path.film.year == 0 ? daily : std::nullopt;
 }
 
-/// Finds the series' folder, or returns an empty one. `own` is the series as far as it is known.
+/// Finds the series' folder, if any. `own` is the series name from the file or its season folder.
 SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
   const auto season = season_folder_of(path);
   const auto above = season ? season->above + 1 : path.discs;
@@ -99,8 +99,8 @@ SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
   return described(above);
 }
 
-/// Makes the keys that merge files with equal numbers into one episode. Files whose names leave a
-/// doubt get different keys, because a wrong merge would hide an episode.
+/// Makes the hashes by which several files of one episode are listed as a single item. Files whose
+/// season or series is uncertain get different hashes, because a wrong merge would hide an episode.
 CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, const EpisodeName& read,
                       const SeriesFolder& series) {
   if (read.episode == 0 && read.variant.empty() && !read.is_zero) {
@@ -121,7 +121,7 @@ CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, cons
   }
   static const NamePattern placeholder(R"(^episode[ .#\d]+$)");
   const auto words = read_trailing_words(read.title.substr(is_daily ? read.variant.size() : 0));
-  // "Morning Edition" parses as a cut, but for a daily show it tells one day's episodes apart.
+  // "Morning Edition" looks like a film cut, but for a daily show it is part of the episode title.
   const auto title = is_daily ? words.label + words.cut : words.label;
   return {.film = film | 1U,
           .version = stable_hash(without_part_numbers(evidence.path)),
@@ -155,7 +155,7 @@ std::optional<EpisodeName> episode_by_path(const VideoPath& path, const VideoEvi
     const bool is_tidied = path.film.is_understood() && !time_in_name(path.name);
     read = EpisodeName{.title = is_tidied ? path.film.title : path.name};
     if (path.film.year != 0 && !season) {
-      read->season = 0;  // A film among episodes is a special.
+      read->season = 0;  // An unnumbered film in a series' folder goes into "Specials".
     }
   }
   if (read && season && (!read->season || read->episode == 0)) {
@@ -182,7 +182,7 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
     facts.before_season = stated.before_season;
     facts.before_episode = stated.before_episode;
   }
-  // A numbered episode prefers its file name's title, as title tags often repeat the release name.
+  // A numbered episode takes its title from the file name, as title tags often hold a release name.
   if (!read.title.empty() &&
       (read.episode != 0 || read.is_zero || !read.variant.empty() || video.title.empty())) {
     video.title = read.title;

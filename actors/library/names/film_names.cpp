@@ -50,7 +50,7 @@ std::string tidy_words(std::string_view part) {
   return words;
 }
 
-/// Removes Plex and Jellyfin tags, noting them in `read`, and a leading release group or site.
+/// Strips tags like "{tmdb-603}" or "{edition-X}", noted in `read`, and a leading "[Group]" or URL.
 std::string without_name_tags(std::string_view name, FilmName& read) {
   static const NamePattern tag(
       R"( ?[{\[](?:(edition)|(?:imdb|tmdb|tvdb)(?:id)?)[-=]([^}\]]*)[}\]])");
@@ -68,8 +68,8 @@ std::string without_name_tags(std::string_view name, FilmName& read) {
   return found ? std::string(found->after) : rest;
 }
 
-/// Finds a film's year. A bare year counts only before a word such as "BluRay", which starts at
-/// `release_at`, or in a dotted name. Otherwise it may be part of the title, as in "Summer 1993".
+/// Finds the release year. Without brackets it may belong to the title ("Summer 1993"), so it
+/// counts only in a dotted name, or before a word like "BluRay", whose offset is `release_at`.
 std::optional<NameMatch> find_release_year(std::string_view name, std::size_t release_at) {
   static const NamePattern bracketed(R"(^(.+?)[(\[]((?:18|19|20)\d\d)(?:[-–]\d{0,4})?[)\]])");
   static const NamePattern bare(R"(^(.*[^ ._-].*)[ ._(-](19\d\d|20[0-3]\d))"
@@ -98,8 +98,8 @@ const NamePattern& any_part() {
   return pattern;
 }
 
-/// The offset of a trailing cut name such as "Extended", or else the size of `title`. Real titles
-/// such as "The Final Cut" and "Piranha 3D" are left whole.
+/// Returns where a trailing edition such as "Extended" starts in `title`, or its size if there is
+/// none. Real titles such as "The Final Cut" and "Piranha 3D" are left whole.
 std::size_t cut_at_end(std::string_view title) {
   static const NamePattern cut(
       R"((?<=[\p{L}\d)!?])(?<!^the|^an?)(?:[ ._-]+(?:(?:the[ ._])?(?:director['’]?s|extended|)"
@@ -140,7 +140,7 @@ std::string title_after_numbers(std::string_view rest) {
   return tidy_words(release ? without_open_bracket(release->before) : rest);
 }
 
-/// The regex groups of `found` are the season (optional), the episode, and any further episodes.
+/// Builds an episode from a match whose groups are season (may be empty), episode, later episodes.
 EpisodeName episode_around(const NameMatch& found) {
   static const NamePattern last_number(R"((\d+)$)");
   static const NamePattern half(R"(^(?:[a-d]|\.5)(?![\p{L}\d]))");
@@ -184,7 +184,8 @@ std::optional<NameMatch> find_loose_season(std::string_view name) {
   return found;
 }
 
-/// Finds an episode number that lacks a word like "Episode". `plain` is `name` cut at "720p" etc.
+/// Finds an unlabelled episode number, as in "Show - 12". Ambiguous forms are sought only in
+/// `plain`, which is `name` up to its first word like "720p".
 std::optional<NameMatch> find_bare_number(std::string_view name, std::string_view plain) {
   constexpr std::string_view number =
       R"(()(?!(?:19|20)\d\d)(\d{1,4})((?:(?:-| ?~ ?)\d{1,4})*)(?:v\d)?)";
@@ -230,7 +231,7 @@ std::string title_letters(std::string_view title) {
   return std::accumulate(words.begin(), words.end(), std::string());
 }
 
-/// Whether `letters` are the words of `title`, each whole or as its initial.
+/// Whether `letters` is `title` with any words cut to initials, like "csiny" for "CSI: New York".
 bool abbreviates(std::string_view letters, std::string_view title) {
   for (const auto& word : title_words(title)) {
     if (!letters.starts_with(word.front())) {

@@ -26,7 +26,7 @@ struct FilmName {
 };
 
 struct EpisodeName {
-  FilmName series = {};  ///< What stands before the numbers. Its title may be empty.
+  FilmName series = {};  ///< Parsed from the text before "S01E02". Its title may be empty.
   std::optional<std::uint32_t> season = {};
   std::uint32_t episode = 0;
   std::uint32_t last_episode = 0;
@@ -34,7 +34,7 @@ struct EpisodeName {
   std::string title = {};
   /// What else identifies the episode: its date, the "b" of "S01E02b", or the ".5" of "12.5".
   std::string variant = {};
-  bool is_zero = false;  ///< `episode` is zero because the name says so.
+  bool is_zero = false;  ///< The name says episode 0, as in "S01E00", rather than no number.
 };
 
 /// The name of a folder such as "Season 01", "Specials" or "Harbour.Lights.S01.720p".
@@ -54,7 +54,8 @@ struct SeasonName {
 /// Reads "Episode 2" and "E02", and with `takes_bare_numbers` also "02 - Title", "[02]" and "1x2".
 [[nodiscard]] std::optional<EpisodeName> read_episode_number(std::string_view name,
                                                              bool takes_bare_numbers);
-/// Reads "Show 2024-03-05" or "Show 05.03.2024". The year is the season. The date starts the title.
+/// Reads an episode named by date, like "Show 2024-03-05" or "Show 05.03.2024". Its season is the
+/// year, and its title begins with the date.
 [[nodiscard]] std::optional<EpisodeName> read_episode_day(std::string_view name);
 [[nodiscard]] std::optional<SeasonName> read_season_name(std::string_view folder);
 
@@ -62,20 +63,20 @@ struct SeasonName {
 [[nodiscard]] bool is_camera_name(std::string_view name);
 /// Whether two titles are equal, apart from case, accents, spaces, punctuation and "and".
 [[nodiscard]] bool is_same_title(std::string_view one, std::string_view other);
-/// Whether the titles may name one series: one is empty, appends up to four bytes (a year or a
-/// country) to the other, or has initials for some of its words. Case and punctuation are ignored.
+/// Whether two titles may name the same series, ignoring case and punctuation: one is empty, adds
+/// up to four bytes to the other ("The Office US"), or shortens words to initials.
 [[nodiscard]] bool is_related_title(std::string_view one, std::string_view other);
-/// A hash that is equal if `is_same_title` holds, and never zero. It is stored, so changing it
-/// requires all videos to be probed again.
+/// Hashes a title's letters and digits as `is_same_title` compares them, or its bytes if it has
+/// none. Never zero. It is stored, so changing it requires all videos to be probed again.
 [[nodiscard]] std::uint64_t title_hash(std::string_view title, std::uint64_t seed);
-/// A 32-bit `title_hash`, which is zero if `words` is empty.
+/// Hashes an episode title or edition to 32 bits, ignoring case and punctuation. Zero if empty.
 [[nodiscard]] std::uint32_t words_hash(std::string_view words);
 
 [[nodiscard]] std::string without_part_numbers(std::string_view path);
-/// The cut that `edition` names, as bare letters: "finalcut" for "Final Cut", but "" for "2160p".
+/// The film cut that `edition` names, for comparing: "finalcut" for "Final Cut", "" for "2160p".
 [[nodiscard]] std::string cut_of(std::string_view edition);
-/// Whether `name` equals `film`, or adds only words that distinguish versions or parts. Both may be
-/// in a legacy code page.
+/// Whether the file name `name` is `film`, or extends it and still parses as the same film or
+/// episode, as "Up (2009) - 4K" does for "Up (2009)". Both may be in a legacy code page.
 [[nodiscard]] bool is_name_of_version(std::string_view name, std::string_view film);
 
 }  // namespace hearth::home

@@ -12,7 +12,7 @@
 
 namespace hearth::home {
 
-/// NamedId makes item ids that consist of the eight bytes of `kind`, followed by a number.
+/// NamedId makes item ids for things like actors or years: an 8-byte `kind` prefix, then a number.
 struct NamedId {
   std::array<std::uint8_t, 8> kind;
 

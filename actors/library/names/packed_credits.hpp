@@ -1,5 +1,5 @@
 #pragma once
-// The credits of a series as one text, which all its episodes share in the `TextPool`.
+// Serialises a series' cast and crew into one string, which its episodes share in the `TextPool`.
 
 #include "messages/envelope/codec.hpp"
 #include "messages/home/film_facts.hpp"

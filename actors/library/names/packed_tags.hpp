@@ -7,8 +7,8 @@
 
 namespace hearth::home {
 
-/// PackedTags reads a sequence of tags. Each starts with one byte, which is its row in `text_tags`
-/// plus one, or `other_name` followed by its name. Then comes its value. Texts end with NUL.
+/// PackedTags stores a file's metadata tags compactly in one string. A tag is one byte (its index
+/// in `text_tags` plus 1) or `other_name` and a name, then the value. Names and values end in NUL.
 class PackedTags {
  public:
   struct Tag {

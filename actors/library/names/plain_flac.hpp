@@ -12,9 +12,9 @@ namespace hearth::home {
 /// PlainFlac is the format of an uncompressed FLAC stream, with verbatim subframes (RFC 9639). Its
 /// size and the offset of every sample are known before anything is decoded.
 struct PlainFlac {
-  static constexpr std::uint64_t head_bytes = 8192;  ///< The metadata, filled up with padding.
+  static constexpr std::uint64_t head_bytes = 8192;  ///< The header's size, with its padding.
   static constexpr std::uint64_t block_samples = 4096;
-  /// From each of these frame numbers on, the number in a frame's header takes one more byte.
+  /// A FLAC frame header's variable-length frame number grows by one byte at each of these values.
   static constexpr std::array<std::uint64_t, 5> number_steps{0x80, 0x800, 0x10000, 0x200000,
                                                              0x4000000};
 
@@ -38,7 +38,7 @@ struct PlainFlac {
     return std::uint64_t{channels} * bit_depth / 8;
   }
 
-  /// The size of the frames that hold the first `samples`.
+  /// The encoded size of the stream's first `samples` samples, with frame headers and footers.
   [[nodiscard]] std::uint64_t frame_bytes(std::uint64_t samples) const {
     constexpr std::uint64_t header_and_footer_bytes = 10;
     const auto frames = (samples + block_samples - 1) / block_samples;

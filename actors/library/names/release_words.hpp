@@ -19,10 +19,10 @@ namespace hearth::home {
 
 struct TrailingWords {
   std::string label = {};  ///< The words that say what the video shows, such as "Ceremony".
-  std::string cut = {};    ///< Such as "Final Cut" or "Long Version".
+  std::string cut = {};    ///< The words that name an edition, such as "Final Cut".
 };
 
-/// Reads what follows the year of a film, or the numbers of an episode.
+/// Splits the text after a film's year or an episode's number, dropping words such as "1080p".
 [[nodiscard]] TrailingWords read_trailing_words(std::string_view words);
 
 /// Fills the zero fields of `ids` from tags in `name`, such as "{tmdb-603}" and

@@ -25,7 +25,7 @@ bool is_printable_ascii(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
 }
 
-/// The ASCII for letters that Unicode does not decompose and for apostrophe-like signs, or empty.
+/// Spells letters like "æ" that Unicode cannot decompose, and apostrophes, in ASCII. Others: "".
 std::string_view ascii_spelling(UChar32 point) {
   switch (point) {
     case u'æ': return "ae";
@@ -84,7 +84,7 @@ void append_folded(UChar32 point, std::string& to) {
   }
 }
 
-/// A table folds the code points below this (Latin, Greek, Cyrillic) ten times as fast as ICU.
+/// Code points below this (Latin, Greek, Cyrillic) are folded by table, ten times as fast as ICU.
 constexpr UChar32 tabled_points = 0x530;
 
 const std::array<std::string, tabled_points>& folded_points() {

@@ -23,12 +23,12 @@ struct NamedFolder {
   Shelf shelf = Shelf::mixed;
 };
 
-/// A video's name, and its folders from its own up to the media folder. `evidence` must outlive it.
+/// A video's path, parsed into its name and folders up to the media root. It borrows `evidence`.
 class VideoPath {
  public:
   explicit VideoPath(const VideoEvidence& evidence);
 
-  /// The folder `above` levels over the video's own, or a nameless one if past the media folder.
+  /// The folder `above` levels up (0: the video's own), or an unnamed one beyond the media root.
   [[nodiscard]] const NamedFolder& folder(std::size_t above = 0) const {
     return above < folders_.size() ? folders_[above] : none_;
   }
@@ -38,7 +38,7 @@ class VideoPath {
   std::string name;
   FilmName film;
   std::size_t discs = 0;  ///< Consecutive folders like "CD1" or "VIDEO_TS" right above the video.
-  /// How many levels up the series' folder is. It has a tvshow.nfo, or is just below one like "TV".
+  /// The `folder` level of the series' folder, which has a tvshow.nfo or a parent named like "TV".
   std::optional<std::size_t> series;
   bool is_episode = false;  ///< The video's folders show that it belongs to a series.
 

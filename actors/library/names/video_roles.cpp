@@ -54,8 +54,8 @@ std::string title_of_extra(std::string_view name) {
   return subject.empty() ? kind : subject + " – " + kind;
 }
 
-/// Whether the video is a DVD menu, or a disc's title under ten minutes. For a Blu-ray that is not
-/// of a series, it is whether the main playlist omits the clip.
+/// Whether a file of a DVD or Blu-ray is bonus material: a menu, or a title under ten minutes. For
+/// a Blu-ray film with a known main playlist, it is any clip outside that playlist.
 bool is_disc_extra(const VideoPath& path, const VideoEvidence& evidence, const Item& video) {
   static const NamePattern menu(R"(^(?:video_ts|vts_\d\d_0)$)");
   static const NamePattern title(R"(^(?:vts_\d\d_1|\d{5})$)");
@@ -66,7 +66,8 @@ bool is_disc_extra(const VideoPath& path, const VideoEvidence& evidence, const I
          (path.discs != 0 && title.find(path.name) && video.duration_ms < feature_film_ms_min / 4);
 }
 
-/// Whether `suffix` is part of a title, as in "S03E03 - The Trailer" but not "S03E03-trailer".
+/// Whether a word like "trailer" ends an episode's title ("S03E03 - The Trailer"), and so does not
+/// mark bonus material ("S03E03-trailer").
 bool ends_title_of_episode(const VideoPath& path, const NameMatch& suffix) {
   static const NamePattern worded(R"((?:[ ._-](?:the|an?)[ ._-]|[ ._-](?-i:[A-Z]))\w+$)");
   auto episode = read_episode_name(suffix.before);
@@ -105,11 +106,11 @@ bool is_extra_video(const VideoPath& path) {
          (path.folder().shelf == Shelf::maybe_extras && is_production(path.folder(1)));
 }
 
-/// The name that a film takes from its path. Files with equal `version` are parts of one version.
+/// A film's name as read from its path. `version` is equal for the parts (CD1, CD2) of one copy.
 struct PathName {
   FilmName name;
   std::string version;
-  bool shows_part = true;  ///< Whether the title shows the part number; not for Blu-ray clips.
+  bool shows_part = true;  ///< Whether ", part N" is added to the title. Not for Blu-ray clips.
 };
 
 /// Names a numbered file of a disc or a rip, such as "VTS_01_1" or "title01", after its folder.
@@ -137,7 +138,7 @@ std::optional<PathName> name_on_disc(const VideoPath& path, const VideoEvidence&
   return read;
 }
 
-/// Whether the film's folder spells its title better than the name of a release does.
+/// Whether to prefer the folder's title to that of a file named like "red.desert.2021.x264".
 bool is_release_in_own_folder(const VideoPath& path, const FilmName& folder, bool is_alone) {
   const auto& own = path.film;
   const auto without_group = std::string_view(own.title).substr(own.title.find('-') + 1);
@@ -183,7 +184,7 @@ PathName film_name_of(const VideoPath& path, const VideoEvidence& evidence) {
   return read;
 }
 
-/// Adds to `facts.keys` what distinguishes the film `name` from others of its title and year.
+/// Adds edition, label and database ids to `facts.keys`, to tell apart films of one title and year.
 void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, const FilmName& name,
                        FilmFacts& facts) {
   static const NamePattern numbered(
@@ -201,7 +202,7 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
   if (has_title && has_year && outer_words.label.empty()) {
     keys.own_folder_depth = static_cast<std::uint8_t>(path.discs + 1);
     if (name.part == 0 && plain_title.find(path.name) && !is_same_title(path.name, name.title)) {
-      words.label = path.name;  // Tells "Party.mkv" from other files in "Wedding (2019)".
+      words.label = path.name;  // Tells "Party.mkv" from "Vows.mkv" in "Wedding (2019)/".
     }
   } else if (words.label = words.label.empty() ? outer_words.label : words.label;
              !words.label.empty()) {
@@ -216,8 +217,8 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
     keys.cut = keys.cut == 0 ? words_hash(cut) : keys.cut;
   }
   add_ids(path.name, keys.ids);
-  // "Course (2020) - 02 Basics" and "Vol. 2" are separate films, not versions of number 1, even if
-  // they share a folder or an NFO file.
+  // Numbered videos such as "Course (2020) - 02 Basics" or "... Vol. 2" are separate films, not
+  // copies of one film, even if they share a folder or an NFO file.
   if (const auto found = numbered.find(path.name); found && name.part == 0) {
     keys.film = stable_hash(keys.film, found->number(1)) | 1U;
     return;
@@ -228,7 +229,7 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
   add_ids(stated.credits, keys.ids);
 }
 
-/// Sets the film's title, year and keys. Returns whether the title should show the part number.
+/// Sets a film's title, year and grouping hashes. Returns whether its title may get ", part N".
 bool describe_as_film(const VideoPath& path, const VideoEvidence& evidence, Item& video) {
   auto [name, version, shows_part] = film_name_of(path, evidence);
   if (name.year == 0) {

@@ -1,6 +1,5 @@
 #pragma once
-// Tells films, episodes, extras and the family's clips apart. The rules are in
-// docs/dev/formats/films.md.
+// Classifies videos as films, episodes, extras or home videos. See docs/dev/formats/films.md.
 
 #include "messages/home/item.hpp"
 
@@ -15,11 +14,11 @@ namespace hearth::home {
 struct VideoEvidence {
   std::string_view folder = {};  ///< The absolute path of the media folder.
   std::string_view path = {};    ///< The video's path, relative to `folder`.
-  bool is_alone = false;         ///< The video is no extra, and its folder has just one film.
+  bool is_alone = false;         ///< It is (part of) its folder's only film, and not an extra.
   bool is_among_photos = false;  ///< Its folder has pictures that a camera named.
   bool is_from_takeout = false;
   std::optional<Item> nfo = {};  ///< From the video's NFO file. Its role is `film` or `episode`.
-  /// From the nearest tvshow.nfo that applies. Any field may be empty; no path: the media folder.
+  /// The series as its tvshow.nfo describes it, if any. An empty `path` means the media root.
   std::optional<SeriesFolder> series_nfo = {};
   /// For a Blu-ray clip: its position in the main playlist, from 1, or zero if it is not in it.
   std::optional<std::uint32_t> place_in_playlist = {};
