@@ -63,8 +63,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Inst
   return out;
 }
 
-/// Keeps the directory sessions open while the home awaits an answer. They also stay open while the
-/// short address, DOMAIN/NAME, is on and a server is too old to pass that setting on.
+/// Keeps the home connected to directories while it awaits the domain or has certificate outcomes
+/// to report, or while DOMAIN/NAME is on and a server is too old to relay that setting.
 void BrowserDialMachine::keep_directories(Effects& out) {
   const bool is_relayed = !has_met_older_ && std::ranges::all_of(servers_, [](const auto& each) {
     return relays_names(each.second);
@@ -147,7 +147,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const AccountChanging& /*ne
   return out;
 }
 
-/// Whether a domain is known and an unconfirmed answer would change it, its port or the CA policy.
+/// Whether to ignore `described`: it would change the known domain, port or CA policy, but comes
+/// from a directory that is cut off from the majority and may have missed a change.
 bool BrowserDialMachine::may_be_outdated(const EdgeDescribed& described) const {
   const bool renames = !described.service.domain.empty() && described.service != service_;
   return described.is_unconfirmed && !service_.domain.empty() &&
@@ -214,7 +215,7 @@ void BrowserDialMachine::ask_again(bool has_edge, Effects& out) {
 
 // ---- browsers ----
 
-/// Asks to keep idle connections to `super_peer`. Only an authenticated browser can trigger this.
+/// Keeps idle data connections to `super_peer` ready, once a browser there has authenticated.
 void BrowserDialMachine::wish_parking(const PeerInfo& super_peer, Effects& out) const {
   const auto* listed = nodes_.find(super_peer.node);
   if (listed != nullptr && takes_parked(super_peer)) {

@@ -30,7 +30,8 @@ struct Vouch {
   std::uint64_t pair = 0;
 };
 
-/// Tells the home to dial the super-peer's `data` port with `key`, and to serve a browser there.
+/// Tells the home to serve a browser that waits at `super_peer`, by connecting to one of that
+/// super-peer's `data` endpoints and authenticating with `key`.
 struct DialBrowser {
   NodeId super_peer;
   std::vector<seal::Endpoint> data;
@@ -90,17 +91,17 @@ class BrowserDialMachine {
   NodeId self_;
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
-  std::vector<CertificateOrder> untold_;  ///< Not yet reported to a directory, oldest first.
-  bool tells_order_ = false;              ///< The pending `DescribeEdge` reports `untold_.front()`.
-  CertificatePolicy policy_;              ///< The last policy passed to the node.
-  EdgeService service_;                   ///< The last non-empty domain and port accepted.
+  std::vector<CertificateOrder> untold_;  ///< Unreported ACME order results, oldest first.
+  bool tells_order_ = false;              ///< The pending request carries `untold_.front()`.
+  CertificatePolicy policy_;              ///< The last accepted policy on which CAs to use.
+  EdgeService service_;                   ///< The edges' last known domain and port.
   bool is_enabled_ = false;
   bool takes_name_ = false;
-  bool has_met_older_ = false;  ///< The directory connected last lacks `feature_names`.
+  bool has_met_older_ = false;  ///< The last directory to connect is too old for `feature_names`.
   bool is_asking_ = false;
   bool is_answered_ = false;        ///< A directory has answered since the last `EnableBrowsers`.
-  bool keeps_directories_ = false;  ///< The last `KeepDirectories` sent to the link.
-  std::uint32_t last_timer_ = 0;    ///< Earlier timers are ignored.
+  bool keeps_directories_ = false;  ///< The link was last told to stay connected to directories.
+  std::uint32_t last_timer_ = 0;    ///< The id of the newest polling timer. Older ones are ignored.
   std::size_t questions_ = 0;
   Millis pause_ = pause_first;
 };

@@ -56,7 +56,7 @@ Error hello_too_long() {
   return {ErrorCode::frame_oversized, "the ClientHello is too long"};
 }
 
-/// Source: RFC 6066, 3. The only type of name is the host name, and a list has one of each type.
+/// Returns the host name in an SNI extension (RFC 6066, 3), whose list can hold only one, or "".
 std::string read_server_name(TlsReader extension) {
   auto names = extension.vector(2);
   const bool is_host_name = names.number(1) == 0;

@@ -11,8 +11,8 @@ namespace hearth::edge {
 
 /// The fields of a TLS ClientHello that an edge needs to route the connection.
 struct ClientHello {
-  std::string server_name;  ///< Lower case, without a final dot. Empty: the hello names none.
-  bool is_acme = false;     ///< It offers the ALPN protocol acme-tls/1 (RFC 8737).
+  std::string server_name;  ///< The SNI host name in lower case, without a final dot, or "".
+  bool is_acme = false;     ///< The client offers ALPN acme-tls/1: a CA's challenge (RFC 8737).
   friend bool operator==(const ClientHello&, const ClientHello&) = default;
 };
 
@@ -29,7 +29,6 @@ class ClientHelloReader {
   [[nodiscard]] Result<std::optional<ClientHello>> feed(BytesView bytes);
 
   [[nodiscard]] std::size_t room() const { return received_bytes_max - received_.size(); }
-  /// Everything that was fed, unchanged.
   [[nodiscard]] const Bytes& received() const { return received_; }
 
  private:

@@ -74,9 +74,9 @@ EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& sour
   return out;
 }
 
-/// Frees a slot for a new connection from `source`, or returns false. Connections not yet spliced
-/// are evicted first, so a flood of silent ones locks nobody out. A spliced one is evicted only if
-/// the edge is full and its source has at least two more connections than `source`.
+/// Enforces the connection limits for a new connection from `source`; false means refuse it. Those
+/// not yet spliced to a home are evicted first, so silent floods lock nobody out. A spliced one is
+/// evicted only if the edge is full and its source has at least two more connections than `source`.
 bool EdgeEngineMachine::make_room(const std::string& source, std::size_t spare, EdgeEffects& out) {
   const auto own_pending = pending_.count_of(source);
   const bool is_source_full = all_.count_of(source) >= limits_.browsers_per_source;
@@ -96,8 +96,8 @@ bool EdgeEngineMachine::make_room(const std::string& source, std::size_t spare, 
   return true;
 }
 
-/// Counts a connection that is not a health check against `EdgeLimits::browsers`. Over that limit,
-/// it evicts a connection of a busier source, or else refuses `id` and returns false.
+/// Keeps the spare slots for health checks free, by counting `id` against `EdgeLimits::browsers`.
+/// Over that limit, it evicts a connection of a busier source, or refuses `id` and returns false.
 bool EdgeEngineMachine::leave_spare_room(ConnectionId id, EdgeEffects& out) {
   browsers_.at(id).is_admitted = true;
   if (++admitted_ <= limits_.browsers) {
@@ -333,7 +333,7 @@ EdgeEffects EdgeEngineMachine::refused(std::uint64_t attempt, ErrorCode why, Ins
       route->was_cut_off = why == ErrorCode::unreachable;
     }
   }
-  // After a used-up quota or a suspension, try no other super-peer: it might not enforce it yet.
+  // An exceeded quota or a suspension is final, as another super-peer might not enforce it yet.
   if (found == browser_by_attempt_.end() ||
       (why != ErrorCode::quota_exceeded && why != ErrorCode::account_suspended)) {
     return connected(attempt, std::nullopt, now);

@@ -35,10 +35,10 @@ struct EdgeLimits {
   Millis hello_interval{10};  ///< After a burst, a source may send one ClientHello per interval.
   Millis hello_deadline{10'000};
   Millis accept_lag{10};                ///< A longer mean wait for `accept` suggests overload.
-  Millis first_attempt_deadline{3000};  ///< For the first super-peer to reach the home.
-  Millis later_attempt_deadline{8000};  ///< For retries. Longer, as a home's uplink may be slow.
-  Millis route_deadline{20'000};        ///< No attempt starts later than this after the hello.
-  Millis linger_deadline{30'000};       ///< For the browser to close after the home has.
+  Millis first_attempt_deadline{3000};  ///< Timeout for reaching a home via the first super-peer.
+  Millis later_attempt_deadline{8000};  ///< Timeout of each retry. A home's uplink may be slow.
+  Millis route_deadline{20'000};        ///< Retries stop this long after the ClientHello.
+  Millis linger_deadline{30'000};       ///< How long a browser may stay open after the home's EOF.
   std::size_t spare = 0;  ///< Pending connections allowed beyond `browsers`, for health checks.
 };
 
@@ -46,7 +46,7 @@ struct EdgeLimits {
 struct SitePorts {
   std::uint16_t plain = 0;    ///< For connections that speak unencrypted HTTP.
   std::uint16_t tls = 0;      ///< For TLS connections to the bare domain and to www.DOMAIN.
-  std::uint16_t tunnels = 0;  ///< For check.DOMAIN and host names that start with `tunnel_label`.
+  std::uint16_t tunnels = 0;  ///< For TLS tunnels to servers, and health checks at check.DOMAIN.
   std::uint16_t acme = 0;     ///< For a CA's acme-tls/1 challenge for the bare domain.
 };
 
@@ -71,7 +71,7 @@ inline constexpr std::string_view proxy_source = "proxy";
 struct Connect {
   std::uint64_t attempt = 0;
   std::vector<seal::Endpoint> endpoints;
-  std::optional<std::string> checker = {};  ///< The caller's address, for a GET /healthz.
+  std::optional<std::string> checker = {};  ///< The client's address, if it sent GET /healthz.
 };
 /// Tells the driver to get a data connection to a super-peer, then call `connected` or `refused`.
 struct OpenData {
@@ -97,10 +97,10 @@ class EdgeEngineMachine {
  public:
   EdgeEngineMachine(std::string domain, const EdgeLimits& limits, SitePorts site = {});
 
-  /// Connection ids must increase. The ids passed to `connected` come from the same sequence.
+  /// Reports a new browser connection. Ids must increase, and be distinct from upstream ones.
   [[nodiscard]] EdgeEffects accepted(ConnectionId id, const std::string& source, Instant now);
   void waited(Millis time) { routing_.on_accepted(time); }
-  /// `upstream` is empty if the attempt failed.
+  /// Reports the outcome of a `Connect` or `OpenData`: the new connection, or nothing on failure.
   [[nodiscard]] EdgeEffects connected(std::uint64_t attempt, std::optional<ConnectionId> upstream,
                                       Instant now);
   [[nodiscard]] EdgeEffects refused(std::uint64_t attempt, ErrorCode why, Instant now);
@@ -124,7 +124,7 @@ class EdgeEngineMachine {
     std::optional<RouteWanted> route;  ///< Set once the ClientHello has named a home.
     bool is_acme = false;
     Instant gives_up_at{};
-    std::uint64_t attempt = 0;  ///< Nonzero while the driver is connecting.
+    std::uint64_t attempt = 0;  ///< The id of the pending `Connect` or `OpenData`, or 0.
     bool is_for_site = false;
     Bytes proxy_header = {};  ///< The part of the PROXY header received so far.
   };
@@ -133,7 +133,7 @@ class EdgeEngineMachine {
     std::unique_ptr<Pending> pending;
     NodeId super_peer = {};     ///< Used by the current attempt or the spliced connection.
     ConnectionId upstream = 0;  ///< The connection to `super_peer` or to the edge's own site.
-    ConnectionId drained = 0;   ///< The connection that has finished sending, or 0.
+    ConnectionId drained = 0;   ///< Of browser and upstream, the one that has sent EOF, or 0.
     std::optional<Instant> deadline = {};
     bool is_admitted = false;  ///< The browser counts against `EdgeLimits::browsers`.
   };
@@ -174,7 +174,7 @@ class EdgeEngineMachine {
   std::map<ConnectionId, Browser> browsers_;
   std::map<ConnectionId, ConnectionId> browser_by_upstream_;
   std::map<std::uint64_t, ConnectionId> browser_by_attempt_;
-  std::map<std::uint64_t, NodeId> trials_;  ///< The super-peer of each probe, by attempt.
+  std::map<std::uint64_t, NodeId> trials_;  ///< The target of each health probe, by attempt id.
   std::unique_ptr<Durations> routed_ = std::make_unique<Durations>();
   SourceTable all_;
   SourceTable pending_;

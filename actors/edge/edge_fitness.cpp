@@ -8,16 +8,16 @@ namespace hearth::edge {
 
 namespace {
 
-/// One round trip each for TCP, the handshake and the command.
+/// A health probe takes one round trip each for TCP, the handshake and the command.
 constexpr int round_trips_of_a_trial = 3;
-/// The decay of the peak connection rate. It gives a half-life of 17 s.
+/// Each 250 ms tick multiplies the recorded peak connection rate by this: a half-life of 17 s.
 constexpr double calls_kept_per_tick = 0.99;
 
 constexpr std::size_t percent_of(std::size_t misses) {
   return 100 * misses / EdgeFitness::requests_judged;
 }
 
-/// Whether `server` ceased to be late in the last `late_for`. One slow answer then marks it again.
+/// Whether `server` was rated slow `late_for` ago but has recovered, so that it is on probation.
 bool has_returned(const Lateness& lateness, const NodeId& server, Instant now) {
   return !lateness.is_late(server, now) && lateness.is_late(server, now - Lateness::late_for);
 }
@@ -47,8 +47,8 @@ void EdgeFitness::note(const NodeId& server, bool is_missed, Instant now) {
   judged.noted_at = now;
   judged.misses <<= 1U;
   judged.misses[0] = is_missed;
-  // Catch intermittent delay, as from packet loss, which `Lateness` misses: a server that is often
-  // late is marked as late, provided that most connected servers had no late request.
+  // `Lateness` detects only sustained delay. For intermittent delay, as from packet loss, mark a
+  // server late if it often is, or has just recovered, while most servers had no late request.
   int clean_majority = 0;
   for (const auto& [id, each] : servers_) {
     if (each.role != Role::none) {
@@ -98,7 +98,7 @@ std::vector<NodeId> EdgeFitness::tick(Instant now) {
   std::vector<NodeId> due;
   for (auto& [id, server] : servers_) {
     server.shares_doubt = server.shares_doubt || has_returned(lateness_, id, now);
-    // A slow edge or super-peer looks healthy once browsers avoid it, so keep probing it.
+    // A slow edge or super-peer looks healthy once it gets no traffic, so keep probing super-peers.
     const bool lacks_browsers = server.role == Role::super_peer && (is_out || is_late(id, now));
     if ((server.is_suspected || lacks_browsers) && server.role != Role::none &&
         !server.is_on_trial && now >= server.trial_at && !(is_slow && is_busy)) {
@@ -134,7 +134,7 @@ void EdgeFitness::compare(const TroublesListed& listed, const NodeId& self, Inst
     if (each.edge == self && each.is_outdone && is_fault(trouble())) {
       withdraw(now);
     }
-    // If another edge reports a new fault, test the same servers, as an idle edge would miss it.
+    // An idle edge would not notice a fault that another has newly reported, so check for it here.
     if (!each.is_lasting && each.trouble == Trouble::no_directory) {
       suspect_all(Role::directory);
     } else if (!each.is_lasting && each.trouble == Trouble::few_super_peers) {
@@ -173,7 +173,7 @@ std::size_t EdgeFitness::missed_at(Role role, std::size_t rank) const {
   return percent_of(rank < misses.size() ? misses[rank] : requests_judged);
 }
 
-/// Rates the best directory, as one suffices, but the median super-peer, as a home may be at any.
+/// Rates the best directory, as any can answer, but the median super-peer, as homes use them all.
 std::uint8_t EdgeFitness::missed_percent() const {
   const auto lookups = std::min<std::size_t>(missed_at(Role::directory, 0),
                                              knows_routes ? missed_without_directories : 100);

@@ -10,11 +10,11 @@
 namespace hearth::edge {
 
 /// EdgeFitness decides whether an edge and its servers are healthy, by whether the edge's own
-/// requests succeed in time. These are its periodic `IntroduceEdge` requests (introductions), and
-/// probes (trials) that take a browser's steps without any home.
+/// requests succeed in time. These are periodic `IntroduceEdge` polls, and probes (trials) that ask
+/// a server for a nonexistent home.
 ///
-/// A browser's failure only starts a trial, because its home may be off or its name made up. Failed
-/// trials are repeated, so an edge recovers without browsers. Call `tick` four times a second.
+/// A browser's failure only triggers a probe, because its home may be off or its name made up.
+/// Failed probes are repeated, so an edge recovers without traffic. Call `tick` every 250 ms.
 class EdgeFitness {
  public:
   /// The timeout of a probe, and the minimum interval between two probes of one server.
@@ -26,17 +26,17 @@ class EdgeFitness {
   static constexpr std::size_t misses_of_a_fault = 6;
   /// The polling interval for a suspect server, so that its last requests span only a few seconds.
   static constexpr Millis pause_in_doubt{500};
-  /// A slow edge looks healthy once its browsers have left, so it keeps reporting its miss rate for
-  /// `hold_first`. The time doubles, up to `hold_most`, if it is slow again soon after returning.
+  /// A slow edge that has left DNS looks healthy for lack of load, so it reports its old miss rate
+  /// for `hold_first`. That doubles, up to `hold_most`, if it leaves again soon after returning.
   static constexpr Millis hold_first{60'000};
   static constexpr Millis hold_most{960'000};
 
-  /// Records how long an `IntroduceEdge` took, even a failed one, if `server` accepts the permit.
+  /// Records a poll's response time, even on failure. Call it only if `server` accepts the edge.
   void timed(const NodeId& server, Role role, Millis took, Instant now);
   /// Reports that an `IntroduceEdge` is still unanswered after `so_far`. Once it is overdue, it
   /// counts as one more late request every `pause_in_doubt`.
   void awaited(const NodeId& server, Millis so_far, Instant now);
-  /// Marks `server` as disconnected, but still counts its late requests: a bad network causes both.
+  /// Marks `server` as disconnected. Its late requests are kept, as a bad network causes both.
   void lose(const NodeId& server);
   void suspect(const NodeId& server);
   /// Returns the servers to probe now. Report each outcome with `tried`.
@@ -48,9 +48,10 @@ class EdgeFitness {
   /// The percentage of late or failed requests to directories or to super-peers, whichever is
   /// worse. After a slow edge has left DNS, the value it had then is a lower bound for a while.
   [[nodiscard]] std::uint8_t missed_percent() const;
-  /// The kind of fault if `missed_percent` is high, else `crowded` if `is_crowded`, else `none`.
+  /// The fault to report if too many requests are late or fail; otherwise `crowded` or `none`.
   [[nodiscard]] Trouble trouble() const;
-  /// The recent peak connection rate. A peak, as `missed_percent` outlasts the load that raised it.
+  /// The recent peak of incoming connections per second. It is reported with `missed_percent`,
+  /// which stays high after the load that raised it has gone, so the current rate would mislead.
   [[nodiscard]] std::uint32_t calls_per_s() const {
     return static_cast<std::uint32_t>(calls_per_s_);
   }
@@ -88,7 +89,8 @@ class EdgeFitness {
   void suspect_all(Role role);
   void withdraw(Instant now);
   [[nodiscard]] std::size_t working(Role role) const;
-  /// The late percentage of the `rank`-th best working server of `role` (0 is best). 100 if none.
+  /// The percentage of late requests at the `rank`-th best working server of `role` (0 is the
+  /// best), or 100 if fewer servers work.
   [[nodiscard]] std::size_t missed_at(Role role, std::size_t rank) const;
 
   std::map<NodeId, Server> servers_;

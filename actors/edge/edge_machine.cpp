@@ -79,7 +79,7 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
     fitness_.count_calls(calls->per_s);
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
-    // Send the new permit to every server now, before the old one's signer leaves the node list.
+    // Make the polls due, so servers get the new permit before the old one's signer is delisted.
     for (auto& [id, server] : servers_) {
       server.introduce_at = server.introduction == 0 ? Instant{} : server.introduce_at;
     }
@@ -116,7 +116,7 @@ EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
   Effects out;
   const auto* listed = config_.nodes.find(up.peer.node);
   if (listed != nullptr && (up.peer.features & link::feature_edge) != 0) {
-    // A role's only connected server may have just restarted, so wait for homes to reconnect.
+    // If no other server of this role is connected, all may have restarted and forgotten the homes.
     const auto has_its_role = [&up](const auto& each) {
       return each.first != up.peer.node && each.second.info.role == up.peer.role;
     };
@@ -154,9 +154,9 @@ Header EdgeMachine::header_to(const PeerInfo& server) const {
   return header;
 }
 
-/// Sends `IntroduceEdge` where due. A server that refused is retried, as its node list may be old.
-/// The request is repeated periodically to servers with `feature_troubles`, which report faulty
-/// edges, and to super-peers, which answer `stopping` while they drain.
+/// Sends `IntroduceEdge`, which presents the edge's permit, where due. A server that refused is
+/// retried, as its node list may be old. It is also a periodic poll of servers that report faulty
+/// edges (`feature_troubles`), and of super-peers, which answer `stopping` while they drain.
 void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
     const bool compares = (server.info.features & link::feature_troubles) != 0;
@@ -209,7 +209,7 @@ EdgeMachine::Effects EdgeMachine::step(const Answered& answer, Instant now) {
   return out;
 }
 
-/// Asks the directories for the agreed domain, which the edge must serve whatever its permit says.
+/// Polls directories for the domain that all edges serve, even if this edge's permit names another.
 /// Older directories are not asked: they would answer with the alphabetically first domain.
 void EdgeMachine::ask_for_domain(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
@@ -258,7 +258,7 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
       server.is_draining = is(ErrorCode::stopping) || (server.is_draining && !answer.answer);
       server.is_ready = answer.answer.ok() || (server.is_ready && !server.is_refused);
       if (server.is_ready) {
-        // A server whose disk lags refuses at once, which must count as a slow answer.
+        // A server whose disk lags answers `overloaded` at once. Count that as a slow answer.
         fitness_.timed(id, server.info.role,
                        is(ErrorCode::overloaded) ? patience : std::chrono::ceil<Millis>(took), now);
       } else {

@@ -22,12 +22,12 @@ namespace hearth::edge {
 struct RegionStatus {
   std::size_t listed = 0;
   std::size_t reached = 0;
-  std::size_t super_peers_open = 0;  ///< Reached, and not draining.
+  std::size_t super_peers_open = 0;  ///< Super-peers that accepted the edge and are not draining.
   std::size_t super_peers_draining = 0;
   friend bool operator==(const RegionStatus&, const RegionStatus&) = default;
 };
 
-/// The edge's state. The first two fields count the connected servers that accepted its permit.
+/// An edge's health. `directories` and `super_peers` count connected servers that have accepted it.
 struct EdgeStatus {
   std::size_t directories = 0;
   std::size_t super_peers = 0;
@@ -38,12 +38,12 @@ struct EdgeStatus {
   bool is_withdrawn = false;  ///< The edge has left DNS, because other edges do better.
   std::size_t servers_late = 0;
 
-  /// Returns why DNS should not send clients in `region` to this edge, or "" if it should.
+  /// Returns why the DNS health check, optionally for `region`, must fail, or "" if it may pass.
   [[nodiscard]] std::string_view objection(const std::optional<std::string>& region) const;
   friend bool operator==(const EdgeStatus&, const EdgeStatus&) = default;
 };
 
-/// Gives the edge a new permit, for example because the old one's signer is leaving the node list.
+/// Replaces the edge's signed authorisation, as when the old one's signer is leaving the node list.
 struct NewPermit {
   Bytes permit;
 };
@@ -56,9 +56,9 @@ struct EdgeCrowded {
   bool is_crowded = false;
 };
 
-/// EdgeMachine, the actor "edge", decides through which super-peer the engine reaches a home. It
-/// stores nothing, and caches routes in memory. It relies on a session with every directory and
-/// super-peer, in which it presents the edge's permit.
+/// EdgeMachine, the actor "edge", decides through which super-peer a browser reaches its home, and
+/// whether the edge is healthy. It stores nothing, and caches routes in memory. It relies on a
+/// session with every directory and super-peer, in which it presents the edge's signed permit.
 class EdgeMachine {
  public:
   using External = std::variant<RouteWanted, NewPermit, NameWanted, EdgeLeaving, EdgeCrowded,
@@ -69,7 +69,7 @@ class EdgeMachine {
 
   /// A route that is older than this is still used, but is refreshed in the background.
   static constexpr Millis route_fresh{10'000};
-  /// Once a directory has located a home or reported it offline, the next lookup waits this long.
+  /// The minimum time between an answer about a home's location and the next lookup of that home.
   static constexpr Millis lookup_pause{1000};
   /// How long a browser waits for a directory's answer or for a session with a super-peer.
   static constexpr Millis patience{4000};
@@ -103,7 +103,7 @@ class EdgeMachine {
     bool is_draining = false;
     std::uint64_t introduction = 0;     ///< The token of the pending `IntroduceEdge`, or 0.
     Instant introduce_at{};             ///< When the last `IntroduceEdge` was sent or answered.
-    Instant timely_at{};                ///< The last poll at which the server was not slow.
+    Instant timely_at{};                ///< When this server was last polled while not rated slow.
     std::uint64_t domain_question = 0;  ///< The token of the pending `DescribeEdge`, or 0.
     Instant ask_domain_at{};
     Instant failed_at{};  ///< When this directory last failed to answer or to find a home.
@@ -121,12 +121,13 @@ class EdgeMachine {
 
   void introduce(Instant now, Effects& out);
   void ask_for_domain(Instant now, Effects& out);
-  /// Returns false if `answer` is not the reply to a `DescribeEdge`.
+  /// Adopts the domain in a reply to `DescribeEdge`. Returns false if `answer` is another reply.
   [[nodiscard]] bool take_domain(const Answered& answer, Effects& out);
   void take_introduction(const Answered& answer, Instant now, Effects& out);
   void take_location(const Lookup& lookup, const Answered& answer, Instant now, Effects& out);
   void admit(const RouteWanted& wanted, Instant now, Effects& out);
-  /// Tries to answer `wanted`. False means it must wait for a directory or a super-peer's session.
+  /// Routes, refuses or holds the browser's request. Returns false if the caller must queue it
+  /// until a directory answers or a session with one of the home's super-peers starts.
   [[nodiscard]] bool serve(const RouteWanted& wanted, Instant now, Effects& out);
   void serve_waiting(const std::optional<HomeLabel>& only, Instant now, Effects& out);
   [[nodiscard]] const Server* best_super_peer(const Route& route, const RouteWanted& wanted,
@@ -142,7 +143,7 @@ class EdgeMachine {
   Config config_;
   std::map<NodeId, Server> servers_;
   RouteCache routes_;
-  std::map<std::uint64_t, Lookup> lookups_;  ///< By token.
+  std::map<std::uint64_t, Lookup> lookups_;  ///< Pending `LocateHome` requests, by token.
   NameLookups names_;
   std::vector<Waiting> waiting_;
   HeldBrowsers held_;
@@ -153,7 +154,7 @@ class EdgeMachine {
   EdgeStatus shown_;
   EdgeService agreed_;
   bool is_leaving_ = false;
-  bool is_confirmed_ = false;  ///< `agreed_` came from a directory in touch with a majority.
+  bool is_confirmed_ = false;  ///< The domain came from a directory in touch with a majority.
 };
 
 }  // namespace hearth::edge

@@ -20,7 +20,7 @@ struct RouteWanted {
   ConnectionId browser = 0;
   HomeLabel label;
   std::vector<NodeId> tried = {};  ///< The super-peers that have failed this browser, in order.
-  /// A super-peer refused this browser with an error that does not suggest an offline home.
+  /// A super-peer refused though the home seems present, so the edge will not await a reconnect.
   bool was_turned_away = false;
   /// The last super-peer answered `unreachable`, as it does when the home abandons the stream.
   bool was_cut_off = false;
@@ -39,8 +39,8 @@ struct NoRoute {
   ConnectionId browser = 0;
 };
 
-/// Reports that the session with a super-peer has ended. The engine then closes or reroutes the
-/// connections through that super-peer, which would stay open if it hangs.
+/// Reports that the control session with a super-peer has ended. Browsers' connections through it
+/// are then closed or rerouted, since a hung super-peer would leave them open.
 struct SuperPeerLost {
   NodeId super_peer;
 };

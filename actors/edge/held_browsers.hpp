@@ -29,7 +29,8 @@ class HeldBrowsers {
   /// Treats every home as about to reconnect. Call it when the servers may have just restarted.
   void expect_all(Instant now) { all_expected_until_ = now + all_expected_for; }
 
-  /// Call it when `route` has no super-peer left to try. Returns true if `wanted` will be retried.
+  /// Queues `wanted` for a retry and returns true, if its home is probably reconnecting and the
+  /// queue has room. Call it when `route` has no super-peer left to try.
   [[nodiscard]] bool hold(const RouteWanted& wanted, const Route& route, Instant now) {
     const bool is_missing = !wanted.tried.empty() || route.super_peers.empty();
     const bool is_expected =
@@ -62,7 +63,7 @@ class HeldBrowsers {
            std::cmp_less(std::ranges::count_if(held_, is_for_home), held_per_home_max);
   }
 
-  std::deque<Held> held_;  ///< Oldest first.
+  std::deque<Held> held_;
   Instant all_expected_until_{};
 };
 

@@ -21,8 +21,8 @@ struct NameFound {
   std::optional<NodeId> home = {};  ///< Empty if no directory found a home that uses the name.
 };
 
-/// NameLookups gathers the directories' answers to lookups of DOMAIN/NAME. All are asked, because
-/// with older servers only a directory connected to the home knows that the home allows this URL.
+/// NameLookups merges directories' answers on which home the short URL DOMAIN/NAME leads to. All
+/// are asked, as with older servers only one connected to the home knows that it allows the URL.
 class NameLookups {
  public:
   static constexpr std::size_t questions_max = 512;
@@ -48,8 +48,8 @@ class NameLookups {
   }
 
  private:
-  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< The visitor of each request token.
-  std::map<std::uint64_t, std::size_t> unanswered_;  ///< Each visitor's open requests.
+  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< Visitor ids, by pending request's token.
+  std::map<std::uint64_t, std::size_t> unanswered_;  ///< Pending request counts, by visitor id.
 };
 
 }  // namespace hearth::edge

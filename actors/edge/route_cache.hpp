@@ -16,7 +16,7 @@ struct Route {
   NodeId home = {};  ///< Zero if no directory has found a home for the DNS label.
   std::vector<NodeId> super_peers = {};
   Instant heard_at{};  ///< When a directory last answered a lookup of this label.
-  Instant seen_at{};   ///< When a directory last reported the home as online or just offline.
+  Instant seen_at{};   ///< When a directory last said the home was online, or had just left.
   NodeId failed = {};  ///< The super-peer that last failed to connect the home.
   Instant failed_at{};
 };

@@ -14,17 +14,17 @@ namespace hearth::edge {
 
 /// RoutingLimit sheds load, so that an overloaded edge starts no more browsers than it finishes.
 ///
-/// The edge is overloaded if it accepts connections late, and either falls behind or routes slowly.
-/// One sign alone may be a pause or a slow home. When overloaded, it limits concurrent routing to a
-/// fraction of the browsers spliced to homes in the last `routing_time`, so that each takes that
-/// fraction of the time (Little's law). The edge's backlog must stay short, because a phone waits
-/// in it several times before it gets its first response.
+/// The edge is overloaded if connections wait too long for `accept`, and that wait keeps rising or
+/// routing is slow. One sign alone may be a process pause or a slow home. Under overload,
+/// concurrent routing is limited to a fraction of the browsers spliced to homes in the last
+/// `routing_time`, so that each takes that fraction of the time (Little's law). The queue must stay
+/// short, because a browser passes through it several times before its first response.
 class RoutingLimit {
  public:
   static constexpr Millis routing_time{500};
   static constexpr std::size_t at_once_least = 6;
 
-  /// The edge is late while browsers wait for longer than `lag_max` on average to be accepted.
+  /// `lag_max` is the mean wait for `accept` above which the edge may be overloaded.
   explicit RoutingLimit(Millis lag_max) : lag_max_(lag_max) {}
 
   void on_accepted(Millis waited) { average_in(waited, lag_); }
@@ -71,8 +71,8 @@ class RoutingLimit {
     mean += (std::min<Instant::duration>(sample, routing_time) - mean) / samples;
   }
 
-  /// The most browsers that may be routed at once under overload. It shrinks as more are refused,
-  /// since the next one then arrives sooner, but allows for the round trips to distant homes.
+  /// The most browsers that may be routed at once under overload. The more are refused, the sooner
+  /// a free slot is refilled, so the limit shrinks, but it allows for round trips to distant homes.
   [[nodiscard]] std::size_t at_once() const {
     const auto joins = joins_.size();
     const auto for_gaps = joins * joins / (joins + refusals_.size() + 1);
@@ -99,7 +99,7 @@ class RoutingLimit {
 
   Millis lag_max_;
   Instant::duration lag_{0};
-  Instant::duration usual_{0};  ///< The mean time until a splice, while accepts are timely.
+  Instant::duration usual_{0};  ///< The mean time to route a browser while not overloaded.
   Instant::duration last_took_{0};
   Instant::duration lag_before_{0};
   Instant risen_at_{};

@@ -5,7 +5,6 @@
 
 namespace hearth::edge {
 
-/// Decodes the answer to a request, or returns the error with which the request failed.
 template <class Message>
 [[nodiscard]] Result<Message> unpack_answer(const Result<Envelope>& answer) {
   return answer ? unpack<Message>(answer.value()) : answer.error();

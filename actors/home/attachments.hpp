@@ -19,7 +19,7 @@ namespace hearth::home {
 /// report the answer with `accepted` or `refused`. Call `connect` after every change.
 class Attachments {
  public:
-  /// How long `review` skips a super-peer that refused for draining, being full or a wrong clock.
+  /// How long to skip a super-peer that refused the home: it was draining, full or a clock was off.
   static constexpr Millis refused_pause{10'000};
 
   explicit Attachments(std::vector<PlacedNode> around)
@@ -33,17 +33,17 @@ class Attachments {
   [[nodiscard]] bool accepted(const NodeId& super_peer);
   /// Records a refused attachment. Returns true if the caller should `close` that super-peer.
   [[nodiscard]] bool refused(const NodeId& super_peer, ErrorCode why, Instant now);
-  /// Chooses a replacement for `super_peer`, which is kept until the home is attached elsewhere.
+  /// Starts to move away from `super_peer`. The home stays there until it is attached elsewhere.
   void close(const NodeId& super_peer, Instant now) { choice_.close(super_peer, now); }
   /// Call it at every tick. Returns the connected super-peers that are not paused after a refusal.
   [[nodiscard]] std::vector<NodeId> review(Instant now);
-  /// Adds orders to dial or drop super-peers as now chosen. For a deleted account, all are dropped.
+  /// Appends commands to dial the chosen super-peers and drop the rest. A deleted account has none.
   void connect(bool is_account_closed, std::vector<LinkOrder>& orders);
 
   /// Whether `super_peer`, which must be connected, is chosen but not yet attached in this session.
   [[nodiscard]] bool is_wanted_at(const NodeId& super_peer) const;
   [[nodiscard]] const std::map<NodeId, PeerInfo>& connected() const { return up_; }
-  /// The session of each attachment, by super-peer.
+  /// The id of the session in which the home attached, by super-peer.
   [[nodiscard]] const std::map<NodeId, std::uint64_t>& sessions() const { return attached_; }
   [[nodiscard]] bool empty() const { return attached_.empty(); }
   /// Whether the home is connected to at least two chosen super-peers that it is not leaving.

@@ -27,10 +27,10 @@ class DirectAccess {
   [[nodiscard]] bool carries_sessions() const { return addresses_.carries_sessions; }
   /// Sets whether the listener accepts sessions from the LAN, and whether it broadcasts beacons.
   void take_sessions(bool takes, bool announces, Commands& out);
-  /// Answers `ShowAddresses`, and makes the direct listener accept the key of `session`.
+  /// Returns the home's direct addresses, and lets the client of `session` connect with its key.
   [[nodiscard]] AddressesShown show(const ClientSessions& sessions, std::uint64_t session,
                                     Commands& out);
-  /// Call it when a direct stream of `client` begins.
+  /// Call it when a direct stream of `client` begins, which subjects the client to `session_lease`.
   void served(const NodeId& client) { absent_since_[client].reset(); }
   void review(const ClientSessions& sessions, bool is_attached, Instant now, Commands& out);
   /// Whether `session_lease` is running for a client that has lost its session.
@@ -43,8 +43,9 @@ class DirectAccess {
   SetDirectAddresses addresses_;
   bool takes_sessions_ = false;
   bool announces_ = false;
-  std::map<std::uint64_t, DoorKey> keys_;  ///< By session.
-  /// Since when each direct client has lacked a session while the home was attached, if it has.
+  std::map<std::uint64_t, DoorKey> keys_;  ///< The keys that the listener accepts, by session id.
+  /// The clients that have had direct streams. The value is when a client's `session_lease` began
+  /// to run, and is empty while the client has a session or the home is attached to no super-peer.
   std::map<NodeId, std::optional<Instant>> absent_since_;
 };
 

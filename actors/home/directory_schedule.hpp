@@ -23,8 +23,8 @@ class DirectorySchedule {
  public:
   enum class Question : std::uint8_t { certificate, chain };
 
-  /// The polling interval for the account's chain. While a directory answers, the home learns of a
-  /// revocation within this time (promise P3 allows 60 s).
+  /// How often a home in use polls its account's signed history (chain). While a directory answers,
+  /// it learns of a revoked device within this time; the product promises 60 s.
   static constexpr Millis chain_period{5000};
   /// The polling interval for the account's chain while the home is idle.
   static constexpr Millis chain_period_idle{30'000};
@@ -58,11 +58,11 @@ class DirectorySchedule {
     return question == Question::chain ? chain_due_ : certificate_due_;
   }
   void ask_at(Question question, Instant when);
-  /// Like `ask_at`, but it never postpones the question.
   void ask_by(Question question, Instant when) { ask_at(question, std::min(due(question), when)); }
   void chain_asked(bool is_idle, Instant now);
   void certified(Instant now) { certificate_due_ = now + certificate_renewal; }
-  /// Schedules a renewal, since the certificate's signer may be removed, or new to the super-peer.
+  /// Call it when a super-peer rejects the home's certificate. It schedules a renewal, since the
+  /// signing directory may have left the node list, or be too new for the super-peer to know.
   void certificate_refused(Instant now) {
     ask_by(Question::certificate, now + certificate_patience);
   }
@@ -73,7 +73,6 @@ class DirectorySchedule {
   [[nodiscard]] bool is_answering() const { return failures_ == 0; }
 
  private:
-  /// The position in `wanted_`, or its size for a directory that is not there.
   [[nodiscard]] std::size_t rank_of(const NodeId& directory) const;
 
   std::vector<NodeId> wanted_;

@@ -83,7 +83,7 @@ DoorEffects DoorMachine::received(DoorId id, BytesView bytes, Instant now) {
     const auto* known = role == Role::client ? find_key(name) : nullptr;
     return known == nullptr ? nullptr : &known->key;
   });
-  // The key may have been withdrawn between the prelude and the handshake.
+  // Look the key up again: it may have been withdrawn since the client named it in its first bytes.
   const auto* known = answer && preface.proven() ? find_key(preface.name()) : nullptr;
   if (!answer || (preface.proven() && known == nullptr)) {
     close(id, out);

@@ -16,9 +16,9 @@ namespace hearth::home {
 
 using DoorId = std::uint64_t;  ///< Identifies an incoming direct connection. Ids increase from 1.
 
-/// The driver must carry out DoorEffects in the order of the fields.
+/// The I/O that a home's direct listener must perform, in the order of the fields.
 struct DoorEffects {
-  /// Each message is a few dozen bytes. A driver that cannot send one at once reports `closed`.
+  /// Handshake replies, a few dozen bytes each. If one cannot be sent at once, report `closed`.
   std::vector<std::pair<DoorId, Bytes>> sends;
   std::vector<DoorId> closes;
   std::vector<OpenDirect> opens;  ///< Stream requests to pass to `HomeMachine`.
@@ -28,9 +28,9 @@ struct DoorEffects {
 };
 
 struct DoorCounts {
-  std::size_t waiting = 0;    ///< Open connections, idle ones too, that are not handed over yet.
+  std::size_t waiting = 0;    ///< Open connections, idle ones too, not yet given to a stream.
   std::uint64_t streams = 0;  ///< Connections that were handed over to a stream.
-  std::uint64_t refused = 0;  ///< Connections that were closed before they had proven a key.
+  std::uint64_t refused = 0;  ///< Connections that the machine closed before they proved a key.
 };
 
 /// DoorMachine decides which connections a home's direct listener keeps, and runs their handshake
@@ -63,7 +63,6 @@ class DoorMachine {
   /// first. Returns nothing if the connection is gone or has no pending request.
   [[nodiscard]] std::optional<Bytes> hand_over(DoorId id);
   [[nodiscard]] DoorEffects tick(Instant now);
-  /// The latest time at which `tick` must be called.
   [[nodiscard]] std::optional<Instant> next_tick() const;
 
   /// The client of each connection that has proven its key.
@@ -78,7 +77,7 @@ class DoorMachine {
     link::DataResponder preface = {};
     State state = State::unproven;
     NodeId client = {};
-    Bytes first = {};  ///< The first bytes read, up to the length of a prelude.
+    Bytes first = {};  ///< The first bytes read, which tell a session from a data connection.
   };
 
   [[nodiscard]] bool admits_session(const AddressRange& source) const;

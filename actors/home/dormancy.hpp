@@ -11,17 +11,17 @@
 
 namespace hearth::home {
 
-/// Dormancy decides when an unused home stops polling its account's chain. From `doze` on, its
-/// knowledge is stale and must admit nobody. After `wake`, requests are held until a directory has
-/// answered, or for `wait_max`; then the offline grace applies. It stores nothing. See
-/// docs/dev/decisions/0040-an-unused-home-is-dormant.md.
+/// Dormancy decides when an unused home stops polling directories for its account's history
+/// (chain). From `doze` on, it may miss revocations and must admit nobody. After `wake`, requests
+/// are held until a directory has answered, or for `wait_max`; then the offline grace applies. It
+/// stores nothing. See docs/dev/decisions/0040-an-unused-home-is-dormant.md.
 class Dormancy {
  public:
   using Request = std::variant<Delivered, LocalQuestion, LocateStream>;
 
   static constexpr Millis unused_after{60'000};
   static constexpr Millis wait_max{3000};
-  /// The time allowed for an account change to commit and to reach the directories' replicas.
+  /// How long dormancy is put off so that an expected account change can reach all replicas.
   static constexpr Millis news_within{20'000};
   static constexpr std::size_t held_max = 1024;
 
@@ -32,7 +32,7 @@ class Dormancy {
     must_hear_after_ = now + news_within;
     is_in_step_ = false;
   }
-  /// Call it when a directory has sent the whole chain. `wakes_homes`: it will announce changes.
+  /// Call it when a directory has sent the whole chain. `wakes_homes`: it announces later changes.
   void heard(bool wakes_homes, Instant now) {
     is_fresh_ = true;
     is_in_step_ = wakes_homes && now >= must_hear_after_;

@@ -43,7 +43,6 @@ GivenFolders<FolderId> GuestAccounts::folders_of(const AccountId& account,
       if (!chain::is_live(share.granted, time)) {
         continue;
       }
-      // In the signed chain, a folder id of zero means the whole library.
       if (share.granted.folder.is_zero()) {
         given.is_everything = true;
       } else {

@@ -12,8 +12,8 @@
 namespace hearth::home {
 
 /// GuestAccounts tracks the accounts that a home is shared with. It decides which shares each may
-/// use now, and when the home polls a directory for its chain. An account has no shares while it is
-/// unconfirmed, or once no directory has sent its chain for the offline grace.
+/// use now, and when to poll a directory for its signed history (chain). An account has no shares
+/// while its chain may lack revocations, or once no directory has sent it for the offline grace.
 ///
 /// Whenever the shares may have changed, call `follow` and then `review` for each of `accounts`.
 /// Send a request for `next_due` and call `asked`, until none is due. Pass each answer's token to
@@ -23,7 +23,7 @@ class GuestAccounts {
   /// The polling interval. While directories answer, a guest's revoked device is cut off this soon.
   static constexpr Millis period{20'000};
   static constexpr Millis retry{5000};
-  /// `hasten` keeps polls this far apart, so that connection attempts cannot keep directories busy.
+  /// The least time between polls that unknown devices trigger, so they cannot flood directories.
   static constexpr Millis pause_least{2000};
   static constexpr std::ptrdiff_t asked_at_once_max = 8;
 
@@ -51,9 +51,10 @@ class GuestAccounts {
   void asked(const Question& question, std::uint64_t token, Instant now);
   /// Ends and returns the pending request with `token`, if any. Its account is due within `retry`.
   [[nodiscard]] std::optional<Question> answered(std::uint64_t token, Instant now);
-  /// Call it when a directory's answer had at least as much of the chain as the home knows.
+  /// Renews the offline grace of `account`. Call it when a directory's copy of the account's
+  /// history is at least as long as the home's.
   void heard(const AccountId& account, Instant now);
-  /// Call it for a deleted account. That has no devices, so it needs no early retry.
+  /// Puts off the next poll of a deleted account by a full `period`: it has no devices to revoke.
   void closed(const AccountId& account, Instant now) { followed_.at(account).due = now + period; }
   void ask_at(const AccountId& account, Instant when) { followed_.at(account).due = when; }
   void ask_all_at(Instant when);
@@ -64,15 +65,15 @@ class GuestAccounts {
   /// Whether another poll may be due right after the answer about `account`: that account is due
   /// again, or the limit `asked_at_once_max` may have held other accounts back.
   [[nodiscard]] bool has_more_to_ask(const AccountId& account, Instant now) const;
-  /// Whether no poll is pending or due within `retry`. A failed poll therefore makes it false.
+  /// Whether all guests' chains are fresh: no poll is pending, has failed or is due within `retry`.
   [[nodiscard]] bool are_known(Instant now) const;
-  /// Whether the last request about any account went to `directory`.
+  /// Whether `directory` got the latest poll for at least one guest account.
   [[nodiscard]] bool rely_on(const NodeId& directory) const;
 
  private:
   struct Followed {
     Instant due{};
-    Instant heard{};  ///< When a directory last sent this account's chain.
+    Instant heard{};  ///< When a directory last sent the account's chain, or tracking began.
     Instant asked{};
     std::vector<directory::Share> shares = {};  ///< The shares that the account may use now.
     std::uint64_t token = 0;                    ///< The pending request's token, or 0.

@@ -10,15 +10,15 @@
 
 namespace hearth::home {
 
-/// HomeParking tells a home's pool at which super-peers to park (keep idle) data connections for
-/// each client, and when the client is active. The super-peer of the client's tunnel comes first.
+/// HomeParking decides at which super-peers a home keeps idle (parked) data connections ready for
+/// each client, and whether the client is active. The client's own super-peer is preferred.
 class HomeParking {
  public:
   using SuperPeers = std::vector<std::pair<NodeId, link::DataPlace>>;
 
-  /// Call it when the home has accepted a tunnel of `client` through `super_peer`.
+  /// Records that `client` has connected through `super_peer`, which is then preferred for it.
   void offered(const NodeId& client, const NodeId& super_peer);
-  /// Records a request of `client`. Kinds that programs send periodically do not count as activity.
+  /// Marks `client` as active, unless `kind` is a request that apps send in the background.
   void asked(const NodeId& client, MessageKind kind);
   /// Returns the changes in where the connection pool should keep idle data connections for
   /// `clients`. `super_peers` are those where the home is attached and may keep such connections.

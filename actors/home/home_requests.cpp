@@ -23,7 +23,8 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the id in `within` if there is exactly one, or else zero. It may be a share link's id.
+/// A request is scoped to a share link by giving the link's id as the only entry of its `within`
+/// filter. Returns that entry, which may also be a folder's id, or zero unless there is just one.
 GrantId sole_id(const std::vector<ItemId>& within) {
   return within.size() == 1 ? within.front() : GrantId{};
 }
@@ -97,7 +98,7 @@ void HomeMachine::work(Instant now, HomeEffects& effects) {
   schedule_work(effects);
 }
 
-/// Prebuilds the lists that apps open with, for only a few family members, as lists take memory.
+/// Prebuilds the lists that apps show first, for only a few family members, as lists take memory.
 void HomeMachine::warm_persons(Instant now) {
   constexpr std::size_t warm_persons_max = 4;
   auto persons = access_.persons();
@@ -109,14 +110,14 @@ void HomeMachine::warm_persons(Instant now) {
 
 void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effects) {
   stay_awake(now, effects);
-  // Whatever a ticket said, the keys must be trusted, and a tunnel is needed unless `lan_` is open.
+  // A ticket is not enough: the home must trust the device. LAN sessions also need `lan_` open.
   if ((!peer.tunnelled && !lan_.is_open()) || !is_trusted(peer.keys, now)) {
     HEARTH_PROBE(true, "home: a stranger is turned away");
     effects.link.emplace_back(DropPeer{peer.node, peer.session});
     return;
   }
   sessions_.add(peer);
-  if (!peer.tunnelled) {  // A LAN session's streams can use only the direct listener.
+  if (!peer.tunnelled) {  // A LAN client's streams need the direct listener to know its key.
     static_cast<void>(direct_.show(sessions_, peer.session, effects.commands));
   }
 }
@@ -141,7 +142,7 @@ void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects
     objects_.take(input, header.value(), object_locator(now), effects);
     return;
   }
-  // A question can hold 10,000 ids, so only a client's is decoded, and `answer` reuses it.
+  // A library request can hold 10,000 ids, so decode it once, and only for an admitted client.
   const auto question = is_from_client ? unpack_question(header.value().kind, input.envelope)
                                        : Error{ErrorCode::not_allowed, ""};
   if (question && input.reply_to &&
@@ -333,7 +334,8 @@ AccessContext HomeMachine::access_context(Instant now) const {
       }};
 }
 
-/// A grant without a device was made at the home itself, so the offline grace does not apply to it.
+/// Whether a login or share link is still valid, given the state of its account and device. One
+/// without a device was made at the home itself, so the offline grace does not apply to it.
 Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (trust_.chain().is_closed()) {
     return Standing::ended;
@@ -379,7 +381,7 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   return AccessCaller::of(held.value());
 }
 
-/// The owner's local requests need no directory, so only those that involve a grant wake the home.
+/// A local request needs a directory, and so wakes the home, only if it involves a login or link.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
   const bool manages = std::holds_alternative<AccessQuestion>(*input.question);
   if (manages || !input.grant.is_zero() || access_.is_link(sole_id(*input.question))) {

@@ -6,7 +6,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The salt's row is in the trust stream, because the rows of an empty catalogue are ignored.
+/// The salt's row key. It is in the log's trust stream, as an empty catalogue's rows are ignored.
 constexpr const char* id_salt_key = "id_salt";
 
 }  // namespace

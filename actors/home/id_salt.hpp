@@ -10,7 +10,7 @@
 
 namespace hearth::home {
 
-/// Returns the log append that stores `salt`, which new folder ids depend on from the next start.
+/// Returns the log write that stores `salt`. From the next start, it is mixed into new folder ids.
 [[nodiscard]] storage::Append store_id_salt(const ItemId& salt);
 
 /// Returns the salt for new folder ids. It is empty if none was ever stored.

@@ -17,7 +17,8 @@ class LanAdmission {
  public:
   using Appends = std::vector<storage::Append>;
 
-  /// The delay before LAN sessions are accepted, which covers a start or a change of servers.
+  /// How long the service must be unavailable before LAN sessions are accepted, so that a start or
+  /// a change of servers does not count as an outage.
   static constexpr Millis open_after{2000};
   /// When the service is back, clients have this long to replace their LAN sessions by tunnels.
   static constexpr Millis close_after{15'000};
@@ -36,16 +37,16 @@ class LanAdmission {
   /// Whether existing LAN sessions may continue.
   [[nodiscard]] bool keeps_sessions() const { return !(is_served_ && is_due_) && !is_grace_over_; }
   [[nodiscard]] bool is_grace_over() const { return is_grace_over_; }
-  /// Whether time alone may change `is_open`, `keeps_sessions` or `is_grace_over`.
+  /// Whether a delay or the offline grace is running out, so that `review` must be called on time.
   [[nodiscard]] bool is_waiting() const { return since_ && (!is_due_ || is_open()); }
 
  private:
   Millis grace_;
-  Millis used_before_{0};  ///< The part of the grace that was used before this start.
-  Millis recorded_{0};     ///< The used grace as stored in the log, or zero.
+  Millis used_before_{0};  ///< The offline grace that was used up before this process started.
+  Millis recorded_{0};     ///< The used offline grace as last written to the log, or zero.
   bool is_served_ = false;
   std::optional<Instant> since_;  ///< When `is_served_` last changed.
-  bool is_due_ = false;           ///< `open_after` or `close_after` has passed since `since_`.
+  bool is_due_ = false;           ///< `is_served_` has held for `open_after` or `close_after`.
   bool is_grace_over_ = false;
 };
 

@@ -11,15 +11,15 @@
 
 namespace hearth::home {
 
-/// ObjectRequests holds the `FetchObject` requests whose content the node is reading. `take` turns
-/// a request into a `ReadObject`, and `finish` turns the node's `ObjectRead` into the reply.
+/// ObjectRequests holds clients' requests for small objects, such as covers, while the node reads
+/// them. `take` turns a `FetchObject` into a `ReadObject`, and `finish` sends the reply.
 class ObjectRequests {
  public:
   /// Each request may hold `object_bytes_max` bytes, so a home holds at most 32 MiB.
   static constexpr std::size_t open_max = 128;
   static constexpr std::size_t open_per_client_max = 32;
 
-  /// Authorises and locates a client's request, exactly as for a stream.
+  /// Checks that `client` may read the requested object and finds its source, as for a stream.
   using Locate = std::function<StreamLocated(const NodeId& client, const StreamRequest& request)>;
 
   /// Orders the read for a `FetchObject`, or replies with a refusal. `input` needs a `reply_to`.

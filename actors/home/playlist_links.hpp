@@ -13,8 +13,8 @@ struct PlaylistLinks {
   AccessContext context;
 
   /// Has the library apply the `PersonalChange` in `question`. Items that the owner adds to a
-  /// playlist are approved for its share links in the same step. Errors: those of the library, and
-  /// `not_allowed` if the change sets `spares_links` and a share link exposes the playlist.
+  /// playlist become visible through its share links at once. Errors: the library's, and
+  /// `not_allowed` if the change must not affect share links (`spares_links`) but would.
   [[nodiscard]] Result<LibraryAnswer> change(const LibraryQuestion& question,
                                              const LibraryCaller& asker,
                                              const LibraryEffects& effects) const;

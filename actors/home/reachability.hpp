@@ -26,8 +26,8 @@ struct Reachability {
   Obstacle obstacle = Obstacle::no_super_peer;
   ErrorCode refusal = ErrorCode::none;  ///< The error of the last request to a super-peer, if any.
   std::size_t attachments = 0;  ///< Super-peers that have confirmed that the home is attached.
-  std::uint64_t time_corrections = 0;  ///< Jumps of the service time beyond `clock_error_max`.
-  Millis last_correction{0};           ///< The service time's last jump; negative if backwards.
+  std::uint64_t time_corrections = 0;  ///< How often the servers' time jumped by over 1 s.
+  Millis last_correction{0};           ///< The last counted jump of time; negative if backwards.
   friend bool operator==(const Reachability&, const Reachability&) = default;
 };
 
@@ -55,7 +55,7 @@ class ReachabilityTracker {
   NodeId home_;
   ServerTime time_;
   std::map<NodeId, std::uint64_t> super_peers_;  ///< The session of each connected super-peer.
-  std::map<std::uint64_t, Role> asked_;          ///< The peer's role, by request token.
+  std::map<std::uint64_t, Role> asked_;          ///< The asked peer's role, by request token.
   /// A directory answered the home with `device_unknown`, and no directory has accepted it since.
   bool is_unknown_ = false;
   Reachability state_;

@@ -11,8 +11,8 @@ namespace hearth::home {
 /// null for a caller outside the household. `access` must outlive it.
 [[nodiscard]] FamilyNames family_of(const AccessCaller& caller, const AccessMachine& access);
 
-/// Returns `caller`, with `person` replaced if the owner imports data on a family member's behalf.
-/// Errors: `not_allowed`, `not_found`.
+/// Returns whose personal data `question` concerns: `caller`, or the family member for whom the
+/// owner imports it. Errors: `not_allowed` (only the owner may), `not_found` (no such member).
 [[nodiscard]] Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller caller,
                                              const AccessMachine& access);
 

@@ -7,7 +7,7 @@
 
 namespace hearth::home {
 
-/// For the connection to a super-peer and its handshake together.
+/// The time limit for a home to open a stream's connection to a super-peer, handshake included.
 inline constexpr Millis stream_dial_timeout{5000};
 /// How long a stream waits after its last byte for the peer to close first. A reset could otherwise
 /// overtake that byte.
@@ -23,7 +23,8 @@ class StreamPlaces {
 
   explicit StreamPlaces(std::size_t streams = streams_max) : limit_(streams) {}
 
-  /// Puts a refusal into the header of `order`. An order that gets no place must be dropped.
+  /// Reserves a slot for serving `order`, or else one for refusing it, in which case its header
+  /// gets the error `limit_reached`. If the result is `none`, drop the order without an answer.
   [[nodiscard]] Place take(ServeStream& order) {
     if (streams_ < limit_) {
       ++streams_;
@@ -36,7 +37,7 @@ class StreamPlaces {
     order.header.error = static_cast<std::uint16_t>(ErrorCode::limit_reached);
     return Place::refusal;
   }
-  /// Precondition: `take` has returned `place`, which is not `none`.
+  /// Frees the slot that `take` returned, which must not be `none`.
   void give_back(Place place) { --(place == Place::stream ? streams_ : refusals_); }
   [[nodiscard]] std::size_t streams() const { return streams_; }
 

@@ -29,7 +29,7 @@ class UnconfirmedAccounts {
   [[nodiscard]] bool may_be_closed() const { return accounts_.contains({}); }
 
   void add(const AccountId& account, Appends& out);
-  /// Call it when a directory has sent the whole chain of `account`, or the home has dropped it.
+  /// Unblocks `account`, once a directory has sent its whole chain or the home has forgotten it.
   void remove(const AccountId& account, Appends& out);
 
  private:

@@ -22,8 +22,9 @@ class WaitingQuestions {
   static constexpr std::size_t questions_max = 1024;
   static constexpr std::uint32_t steps_max = 5000;
 
-  /// Queues `input` and returns true, unless a limit is reached or `prepare` finishes the work now.
-  /// `changes` is the account whose data the request would change; its changes stay in order.
+  /// Runs `prepare`, one step of the work, and queues `input` if more remains. Returns false if the
+  /// work is done or a limit is reached, and the request must be answered now. `changes` is the
+  /// account that the request modifies, if any; one account's changes run in arrival order.
   template <class Input>
   [[nodiscard]] bool hold(const Input& input, std::optional<AccountId> changes,
                           const std::function<bool()>& prepare) {
