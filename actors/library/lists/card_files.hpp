@@ -6,8 +6,9 @@
 
 namespace hearth::home {
 
-/// Returns `list` for an older gateway: lists of films or episodes gain all versions and parts as
-/// separate items, and the resume list names the part being watched. Nothing if there is no change.
+/// Adapts `list` for a gateway of an earlier release, which expects one item per file, not per
+/// film. Film and episode lists gain every version and part, and the resume list names the part
+/// being watched. Returns nothing if `list` needs no change.
 [[nodiscard]] std::optional<Refs> files_of_cards(const LibraryItems& items, Ref container,
                                                  const OpenList& list);
 

@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Limits how many items `expand_containers` visits, since containers may yield few files.
+/// Limits the items visited in one expansion. A limit on files alone misses empty containers.
 constexpr std::size_t expansion_steps_max = 10 * playlist_items_max;
 
 struct PendingRef {

@@ -6,7 +6,7 @@
 
 namespace hearth::home {
 
-/// Whether the tags of `track` name `holder`, an artist or a genre that lists the track's album.
+/// Whether `track` is by the artist, or of the genre, `holder`. Its album may mix several of them.
 [[nodiscard]] bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track);
 
 /// Replaces each container among `ids` by its files, recursively and in listing order, without

@@ -26,7 +26,6 @@ std::vector<std::string> season_poster_names(std::uint32_t season) {
   return {name + "-poster", name};
 }
 
-/// If `picture` is zero, sets it to the picture that the home's data folder has for `video`.
 void fall_back_on_kept(ItemId& picture, const CatalogueStore& store, Slot video, KeptPicture kind) {
   picture = picture.is_zero() ? kept_picture_id(store, video, kind) : picture;
 }
@@ -88,7 +87,7 @@ void FilmDescriber::describe_photo(Slot slot, Item& item) {
   };
   context.motion = motion_id(photo);
   context.shot = seen_id(shots_.shown_for(photo));
-  // A shot's files (such as RAW and JPEG) share a folder, so the caller may see them all.
+  // Other files of the same photo (such as RAW) lie in its folder, so they need no access check.
   for (const auto other : shots_.others(photo)) {
     context.other_files.push_back(store.at(other).id);
     if (auto& heart = item.context.marks.favourite_at_ms; heart == 0 && context.shot.is_zero()) {

@@ -7,7 +7,8 @@
 
 namespace hearth::home {
 
-/// FilmDescriber fills in the `FilmContext` of the videos, photos, series and seasons of an answer.
+/// FilmDescriber adds to the videos, series, seasons and photos of one reply the facts that depend
+/// on other files or on the user, such as posters, the next episode and watch progress.
 class FilmDescriber {
  public:
   explicit FilmDescriber(const LibraryItems& items) : items_(items), shots_(items.store()) {}

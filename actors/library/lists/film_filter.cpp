@@ -240,7 +240,7 @@ class Conditions {
   FilmCredits credits_;
 };
 
-/// FacetTally counts names without regard to their case.
+/// FacetTally counts the items for each value of a filter, such as each genre, ignoring case.
 class FacetTally {
  public:
   void add(std::string_view name) {

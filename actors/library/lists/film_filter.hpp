@@ -5,10 +5,10 @@
 
 namespace hearth::home {
 
-/// Returns `Collection::folder` for any `ref` that is not a group.
+/// Returns which kind of group `ref` is, such as album or series, or `folder` if it is no group.
 [[nodiscard]] Collection collection_of(const LibraryItems& items, Ref ref);
 [[nodiscard]] std::optional<ItemType> item_type_of(const LibraryItems& items, Ref ref);
-/// Returns cast, directors and the like. For a `ref` that is no file, the result is `buffer`.
+/// Returns the cast and crew of a video or series. Unless `ref` is a file, `buffer` holds them.
 [[nodiscard]] const FilmCredits& film_credits_of(const LibraryItems& items, Ref ref,
                                                  FilmCredits& buffer);
 /// Returns the caller's marks (favourite, rating, plays) for `ref`. An album adds its songs' plays.
@@ -24,7 +24,6 @@ void keep_wanted(const LibraryItems& items, const ListChoice& choice, Refs& refs
 /// The members of `whole` that pass `choice.filter`, in the same order.
 [[nodiscard]] OpenList filtered_list(const LibraryItems& items, const OpenList& whole,
                                      const ListChoice& choice);
-/// The members of `whole`, in an order that `seed` decides.
 [[nodiscard]] OpenList shuffled_list(const OpenList& whole, std::uint32_t seed);
 
 /// Fills `context` with the genres, collections, years and age ratings to filter `view` by.

@@ -21,7 +21,8 @@ namespace {
 
 struct ExtrasPlaces {
   std::vector<LibraryPlace> folders;
-  std::vector<std::string> names;  ///< If there are any, an extra's name must begin with one.
+  /// If several films share the folder, an extra's file name must begin with one of these.
+  std::vector<std::string> names;
 };
 
 ExtrasPlaces places_of_film(const CatalogueStore& store, const StoredEntry& film) {
@@ -61,7 +62,7 @@ ExtrasPlaces places_of_extras(const LibraryItems& items, Ref subject) {
   return {{folders.begin(), folders.end()}, {}};
 }
 
-/// Whether `extra` lies below a subfolder of `film`'s folder that holds another film or an episode.
+/// Whether the bonus video `extra` is in a subfolder of `film`'s that has another film or episode.
 bool is_beside_other_film(const CatalogueStore& store, const StoredEntry& extra,
                           const StoredEntry& film) {
   for (auto folder = store.find(extra.parent);

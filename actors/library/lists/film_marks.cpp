@@ -71,7 +71,7 @@ std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   return holders;
 }
 
-/// Merges the user's marks of `holders`. The last played one's position wins, in whole-film time.
+/// Merges a user's play state over the ids that share it. The latest play sets the resume position.
 PersonalMarks merged_marks(const PersonalData& data, const std::vector<MarkHolder>& holders) {
   PersonalMarks sum;
   for (const auto& holder : holders) {
@@ -100,8 +100,8 @@ PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
   return marks;
 }
 
-/// Replaces the relative command in `event`, such as counting a play, by its result: `replaced`
-/// gets the marks that the command makes of `before`, and the command becomes a no-op.
+/// Turns a relative change, such as "count a play", into absolute values to copy to other ids.
+/// `event.replaced` gets the result of applying it to `before`, and `event.change` becomes a no-op.
 void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
   const auto& change = event.change;
   const auto id = change.target();

@@ -19,7 +19,7 @@ const std::vector<std::string>& locations_in(const StoredEntry& playlist) {
   return playlist.lists ? playlist.lists->playlist : none;
 }
 
-/// Returns the home's stored copy of the file `playlist`, which may be outdated, or null.
+/// Returns the items that the M3U or PLS file's paths last resolved to, or null if none are stored.
 const Playlist* stored_for(const LibraryView& view, const StoredEntry& playlist) {
   const auto& all = view.followed_files().playlists();
   const auto found = all.find(playlist.id);
@@ -52,7 +52,7 @@ Playlist read_anew(const CatalogueStore& store, Slot slot, const Playlist* befor
   return playlist;
 }
 
-/// Makes a missing item for a playlist's path. It omits the folders, which may be confidential.
+/// Makes a placeholder for a path with no file. It omits the folders, which may be confidential.
 CatalogueEntry entry_of_location(const ItemId& id, std::string_view location) {
   CatalogueEntry entry;
   entry.path = split_path(location).second;
@@ -71,7 +71,7 @@ FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* s
   for (std::size_t i = 0; i < locations.size(); ++i) {
     auto& id = followed.playlist.items[i];
     const auto origin = origin_at(followed.playlist, i);
-    // A guessed replacement is dropped as soon as the line's exact path names a file again.
+    // If the entry's item is gone or only a guessed substitute, a file at its exact path wins.
     if (const auto exact = origin.guessed_at == 0 && store.find(id) != no_slot
                                ? no_slot
                                : PlaylistFiles::locate_exactly(store, slot, locations[i]);
@@ -85,7 +85,7 @@ FollowedFile follow_file(const LibraryItems& items, Slot slot, const Playlist* s
     const auto file =
         items.index().playlist_files().locate(store, items.view().scope(), slot, locations[i]);
     if (file != no_slot) {
-      // If `file` is no better copy of the entry's deleted item, the match is recorded as a guess.
+      // Unless `file` is a better copy of the deleted item, flag it as a guess for share links.
       if (const auto former = items.find_missing(id);
           former && !is_upgrade(items.view().known()->entry(former->slot()), store.entry(file))) {
         set_origin(followed.playlist, i,

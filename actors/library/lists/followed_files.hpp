@@ -10,7 +10,7 @@
 namespace hearth::home {
 
 struct FollowedFile {
-  Playlist playlist;  ///< It has no items if the file is gone or no longer a playlist.
+  Playlist playlist;  ///< It has no items if the stored playlist is to be dropped.
   /// Placeholders for the playlist's paths that match no known file, to list them as missing.
   std::vector<CatalogueEntry> unknown = {};
 };
@@ -19,7 +19,7 @@ struct FollowedFile {
 /// must be the whole library.
 [[nodiscard]] std::vector<FollowedFile> changed_playlist_files(const LibraryItems& items);
 
-/// The files of an M3U or PLS file that the caller sees, in order and with repeats.
+/// Returns an M3U or PLS file's visible entries in order, with deleted ones if `with_missing`.
 [[nodiscard]] Refs entries_of_file(const LibraryItems& items, Slot playlist, bool with_missing);
 
 }  // namespace hearth::home

@@ -19,7 +19,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Bounds a scan's record of new files to a few MB. Share links gain further ones only by approval.
+/// The most new files tracked per scan, to bound memory. Share links need approval for the rest.
 constexpr std::size_t arrivals_max = 100'000;
 constexpr std::uint32_t episodes_in_file_max = 8;
 
@@ -56,8 +56,9 @@ bool is_rival(const LinkReach& reach, const GivenFile& content) {
   });
 }
 
-/// Whether the shared content `given` still exists, but only in another folder or as another work,
-/// such as another episode. `given` may be stale: only files that are served are refreshed.
+/// Whether the shared file has moved to another folder or become, say, another episode, so that a
+/// new file in its old place is no better copy of it. `given` can be stale, as only the records of
+/// served files are refreshed.
 bool has_left_its_key(const GivenFile& given, const CatalogueStore& store, std::uint64_t salt) {
   std::vector<Slot> copies;
   for (const auto slot : store.slots()) {
@@ -283,8 +284,8 @@ void Arrivals::note(const CatalogueEvent& event, const CatalogueStore& store) {
   }
 }
 
-/// Indexes the noted files. This is deferred until `admit` updates a share link, because most homes
-/// have no share links when they scan all their files.
+/// Moves the scan's new files from `noted_` into the lookup table `by_key_`. This is deferred until
+/// a share link needs it, because most homes have no share links when they scan all their files.
 void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
   for (auto arrival : std::exchange(noted_, {})) {
     arrival.slot = store.find(arrival.id);
@@ -302,7 +303,8 @@ void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
   by_key_.erase(0);  // Zero means that a key is unknown.
 }
 
-/// Whether the hash `content` is zero, or belongs to one file and to no known removed content.
+/// Whether the content hash is new to the library: just one file, present or removed, has had it.
+/// Zero, an unknown hash, passes too.
 bool Arrivals::is_first_of(std::uint64_t content, const CatalogueStore& store) {
   if (!counts_) {
     counts_.emplace();
@@ -332,11 +334,11 @@ void Arrivals::admit(const CatalogueStore& store, std::uint64_t salt, LinkReach&
   const auto consider = [&](const GivenFile& given, const Arrival& arrival, bool has_its_key) {
     const auto found = content_of(store, arrival.slot);
     const bool is_retagged = given.sound != 0 && have_same_data(given, found);
-    // `sound` hashes only part of the audio, so different songs that end in silence can share it.
-    // If it equals that of `given`, the stronger hash `proof` identifies the recording.
+    // The audio hash `sound` covers only part of a song, so songs that end in silence can share it.
+    // If it equals that of the shared file, the stronger hash `proof` identifies the recording.
     const auto recording =
         found.sound == given.sound && found.sound != 0 ? found.proof : found.sound;
-    // A file that overwrote another is shared only if the content that it overwrote was `given`.
+    // A file that overwrote another joins the share link only if it overwrote the shared content.
     if ((arrival.replaced == 0 || arrival.replaced == given.fingerprint) &&
         have_upgrade_lengths(given.length_ms, arrival.length_ms) && !holds(reach.files, found) &&
         !is_rival(reach, found) && is_first_of(found.fingerprint, store) &&

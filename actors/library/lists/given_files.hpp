@@ -22,8 +22,8 @@ namespace hearth::home {
                                              const std::vector<Slot>& files, std::uint64_t salt);
 [[nodiscard]] std::uint32_t item_hash(const ItemId& id);
 
-/// Whether two `GivenFile`s or `ContentMark`s have the same audio or picture data, whatever their
-/// tags. Releases before 0.8 stored no `proof` hash, so the audio hash `sound` stands in for it.
+/// Whether two files have the same audio or picture data, whatever their tags. `proof` hashes that
+/// data. Releases before 0.8 stored none, so the weaker audio hash `sound` stands in for it.
 [[nodiscard]] bool have_same_data(const auto& one, const auto& other) {
   const auto proof_of = [](const auto& each) { return each.proof != 0 ? each.proof : each.sound; };
   return one.sound == other.sound && proof_of(one) != 0 && proof_of(one) == proof_of(other);
@@ -32,7 +32,7 @@ namespace hearth::home {
 /// Whether a share link's sorted `rows` cover `content`: a row has its fingerprint, or has its id
 /// and either the same audio or picture data or no hashes (the first release stored none).
 [[nodiscard]] bool holds(const std::vector<GivenFile>& rows, const GivenFile& content);
-/// Adds `rows` to `reach.files`, replacing rows of equal content. If it is full, old rows drop out.
+/// Adds or updates `rows` in a share link's list of allowed files. If it is full, old ones go.
 void add_rows(const std::vector<GivenFile>& rows, LinkReach& reach);
 /// Lets a share link serve `files`. Unshared copies of the same works in their folders are noted in
 /// `reach.rivals`, so that no scan adds them to the link. If `notes_all_rivals` is false, this is
@@ -44,7 +44,8 @@ void give_files(const CatalogueStore& store, const std::vector<Slot>& files, std
 /// plain playlist. Folders, albums, series and smart playlists also serve what is added later.
 [[nodiscard]] bool is_closed(Ref ref, const LibraryItems& items);
 [[nodiscard]] bool is_given(const Grant& link, const CatalogueStore& store, Slot file);
-/// Returns the limits on what the share link may serve. The result refers to `items.store()`.
+/// Returns the filter that hides from a share link the files that its owner has not approved. It
+/// must not outlive `items.store()`.
 [[nodiscard]] LinkApproval approval_of(const Grant& link, const LibraryItems& items);
 
 /// Returns the sorted files and folders at or below `root`, with all versions of its episodes if it
@@ -55,14 +56,14 @@ void give_files(const CatalogueStore& store, const std::vector<Slot>& files, std
 /// covers if `with_covers`, and later parts, unless `link` shares just the first part.
 [[nodiscard]] std::vector<Slot> with_companions(const std::vector<Slot>& files, const Grant& link,
                                                 const LibraryItems& items, bool with_covers = true);
-/// Returns the sorted files that the share link serves. `root` must be no album, series or season.
+/// Returns the sorted files that a share link to `root` serves. Not for albums, series or seasons.
 [[nodiscard]] std::vector<Slot> files_shown(Ref root, const Grant& link, const LibraryItems& items);
 
 /// Arrivals collects the files whose content one scan has found under a new id, or in place of
 /// other content. Call `note` during the scan, and the other methods after it, on a fixed store.
 class Arrivals {
  public:
-  /// Must be called with each event before that is applied to `store`.
+  /// Records the file that `event` adds, changes or removes. Call it before `store` is updated.
   void note(const CatalogueEvent& event, const CatalogueStore& store);
 
   /// Lets a share link serve the arrived files that are better copies of those in `reach`, or are
@@ -89,7 +90,7 @@ class Arrivals {
   std::unordered_set<std::uint64_t> departed_;  ///< Hashes of removed or replaced content.
   /// The scan's new files, by each of their content hashes and each `GivenFile::successor_key`.
   std::unordered_multimap<std::uint64_t, Arrival> by_key_;
-  /// How many files the catalogue knows with each fingerprint or audio hash in `by_key_`.
+  /// For each content hash in `by_key_`, how many files have it. It is counted on first use.
   std::optional<std::unordered_map<std::uint64_t, std::size_t>> counts_;
 };
 

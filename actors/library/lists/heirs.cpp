@@ -25,8 +25,8 @@ struct FormerFile {
   [[nodiscard]] const StoredEntry& entry() const { return store.at(slot); }
 };
 
-/// Describes a missing video as a scan would today. Its series may have been renamed since, so the
-/// name from the NFO file or a lookup is taken from an episode that still exists.
+/// Rebuilds a deleted video's record as the current scanner would, to match it with present files.
+/// Its series may have been renamed since, so that name comes from an episode that still exists.
 CatalogueEntry described_anew(const FormerFile& former, const LibraryItems& items) {
   auto entry = with_complete_keys(former.store.entry(former.slot));
   const bool sees_series =
@@ -84,8 +84,9 @@ std::uint64_t episode_count(const Work& work) {
   return std::uint64_t{work.last} - work.first + 1;
 }
 
-/// `heir` replaces the file `former`, holds the episodes `held` and lasts `length_ms`. Sets where
-/// `former` starts in it and which of the two ends first, assuming episodes of equal length.
+/// Completes `heir`, a replacement file with the episodes `held`, so that resume positions carry
+/// over: sets where the old file's episodes `former` start in it, and which file ends first. All
+/// episodes are assumed to be equally long.
 Heir placed_heir(Heir heir, const Work& held, std::uint64_t length_ms, const Work& former,
                  std::uint64_t former_ms) {
   const auto lead = std::int64_t{former.first} - held.first;
@@ -100,7 +101,7 @@ Heir placed_heir(Heir heir, const Work& held, std::uint64_t length_ms, const Wor
   return heir;
 }
 
-/// Makes a placeholder for `rest`, the episodes of `former` that no present file holds yet.
+/// Makes a placeholder for `rest`: episodes of a lost multi-episode file that have no new file yet.
 CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, const Work& rest) {
   auto entry = former.store.entry(former.slot);
   auto& item = entry.item;
@@ -113,7 +114,7 @@ CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, con
   return entry;
 }
 
-/// Returns the versions of the film now at `former`'s path, if it may be another cut of `work`.
+/// Returns the film now at the lost file's path if it may be another cut (edition) of `work`.
 std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile& former,
                                      Work work) {
   const auto& index = items.index().cards();
@@ -250,7 +251,7 @@ std::optional<FoundSuccession> succession_of_book(const LibraryItems& items,
   if (files.size() == 1) {
     const auto heir = heir_with_chapter(items.store().at(files.front().slot()), entry);
     succession.heirs = {heir.value_or(Heir{})};
-    // As a guess, the whole book is not served by a share link that was made for one chapter.
+    // Share links never follow a guess, so a link to one chapter does not expose the whole book.
     succession.is_guess = true;
     return heir ? std::optional(std::move(succession)) : std::nullopt;
   }
@@ -306,7 +307,7 @@ Succession present_heirs(const LibraryItems& items, const ItemId& former) {
   auto joined = *first;
   joined.heirs.clear();
   std::set<ItemId> reached;
-  // Each replacement still to visit is paired with the account's revision when it was recorded.
+  // Each file to visit carries the revision at which it took over. Only later records apply to it.
   for (std::vector<std::pair<Heir, std::uint64_t>> waiting{{{former}, 0}}; !waiting.empty();) {
     const auto [heir, since] = waiting.back();
     waiting.pop_back();

@@ -12,13 +12,13 @@
 
 namespace hearth::home {
 
-/// A replacement of a file by its heirs that is not recorded yet. At least one heir exists.
+/// The result of a search for the files that replace a lost one. At least one of them exists.
 struct FoundSuccession : Succession {
   /// Placeholders for the heirs that have no file yet: episodes that are still to arrive.
   std::vector<CatalogueEntry> awaited = {};
 };
 
-/// The keys are the ids of the replaced files.
+/// Maps the id of each lost file to the files that replace it.
 using Successions = std::map<ItemId, Succession>;
 
 /// Searches the files that the caller sees for replacements of `former`, which they do not see.

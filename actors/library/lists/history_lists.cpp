@@ -25,7 +25,7 @@ namespace {
 /// An upper bound on the encoded size of one `HistoryStep`.
 constexpr std::size_t history_step_bytes = 256;
 
-/// The time in milliseconds at which each item was last used.
+/// When each item was last played, in Unix milliseconds. It orders the list of things to continue.
 using Uses = std::map<Ref, std::int64_t>;
 
 bool is_song(const LibraryItems& items, Ref ref) {
@@ -52,8 +52,8 @@ OpenList played_book_files(const LibraryItems& items) {
   return kept_list(items, "played book files", std::move(source));
 }
 
-/// Adds to `uses` the file of `book` after the last played one, if that was finished, no file has a
-/// resume position and the book is not hidden. Of files played at one time, the last one counts.
+/// Offers an audiobook's next file for continuing, if the user finished the file that they played
+/// last. It adds nothing if the user has hidden `book`, or if a file has a resume position.
 void add_next_file(const LibraryItems& items, Ref book, Uses& uses) {
   const auto list = open_list(items, {book});
   const auto& files = list.sorted();

@@ -14,17 +14,17 @@ namespace hearth::home {
 
 /// Whether the caller's device may show `entry`. A TV shows only the entries that it made itself.
 [[nodiscard]] bool is_for_device(const LibraryItems& items, const HistoryEntry& entry);
-/// Returns `entry` for the caller, with the id of an inaccessible list or file zeroed. Returns
-/// nothing if its item is inaccessible, or if the caller is a TV that did not make `entry`.
+/// Returns a history entry as the caller may see it: the ids of an inaccessible source list or file
+/// are zeroed. Returns nothing if its item is inaccessible, or on a TV that did not make `entry`.
 [[nodiscard]] std::optional<HistoryStep> shown_step(const LibraryItems& items,
                                                     const HistoryEntry& entry);
 
 /// Returns a page of the caller's history, newest first. Errors: `value_invalid`, `cursor_invalid`.
 [[nodiscard]] Result<ItemsPage> history_page(const LibraryItems& items, const BrowseItems& query);
 
-/// Opens the start screen's list. Unless `only_music`, begun videos and books come first, with the
-/// next episode or file of each series and book. Then come the albums and playlists that started a
-/// queue, a begun queue, and songs with a resume position. Each part has the last used item first.
+/// Opens the start screen's list of things to continue. Unless `only_music`, unfinished videos and
+/// audiobooks and their next episodes or files come first. Then come the albums and playlists that
+/// were played, an unfinished queue and unfinished songs. Both parts are ordered by latest use.
 [[nodiscard]] OpenList open_continue_list(const LibraryItems& items, bool only_music);
 
 }  // namespace hearth::home

@@ -78,7 +78,7 @@ void IndexFile::save(const CatalogueLog& log, const CatalogueMachine& catalogue,
     saved_stamp_ = personal.stamp;
     transfer_position(image, saved_);
     transfer_stamp(image, saved_stamp_);
-    transfer(image, const_cast<CatalogueStore&>(catalogue.store()));  // Only read here.
+    transfer(image, const_cast<CatalogueStore&>(catalogue.store()));  // Saving changes nothing.
     index.save(catalogue, image);
     if (personal.stamp) {
       personal.transfer(image);

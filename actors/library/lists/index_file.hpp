@@ -14,9 +14,9 @@
 
 namespace hearth::home {
 
-/// The last section of the index file, which also depends on personal data.
+/// The index file's optional last section, with caches of users' data such as sorted favourites.
 struct PersonalPart {
-  /// The version of the personal data. Without a value, the index file gets no such section.
+  /// The version of the users' data, which must match on loading. If unset, the section is omitted.
   std::optional<std::uint64_t> stamp = {};
   /// Writes or reads the section. What was read is valid only if the stream `is_good` afterwards.
   std::function<void(ImageStream&)> transfer = {};

@@ -50,7 +50,7 @@ ItemVersion version_of_artists(const LibraryItems& items, const Refs& artists) {
   return item_version_of(view_id(View::artists), items.index().revision(), 0, taste);
 }
 
-/// Hashes the version of the file `picture`, or of the cover file beside it if that is shown.
+/// Returns a hash that changes with an item's cover picture, or zero if `picture` names no file.
 std::uint16_t picture_stamp_of(const LibraryView& view, const ItemId& picture) {
   const auto& store = view.store();
   const auto file = picture.is_zero() ? no_slot : store.find(picture);
@@ -128,7 +128,7 @@ void ItemDescriber::describe_file(Slot slot, Item& item) {
     music_.describe_track(slot, with_paths_, item);
   }
   item.details.film.keys = {};
-  if (!with_paths_) {  // An export describes single files, so that an import can match them.
+  if (!with_paths_) {  // An export keeps a film's files apart, so that an import can match each.
     describe_whole_film(items_, slot, item);
   }
 }

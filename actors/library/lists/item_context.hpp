@@ -8,7 +8,7 @@
 
 namespace hearth::home {
 
-/// ItemDescriber makes the items of one answer, each with its `ItemContext`.
+/// ItemDescriber builds the items of one reply, with the caller's ratings, covers and child counts.
 class ItemDescriber {
  public:
   /// With `with_paths`, as for an export, `ItemContext::file_name` is the file's path.

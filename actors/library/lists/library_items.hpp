@@ -12,7 +12,8 @@
 
 namespace hearth::home {
 
-/// LibraryItems translates between ids, refs and items for one caller during one answer.
+/// LibraryItems is one caller's access to the library during one request. It translates between
+/// stable item ids, `Ref`s (compact handles, valid until the library changes) and full items.
 class LibraryItems {
  public:
   /// `index` must be the index of `view.scope()`. Both arguments must outlive this object.
@@ -25,7 +26,7 @@ class LibraryItems {
 
   /// Finds any file or container that the caller may see, except the root.
   [[nodiscard]] std::optional<Ref> find(const ItemId& id) const;
-  /// Like `find`, but fails with `item_unknown`, or possibly with `item_gone` for a deleted file.
+  /// Like `find`, but fails with `item_unknown`. A deleted file may give `item_gone` instead.
   [[nodiscard]] Result<Ref> look_up(const ItemId& id) const;
   /// Finds the record of a deleted or imported item that has no file, if the caller may see it.
   [[nodiscard]] std::optional<Ref> find_missing(const ItemId& id) const;
@@ -41,10 +42,10 @@ class LibraryItems {
     return ref.is_entry() && store().at(ref.slot()).is_folder();
   }
   [[nodiscard]] ItemId id(Ref ref) const;
-  /// The item without its context. Precondition: `ref` is not the root.
+  /// Builds the item without context such as the caller's plays. `ref` must not be the root.
   [[nodiscard]] Item item(Ref ref) const;
   [[nodiscard]] PersonalMarks marks(Ref ref) const;
-  /// Precondition: `ref` is in `Ref::Table::playlists`.
+  /// Returns the caller's own or a shared playlist. `ref` must be in `Ref::Table::playlists`.
   [[nodiscard]] const Playlist& playlist(Ref ref) const;
   /// Returns null if the caller owns the playlist. Precondition: `ref` is in the table `playlists`.
   [[nodiscard]] const ForeignPlaylist* foreign(Ref ref) const;
@@ -54,7 +55,7 @@ class LibraryItems {
   ScopeIndex& index_;
 };
 
-/// Which personal lists include deleted items: none, playlists and favourites, or all (to export).
+/// Where deleted items are listed: nowhere, in playlists and favourites, or in all personal lists.
 enum class Missing : std::uint8_t { hidden, shown, exported };
 
 struct ListChoice {
@@ -75,12 +76,12 @@ struct ListChoice {
   std::shared_ptr<const Selection> selection = {};
 };
 
-/// A list with its cache entry. It refers to the `LibraryItems` that it was opened with.
+/// A list to page through, with its source and cache. It must not outlive its `LibraryItems`.
 struct OpenList {
   ListSource source;
   std::shared_ptr<SortedList> cached;
   std::string name;  ///< The cache key. For a personal list, it starts with the account's id.
-  bool is_sequence = false;  ///< Items may repeat, so a cursor holds an index, not a sort key.
+  bool is_sequence = false;  ///< Items may repeat or lack sort keys, so a cursor holds an index.
   bool by_track = false;
 
   [[nodiscard]] const Refs& members() const { return cached->members(source); }

@@ -260,7 +260,7 @@ ListSource view_source(const LibraryItems& items, View view, const ListChoice& c
   }
 }
 
-/// Precondition: `choice.container` is neither a folder nor the root.
+/// Lists an album or other group, a playlist or a built-in view, but not a folder or the root.
 ListSource collection_source(const LibraryItems& items, const ListChoice& choice) {
   const auto container = choice.container;
   switch (container.table()) {
@@ -354,8 +354,8 @@ bool is_personal(Ref container) {
            (view >= View::mix && view != View::episodes)));
 }
 
-/// Returns `choice.missing`, or `hidden` if no deleted items are recorded or if it is `shown` for a
-/// `View` other than favourites. The list is the same then, so it needs only one cache entry.
+/// Returns whether the list includes deleted items. A request for them is reduced to `hidden` where
+/// it makes no difference, so that both forms of the request share one cache entry.
 Missing missing_in(const LibraryItems& items, const ListChoice& choice) {
   const auto container = choice.container;
   const bool shows_none = container.table() == Ref::Table::views &&

@@ -11,7 +11,7 @@ namespace hearth::home {
 
 [[nodiscard]] ListChoice choice_of(Ref container, const ListOptions& options, bool is_recursive);
 
-/// Precondition: `choice.container` is no media file.
+/// Opens the list that `choice` describes, using the cache. Its container must not be a media file.
 [[nodiscard]] OpenList open_list(const LibraryItems& items, const ListChoice& choice);
 
 /// Returns a function that makes the sort key of any item for the field and direction in `sort`.

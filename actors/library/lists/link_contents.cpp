@@ -15,13 +15,13 @@ namespace hearth::home {
 
 namespace {
 
-/// Whether `ref` is a folder, stored playlist or `View`, whose id never names another item later.
+/// Whether a share link trusts `ref`'s id without checking content: a folder, playlist or `View`.
 bool is_known_by_id(Ref ref, const LibraryItems& items) {
   return items.is_folder(ref) || (!ref.is_entry() && !ref.is_group());
 }
 
-/// Returns the entry of the folder that holds `file`, or of its series' folder if it has one. If no
-/// scan has listed that folder yet, it returns the entry of `file`.
+/// Returns the folder by which a share link decides whether it covers `file`: an episode's series
+/// folder, or else the file's own. If no scan has listed that folder yet, returns `file`'s entry.
 const StoredFields& folder_for_link(const CatalogueStore& store, Slot file) {
   const auto& entry = store.at(file);
   const auto folder = store.find(store.text(entry.folder), filing_folder(store, entry));
@@ -36,7 +36,7 @@ bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file) {
          });
 }
 
-/// Whether one of `files` is in the share link's content sample, or the link has no sample yet.
+/// Whether `files` are still what was shared: one matches the link's sampled hashes, if it has any.
 bool fits_link(const std::vector<Slot>& files, const Grant& link, const CatalogueStore& store) {
   return link.contents.empty() ||
          std::ranges::any_of(files, [&](Slot file) { return is_sampled(link, store, file); });
@@ -64,7 +64,7 @@ void give_folders(const std::vector<Slot>& files, const CatalogueStore& store, G
   link.reach.more_folders.assign(cut, folders.end());
 }
 
-/// Stores the lowest fingerprints in `link.contents`: an unbiased sample that seldom changes.
+/// Stores the lowest content hashes: a stable, unbiased sample by which a link recognises `files`.
 void sample_contents(const std::vector<Slot>& files, const CatalogueStore& store, Grant& link) {
   std::set<ContentMark> marks;
   for (const auto file : files) {
@@ -151,7 +151,8 @@ bool is_lost(const Grant& link, const LibraryItems& items) {
   return !items.find(link.item) || files_of_link(link, items).is_another_item;
 }
 
-/// If a share link's file is lost, points the link at a replacement to offer to its owner, if any.
+/// If a share link's file is gone or overwritten, points the link at a substitute, if there is one,
+/// for its owner to approve.
 Grant with_offered_file(Grant link, const LibraryItems& items) {
   const auto ref = items.find(link.item);
   if (is_lost(link, items)) {
@@ -195,8 +196,8 @@ void follow_renaming(Grant& link, const LibraryItems& items) {
   }
 }
 
-/// If none of `files`, an album or a series, is left in a share link's folders, the link gains each
-/// new folder in which it may already serve all of `files` that lie there.
+/// Lets a share link follow an album or series (`files`) that has left all of the link's folders.
+/// The link gains each new folder in which all of these files have content that it already shares.
 void follow_move(Grant& link, const std::vector<Slot>& files, const CatalogueStore& store) {
   std::map<ItemId, std::vector<Slot>> by_folder;
   for (const auto file : files) {
@@ -232,9 +233,9 @@ void describe_item(Ref ref, const LinkedFiles& files, const LibraryItems& items,
   }
 }
 
-/// Records in `reach.files` what a new or pre-0.7 share link may serve: the files that it shows now
-/// and its playlist's missing files. If an entry was replaced by other content without the owner's
-/// approval, a photo is left out, and any other file sets `reach.has_earlier_heirs`.
+/// Fills the list of content that a new or pre-0.7 share link may serve: its current files and its
+/// playlist's deleted ones. If an entry was replaced by other content without the owner's approval,
+/// a photo is left out, and any other file is kept but makes the link ask for the owner's review.
 void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
   const auto& store = with.items.store();
   const auto& view = with.items.view();
@@ -410,7 +411,7 @@ Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
   link.reach.files_revision =
       std::min(link.reach.files_revision, items.view().followed_files().revision());
   if (!items.find(link.item) && link.contents.empty()) {
-    // Use the fingerprint that is recorded for a deleted file. Without one, zero matches nothing.
+    // Pin the link to the deleted file's fingerprint, or else to zero, which matches no content.
     const auto gone = store.gone().find(link.item);
     link.contents = {{gone == store.gone().end() ? 0 : gone->second.trace.content, 0}};
   }

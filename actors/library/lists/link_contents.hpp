@@ -22,7 +22,8 @@ struct LinkedFiles {
 // In all functions of this header, `items` is the library as the share link's owner sees it.
 
 [[nodiscard]] LinkedFiles files_of_link(const Grant& link, const LibraryItems& items);
-/// Returns a scope of `files.given`, their covers, and their folders that have no withheld file.
+/// Returns the access scope for a share link: its allowed files, their covers, and those of their
+/// folders that hold no withheld file.
 [[nodiscard]] LibraryScope scope_of_given(const LinkedFiles& files, const CatalogueStore& store);
 /// Returns the id of `file`'s album or season, or of its series if `link` shares a series, or zero.
 [[nodiscard]] ItemId linked_group(const Grant& link, Slot file, const LibraryItems& items);
@@ -31,15 +32,17 @@ struct LinkedFiles {
 /// LinkUpdates computes the new stored state of a share link after an approval, an edit or a scan.
 struct LinkUpdates {
   const LibraryItems& items;
-  const CatalogueStore& known;  ///< Describes deleted items. See `KnownItems`.
-  std::uint64_t salt = 0;       ///< Is hashed into each `GivenFile::successor_key`.
+  const CatalogueStore& known;  ///< The last known metadata of deleted items.
+  /// Is hashed into the keys by which better copies of shared files are recognised. A restore
+  /// changes it, so that no rescanned file passes for a better copy.
+  std::uint64_t salt = 0;
 
   /// Returns the share link after its owner has approved all that the shared item holds now.
   [[nodiscard]] Grant approved(Grant link) const;
   /// Returns the share link after an edit of the shared playlist, which had the entries `before`.
   [[nodiscard]] Grant edited(Grant link, const std::vector<ItemId>& before) const;
-  /// Returns the share link after a scan, or before one if `arrivals` is null. It follows an item
-  /// that changes gradually, is renamed or gets a better copy, and survives while the item is gone.
+  /// Updates the share link to track its item through edits, renames and better copies. It survives
+  /// while the item is gone. `arrivals` has a finished scan's new files, and is otherwise null.
   [[nodiscard]] Grant followed(Grant link, Arrivals* arrivals) const;
 };
 

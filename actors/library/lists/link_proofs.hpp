@@ -8,8 +8,8 @@
 
 namespace hearth::home {
 
-/// Clears all `proof` hashes but those of songs if the share link serves original files. Its owner
-/// must then approve a photo's new metadata, which could hold a location or names.
+/// If the share link serves original files, clears the metadata-free hashes of all but songs. The
+/// owner must then approve a photo whose metadata changes, as it could hold a location or names.
 void forget_unusable_proofs(Grant& link);
 
 /// Returns the share link's files whose `proof` hash is still to be computed: songs that an earlier

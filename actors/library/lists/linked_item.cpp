@@ -54,7 +54,6 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (item == root_ || index_.lists(root_, item, view_)) {
     return true;
   }
-  // A share link includes a Live Photo's video, and the episodes and pictures of a series.
   const auto still = slot == no_slot ? no_slot : still_of(store, store.at(slot));
   if (still != no_slot) {
     return contains(store.at(still).id);

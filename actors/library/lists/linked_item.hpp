@@ -18,7 +18,7 @@ class LinkedItem {
   /// Answers `BrowseItems`, where the parent zero is the linked item, and `ShowItem`. Errors: those
   /// of `CatalogueIndex`, and `not_allowed` for any other question.
   [[nodiscard]] Result<ItemsPage> answer(const LibraryQuestion& question) const;
-  /// Returns the scope in which to open `item`, which is empty if the share link lacks the item.
+  /// Returns the access scope for streaming `item`. It allows nothing if `item` is not shared.
   [[nodiscard]] LibraryScope scope_for(const ItemId& item) const;
   [[nodiscard]] bool knows_cards() const { return view_.knows_cards(); }
   [[nodiscard]] const LinkApproval& approved() const { return view_.approved(); }

@@ -22,7 +22,8 @@ SearchText playlist_text(const LibraryItems& items, Ref playlist) {
 
 }  // namespace
 
-/// `forgives` selects fuzzy matching. The texts are read in slot order, which is much faster.
+/// Returns the matches in list order, with fuzzy matching if `forgives`. It scans the search index
+/// in storage order and filters the list afterwards, which is much faster.
 Refs ListSearch::ordered(bool forgives) const {
   const auto& members = list_.members();
   if (members.empty()) {
@@ -68,7 +69,7 @@ Refs ListSearch::ordered(bool forgives) const {
   return found;
 }
 
-/// Whether the query matches a file or folder that is in the caller's scope but not in the list.
+/// Whether a visible file or folder outside the list matches, which rules out the fuzzy fallback.
 bool ListSearch::scope_has_match() const {
   std::vector<std::uint8_t> hits(texts_.entries.slot_count(), 1);
   for (const auto ref : list_.members()) {

@@ -37,13 +37,13 @@ std::optional<Ref> find_marked(const LibraryItems& items, const ItemId& id, View
   return is_listed ? gone : items.find(id);
 }
 
-/// Whether `ref`, which may be a free slot, is an item that the list `view` can hold at all.
+/// Whether `ref` is a live item that a list such as favourites may hold. It may be a freed slot.
 bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing) {
   switch (ref.table()) {
     case Ref::Table::entries: return items.index().has(ref) && listed_for_marks(items, ref) == ref;
     case Ref::Table::groups: return items.groups().at(ref.slot()).collection != Collection::folder;
     case Ref::Table::playlists:
-      // A playlist's ref is always valid, as a change of playlists drops the cached lists with one.
+      // No check is needed: a change of playlists drops every cached list that holds a playlist.
       return true;
     case Ref::Table::missing:
       return missing != Missing::hidden && items.view().known() != nullptr &&
@@ -55,7 +55,7 @@ bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing)
 }
 
 ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
-  const auto& groups = items.groups();  // This may change cached lists, so it precedes their use.
+  const auto& groups = items.groups();  // First, as regrouping can invalidate cached lists.
   const auto candidates = [&items, &groups, view, missing] {
     Refs refs;
     for (const auto& [id, marks] : items.view().personal().marks()) {
@@ -89,7 +89,7 @@ Refs with_rated_by_tags(const LibraryItems& items, Refs refs) {
   return refs;
 }
 
-/// An export has all of the caller's own ratings, also those of zero, and none from tags.
+/// Lists items by stars. An export ignores ratings in file tags, but keeps the user's zero ratings.
 ListSource rated_source(const LibraryItems& items, Missing missing) {
   auto source = marks_source(items, View::rated, missing);
   if (missing != Missing::exported) {

@@ -1,6 +1,6 @@
 #pragma once
-// The lists that follow from the caller's marks (favourites, ratings, plays, positions). They may
-// be as long as the library, so they are cached, and a play moves only its song and its album.
+// The lists derived from a user's marks (favourites, ratings, plays, resume positions). They may be
+// as long as the library, so they are cached, and a play re-sorts only that song and its album.
 
 #include "actors/library/lists/library_lists.hpp"
 #include "messages/home/views.hpp"
@@ -18,7 +18,7 @@ namespace hearth::home {
 [[nodiscard]] OpenList kept_list(const LibraryItems& items, std::string_view name,
                                  ListSource source);
 [[nodiscard]] OpenList watched_episodes(const LibraryItems& items);
-/// A short list that `derive` recomputes from the sorted members of `basis` after each change.
+/// Defines a list that `derive` computes from the sorted list `basis`, in full after each change.
 [[nodiscard]] ListSource derived_source(const OpenList& basis,
                                         std::function<Refs(const Refs&)> derive);
 

@@ -114,8 +114,8 @@ void MusicDescriber::describe_artist(Slot artist, Item& item) {
       look_near(slot, !album.is_compilation && album.artist.starts_with(link.spelling));
     }
   }
-  // An album that only credits the artist can supply a picture only from a folder named after the
-  // artist. So an album is searched here only if such a folder above it has a better picture.
+  // An album that merely credits the artist can supply a portrait only from a folder named after
+  // the artist. So only albums below such a folder are searched, and only if its picture would win.
   for (const auto image : items_.index().folders().portraits_named(store, item)) {
     const auto& folder = store.text(store.at(image).directory);
     for (auto at = group.albums.begin(); at != group.albums.end() && is_better(image); ++at) {

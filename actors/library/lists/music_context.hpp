@@ -25,10 +25,11 @@ class MusicDescriber {
   [[nodiscard]] Slot portrait_near(const LibraryGroup& album, const Item& artist, bool is_its_own);
 
   const LibraryItems& items_;
-  std::map<std::string, ItemId> artist_ids_;  ///< Caches `first_artist` by its arguments.
+  std::map<std::string, ItemId> artist_ids_;  ///< Caches artist ids by "artist" and "artists" tag.
 };
 
-/// An album's id depends on the scope. This changes the ids in `page` from `narrow`'s to `wide`'s.
+/// Album ids depend on which folders are visible. In a `page` listed from the folder subset
+/// `narrow`, this substitutes the ids that the albums have in the caller's full view `wide`.
 void widen_album_ids(const LibraryItems& narrow, const LibraryItems& wide, ItemsPage& page);
 
 }  // namespace hearth::home

@@ -8,7 +8,7 @@ namespace hearth::home {
 /// Whether `ref` is a person's playlist with photos or clips, and with no other file that exists.
 [[nodiscard]] bool is_photo_album(const LibraryItems& items, Ref ref);
 
-/// Whether `only_music` is set and applies: it filters each `View` but the root, `mix` and `top`.
+/// Whether to filter out non-music. `only_music` affects built-in views except root, mix and top.
 [[nodiscard]] bool asks_for_music(const ListChoice& choice);
 
 /// The music among the members of the chosen list, in the same order.

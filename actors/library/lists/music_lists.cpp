@@ -87,7 +87,6 @@ ListSource artist_albums_source(const LibraryItems& items, const LibraryGroup& a
     const auto original = tagged_date(album.details, "originaldate");
     const auto date = original.year != 0 ? original : tagged_date(album.details, "date");
     ListKey key;
-    // The artist's own albums come first, then guest appearances, and then other credits.
     key.number(roles != 0 && (roles & main_roles) == 0 ? 1 : 0);
     key.number(roles != 0 && (roles & role_bit(ArtistRole::album_artist)) == 0 ? 1 : 0);
     key.number(album.album.empty() ? 1 : 0);

@@ -10,7 +10,7 @@ namespace hearth::home {
 
 /// The artists that have one of the bits in `roles`, ordered by their sort names.
 [[nodiscard]] ListSource artists_source(const LibraryItems& items, std::uint32_t roles);
-/// `view` is `albums`, `recent_albums` or `audiobooks`.
+/// Lists albums by title, or newest first for `recent_albums`. `audiobooks` lists only audiobooks.
 [[nodiscard]] ListSource albums_view_source(const LibraryItems& items, View view);
 /// The tracks by title. If `genre_id` names a genre, only that genre's tracks are listed.
 [[nodiscard]] ListSource tracks_source(const LibraryItems& items, bool with_audiobooks,
@@ -20,7 +20,7 @@ namespace hearth::home {
 [[nodiscard]] ListSource artist_albums_source(const LibraryItems& items,
                                               const LibraryGroup& artist);
 
-/// This and `sort_artist_of` return a file's sort text for `SortField::title` and `artist`.
+/// Returns the file's sort title tag, or else its title, for a film without the leading article.
 [[nodiscard]] std::string_view sort_title_of(const CatalogueStore& store, Slot file);
 [[nodiscard]] std::string_view sort_artist_of(const CatalogueStore& store, Slot file);
 

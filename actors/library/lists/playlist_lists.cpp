@@ -41,8 +41,9 @@ std::optional<SmartQuery> smart_query_of(const LibraryItems& items, Ref playlist
   return SmartQuery{stored.id, stored.rules, foreign != nullptr ? foreign->account : caller};
 }
 
-/// Returns a smart playlist's songs. If its rules read ratings, plays or other playlists, a share
-/// link omits songs that were guessed to replace a lost file after the link's last approval.
+/// Returns a smart playlist's songs. A song that was only guessed to replace a lost file inherits
+/// its ratings, plays and playlist entries. If the rules read those, a share link omits the song
+/// until the owner approves the link again.
 std::vector<ItemId> approved_songs(const LibraryItems& items, const SmartQuery& query) {
   const auto& view = items.view();
   auto songs = SmartLists::of(items).songs(view, query);
@@ -83,7 +84,6 @@ Refs playlist_entries(const LibraryItems& items, Ref playlist, bool with_missing
   return entries;
 }
 
-/// A view of the library that is narrowed to some folders hides playlists with no entry in them.
 bool is_playlist_shown(const LibraryItems& items, Ref playlist) {
   return !items.view().is_narrowed() || !playlist_entries(items, playlist, false).empty();
 }
@@ -176,7 +176,7 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
     }
   } else if (container.table() == Ref::Table::views &&
              is_marked_view(static_cast<View>(container.slot()))) {
-    // Hash the slot of each shared playlist that the caller marked: it shifts as playlists change.
+    // A cached list refers to other people's playlists by index, so a shift must change its key.
     auto place = items.view().personal().playlists().size();
     for (const auto& foreign : items.view().foreign_playlists()) {
       ++place;

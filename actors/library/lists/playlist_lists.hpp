@@ -26,7 +26,7 @@ namespace hearth::home {
 /// catalogue and the caller's own data. It is empty for a container unrelated to playlists.
 [[nodiscard]] std::string playlist_stamp(const LibraryItems& items, Ref container, Missing missing);
 
-/// `members` are the entries of `playlist`, without the missing ones.
+/// Returns a playlist's rules, author, change time and so on. `members` are its existing entries.
 [[nodiscard]] PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist,
                                            const Refs& members);
 /// Adds each visible smart playlist with faulty rules to `scan.problems`, unless a scan is running.

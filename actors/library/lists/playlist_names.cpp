@@ -22,7 +22,8 @@ constexpr std::ptrdiff_t rank_of_family = 1;
 constexpr std::ptrdiff_t rank_of_smart = 2;
 constexpr std::ptrdiff_t rank_of_plain = 3;
 
-/// Returns the file's folded path, without the folders above the scope of the rules' author.
+/// Returns the file's path as smart rules compare it: folded to ignore case and accents, and
+/// without the parent folders that the rules' author may not see.
 std::string path_for_author(const LibraryView& author, Slot file) {
   const auto& store = author.store();
   return fold_letters(author.scope().is_all()
@@ -30,7 +31,7 @@ std::string path_for_author(const LibraryView& author, Slot file) {
                           : '/' + path_in_scope(author, file));
 }
 
-/// Resolves a rule's path. A relative one starts at the folder of `from`'s file, or else at "/".
+/// Makes a path in a smart rule absolute, from the folder of the playlist file `from`, or else "/".
 std::string path_named_by(const LibraryView& author, const SmartQuery& from, std::string path) {
   std::ranges::replace(path, '\\', '/');
   const auto file = author.store().find(from.id);

@@ -43,7 +43,7 @@ class PlaylistNames {
     Slot file = no_slot;
   };
 
-  std::multimap<std::string, Named> by_name_;  ///< Each playlist by its folded names and its id.
+  std::multimap<std::string, Named> by_name_;  ///< By id, and by name without case and accents.
 };
 
 }  // namespace hearth::home

@@ -145,7 +145,7 @@ SelectedOrder plan_order(const LibraryItems& items, std::vector<SelectionKey> or
   if (order.empty()) {
     return {};
   }
-  // Request the first key descending if it is date added, else ascending, and reverse as needed.
+  // Source lists are opened ascending (newest first by date added), and are reversed if needed.
   SelectedOrder plan{.is_reversed =
                          order[0].is_descending != (order[0].field == Field(SortField::added))};
   if (const auto name = std::ranges::find(order, Field(Rank::name), &SelectionKey::field);
@@ -247,7 +247,7 @@ void cut_window(const LibraryItems& items, const Selection& wanted, Refs& refs) 
 }  // namespace
 
 OpenList open_selected_list(const LibraryItems& items, const ListChoice& choice) {
-  static_cast<void>(items.groups());  // This may change cached lists, so it precedes their use.
+  static_cast<void>(items.groups());  // First, as regrouping can invalidate cached lists.
   const auto& wanted = *choice.selection;
   const auto found = parts_for(items, choice.container, wanted);
   const auto order = plan_order(items, wanted.order, found);

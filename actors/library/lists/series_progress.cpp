@@ -11,7 +11,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the season in which an episode is watched, or zero for a special that is placed in none.
+/// Returns an episode's season. A special gets the season that its NFO file puts it in, or zero.
 std::uint32_t watched_season(const StoredEntry& episode) {
   const auto& facts = film_facts(episode);
   return facts.season != 0 ? facts.season : facts.before_season;
@@ -28,7 +28,7 @@ bool is_watched_before(const StoredEntry& one, const StoredEntry& other) {
   return place(one) != place(other) ? place(one) < place(other) : is_earlier_episode(one, other);
 }
 
-/// Whether `later` is watched after `episode` and is no repeat of an episode in that file.
+/// Whether `later` comes after `episode` in viewing order and is not another copy of its content.
 bool follows_episode(const StoredEntry& later, const StoredEntry& episode) {
   const auto& one = film_facts(episode);
   const auto& other = film_facts(later);
@@ -168,7 +168,6 @@ Slot episode_after(const LibraryItems& items, Slot episode) {
   if (number == 0) {
     return first_episode_after(store, groups.files(season), &store.at(episode));
   }
-  // This first searches the current season and the specials, and only then the later seasons.
   const auto next_within = [&](std::uint32_t last_season) {
     auto next = no_slot;
     for (const auto& each : groups.at(series_holding(groups, season)).albums) {

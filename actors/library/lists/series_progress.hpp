@@ -20,9 +20,9 @@ namespace hearth::home {
 struct SeriesProgress {
   std::uint32_t episode_count = 0;
   std::uint32_t watched_count = 0;
-  /// The last played episode if it is unfinished, else the first unwatched one after it, else the
-  /// first unwatched one. After a repeat viewing it is the next one, watched or not. The last
-  /// played one may have been deleted. Unplaced specials count only if there is nothing else.
+  /// The episode to play next: the last played one if it is unfinished, else the first unwatched
+  /// one after it (any, when rewatching), else the first unwatched one. The last played one may
+  /// have been deleted. Specials that belong to no season count only if there is nothing else.
   Slot up_next = no_slot;
   bool continues = false;  ///< `up_next` comes after the episode that was played last.
   std::int64_t played_at_ms = 0;
@@ -34,7 +34,7 @@ struct SeriesProgress {
 /// The watched episodes of a series or a season that were deleted. Empty for any other group.
 [[nodiscard]] Refs deleted_episodes_in(const LibraryItems& items, Slot group);
 
-/// `group` is a series or a season.
+/// Returns how much of the series or season `group` the caller has watched, and what to play next.
 [[nodiscard]] SeriesProgress progress_in(const LibraryItems& items, Slot group);
 
 }  // namespace hearth::home

@@ -13,7 +13,8 @@ namespace {
 
 constexpr std::size_t smart_results_max = 8 * playlists_max;
 constexpr std::size_t smart_depth_max = 32;
-/// In a large library, a new result ignores file changes this long, as scans outpace evaluations.
+/// In a large library, a smart playlist's result stays valid this long even if files change. A scan
+/// changes files faster than the playlist can be evaluated again.
 constexpr Millis smart_grace{2000};
 constexpr Slot smart_small_library = 2000;
 
@@ -26,7 +27,7 @@ std::uint64_t revision_of_accounts(const LibraryView& view) {
   return revision;
 }
 
-/// Returns the revision of the marks that `query` reads, or of a plain playlist's entries.
+/// Returns the revision of the user data that `query` reads, to tell if a cached result is stale.
 std::uint64_t revision_read_by(const LibraryView& view, const SmartQuery& query) {
   if (query.is_file && query.rules.empty()) {
     return view.followed_files().revision();
@@ -40,7 +41,7 @@ bool is_same_hour(WallTime one, WallTime other) {
          std::chrono::floor<std::chrono::hours>(other);
 }
 
-/// Returns the result for a playlist without rules. Only `members` is needed, so `songs` is empty.
+/// Marks the songs of a plain playlist, for "in playlist" rules to test. `songs` is left empty.
 SmartResult result_of_entries(const LibraryItems& author, const SmartQuery& query,
                               WorkBudget& budget) {
   Refs entries;
@@ -60,11 +61,11 @@ SmartResult result_of_entries(const LibraryItems& author, const SmartQuery& quer
 
 }  // namespace
 
-/// What the references of a playlist's rules have been resolved to.
+/// The other playlists that a smart playlist's "in playlist" rules refer to.
 struct SmartLists::Links {
-  std::vector<std::vector<std::shared_ptr<List>>> named;  ///< The matches of each reference.
+  std::vector<std::vector<std::shared_ptr<List>>> named;  ///< The playlists each rule matches.
   std::size_t depth = 0;                                  ///< The longest chain of references.
-  bool is_circular = false;                               ///< Also set if nested too deeply.
+  bool is_circular = false;                               ///< Rules loop or nest too deeply.
   /// Set if a referenced playlist is by another person than the author or the home's owner. No
   /// revision tracks that person's scope, so the references are resolved anew for each answer.
   bool has_other_authors = false;
@@ -152,7 +153,7 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
   }
   if (!list->rules.references.empty() && !(list->links && list->links->is_current(reader))) {
     auto links = resolve(reader, *list, path);
-    // The cycle or excess depth may be due to the playlists in `path`, so `links` is not cached.
+    // Not cached: the cycle or excess depth may come from the playlists that refer to this one.
     if (links.is_circular && !path.empty()) {
       return nullptr;
     }
@@ -221,7 +222,7 @@ const PlaylistNames& SmartLists::names(const LibraryView& reader) {
   return *names_;
 }
 
-/// Returns the index of `scope`, and keeps it among the first two of the LRU list against eviction.
+/// Returns the index of `scope`, and moves it to the LRU list's first two, which are never evicted.
 ScopeIndex& SmartLists::index_of(const LibraryScope& scope) {
   if (scope.is_all()) {
     return whole_;

@@ -16,9 +16,9 @@
 namespace hearth::home {
 
 /// SmartLists caches the results of all smart playlists. Each is evaluated in its author's library,
-/// so it is the same for all readers, who then see only its songs that are in their scope. An
-/// evaluation is a pass through the library, which `advance` makes in steps. The result is kept
-/// until something changes that its rules read.
+/// in steps (`advance`), and a reader sees only those of its songs that they may access. A playlist
+/// file has one result per reader, because it reads the reader's ratings and plays. A result is
+/// kept until something changes that its rules read.
 class SmartLists {
  public:
   struct Facts {
@@ -26,7 +26,7 @@ class SmartLists {
     std::string problem;  ///< Why the rules do not work as they are written, and the remedy.
   };
 
-  /// `whole` and `guests` are the indexes of a `CatalogueIndex`, and must outlive this object.
+  /// Borrows the index of the whole library and the LRU list of indexes for restricted callers.
   SmartLists(ScopeIndex& whole, std::list<ScopeIndex>& guests) : whole_(whole), guests_(guests) {}
   [[nodiscard]] static SmartLists& of(const LibraryItems& items) {
     return *items.index().lists().smart;
@@ -58,7 +58,7 @@ class SmartLists {
 
   ScopeIndex& whole_;
   std::list<ScopeIndex>& guests_;
-  std::uint64_t library_revision_ = 0;  ///< Changes even if an entry only moves to another slot.
+  std::uint64_t library_revision_ = 0;  ///< Counts catalogue changes, to detect outdated results.
   std::map<std::pair<ItemId, AccountId>, std::shared_ptr<List>> lists_;
   std::optional<PlaylistNames> names_;
   /// The values of `library_revision_` and `revision_of_accounts` when `names_` was built.

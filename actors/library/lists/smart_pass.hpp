@@ -62,7 +62,7 @@ class SmartPass {
   const SmartRules& rules_;
   IsNamed is_named_;
   double now_ms_;
-  std::uint64_t seed_;  ///< A random order lasts for a day, so that pages and syncs agree.
+  std::uint64_t seed_;  ///< Seeds random sorting. It lasts a day, so that pages and syncs agree.
   std::size_t kept_max_;
   Slot next_ = 0;
   bool has_read_all_ = false;

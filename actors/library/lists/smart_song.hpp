@@ -34,8 +34,8 @@ struct SmartSong {
   [[nodiscard]] std::string text(const SmartField& field) const;
   /// Returns the multi-valued tag ("artists" or "albumartists") behind an artist field, if any.
   [[nodiscard]] std::string_view names(const SmartField& field) const;
-  /// An absent date or ReplayGain value gives nothing, as do an absent BPM and bit depth with
-  /// Navidrome's defaults. Any other absent number counts as zero.
+  /// Returns a numeric or date field. An absent value counts as zero, but gives nothing for dates
+  /// and ReplayGain, and in Navidrome-compatible mode also for BPM and bit depth.
   [[nodiscard]] std::optional<double> number(const SmartField& field) const;
   /// Returns bytes that sort as the field does. No key is a prefix of another.
   [[nodiscard]] std::string key(const SmartField& field) const;

@@ -59,7 +59,7 @@ struct SongSample {
   double share = 1;  ///< The probability with which each song was sampled.
 };
 
-/// Shrinks a large sample at random. It draws by id, because slots differ after a restart.
+/// Randomly shrinks a large sample. It hashes ids, not slots, so a restart picks the same songs.
 void thin_out(const CatalogueStore& store, std::uint32_t seed, SongSample& sample) {
   if (const auto count = static_cast<double>(sample.songs.size()); count > 2 * weighed_songs_max) {
     const auto share = weighed_songs_max / count;
@@ -251,8 +251,8 @@ OpenList open_view(const LibraryItems& items, View view) {
   return open_list(items, {Ref(Ref::Table::views, static_cast<Slot>(view))});
 }
 
-/// This is the weighted sampling of Efraimidis and Spirakis. Each weight is divided by the sampling
-/// rate, so that a sampled song also represents the songs that were left out.
+/// Picks a random mix of songs related to `like`, by weighted sampling (Efraimidis and Spirakis).
+/// Candidates come from samples, so each weight is divided by its sampling rate to avoid bias.
 Refs mixed_songs(const LibraryItems& items, const ItemId& like, std::uint32_t seed) {
   const auto& store = items.store();
   const auto history = open_view(items, View::history);

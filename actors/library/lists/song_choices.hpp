@@ -1,5 +1,5 @@
 #pragma once
-// The lists that are chosen by a person's taste: top songs, mixes and what is rated.
+// The song lists that follow a person's ratings, favourites and plays: top songs and random mixes.
 
 #include "actors/library/lists/library_items.hpp"
 

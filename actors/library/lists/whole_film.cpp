@@ -138,7 +138,7 @@ std::vector<Slot> make_whole(const LibraryItems& items, Slot video, Item& item) 
   return add_sound_files(items, parts, item);
 }
 
-/// Describes one version with its own resume position, so that a player knows which cut was begun.
+/// Describes one version of a film with its own resume position, so a player can resume that cut.
 Item version_item(const LibraryItems& items, Slot video) {
   auto version = items.view().shown(video);
   make_whole(items, video, version);
@@ -164,7 +164,8 @@ StreamSource source_of_file(const CatalogueStore& store, Slot slot) {
   return source;
 }
 
-/// Adds the matching subtitle of a later part, unless the first subtitle file covers all parts.
+/// Appends to `first.more` the subtitle of a film's later `part` that matches subtitle `track` of
+/// the first part. Nothing is added if there is none, or if both parts use the same subtitle file.
 void add_subtitle_of_part(const CatalogueStore& store, Slot part, std::uint32_t track,
                           StreamSource& first) {
   const auto& wanted = first.item.details.subtitles.at(track);
@@ -187,8 +188,8 @@ void add_subtitle_of_part(const CatalogueStore& store, Slot part, std::uint32_t 
   }
 }
 
-/// If timestamps jump inside any part of a film, stores the stretches between jumps of all parts in
-/// `source.item`, as FFmpeg needs them. The first stretch of each part begins at byte zero.
+/// MPEG timestamps can jump within a file. If they do in any part of a film, this lists for FFmpeg
+/// the continuous byte ranges of all parts in `source.item`. Offsets restart at zero in each part.
 void list_stretches(StreamSource& source) {
   std::vector<RecordingPart> all;
   for (const auto& part : source.item.parts) {

@@ -21,7 +21,7 @@ struct StreamSource;
 /// show it. If `video` is an external audio file or theme music, `item` gets the role `extra`.
 void describe_whole_film(const LibraryItems& items, Slot video, Item& item);
 
-/// Extends `source`, which is the file of `video` or its subtitle, to cover the whole film.
+/// Adds to the stream `source` the later parts and external audio or subtitles that `video` needs.
 void add_film_sources(const LibraryItems& items, Slot video, const Rendition& rendition,
                       StreamSource& source);
 
