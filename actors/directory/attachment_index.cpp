@@ -8,7 +8,7 @@
 namespace hearth::directory {
 namespace {
 
-/// An insertion shifts half of a leaf on average, which is about 1 kB at this size.
+/// A leaf is split at this many rows, so an insertion shifts about 1 kB (half a leaf) on average.
 constexpr std::size_t leaf_rows = 64;
 
 /// The first eight bytes, as a number that sorts like them.
@@ -40,8 +40,8 @@ std::pair<Attachment*, bool> AttachmentIndex::find_or_add(const NodeId& home,
     leaf = std::prev(leaves_.upper_bound(home));
   }
   auto& rows = leaf->second;
-  // Reading from the end is faster than a binary search: the processor fetches ahead, and an
-  // insertion moves these rows anyway.
+  // Finds the last row that does not sort after `home`. Scanning backwards beats a binary search,
+  // because the processor prefetches, and an insertion has to move the scanned rows anyway.
   const auto last = std::find_if(rows.rbegin(), rows.rend(),
                                  [&home](const auto& row) { return !precedes(home, row.home); });
   auto row = last;
@@ -54,7 +54,7 @@ std::pair<Attachment*, bool> AttachmentIndex::find_or_add(const NodeId& home,
   return {&*rows.insert(last.base(), {home, super_peer}), true};
 }
 
-/// Splits near the middle, between two homes, unless the first home has over half of the rows.
+/// Halves `leaf` between two homes' rows. Does nothing if its first home has over half of the rows.
 void AttachmentIndex::split(Leaves::iterator leaf) {
   auto& rows = leaf->second;
   const auto upper =

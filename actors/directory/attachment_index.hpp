@@ -15,8 +15,10 @@ namespace hearth::directory {
 /// Attachment records that a home is connected to a super-peer.
 struct Attachment {
   NodeId home;
-  const NodeId* super_peer = nullptr;  ///< Compared by pointer, not by value.
-  std::uint32_t round = 0;  ///< The last of the super-peer's full reports that named the home.
+  const NodeId* super_peer = nullptr;  ///< The pointer is the key; the id is not compared.
+  /// The number of the super-peer's last full report of its homes that confirmed this row. When a
+  /// full report is complete, the rows with an older number are erased.
+  std::uint32_t round = 0;
   bool takes_name = false;
 };
 

@@ -24,16 +24,16 @@ class AvatarMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "avatars";
 
-  static constexpr std::size_t uploads_per_account_max = 20;  ///< Within `GuessLimit::window`.
+  static constexpr std::size_t uploads_per_account_max = 20;  ///< Per account in ten minutes.
   static constexpr std::size_t under_way_max = 64;
-  /// An avatar that no profile names is kept this long, as its profile may be about to change. This
-  /// also covers the store's clock error.
+  /// An avatar that its account's profile does not refer to is kept this long after its upload, as
+  /// the profile may be about to change. This also covers an error in the object store's clock.
   static constexpr std::chrono::hours unnamed_grace{1};
-  /// The pause between two pages of the store's listing for unused avatars, and after an error.
+  /// The cleanup of unused avatars waits this long after each page that it lists, or fails to list.
   static constexpr Millis page_pause{5'000};
   static constexpr Millis sweep_pause{30'000};
 
-  /// `clock` and the rows of the groups outlive the machine.
+  /// `clock` and the replicas' storage that `config` points to must outlive the machine.
   AvatarMachine(DirectoryMachine::Config config, const WallClock& clock)
       : config_(std::move(config)), clock_(clock) {}
 
@@ -63,10 +63,10 @@ class AvatarMachine {
   const WallClock& clock_;
   RecentAccounts known_{{.claims = 5'000, .devices = 5'000}};
   GuessLimit<AccountId> uploads_{uploads_per_account_max};
-  std::map<std::uint64_t, UnderWay> under_way_;  ///< By token.
+  std::map<std::uint64_t, UnderWay> under_way_;  ///< Pending store requests, by their token.
   std::uint64_t token_last_ = 0;
   bool is_store_down_ = false;
-  std::uint64_t sweep_token_ = 0;  ///< The token of the pending listing or removal, or 0.
+  std::uint64_t sweep_token_ = 0;  ///< Id of the cleanup's pending store request, or 0 for none.
   bool is_removing_ = false;
   Instant sweep_due_ = {};
   std::string cursor_;

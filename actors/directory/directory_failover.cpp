@@ -10,8 +10,8 @@ namespace hearth::directory {
 namespace {
 
 constexpr Millis watch_period{100};
-/// How long requests wait for new Raft leaders after a directory falls silent. After that, those
-/// for groups that it still leads are refused, so clients try the other side of a partition.
+/// When a directory stops answering, requests wait this long for new Raft leaders. Then those for
+/// groups that it still leads are refused, so that clients try the other side of a partition.
 constexpr Millis election_wait{1200};
 constexpr unsigned handover_looks = 5;
 
@@ -95,9 +95,9 @@ void DirectoryMachine::end_errands(const IsLost& is_lost, Effects<Command>& effe
   }
 }
 
-/// Whether a request may wait for its Raft group's next leader, up to `handover_looks` times. While
-/// a majority and the last leader answer, a group is leaderless only for the few round trips of a
-/// handover. A refusal would send the client to a distant directory for the next ten seconds.
+/// Whether a request whose Raft group has no leader may wait for the next check, which it can do
+/// `handover_looks` times. If a majority and the last leader answer, leadership is just being
+/// transferred, which is quick. A refusal would send the client to a distant directory for 10 s.
 bool DirectoryMachine::may_wait_for_handover(UnderWay& errand) const {
   const auto is_missed = [this](const auto& session) {
     return is_gone(session.first) && config_.nodes.find(session.first) != nullptr;

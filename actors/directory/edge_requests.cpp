@@ -23,7 +23,7 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
     const auto policy =
         request.role == Role::home ? agreement_.view().certificates() : edge::CertificatePolicy{};
     const auto is_bound = [](const edge::Authority& each) { return !each.eab_key.empty(); };
-    // CA binding keys go only to an attached home, as only that proves that it has an account.
+    // Secret ACME (EAB) keys go only to a home on a super-peer, which proves it has an account.
     const bool is_attached = !presence.super_peers_of(request.from).empty();
     if (std::ranges::any_of(policy.authorities, is_bound) && !is_attached) {
       return Error{ErrorCode::home_offline, "the home is attached to no super-peer"};

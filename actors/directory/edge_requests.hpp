@@ -22,15 +22,15 @@ class EdgeRequests {
 
   explicit EdgeRequests(const ServiceAgreement& agreement) : agreement_(agreement) {}
 
-  /// Precondition: the header of `request` is valid.
-  /// Errors: those that edge_messages.hpp names at each request.
+  /// Answers a `DescribeEdge`, `IntroduceEdge`, `ListTroubles` or `LocateHome`, whose header must
+  /// be valid. edge_messages.hpp lists the errors of each.
   [[nodiscard]] Result<Envelope> answer(const Delivered& request, const seal::NodeList& nodes,
                                         const PresenceTable& presence,
                                         const HomesNamed& homes_named, Instant now);
-  /// What homes have reported of their certificates since the last call.
+  /// Returns and clears the telemetry events for the TLS certificate orders that homes reported.
   [[nodiscard]] std::vector<TelemetryEvent> take_events() { return std::exchange(events_, {}); }
   void forget(const NodeId& node, std::uint64_t session);
-  /// Forgets the edges whose issuer is not in `nodes`, and drops their sessions.
+  /// Forgets and disconnects each edge whose permit was signed by a server that is not in `nodes`.
   void keep_permitted(const seal::NodeList& nodes, std::vector<LinkOrder>& orders) {
     edges_.keep_permitted(nodes, orders);
   }
@@ -43,7 +43,8 @@ class EdgeRequests {
   const ServiceAgreement& agreement_;
   std::vector<TelemetryEvent> events_;
   EdgeSessions edges_;
-  std::map<NodeId, std::uint64_t> taking_names_;  ///< Session ids of homes that use DOMAIN/NAME.
+  /// The homes that browsers may find by account name (at DOMAIN/NAME), each with its session id.
+  std::map<NodeId, std::uint64_t> taking_names_;
 };
 
 }  // namespace hearth::directory

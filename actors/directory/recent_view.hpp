@@ -22,9 +22,9 @@ class RecentView {
   [[nodiscard]] Result<Account> account(const AccountId& id);
   /// The open account that `device` is a member of. Errors: `device_unknown`, `account_closed`.
   [[nodiscard]] Result<Account> account_of(const NodeId& device);
-  /// The avatar in the account's profile, or zero.
+  /// Returns the id of the avatar image in the account's profile, or a zero id if it has none.
   [[nodiscard]] Result<BlobId> avatar_of(const AccountId& id) const;
-  /// Errors: `account_suspended`.
+  /// Fails with `account_suspended` if an operator has suspended the account.
   [[nodiscard]] Result<void> require_unsuspended(const AccountId& id) const;
   /// Returns a page of the suspended accounts that follow `after`, ordered by group and then by id.
   [[nodiscard]] Result<SuspendedListed> suspended(const AccountId& after);

@@ -13,11 +13,11 @@
 
 namespace hearth::directory {
 
-/// ServiceAgreement keeps a directory's copy of the `ServiceRecord`, so that no single server's
-/// flags change the domain, store, CAs or default quota. A setting stays as it is until a majority
-/// of the directories in the node list want another. The domain stays until two edges want another,
-/// and are more than those of any other domain; only a service's sole edge changes it alone.
-/// Nothing changes at a directory that is cut off from the majority. docs/dev/formats/service.md
+/// ServiceAgreement keeps a directory's copy of the service-wide settings (`ServiceRecord`), so
+/// that no single server's flags change the domain, store, CAs or default quota. A setting changes
+/// when a majority of the listed directories want another value. The domain follows the largest
+/// group of edges, which must have two members unless the service has only one edge or no domain
+/// yet. A directory that is cut off from the majority decides nothing. docs/dev/formats/service.md
 /// has the rules.
 ///
 /// Report every session and `CompareService` of another directory. Call `review` after each, after
@@ -28,12 +28,12 @@ class ServiceAgreement {
   static constexpr Millis settle_time{2000};
   /// The delay before a new domain is adopted while more directories or edges may yet connect.
   static constexpr Millis settle_time_in_doubt{15'000};
-  /// An edge that is alone for this long, while every directory runs, is recorded as `sole_edge`.
+  /// After this long as the only edge, with all directories up, an edge may set the domain alone.
   static constexpr Millis alone_time{600'000};
   /// `CompareService` is resent at this period, because one-way messages can get lost.
   static constexpr Millis repeat_period{10'000};
 
-  /// This directory's position among the responsive directories that exchange `CompareService`.
+  /// This directory's index among the responsive directories, by which they divide work among them.
   struct Place {
     std::size_t number = 0;  ///< From 0, with the directories sorted by node id.
     std::size_t of = 1;
@@ -64,7 +64,7 @@ class ServiceAgreement {
     std::uint64_t session = 0;
     bool can_compare = false;
     bool is_silent = false;
-    bool is_told = false;  ///< Whether `own_` has been sent in this session.
+    bool is_told = false;  ///< Whether the peer was sent our settings in this session.
     std::optional<CompareService> said = {};
   };
   /// A pending change of the service's domain, or of which edge is recorded as its only one. It is
@@ -85,7 +85,7 @@ class ServiceAgreement {
   NodeId self_;
   std::shared_ptr<ServiceView> view_;
   ServiceRecord record_;
-  CompareService own_;  ///< This directory's settings and `record_`, as of the last `review`.
+  CompareService own_;  ///< What we tell the other directories: our settings and the agreed ones.
   std::map<NodeId, Peer> peers_;
   std::vector<seal::EdgePermit> edges_;
   std::size_t listed_ = 1;  ///< Directories in the node list.
@@ -94,7 +94,7 @@ class ServiceAgreement {
   Instant repeat_at_{};
   /// The domain and CA policy that homes are given, as of the last `review`.
   std::pair<edge::EdgeService, edge::CertificatePolicy> for_homes_;
-  bool has_news_ = true;  ///< Whether `view_` needs an update.
+  bool has_news_ = true;  ///< Whether the next `review` must publish a changed state to `view_`.
 };
 
 }  // namespace hearth::directory

@@ -8,7 +8,7 @@
 
 namespace hearth::directory {
 
-/// The setting's value is the encoded `EdgeDescribed` in which homes receive the policy.
+/// Stores the policy as an encoded `EdgeDescribed`, the message that also carries it to homes.
 ServiceSetting certificates_setting(const edge::CertificatePolicy& policy) {
   std::string text;
   for (const auto& authority : policy.authorities) {

@@ -1,6 +1,6 @@
 #pragma once
-// Which accounts of a group an operator has suspended. The key is `y<account id>`, with no bucket
-// before it, so that all of them are one range.
+// The stored rows that say which accounts of a Raft group an operator has suspended. A row's key is
+// `y<account id>`, with no hash bucket prefix, so that one range scan finds all of them.
 
 #include "actors/directory/rows_by_account.hpp"
 #include "messages/directory/suspension_messages.hpp"

@@ -2,7 +2,7 @@
 
 namespace hearth::directory {
 
-/// Starts waking all homes, one tick late so that edges know a new domain before a CA connects.
+/// Starts waking all homes after one tick, so edges learn a new domain before a CA validates it.
 void WakeRounds::begin() {
   rounds_left_ = 2;
   ticks_to_wait_ = 1;
@@ -23,7 +23,7 @@ void WakeRounds::tick(const PresenceTable& presence, ServiceAgreement::Place pla
   const auto count = homes_per_tick * directories;
   const auto homes = presence.homes_after(last_woken_, count);
   for (const auto& home : homes) {
-    // Ids are sorted by their first bytes, so their last two bytes are as good as random.
+    // An id's last two bytes pick the directory that wakes it. Unlike the first, they are unsorted.
     const auto lot = std::size_t{home.bytes.rbegin()[1]} * 256 + home.bytes.back();
     const bool is_ours = (lot + place.number + rounds_left_) % directories == 0;
     if (const auto via = presence.super_peers_of(home); is_ours && !via.empty()) {

@@ -20,7 +20,7 @@ class WakeRounds {
   static constexpr std::size_t homes_per_tick = 100;
 
   void begin();
-  /// Call it every second.
+  /// Call it every second. It adds to `orders` the wakes for this directory's next batch of homes.
   void tick(const PresenceTable& presence, ServiceAgreement::Place place,
             std::vector<LinkOrder>& orders);
 

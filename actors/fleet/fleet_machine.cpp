@@ -64,7 +64,7 @@ FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant 
   return with_owed({});
 }
 
-/// Ignores a list that is not newer, as the link actor may still lack this machine's last change.
+/// Makes `signed_list` current if valid and newer. The link's copy may lack our latest amendment.
 void FleetMachine::adopt(Bytes signed_list) {
   auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
   if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
@@ -145,7 +145,7 @@ Result<FleetChanged> FleetMachine::decide(const Envelope& request, const NodeId&
           ? amend(with_member(list_, root_list_, member, is_connected), {Outcome::added, {id}}, out)
           : amend(without_members(list_, root_list_, {id}), {Outcome::removed, {id}}, out);
   HEARTH_TRY(amended);
-  if (change.action == Action::add_super_peer) {  // A request to leave proves no token.
+  if (change.action == Action::add_super_peer) {  // Only a join proves the token; leaving does not.
     unproven_.erase(id);
   }
   return FleetChanged{list_for_member(signed_list_), {}};
@@ -190,8 +190,8 @@ void FleetMachine::evict_unproven(Instant now, Effects& out) {
       late.push_back(id);
     }
   }
-  // A concurrent amendment can restore a removed member, so its proof stays owed for two ticks. It
-  // is then waived, because a member that rejoins proves its token to only one directory.
+  // Stop awaiting a token proof two ticks after the member's removal: until then, a concurrent
+  // amendment may restore it. A member that rejoins later proves its token to one directory only.
   std::erase_if(unproven_, [](const auto& each) { return each.second.ticks_unlisted >= 2; });
   if (!late.empty()) {
     // The error is ignored: amending fails only if this directory is no longer in the node list.

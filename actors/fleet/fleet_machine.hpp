@@ -19,7 +19,8 @@ struct AcceptedTokens {
 
 enum class Outcome : std::uint8_t { added, removed, struck, permitted, refused, proofs_changed };
 
-/// The super-peers that must still prove their join token under the root-signed list `serial`.
+/// After a new root-signed node list (number `serial`), each super-peer that joined by token must
+/// show again that it holds a valid token, or be removed. `members` have not yet done so.
 struct OwedProofs {
   std::uint64_t serial = 0;
   std::set<NodeId> members = {};
@@ -49,10 +50,10 @@ class FleetMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "fleet";
 
-  /// The time for a member to prove its token. It retries within 8 s, so it gets two attempts.
+  /// A super-peer's time to prove its join token again. It retries within 8 s, so it gets 2 tries.
   static constexpr Millis proof_timeout{25'000};
-  /// Proofs may not reach a directory that is overloaded or cut off from the majority, so then
-  /// `proof_timeout` keeps restarting. A token thief could cause either state, hence this cap.
+  /// The hard limit on waiting for a join token's proof. `proof_timeout` restarts while this
+  /// directory is overloaded or cut off from the majority, which a token thief could bring about.
   static constexpr Millis proof_timeout_max{600'000};
 
   struct Config {
@@ -60,10 +61,10 @@ class FleetMachine {
     std::vector<SigningKey> roots;
     std::function<Bytes()> signed_list;  ///< Returns the link's current list.
     AcceptedTokens tokens;
-    /// A member is removed after this long without a session, counted only while this directory
-    /// reaches a majority of directories. A directory that is cut off therefore removes nobody.
+    /// A super-peer that joined by token is removed after this long without a session. The count
+    /// restarts whenever this directory is cut off from the majority of directories.
     Millis strike_after{0};
-    /// The stored `OwedProofs`. Without a value, no member owes a proof for the initial list.
+    /// Who still had to prove a join token when the directory last ran. Without a value, nobody.
     std::optional<OwedProofs> owed = {};
     std::function<bool()> is_overloaded = [] { return false; };
   };
@@ -87,7 +88,7 @@ class FleetMachine {
   };
 
   struct Duty {
-    std::optional<Instant> since = {};  ///< When the proof fell due. Set by the next tick.
+    std::optional<Instant> since = {};  ///< Start of the wait for a token proof, set at a tick.
     Instant deadline{};
     int ticks_unlisted = 0;
   };
@@ -108,8 +109,8 @@ class FleetMachine {
   seal::NodeList root_list_;
   std::vector<NodeId> members_;
   std::map<NodeId, Server> servers_;
-  std::map<NodeId, Instant> absent_since_;  ///< When each absent member was first missed.
-  std::map<NodeId, Duty> unproven_;         ///< The members that owe a proof.
+  std::map<NodeId, Instant> absent_since_;  ///< Since when each member has had no session.
+  std::map<NodeId, Duty> unproven_;         ///< Members yet to prove their join token again.
 };
 
 }  // namespace hearth::fleet

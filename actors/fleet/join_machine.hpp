@@ -34,7 +34,7 @@ class JoinMachine {
   static constexpr Millis patience{4000};
 
   struct Config {
-    NodeId self;  ///< The temporary client identity that the proofs in `request` are bound to.
+    NodeId self;  ///< The throwaway id that we connect with. The signatures in `request` cover it.
     std::vector<SigningKey> roots;
     seal::NodeList nodes;
     ChangeFleet request;

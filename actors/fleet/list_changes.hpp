@@ -20,14 +20,14 @@ namespace hearth::fleet {
     seal::NodeList list, const seal::NodeList& root_list, const seal::ListedNode& member,
     const std::function<bool(const NodeId&)>& is_connected);
 
-/// Errors: `wrong_role` if one of `members` is in `root_list`.
+/// Returns `list` without `members`. Fails with `wrong_role` if the root-signed list names one.
 [[nodiscard]] Result<seal::NodeList> without_members(seal::NodeList list,
                                                      const seal::NodeList& root_list,
                                                      const std::vector<NodeId>& members);
 
-/// Returns `signed_next` plus the token-joined super-peers of `before` whose addresses are still
-/// free, so that no node sees a list without them. Adds none unless `next` is a newer root-signed
-/// list under the same root keys, which `directory` may amend. Verify both lists first.
+/// Returns `signed_next` amended with the token-joined super-peers of `before` whose addresses are
+/// free, so that no node sees a list without them. It is unchanged unless `next` is a newer
+/// root-signed list with the same root keys, which `directory` may amend. Verify both lists first.
 [[nodiscard]] Bytes keep_members(BytesView signed_before, const seal::NodeList& before,
                                  const Bytes& signed_next, const seal::NodeList& next,
                                  const seal::Identity& directory);

@@ -29,7 +29,7 @@ RosterMachine::RosterMachine(const NodeId& self, seal::NodeList nodes, const Kno
   }
 }
 
-/// An edge dials the directories here, because without a valid permit it runs only this machine.
+/// At an edge, connects to the directories: without a valid permit, no other machine runs to do so.
 RosterMachine::Effects RosterMachine::start(Instant /*now*/) {
   Effects out;
   for (const auto& node : nodes_.nodes) {
@@ -178,7 +178,7 @@ RosterMachine::Effects RosterMachine::step(const PeerUp& up, Instant now) {
   if (up.peer.role != Role::directory && up.peer.role != Role::super_peer) {
     return {};
   }
-  state_.loads.try_emplace(up.peer.node);  // A server of an earlier release never reports.
+  state_.loads.try_emplace(up.peer.node);  // Add it now, as older releases never report a load.
   if (up.peer.role == Role::directory && (up.peer.features & link::feature_roster) != 0) {
     directories_.insert_or_assign(up.peer.node, Directory{up.peer.session, now});
   }

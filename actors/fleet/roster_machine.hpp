@@ -14,20 +14,22 @@
 
 namespace hearth::fleet {
 
-/// The node's input to `RosterMachine`. Only a directory sets more than `now` and `own`.
+/// What a server tells `RosterMachine` each second. Only directories set more than `now` and `own`.
 struct RosterFacts {
   WallTime now = {};
   ReportServer own = {};
   std::vector<seal::EdgePermit> accepted = {};  ///< The permits of the connected edges.
-  std::set<NodeId> of_servers = {};             ///< Edges that are part of a `hearth serve`.
+  std::set<NodeId> of_servers = {};             ///< Edges that run inside a `hearth serve` process.
   /// Permits that the operator has renewed, by edge id. An empty permit means: forget that edge.
   std::map<NodeId, Bytes> signed_anew = {};
-  std::uint64_t term = 0;  ///< A Raft term that the directory has reached.
+  /// A Raft term that this directory has reached. A starting server compares it with its own, to
+  /// detect that its data is from before a recovery of the cluster.
+  std::uint64_t term = 0;
 };
 
 struct RosterState {
   std::map<NodeId, KnownEdge> edges = {};
-  std::map<NodeId, std::string> disk_problems = {};  ///< Reported by the connected servers.
+  std::map<NodeId, std::string> disk_problems = {};  ///< By server, if it reports a problem.
   /// The load of each connected directory and super-peer, and the last one of each known edge.
   std::map<NodeId, ServerLoad> loads = {};
   Bytes permit = {};               ///< The last valid permit that a directory sent to this edge.
@@ -50,12 +52,12 @@ class RosterMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "roster";
 
-  /// Edges report more often than other servers, as the operator waits for them to fetch permits.
+  /// How often an edge reports. It is short, as the operator waits for replies to deliver permits.
   static constexpr Millis edge_period{900};
   static constexpr Millis server_period{5000};
   /// The minimum interval between reports of a changed load, which on a busy server always changes.
   static constexpr Millis news_period{900};
-  /// How often a connected edge's `noted_at` is refreshed. It is long, to keep disk writes rare.
+  /// How often a connected edge's last-seen time is updated. It is long, to keep disk writes rare.
   static constexpr std::chrono::seconds note_period = std::chrono::hours(1);
   /// How long an absent edge is remembered. It covers an edge that is switched off for a month.
   static constexpr std::chrono::seconds memory = std::chrono::days(45);
@@ -94,7 +96,7 @@ class RosterMachine {
   std::uint64_t last_token_ = 0;
 };
 
-/// Whether a permit can be signed for `known`, which may come from a file or another directory.
+/// Whether an edge's record, from a file or another directory, has a usable domain and port.
 [[nodiscard]] inline bool is_valid(const KnownEdge& known) {
   return edge::is_domain(known.service.domain) && known.service.port != 0;
 }

@@ -36,14 +36,14 @@ enum class Check : std::uint8_t {
   export_failed,
   export_old,
   requests,
-  other,  ///< A check that has no alert of its own and that no drill models, such as `conntrack`.
+  other,  ///< Any other check, such as `conntrack`: no alert of its own, and no simulated fault.
 };
 
 struct CheckInfo {
   Check check = Check::other;
   std::string_view name;   ///< Used in JSON and metrics. Both export checks are named "export".
-  std::string_view alert;  ///< Empty if only `hearth cluster check` has the finding.
-  /// The metric that the alert's rule reads, unless it reads the check's own gauge.
+  std::string_view alert;  ///< The Prometheus alert's name. Empty if the check has none.
+  /// The Prometheus metric that triggers `alert`. Empty if it is the check's own pass/fail gauge.
   std::string_view metric = {};
 };
 

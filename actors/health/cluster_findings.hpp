@@ -43,7 +43,7 @@ struct DrainFindings {
   std::vector<std::string> warnings;  ///< Set if only some super-peers are drained.
 };
 
-/// `is_drained` has an entry for each running super-peer that is not leaving the cluster.
+/// Reports each drained super-peer. `is_drained` covers all that run and are not leaving for good.
 [[nodiscard]] DrainFindings drain_findings(const std::map<NodeId, bool>& is_drained,
                                            const seal::NodeList& list);
 

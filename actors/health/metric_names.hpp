@@ -1,5 +1,5 @@
 #pragma once
-// The metrics that critical alerts read. Servers publish them, and drills write them for promtool.
+// Metric names that critical alerts read, shared by the servers and by tests of the alert rules.
 
 namespace hearth::health::metric {
 

@@ -8,7 +8,7 @@
 namespace hearth {
 
 bool wants_renewal(const seal::NodeList& list, WallTime now) {
-  // Directories renew a delegated list with two thirds of its lease left, so warn only below half.
+  // Directories renew a list that they sign with 2/3 of its lifetime left, so warn only below 1/2.
   const Millis margin = renewal_margin;
   return now + (list.is_delegated() ? std::min(margin, list.lease / 2) : margin) > list.not_after;
 }

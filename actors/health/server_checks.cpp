@@ -78,7 +78,7 @@ HealthChecks link_checks(const LinkFacts& facts) {
   // Homes and gateways go by the time of the service, whatever their own clock says.
   const auto now = facts.now - (link::is_listed(facts.role) ? Millis{0} : facts.clock_ahead);
   if (auto warning = expiry_warning(facts.list, now)) {
-    // The list may only seem expired: no other check notices if all clocks are equally wrong.
+    // If all clocks are equally wrong, a seemingly expired list is the only symptom, so say so.
     const bool may_be_the_clock = link::is_listed(facts.role) && now > facts.list.not_after;
     expiry.problems.push_back(
         *warning +
@@ -134,7 +134,7 @@ HealthChecks LoadChecks::checks() const {
   }
   HealthChecks all{overload_check(name_of(role_), is_overloaded_),
                    capacity_check("sessions", session_load_, "sessions"), syncs};
-  if (role_ == Role::directory) {  // A super-peer's latency depends on its homes.
+  if (role_ == Role::directory) {  // Not for a super-peer: slow homes would fail `requests`.
     all.insert(all.end(), {requests_.check(), homes_.check()});
   }
   return all;
@@ -142,7 +142,7 @@ HealthChecks LoadChecks::checks() const {
 
 bool has_hanging_sync(const LogDoor& log, Instant now) {
   constexpr Millis hangs_after{3000};
-  // `open` is false if the oldest pending write was already overdue 3 s ago, or 8 MiB are pending.
+  // Asking with a time 3 s in the past adds 3 s to the log's limit on the age of a pending write.
   return !log.open(now - hangs_after);
 }
 
@@ -178,8 +178,8 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
   // An edge that has heard from no server since its start also has no usable super-peer.
   const bool has_no_way = std::ranges::none_of(
       status.regions, [](const auto& each) { return each.second.super_peers_open > 0; });
-  // `home_unreachable` is the service's fault only if the edge cannot use the servers. A merely
-  // slow edge still finds homes, so there it may just mean a made-up host name.
+  // `home_unreachable` is the service's fault only if the edge cannot use the servers. An edge that
+  // is merely slow still finds homes, so for it the error may just mean a made-up host name.
   const bool is_cut_off = has_no_way || (is_fault(status.trouble) && !is_late());
   if (why == edge::Refusal::overloaded ||
       (why == edge::Refusal::too_many && load >= crowded_share) ||

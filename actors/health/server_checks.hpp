@@ -49,8 +49,8 @@ class LoadChecks {
     Instant overloaded_until;
     std::size_t sessions = 0;
     std::size_t sessions_max = 0;
-    std::size_t homes_online = 0;  ///< Only a directory sets this.
-    bool does_sync_hang = false;   ///< See `has_hanging_sync`.
+    std::size_t homes_online = 0;  ///< Homes connected to any super-peer. 0 except at a directory.
+    bool does_sync_hang = false;   ///< A write to the log is stuck; see `has_hanging_sync`.
   };
 
   explicit LoadChecks(Role role) : role_(role) {}
@@ -71,7 +71,8 @@ class LoadChecks {
   HomeTrend homes_;
 };
 
-/// Whether a log write has waited over 3 s, or 8 MiB wait. Histograms show only finished writes.
+/// Whether the log's disk seems stuck: a write has waited over 3 s, or 8 MiB are pending. The
+/// latency histogram cannot show this, because it counts only finished writes.
 [[nodiscard]] bool has_hanging_sync(const LogDoor& log, Instant now);
 
 [[nodiscard]] std::string overload_remedy(std::string_view role);
@@ -91,7 +92,7 @@ struct EdgeFacts {
   [[nodiscard]] bool is_late() const { return status.trouble == edge::Trouble::late; }
 
   void on_refused(edge::Refusal why, Instant now);
-  /// Call it about once a second.
+  /// Samples the routing times and failures for the `requests` check. Call it about once a second.
   void look(const Durations& routed, Instant now) { requests.look(routed, failed, now); }
 };
 

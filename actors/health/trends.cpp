@@ -69,7 +69,7 @@ HealthCheck HomeTrend::check() const {
 
 HealthCheck restart_check(std::span<const Millis> ages) {
   constexpr Millis short_run_max{120'000};
-  constexpr Millis margin{10'000};  // The runs of a crash loop differ a little.
+  constexpr Millis margin{10'000};  // A crash loop's next run may last this much longer.
   HealthCheck check{"restarts"};
   if (ages.size() < starts_judged) {
     return check;

@@ -18,12 +18,12 @@ class DelayTrend {
  public:
   static constexpr Millis window{15'000};
 
-  /// The check `requests` of a directory or an edge.
+  /// Returns the health check `requests`, for users' requests that fail or take over 1.5 s.
   [[nodiscard]] static DelayTrend of_requests();
-  /// The check `syncs` of a directory or a super-peer.
+  /// Returns the health check `syncs`, for log writes that take over 0.5 s to reach the disk.
   [[nodiscard]] static DelayTrend of_syncs();
 
-  /// `served` and `failed` are totals since the process started.
+  /// Takes a sample. The histogram `served` and the count `failed` are totals since process start.
   void look(const Durations& served, std::uint64_t failed, Instant now);
   [[nodiscard]] HealthCheck check() const;
 
@@ -67,7 +67,8 @@ class HomeTrend {
   };
   [[nodiscard]] bool has_fallen() const;
 
-  std::deque<Count> peaks_;  ///< The window's maxima, descending. The last is the newest sample.
+  /// A sliding-window maximum of online homes: the front is the peak, the back the newest sample.
+  std::deque<Count> peaks_;
 };
 
 /// The check `restarts` judges the last four process starts, and so the three crashes between them.

@@ -16,23 +16,24 @@
 namespace hearth::relay {
 
 /// BrowserPairs tracks the relayed connections (pairs) that edges opened for browsers. Anybody can
-/// open one, so a pair is a stranger's until its home vouches for it. Strangers displace only each
-/// other, and the home's account pays only for what the home sends them above an allowance.
+/// open one, so a pair is unauthenticated (a stranger) until its home vouches that the browser
+/// showed a valid credential. Strangers evict only each other, and the home's account pays only for
+/// what the home sends them above an allowance.
 ///
 /// Call `add` for a new pair, `charge` for each report of its bytes, and `end` after the last one.
 class BrowserPairs {
  public:
-  /// The bytes that a home may send to one browser before its account pays, unless it vouches.
+  /// The bytes that a home may send to an unauthenticated browser before its account is billed.
   static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
-  /// An ended browser connection is remembered this long, as its home may still vouch and so pay.
+  /// A home may report a browser as logged in, and so be billed, this long after it disconnects.
   static constexpr Millis vouch_patience{10'000};
   /// Browsers retry a request when a reused connection closes, but not when a new one does. A new
   /// pair therefore lasts this long even if its home moves to another super-peer.
   static constexpr Millis first_request_time{5000};
-  /// A connection marked for closing stays until unused this long, as under a paused player. A slow
-  /// download can look unused for many seconds, while it empties the buffers behind us.
+  /// A connection marked for closing is closed once idle this long, as under a paused player. It is
+  /// long because a slow download looks idle while the browser drains downstream buffers.
   static constexpr Millis unused_patience{60'000};
-  /// Fewer bytes in one report are pings or keep-alives, and not use.
+  /// A traffic report with fewer bytes is taken for keep-alives, so the connection counts as idle.
   static constexpr std::uint64_t use_bytes_min = 1024;
 
   struct Opened {
@@ -41,7 +42,7 @@ class BrowserPairs {
     AccountId account;
     std::string source;
   };
-  /// The result of `vouch`: the bytes that `account` must now pay, and the pairs to evict.
+  /// The result of a browser's login: the formerly free bytes to bill, and connections to evict.
   struct Vouched {
     AccountId account;
     directory::UsageBytes bytes;
@@ -50,21 +51,21 @@ class BrowserPairs {
 
   explicit BrowserPairs(BrowserLimits limits) : limits_(limits) {}
 
-  /// Returns the pairs to evict so that the new one fits.
+  /// Adds an unauthenticated connection. Returns those that the caller must close to make room.
   [[nodiscard]] std::vector<PairId> add(PairId pair, Opened opened);
   /// Records that the home has agreed to connect for `pair`, which starts the pair's timers.
   void dialled(PairId pair, Instant now);
   /// Records that `home` accepts the pair's browser. It is ignored unless the pair is that home's.
   [[nodiscard]] Vouched vouch(PairId pair, const NodeId& home);
-  /// Returns the part of `metered` that the account pays now: all of it for a non-browser pair.
+  /// Returns the bytes to bill now: `metered`, less an unauthenticated browser's free bytes.
   [[nodiscard]] directory::UsageBytes charge(const PairMetered& metered);
   void note_use(const PairMetered& metered, Instant now);
   void end(PairId pair, Instant now);
 
   [[nodiscard]] bool has(PairId pair) const { return pairs_.contains(pair); }
   [[nodiscard]] bool has_listeners(const NodeId& home) const;
-  /// Schedules the open pairs of the home or edge `node` for closing: at once, or with `spares_new`
-  /// not before a pair has had its `first_request_time`.
+  /// Makes `take_overdue` return the open connections of the home or edge `node`: at once, or, with
+  /// `spares_new`, only after each has had `first_request_time` to serve its first request.
   void abandon(const NodeId& node, bool spares_new);
   /// Marks a home's open pairs as released: each is to close once unused for `unused_patience`.
   void release_home(const NodeId& home);
@@ -80,7 +81,7 @@ class BrowserPairs {
     directory::UsageBytes unpaid = {};
     bool is_vouched = false;
     bool is_over = false;
-    Instant new_until{};  ///< End of `first_request_time`. Zero until `dialled` is called.
+    Instant new_until{};  ///< Until then it may be serving its first request. 0 before `dialled`.
     Instant used_until{};
   };
   struct Home {
@@ -96,7 +97,7 @@ class BrowserPairs {
   std::map<NodeId, Home> homes_;
   SourceTable strangers_;
   std::set<PairId> released_;
-  std::multimap<Instant, PairId> abandoned_;  ///< By the time at which they are overdue.
+  std::multimap<Instant, PairId> abandoned_;  ///< Connections to close, keyed by when to do so.
   /// The pairs that ended before their home vouched for them, with their end times, oldest first.
   std::deque<std::pair<Instant, PairId>> ended_;
 };

@@ -20,10 +20,10 @@ class Ejection {
  public:
   static constexpr Millis report_life{60'000};
   static constexpr std::size_t accounts_least = 2;
-  /// How long a throttled account's reports are ignored. It outlasts the 1.5 s in which a client
-  /// measures its rate, and the 2 s in which the stream must keep up at another super-peer.
+  /// After an account hits its own rate limit, its reports of slowness are ignored this long. That
+  /// covers the 1.5 s in which a client measures its rate, and its 2 s test of another super-peer.
   static constexpr Millis throttle_memory{5000};
-  /// An ejection needs reports from at least one in this many accounts that stream here or report.
+  /// Users are sent elsewhere only if at least 1 in this many active accounts reports slowness.
   static constexpr std::size_t one_in = 4;
   /// An ejection lasts `period_first`. One that begins within `period_most` after the end of the
   /// previous one lasts twice as long as that did, up to `period_most`.

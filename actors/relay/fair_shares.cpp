@@ -7,13 +7,13 @@
 namespace hearth::relay {
 namespace {
 
-/// One turn to send takes at most 5 ms of the total capacity, as other accounts must wait for it.
+/// Caps one turn to send at 1/200 s (5 ms) of the total bandwidth, as other accounts must wait.
 constexpr std::uint64_t capacity_turns_per_s = 200;
-/// One turn to send takes at most 20 ms of its account's rate limit.
+/// Caps one turn to send at the bytes that its account's rate limit allows in 1/50 s (20 ms).
 constexpr std::uint64_t account_turns_per_s = 50;
 /// Each waiting stream gets about this many turns a second, as a client gives up on a silent one.
 constexpr std::uint64_t stream_turns_per_s = 10;
-/// An account outlives its last stream, so that one short stream after another earns no new burst.
+/// An idle account's token bucket is kept this long, so that reconnecting earns no fresh burst.
 constexpr Millis account_memory{1000};
 
 /// The lower of two limits, where 0 is no limit.

@@ -26,21 +26,22 @@ namespace hearth::relay {
 /// call. It is pure.
 class FairShares {
  public:
-  /// A stream counts as new until it has moved this many bytes.
+  /// A stream is new until it has sent this much. New ones get half of their account's bandwidth.
   static constexpr std::uint64_t new_stream_bytes = 256U << 10U;
   static constexpr std::uint64_t turn_bytes_min = 256;
   static constexpr std::uint64_t turn_bytes_max = 2U << 20U;
-  /// The depth of each token bucket, as a time at the limit's rate.
+  /// The burst sizes of the overall and the per-account token bucket, as time at the bucket's rate.
   static constexpr Millis capacity_burst{50};
   static constexpr Millis account_burst{250};
-  /// Throttling is reported after this long, before a client can measure it (1.5 s) and complain.
+  /// `used` reports an account after this long at its own rate limit. That is before its client can
+  /// measure the low rate (1.5 s) and blame the super-peer.
   static constexpr Millis throttle_notice{500};
 
   struct Turn {
     ConnectionId connection = 0;
     std::uint64_t bytes = 0;  ///< The most that the connection may send in this turn.
   };
-  /// The time spent sending at a rate limit (token bucket under half full). Accounts' times add up.
+  /// Total time spent sending at the overall rate limit, and at the accounts' own limits (summed).
   struct Throttled {
     std::chrono::nanoseconds by_capacity{0};
     std::chrono::nanoseconds by_account{0};
@@ -51,15 +52,16 @@ class FairShares {
   FairShares& operator=(const FairShares&) = delete;
   ~FairShares() = default;
 
-  /// While the connection is open, the rate of its ticket limits its whole account.
+  /// Registers a connection. Until it closes, a nonzero `payer.ticket_rate` caps its whole account.
   void open(ConnectionId id, const Payer& payer);
-  /// Does nothing for a connection that is not open.
+  /// Removes a connection and its pending request to send. An unknown `id` is ignored.
   void close(ConnectionId id, Instant now);
   /// Asks for one turn. Does nothing for a connection that already waits, or is not open.
   void want(ConnectionId id);
 
   [[nodiscard]] std::optional<Turn> next(Instant now);
-  /// Charges a turn's `bytes`. Returns the account after each `throttle_notice` at its own limit.
+  /// Records the `bytes` sent in `turn`. Returns the account each time that it has spent another
+  /// `throttle_notice` at its own rate limit, so that its complaints of slowness can be ignored.
   std::optional<AccountId> used(const Turn& turn, std::uint64_t bytes, Instant now);
   /// When to call `next` again, which may be in the past. Nothing while no connection waits.
   [[nodiscard]] std::optional<Instant> next_at() const;
@@ -74,10 +76,11 @@ class FairShares {
     std::size_t connections = 0;
     std::multiset<std::uint64_t> ticket_rates;
     SendBudget budget{account_burst};
-    std::uint64_t virtual_time = 0;  ///< In bytes. The ready account with the lowest is next.
+    /// Fair queueing clock, which counts bytes sent. The waiting account with the lowest is next.
+    std::uint64_t virtual_time = 0;
     Line new_streams;
     Line old_streams;
-    std::int64_t lead_of_new = 0;  ///< Bytes by which new streams lead old ones, while both wait.
+    std::int64_t lead_of_new = 0;  ///< Bytes sent by new streams minus by old. If > 0, old go next.
     /// How long the account has been at its own rate limit since `used` last returned it.
     std::chrono::nanoseconds throttled{0};
     bool is_queued = false;    ///< The account is in `ready_` or `throttled_until_`.
@@ -106,10 +109,11 @@ class FairShares {
   ShareLimits limits_;
   SendBudget budget_{capacity_burst};
   Throttled throttled_;
-  std::uint64_t virtual_time_ = 0;  ///< Of the account served last, as it was before that turn.
+  /// The fair queueing clock of the account served last. An account that was idle resumes from it.
+  std::uint64_t virtual_time_ = 0;
   std::map<AccountId, Account> accounts_;
   std::unordered_map<ConnectionId, Stream> streams_;
-  std::multimap<std::uint64_t, Account*> ready_;  ///< By virtual time.
+  std::multimap<std::uint64_t, Account*> ready_;  ///< Accounts that wait to send, by virtual time.
   std::multimap<Instant, Account*> throttled_until_;
   /// When each account that lost its last connection may be forgotten, earliest first.
   std::deque<std::pair<Instant, AccountId>> expiring_;

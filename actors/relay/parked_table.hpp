@@ -18,7 +18,7 @@ class ParkedTable {
 
   /// Returns whether the connection may stay parked. If not, it is kept as a candidate for `allow`.
   bool add(const NodeId& peer, ConnectionId id);
-  /// An unknown connection is ignored.
+  /// Forgets a connection and frees its slot, if it has one. An unknown `id` is ignored.
   void remove(ConnectionId id);
   /// Lets `peer` park, and returns its waiting connections that get a slot as a result.
   [[nodiscard]] std::vector<ConnectionId> allow(const NodeId& peer);

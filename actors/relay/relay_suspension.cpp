@@ -36,7 +36,7 @@ void RelayMachine::on(const SuspensionsAsked& /*asked*/, const Answered& answer,
   const auto page = answer.answer ? unpack<directory::SuspendedListed>(answer.answer.value())
                                   : answer.answer.error();
   for (const auto& account : suspended_.answered(page, now)) {
-    // Refusals of the account's bills during its suspension must not count as a used-up quota.
+    // Its usage reports were refused while it was suspended; do not take that for a used-up quota.
     usage_.forget_used_up(account, this_month());
   }
   if (page && suspended_.accounts() > 0) {

@@ -16,9 +16,9 @@ class SendBudget {
 
   [[nodiscard]] Instant open_at() const { return open_at_; }
 
-  /// Pays for `bytes`. Returns their sending time at `bytes_per_s` if the bucket is then less than
-  /// half full, and otherwise zero. A rate of 0 is no limit.
-  /// Preconditions: `now` is not before `open_at`, and `bytes` is less than 2^32.
+  /// Takes `bytes` from the bucket, which refills at `bytes_per_s` (0 is no limit). Returns the
+  /// time to count as throttled: their sending time if the bucket is then under half full, or else
+  /// zero. Preconditions: `now` is not before `open_at`, and `bytes` is less than 2^32.
   std::chrono::nanoseconds spend(std::uint64_t bytes, std::uint64_t bytes_per_s, Instant now) {
     if (bytes_per_s == 0) {
       return {};

@@ -10,8 +10,8 @@ struct ShareLimits {
   static constexpr std::uint64_t rate_min = 125'000;
   static constexpr std::uint64_t rate_max = 125'000'000'000;
 
-  std::uint64_t capacity = 0;     ///< For all accounts together.
-  std::uint64_t per_account = 0;  ///< For all streams of one account together.
+  std::uint64_t capacity = 0;     ///< Bytes a second for all accounts together; 0 is no limit.
+  std::uint64_t per_account = 0;  ///< Bytes a second for each account's streams; 0 is no limit.
 };
 
 }  // namespace hearth::relay

@@ -12,14 +12,14 @@
 
 namespace hearth {
 
-/// An action of a splice loop on its sockets, or a callback that the loop runs in the same order.
+/// One command to the loop that forwards bytes between sockets: a socket operation, or a callback.
 using SpliceEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, relay::ShutDown,
                                   relay::Close, std::function<void()>>;
 using SpliceEffects = std::vector<SpliceEffect>;
 
-/// SpliceRules is the interface from a splice loop, real or simulated, to the machine of a
-/// super-peer or edge that controls its connections. `relay::RelayEngineMachine` documents the
-/// calls.
+/// SpliceRules is how the loop that forwards bytes between sockets, real or simulated, reports
+/// events to the super-peer's or edge's state machine. `relay::RelayEngineMachine` documents each
+/// call.
 class SpliceRules {
  public:
   SpliceRules() = default;

@@ -21,8 +21,8 @@ void DirectoryHealth::learn_from(const NodeId& self, const RaftMachine& raft, In
     }
   }
   for (const auto& peer : raft.peers()) {
-    // While we are late, leadership avoids a peer that does not report us as late: it shares our
-    // slow network, and would hand leadership back.
+    // If most peers find us slow, give no leadership to a peer that does not: it shares our slow
+    // network, and would hand leadership back.
     const auto line = lines_.find(peer.member.node);
     if (is_late && (line == lines_.end() || !line->second.finds_us_late)) {
       auto& until = avoided_until_[peer.member.node];
@@ -50,7 +50,7 @@ void DirectoryHealth::inform(GroupReplica& replica) const {
       }
     }
   }
-  // Elections do not wait for a late voter while the others are a majority.
+  // The election timeout ignores slow voters' round trips while the other voters are a majority.
   const bool are_enough = 2 * timely > replica.raft().log().configuration().voters();
   replica.set_round_trip(are_enough ? longest_timely : longest);
   for (const auto& [node, until] : avoided_until_) {

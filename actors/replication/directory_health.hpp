@@ -12,13 +12,13 @@ namespace hearth::replication {
 /// user waits. The node calls `learn_from` for every group, then `inform` for each. It is pure.
 class DirectoryHealth {
  public:
-  /// How long a directory is given no leadership after a slow acknowledgement, or after being late.
+  /// How long Raft leadership is not transferred to a peer after its disk or network was seen slow.
   static constexpr Millis avoid_peer_for{30'000};
-  /// How long this directory gives leaderships away after a slow sync, or after being found late.
+  /// How long this directory hands off Raft leadership after its own disk or network was seen slow.
   static constexpr Millis avoid_self_for{1000};
 
   void take(const PeerHealth& line) { lines_[line.node] = line; }
-  /// Call it when the connection to `node` is lost. Returns whether its round trip was known.
+  /// Drops the latency data of a directory that has disconnected. Returns whether there was any.
   bool forget(const NodeId& node) { return lines_.erase(node) > 0; }
   /// Whether most other directories report this one as late. It cannot detect that itself, because
   /// from its side a slow link of its own looks the same as a slow network.

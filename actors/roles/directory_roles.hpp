@@ -16,17 +16,18 @@ namespace hearth {
 
 struct DirectorySettings {
   std::optional<std::size_t> accounts_held = {};  ///< Overrides the account cache's size.
-  std::optional<std::size_t> presence_part = {};  ///< Overrides the homes per presence report.
+  /// Overrides how many homes a super-peer lists per message. It must equal the super-peers' value.
+  std::optional<std::size_t> presence_part = {};
   replication::GroupOptions group = {};
-  directory::AvatarPort avatars = {};                    ///< Empty without an object store.
+  directory::AvatarPort avatars = {};  ///< Object store access. Empty: no avatars.
   std::shared_ptr<directory::ServiceView> service = {};  ///< The service's settings. May be null.
 };
 
 /// The callbacks that connect the operator's commands to a directory's replicas.
 struct OperatorDoor {
-  std::function<void(replication::OperatorReply)> answer;  ///< Must not block.
-  std::function<void(caf::actor)> spawned;  ///< Gets the actor for `OperatorRequest`s.
-  std::function<Millis()> clock_ahead;      ///< This clock's lead over its peers' median.
+  std::function<void(replication::OperatorReply)> answer;  ///< Gets each reply. Must not block.
+  std::function<void(caf::actor)> spawned;  ///< Is given the actor to send `OperatorRequest`s to.
+  std::function<Millis()> clock_ahead;      ///< How far our clock is ahead of the peers' median.
   /// Receives a telemetry event for what this directory commits as a leader. Must not block.
   std::function<void(TelemetryEvent)> emit = {};
   /// Called for each Raft group with a thread-safe function that returns its leader, or zero.

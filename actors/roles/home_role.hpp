@@ -12,7 +12,7 @@ namespace hearth {
 
 struct HomeSettings {
   std::string name;
-  std::vector<std::string> media_folders;  ///< Absolute.
+  std::vector<std::string> media_folders;  ///< Absolute paths of the folders that the home serves.
   home::LibraryLimits library = {};
   Millis offline_grace = home::offline_grace_default;
 };

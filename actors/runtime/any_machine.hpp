@@ -20,7 +20,8 @@
 
 namespace hearth {
 
-/// CommandBatch holds one step's commands to the node, until all log writes so far are durable.
+/// CommandBatch holds the type-erased commands of one machine step, to be sent to the node once all
+/// log writes so far are durable.
 class CommandBatch {
  public:
   virtual ~CommandBatch() = default;
@@ -62,7 +63,7 @@ concept StepsOn = requires(M& machine, const Input& input) {
   machine.step(input, Instant{});
 };
 
-/// MachineAdapter joins a machine to the node's port for its commands, which must not block.
+/// MachineAdapter wraps `M` as an `AnyMachine`. Its commands go to `Port`, which must not block.
 template <class M>
 class MachineAdapter final : public AnyMachine {
  public:

@@ -10,13 +10,13 @@ namespace hearth {
 
 namespace {
 
-/// Edges that share a fault differ by chance. One counts as worse only if it misses 1.5 times the
-/// other's share of requests, plus this many percentage points.
+/// A margin in percentage points, because edges with a common fault still differ by chance. An edge
+/// is worse than another only if its rate of missed requests is 1.5 times the other's plus this.
 constexpr int missed_by_chance = 20;
-/// Any healthy edge can handle this many calls a second.
+/// A healthy edge handles this many connections a second, so such a load never excuses slowness.
 constexpr std::uint64_t calls_of_any_edge = 20;
 
-/// An edge of an older release reports no percentage, so one is estimated from its `trouble`.
+/// Returns the percentage of requests that an edge missed. For older releases it is an estimate.
 int missed_percent_of(const edge::IntroduceEdge& report) {
   if (report.missed_percent > 0 || !is_fault(report.trouble)) {
     return report.missed_percent;
@@ -24,8 +24,8 @@ int missed_percent_of(const edge::IntroduceEdge& report) {
   return report.trouble == edge::Trouble::no_directory ? edge::missed_without_directories : 100;
 }
 
-/// Whether edge `one` reports clearly worse health than `other`. Lateness is excused well above
-/// twice the other's load, which would overwhelm the other too, and which anybody can cause.
+/// Whether edge `one` reports clearly worse health than `other`. Slowness is excused if `one` has
+/// well over twice the load: that would overwhelm `other` too, and anybody can cause such a load.
 bool is_worse(const edge::IntroduceEdge& one, const edge::IntroduceEdge& other) {
   const bool is_loaded = one.calls_per_s > 2ULL * other.calls_per_s + calls_of_any_edge;
   return is_fault(one.trouble) && !other.is_leaving &&
@@ -42,8 +42,8 @@ Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeL
   auto& known = edges_[message.from];
   const bool is_same = known.session == message.session &&
                        is_fault(known.report.trouble) == is_fault(report.trouble);
-  // Whether a session's first report says "late". An edge that slow reconnects, which restarts its
-  // timers, before `lasting_after` has passed, so its fault may be backdated below.
+  // Whether the first health report of this session says "late". A very slow edge reconnects, which
+  // restarts its timers, before `lasting_after` has passed, so its fault may be backdated below.
   const bool returns_late = known.session == message.session &&
                             known.report.trouble == edge::Trouble::untold &&
                             report.trouble == edge::Trouble::late;
@@ -73,7 +73,7 @@ Envelope EdgeSessions::answer(const NodeId& asker, const Header& request, Instan
 edge::TroublesListed EdgeSessions::troubles(Instant now) const {
   using edge::Trouble;
   edge::TroublesListed listed;
-  int spare = 0;  // The edges that can take more browsers, less those that should leave.
+  int spare = 0;  // Edges with room for more browsers, minus those that do worse than another.
   int votes = 0;
   for (const auto& [id, each] : edges_) {
     if (!each.has_reported(now)) {

@@ -16,18 +16,18 @@ namespace hearth {
 /// also compares their reports, because edges have no sessions with each other.
 class EdgeSessions {
  public:
-  /// Edges notice a shared fault, and its end, at different times. So an edge's state is flagged as
-  /// lasting, or as worse than another's, only after this long.
+  /// An edge's fault must last this long before it is reported as lasting, or as worse than another
+  /// edge's, because edges notice the start and end of a common fault at different times.
   static constexpr Millis lasting_after{8000};
   static constexpr Millis report_life{7000};
 
-  /// Takes an `IntroduceEdge`. Errors: `message_malformed`, `certificate_invalid`.
+  /// Stores an edge's permit and health report. Errors: `message_malformed`, `certificate_invalid`.
   [[nodiscard]] Result<void> introduce(const Delivered& message, const seal::NodeList& nodes,
                                        Instant now);
   /// Returns the answer to a `ListTroubles`, or to an `IntroduceEdge` that `introduce` accepted.
   [[nodiscard]] Envelope answer(const NodeId& asker, const Header& request, Instant now) const;
   void forget(const NodeId& node, std::uint64_t session);
-  /// Forgets the edges whose issuer is not in `nodes`, and drops their sessions.
+  /// Forgets and disconnects each edge whose permit was signed by a server that is not in `nodes`.
   void keep_permitted(const seal::NodeList& nodes, std::vector<LinkOrder>& orders);
 
   [[nodiscard]] bool has(const NodeId& node, std::uint64_t session) const;

@@ -18,7 +18,7 @@ class Lateness {
   /// Caps a peer's best time, so that a peer that was slow from the start can count as delayed.
   static constexpr Millis best_max{300};
   static constexpr Millis late_after{2000};
-  /// The least time that a peer stays late once it is found late, so that work does not flap.
+  /// The least time that a peer stays marked as slow, so that traffic does not flap to and from it.
   static constexpr Millis late_for{20'000};
   /// `late_for` doubles, up to this limit, each time a peer is late again soon after recovering.
   static constexpr Millis late_for_most{640'000};

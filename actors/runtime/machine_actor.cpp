@@ -27,8 +27,8 @@ struct MachineActor::State {
     self->quit(caf::exit_reason::unhandled_exception);
   }
 
-  /// Sets `append.expected` to its stream's last sequence number, which is read on first use, as a
-  /// directory has a stream per account. If the read fails, stops the actor and returns false.
+  /// Sets `append.expected` to the last sequence number of its log stream. That is read lazily, as
+  /// a directory has a stream per account. If the read fails, stops the actor and returns false.
   bool set_expected(storage::Append& append) {
     auto known = sequences.find(append.stream);
     if (known == sequences.end()) {

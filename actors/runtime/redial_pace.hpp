@@ -11,16 +11,15 @@
 
 namespace hearth {
 
-/// RedialPace decides over how long a time (the spread) a home or client delays redials of lost
-/// servers that it can do without, so that a returning server is not called by everybody at once.
-/// The spread grows with the largest server that it has met, and is zero in a small service.
+/// RedialPace decides over how long a time (the spread) a home or client delays reconnecting to
+/// lost servers that it can do without, so that a returning server is not called by everybody at
+/// once. The spread grows with the largest server that it has met, and is zero in a small service.
 ///
-/// Report every server with `met`. Call `review` whenever a server comes, goes or fails. It is
-/// pure.
+/// Report every server with `met`. Call `review` when a server comes, goes or fails. It is pure.
 class RedialPace {
  public:
-  /// The shortest time over which redials are spread. It doubles as a server's sessions double, up
-  /// to `spread_most`, aiming at 100 to 200 calls a second.
+  /// The shortest nonzero time over which reconnects are spread. The time doubles with a server's
+  /// session count, up to `spread_most`, so that the server gets 100 to 200 connections a second.
   static constexpr Millis spread_least{20'000};
   static constexpr Millis spread_most = std::chrono::minutes(10);
 
@@ -30,7 +29,7 @@ class RedialPace {
     }
   }
 
-  /// Has the link spread out redials of `role` only while this node `has_enough` such servers.
+  /// Has the link spread out reconnects to servers of `role`, but only while enough are connected.
   void review(Role role, bool has_enough, std::vector<LinkOrder>& orders) {
     const auto spread = has_enough ? spread_ : Millis{0};
     if (std::exchange(told_[role], spread) != spread) {
