@@ -10,7 +10,7 @@ namespace hearth::client {
 /// 4 times what 100 Mbit/s carry in 150 ms, because a lost segment stalls two or three round trips.
 inline constexpr std::uint64_t credit_min = 1U << 20U;
 inline constexpr std::uint64_t credit_max = 8U << 20U;
-/// The credit limit of a transcode, in bytes. The home buffers at least as much for a resume.
+/// The most bytes that a transcode is sent ahead. The home buffers at least as many for a resume.
 inline constexpr std::uint64_t transcode_credit_max = 4U << 20U;
 
 /// CreditWindow says how many bytes a stream may be ahead of its consumer: twice what the consumer
@@ -24,7 +24,8 @@ class CreditWindow {
   static constexpr Millis period_max{1500};
 
   CreditWindow() = default;
-  /// `round_trip` is between client and home. An overestimate is harmless, an underestimate is not.
+  /// `round_trip` is between client and home. An underestimate gives too little credit to fill the
+  /// path, whereas an overestimate is harmless.
   CreditWindow(Instant::duration round_trip, std::uint64_t bytes_max, Instant now);
 
   /// Records that the consumer took `bytes`. Returns how many bytes the stream may now be ahead.

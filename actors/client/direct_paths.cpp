@@ -7,11 +7,11 @@ namespace hearth::client {
 
 namespace {
 
-/// The timeout of `AskAddresses`, which is as long as that of a gateway's other questions.
+/// How long a home may take to list its direct addresses: the gateway's usual timeout.
 constexpr Millis addresses_budget{15'000};
 /// A longer gap between two pieces of media is a pause, which says nothing about the rate.
 constexpr Millis rate_gap_max{2000};
-/// Earlier samples of a rate lose half their weight whenever they cover more seconds than this.
+/// A moving average of throughput halves its totals whenever they cover more seconds than this.
 constexpr double rate_window_s = 4;
 
 std::size_t index_of(const StreamRoute& route) {

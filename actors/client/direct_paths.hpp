@@ -36,7 +36,7 @@ class HomePaths final : public std::enable_shared_from_this<HomePaths> {
 
   void used();
   void route(StreamPlan& plan);
-  /// Counts received media. `gap` is the time since the previous media, or else since the plan.
+  /// Adds media to the throughput. `gap` is the time since the stream's last media or its routing.
   void received(const StreamRoute& route, std::uint64_t bytes, Instant::duration gap);
   void broke(const StreamRoute& route, const StreamBroken& broken);
   void was_slow(const StreamRoute& route, std::uint64_t bytes_per_s);

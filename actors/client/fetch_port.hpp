@@ -12,7 +12,7 @@
 
 namespace hearth::client {
 
-/// DataConnection moves the bytes of one `StreamReceiverMachine`, and ticks it.
+/// DataConnection is the socket and timer that drive one stream's `StreamReceiverMachine`.
 class DataConnection {
  public:
   using OnEffects = std::function<void(ReceiverEffects)>;
@@ -20,18 +20,18 @@ class DataConnection {
   DataConnection() = default;
   DataConnection(const DataConnection&) = delete;
   DataConnection& operator=(const DataConnection&) = delete;
-  /// Closes at once, also from inside `OnEffects`, which is not called any more.
+  /// Closes the socket at once and stops calling `OnEffects`. It may run inside that callback.
   virtual ~DataConnection() = default;
 
-  /// The consumer is done with so many more bytes.
+  /// Reports that the consumer has used up `bytes` more, so that the home may send further ones.
   virtual void taken(std::uint64_t bytes) = 0;
 
-  /// Whether `effects` have more than bytes to send, and so must go to `OnEffects`.
+  /// Whether `effects` hold anything for `OnEffects`. The connection handles bytes to send itself.
   [[nodiscard]] static bool has_news(const ReceiverEffects& effects) {
     return effects.header || !effects.media.empty() || effects.broken || effects.finished ||
            effects.pace;
   }
-  /// What to report of a connection that the pool could not open.
+  /// Builds the effects that report a failure to open the connection as a broken stream.
   [[nodiscard]] static ReceiverEffects refusal(const Error& why) {
     ReceiverEffects effects;
     effects.broken = StreamBroken{why, worth_retrying(why.code)};
@@ -47,7 +47,7 @@ class FetchPort {
   /// Dropping a handle cancels its callback.
   using Handle = std::shared_ptr<void>;
   using OnAnswer = std::function<void(Result<Answer>)>;
-  /// Takes the round trip of the handshake, or nothing if the probe failed.
+  /// Receives the round trip of a test connection's handshake, or nothing if the test failed.
   using OnProbed = std::function<void(std::optional<std::chrono::microseconds>)>;
 
   FetchPort() = default;

@@ -9,14 +9,15 @@
 
 namespace hearth::client {
 
-/// HeldTicket is a client's latest ticket for one home, with its age on the client's own clock.
+/// HeldTicket is a client's latest ticket: the short-lived, signed permission to reach one home
+/// through the super-peers that it names. Its age is measured on the client's own clock.
 struct HeldTicket {
   Bytes bytes;
   Instant since{};
   std::vector<NodeId> super_peers;
   std::vector<NodeId> named_before;  ///< The super-peers of the previous ticket.
 
-  /// Returns false, and changes nothing, if `next` is no ticket for `home`.
+  /// Stores `next` if it is a ticket for `home`. Otherwise returns false and keeps the old ticket.
   [[nodiscard]] bool replace(Bytes next, const NodeId& home, Instant now) {
     auto peeked = seal::peek_ticket(next);
     if (!peeked || peeked.value().home != home) {
@@ -32,8 +33,8 @@ struct HeldTicket {
   [[nodiscard]] bool names(const NodeId& super_peer) const {
     return std::ranges::count(super_peers, super_peer) > 0;
   }
-  /// Whether this ticket names `super_peer`, and a previous one exists that did not. The home has
-  /// then just attached there, so the ticket does not merely repeat a dead connection.
+  /// Whether this ticket names `super_peer` and the previous one did not. That proves that the home
+  /// has just connected there, whereas a repeated name may stem from a connection that has died.
   [[nodiscard]] bool adds(const NodeId& super_peer) const {
     return !named_before.empty() && names(super_peer) &&
            std::ranges::count(named_before, super_peer) == 0;

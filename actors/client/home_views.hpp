@@ -29,7 +29,7 @@ struct HomesView {
   std::vector<HomeView> homes;
 };
 
-/// Why streams take the path that they take.
+/// PathReason tells the user why a home's streams are local, direct or relayed.
 enum class PathReason : std::uint8_t {
   local,
   same_network,

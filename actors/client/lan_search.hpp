@@ -20,13 +20,12 @@ class LanSearch {
  public:
   /// How long the relay gets to establish a session before a remembered address is dialled.
   static constexpr Millis guess_after{1000};
-  /// The least time between two dials of one home.
   static constexpr Millis dial_pause{2000};
 
   /// Remembered addresses are stored as rows of the log stream `stream`.
   explicit LanSearch(storage::StreamId stream) : stream_(stream) {}
 
-  /// Errors: `log_corrupt`.
+  /// Loads the homes' remembered LAN addresses from `log` at startup. Errors: `log_corrupt`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   void set_subnets(std::vector<AddressRange> subnets) { subnets_ = std::move(subnets); }
   /// If `beacon` is from the home of `session` and names an address in our subnets, notes that

@@ -13,7 +13,7 @@ Result<AccountReply> reply_in(const Envelope& envelope) {
   return message ? Result<AccountReply>(std::move(message.value())) : message.error();
 }
 
-/// AnswerReader visits a manager's request and decodes `answer`, a directory's reply to it.
+/// AnswerReader is a visitor that decodes a directory's `answer` as the request's reply type.
 struct AnswerReader {
   const Envelope& answer;
 

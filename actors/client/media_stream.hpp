@@ -9,10 +9,11 @@
 
 namespace hearth::client {
 
-/// Starts to write all bytes of a fetch to a duplicate of `socket`, which must be non-blocking.
+/// Starts to copy the requested bytes of a local file to a duplicate of the non-blocking `socket`.
 using FileSender = std::function<void(int socket)>;
 
-/// Called on the loop's thread, never from inside a call to the fetcher.
+/// StreamConsumer receives one media stream: a header, the bytes in order, and then the end or a
+/// failure. It is called on the event loop's thread, never from inside a call to its `MediaStream`.
 class StreamConsumer {
  public:
   StreamConsumer() = default;
@@ -20,15 +21,16 @@ class StreamConsumer {
   StreamConsumer& operator=(const StreamConsumer&) = delete;
   virtual ~StreamConsumer() = default;
 
-  virtual void on_header(const home::StreamHeader& header) = 0;  ///< Once, first.
-  virtual void on_media(Bytes bytes) = 0;                        ///< Not empty; see `taken`.
-  virtual void on_end() = 0;                                     ///< Everything is there.
-  virtual void on_failed(const Error& error) = 0;                ///< It will never be.
-  /// A connection has broken, and the stream will go on. Only measurements need to know.
+  virtual void on_header(const home::StreamHeader& header) = 0;  ///< Called once, before any media.
+  virtual void on_media(Bytes bytes) = 0;                        ///< `bytes` is never empty.
+  virtual void on_end() = 0;                                     ///< All requested bytes have come.
+  virtual void on_failed(const Error& error) = 0;                ///< Final; may precede the header.
+  /// Reports a broken connection after which the stream resumes by itself. It is for statistics.
   virtual void on_interrupted(const Error& /*error*/) {}
 
-  /// Asked after `on_header`. If true, a source with a local file may call `on_file` once instead
-  /// of `on_media`. `on_end` or `on_failed` follows, and cancelling shuts the socket down.
+  /// Whether the consumer has a socket to which a local file may be written directly. If so, one
+  /// `on_file` may follow `on_header` in place of `on_media`, and then `on_end` or `on_failed`.
+  /// Cancelling shuts that socket down.
   [[nodiscard]] virtual bool takes_files() const { return false; }
   virtual void on_file(const FileSender& /*send*/) {}
 };
@@ -42,9 +44,9 @@ class MediaStream {
   MediaStream& operator=(const MediaStream&) = delete;
   virtual ~MediaStream() = default;
 
-  /// The consumer is done with so many more bytes.
+  /// Reports that the consumer has used up `bytes` more, which lets the stream deliver more.
   virtual void taken(std::uint64_t bytes) = 0;
-  /// Ends everything. The consumer is not called any more.
+  /// Stops the stream and frees its connection. The consumer gets no further callback.
   virtual void cancel() = 0;
 };
 

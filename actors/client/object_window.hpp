@@ -8,13 +8,12 @@
 
 namespace hearth::client {
 
-/// ObjectWindow limits the bytes of small objects that are under way from one home. They share a
-/// pipe with browsing and liveness probes, so the window is what the path has been seen to carry in
+/// ObjectWindow limits the bytes of covers, thumbnails and subtitles in flight from one home. They
+/// share a connection with browsing and pings, so the limit is what it has been seen to carry in
 /// one round trip plus `queue_delay_max`. Each `reserve` that succeeds needs one `settle`. Pure.
 class ObjectWindow {
  public:
   static constexpr Millis queue_delay_max{250};
-  /// `expire` discards the measurements after this long without bytes, unless a request is pending.
   static constexpr Millis memory{30'000};
   static constexpr std::size_t requests_max = 16;
   static constexpr std::uint64_t bytes_min = 32U << 10U;
@@ -22,7 +21,7 @@ class ObjectWindow {
   static constexpr std::uint64_t bytes_max = 2U << 20U;
 
   struct Reservation {
-    std::uint64_t credit = 0;  ///< The most bytes that the answer may bring.
+    std::uint64_t credit = 0;  ///< Bytes reserved. The home does not send a larger object.
     Instant at;
     std::uint64_t received_before = 0;
   };

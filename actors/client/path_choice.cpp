@@ -119,7 +119,7 @@ void PathChoice::listed(const std::optional<HomeAddresses>& answer, Instant now)
   }
 }
 
-/// Rebuilds the candidates from the home's dialable addresses, keeping history, and plans probes.
+/// Makes each dialable address of the home a candidate due for a probe. Known ones keep history.
 void PathChoice::take_addresses(Instant now) {
   auto before = std::exchange(candidates_, {});
   for (const auto& address : home_.shown.addresses) {
@@ -161,8 +161,8 @@ void PathChoice::probed(std::uint64_t id, std::optional<std::chrono::microsecond
   choose();
 }
 
-/// Among paths of equal rank, the choice changes only for one with less than half the round trip,
-/// because each change replaces the parked connections.
+/// Picks the address for direct streams, a LAN one first. Among equals the choice changes only for
+/// less than half the round trip, because each change replaces the idle connections kept ready.
 void PathChoice::choose() {
   const auto* best = chosen();
   for (const auto& each : candidates_) {

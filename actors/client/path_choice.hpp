@@ -16,17 +16,17 @@ namespace hearth::client {
 [[nodiscard]] bool may_dial(const home::DirectAddress& address,
                             const std::vector<AddressRange>& subnets);
 
-/// PathProbe asks for a new connection and the handshake of its preface. Its result goes to
-/// `PathChoice::probed`, within `limits::stream_silence_max`.
+/// PathProbe asks the caller to test one direct address of a home with a connection and handshake.
+/// The result must reach `PathChoice::probed` within `limits::stream_silence_max`.
 struct PathProbe {
   std::uint64_t id = 0;
   link::DataPlace place;
 };
 
 struct PathOrders {
-  bool asks = false;  ///< Send `AskAddresses` to the client machine; pass its answer to `listed`.
+  bool asks = false;  ///< If true, request the home's addresses, for `PathChoice::listed`.
   std::vector<PathProbe> probes = {};
-  /// If set, where to keep parked (idle, ready) direct connections from now on: one place, or none.
+  /// If set, the address at which to keep idle direct connections ready. An empty list closes them.
   std::optional<std::vector<link::DataPlace>> park_at = {};
 };
 
@@ -39,7 +39,7 @@ class PathChoice {
   /// The home's addresses are fetched and probed this often, until it is unused for `use_lasts`.
   static constexpr Millis ask_period{10'000};
   static constexpr Millis use_lasts{30'000};
-  /// How often a home's addresses are fetched if direct paths are off there, or it is too old.
+  /// The period of address requests to a home that has direct paths off, or is too old for them.
   static constexpr Millis ask_period_off{60'000};
   static constexpr Millis ask_again_after{2000};
   /// How long a probe's result is valid, a slow path is avoided, and breaks are remembered.
@@ -53,7 +53,7 @@ class PathChoice {
   /// If `is_allowed` is false, no stream goes direct, and only `refresh` fetches the addresses.
   explicit PathChoice(bool is_allowed = true) : is_allowed_(is_allowed) {}
 
-  /// Records that a request or a stream of this home is under way.
+  /// Records activity with this home, which keeps its addresses being fetched and probed.
   void used(Instant now) { used_at_ = now; }
   [[nodiscard]] bool is_in_use(Instant now) const;
   /// Sets this device's subnets. Call it before `listed`, and when an idle home is used again.
@@ -72,7 +72,7 @@ class PathChoice {
   void route(StreamPlan& plan, Instant now);
   /// Whether a new stream would take a better kind of path than `route`: LAN, other direct, relay.
   [[nodiscard]] bool is_better_than(const StreamRoute& route, Instant now) const;
-  /// Call it whenever a stream breaks, on any route.
+  /// Reports a broken stream. If a direct path is to blame, it is avoided for a growing backoff.
   void broke(const StreamRoute& route, const StreamBroken& broken, Instant now);
   /// Call it when a stream leaves `route`, direct or not, as too slow for its media.
   void was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, Instant now);
@@ -111,7 +111,7 @@ class PathChoice {
   std::vector<AddressRange> subnets_;
   HomeAddresses home_;
   bool has_answered_ = false;
-  std::vector<Candidate> candidates_;  ///< At most `home::direct_addresses_max`.
+  std::vector<Candidate> candidates_;  ///< Dialable addresses, up to `direct_addresses_max`.
   std::optional<home::DirectAddress> chosen_;
   std::vector<link::DataPlace> parked_at_;
   std::optional<Instant> used_at_;

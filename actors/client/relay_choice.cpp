@@ -24,8 +24,8 @@ StreamRoute RelayChoice::choose(std::vector<NodeId> candidates, const PlanStream
                    [&left_at](const auto& a, const auto& b) { return left_at(a) < left_at(b); });
   const auto turn = question.slow ? 0 : question.attempt % candidates.size();
   StreamRoute route{candidates[turn]};
-  // With one candidate, that one's own mark of slowness decides how long the stream stays. It may
-  // thus leave once, since only that makes an idle client connect to the standby super-peer.
+  // A slow stream stays put while its alternative is marked as slow. A sole candidate counts as its
+  // own alternative, so a stream may leave it once, which makes an idle client dial the standby.
   const auto next = marks_.find(candidates[candidates.size() > 1 ? 1 : 0]);
   if (turn > 0) {
     route.stay_for = stay_after_failure;

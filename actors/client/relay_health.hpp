@@ -30,7 +30,7 @@ class RelayHealth {
   /// Returns the super-peers in `named` that are up, in order; avoided ones only if no other is up.
   [[nodiscard]] std::vector<const PeerInfo*> usable(const std::vector<NodeId>& named,
                                                     const SuperPeersUp& up) const;
-  /// Whether `to` has at most half the current round trip of `from`, and saves at least 40 ms.
+  /// Whether super-peer `to` is worth a switch: it halves the round trip and saves at least 40 ms.
   [[nodiscard]] bool is_worth_moving(const PeerInfo& from, const PeerInfo& to) const;
 
  private:

@@ -1,7 +1,4 @@
 #pragma once
-// The bytes of one item, whatever happens to connections on the way: plans a stream, fetches it,
-// and after a break goes on at the offset reached, on another path, with the same
-// version of the file. The consumer sees no break.
 
 #include "actors/client/direct_paths.hpp"
 #include "actors/client/fetch_port.hpp"
@@ -15,23 +12,25 @@
 namespace hearth::client {
 
 struct FetchOrder {
-  home::StreamRequest request;  ///< Without credit.
-  /// Zero: whichever there is. `request` names the version only of a file or its transcode.
+  home::StreamRequest request;  ///< What to fetch. The fetcher fills in its `credit`.
+  /// The version that the item must have, or zero for any. It is checked here, because `request`
+  /// carries a version only for a file or its transcode.
   ItemVersion version = {};
   bool is_transcode = false;
 };
 
-/// Lives on its port's thread. Holds about `credit_max` bytes that were given to the
-/// consumer and not taken, and fetches no more until they are. Breaks can double that.
+/// StreamFetcher downloads one item from a home. After a broken connection it resumes the same
+/// version at the offset reached, perhaps by another path. It pauses once its consumer holds about
+/// `credit_max` unused bytes, or twice that after breaks. It lives on its `FetchPort`'s thread.
 class StreamFetcher final : public MediaStream, public std::enable_shared_from_this<StreamFetcher> {
  public:
-  /// `consumer` must outlive the fetcher until `cancel`. `paths` are those of the fetch's home.
+  /// `consumer` must stay alive until the stream ends or is cancelled. `paths` selects the home.
   StreamFetcher(std::shared_ptr<HomePaths> paths, FetchOrder order, StreamConsumer& consumer);
 
   void start();
   void taken(std::uint64_t bytes) override;
   void cancel() override;
-  /// Whether it waits for its consumer before it opens the next connection.
+  /// Whether reconnecting after a break is put off until the consumer takes more of its bytes.
   [[nodiscard]] bool is_resting() const { return policy_.is_resting(); }
 
  private:
@@ -52,13 +51,13 @@ class StreamFetcher final : public MediaStream, public std::enable_shared_from_t
 
   std::shared_ptr<HomePaths> paths_;
   FetchPort& port_;
-  FetchOrder order_;  ///< Its offset moves with what was received.
+  FetchOrder order_;  ///< Its `request.offset` advances with each byte, for a resume.
   StreamConsumer* consumer_;
   ResumePolicy policy_;
   std::unique_ptr<DataConnection> connection_;
   FetchPort::Handle retry_;
-  Instant heard_at_{};      ///< Of the last plan or media.
-  std::uint64_t pace_ = 0;  ///< The last that was measured, in bytes a second.
+  Instant heard_at_{};      ///< When media last arrived, or the stream was last routed.
+  std::uint64_t pace_ = 0;  ///< The path's last measured throughput, in bytes a second.
   bool header_told_ = false;
   bool rate_asked_ = false;
 };

@@ -11,8 +11,7 @@ namespace {
 constexpr DataJob declines_above = DataJob{1} << 63U;
 /// Caps the measured round trip, which is far too long if the handshake lost a packet.
 constexpr Millis round_trip_most{1000};
-/// If TCP does not acknowledge a stream request on an idle connection, the job waits this long plus
-/// four round trips for a new connection.
+/// The timeout, on top of four round trips, for replacing an idle connection that turned out dead.
 constexpr Millis doubt_patience{1000};
 
 Millis whole(std::chrono::microseconds round_trip) {
@@ -70,7 +69,7 @@ PoolEffects DataPoolMachine::forget(DataJob job, Instant now) {
   return out;
 }
 
-/// Sends the job's order on a parked connection, or else dials. A probe (no order) always dials.
+/// Sends a job's stream request on an idle connection, or dials. A round-trip probe always dials.
 void DataPoolMachine::find_connection(DataJob id, Instant now, PoolEffects& out) {
   auto& job = jobs_.at(id);
   auto& site = sites_.at(job.place);
@@ -168,8 +167,9 @@ void DataPoolMachine::release(DataJob id, Instant now) {
 
 // ---- orders that may be lost ----
 
-/// Retries or declines a stream whose request TCP did not acknowledge on the connection `id`. Idle
-/// connections to the same place that predate the request are closed, as they may be dead too.
+/// Handles a stream request that TCP did not acknowledge on connection `id`: on a new connection a
+/// client repeats it, and a home cancels the stream. Idle connections to the same destination that
+/// predate the request are closed, as they may be dead too.
 void DataPoolMachine::doubt(DataId id, bool is_closed, Instant now, PoolEffects& out) {
   auto& connection = connections_.at(id);
   auto& site = sites_.at(connection.place);
@@ -243,7 +243,7 @@ std::size_t DataPoolMachine::wants(DataId id) const {
   if (found == connections_.end() || found->second.state == State::dialling) {
     return 0;
   }
-  // A parked connection is read only to notice its end.
+  // Nothing should arrive on an idle connection. Reading one byte detects that it was closed.
   return found->second.state == State::parked ? 1 : found->second.preface.wants();
 }
 

@@ -16,10 +16,10 @@
 
 namespace hearth::link {
 
-/// DataPoolMachine decides when a client or a home dials data connections, parks them (keeps them
-/// idle and ready, as `ParkingPolicy` says) and sends on them the order, a request that starts a
-/// stream. It holds each in memory until its preface (handshake and order) is complete, and relies
-/// on a driver, real or simulated, for all I/O. See docs/dev/formats/data_connection.md.
+/// DataPoolMachine decides when a client or a home dials the TCP connections that carry streams,
+/// parks them (keeps them idle and ready, as `ParkingPolicy` says) and sends on them the order, the
+/// request that starts a stream. It holds each in memory until handshake and order are complete,
+/// and relies on a driver, real or simulated, for all I/O. See docs/dev/formats/data_connection.md.
 ///
 /// An order on a parked connection must be acknowledged by TCP within two round trips and
 /// `ack_slack`. If it is not, a client repeats it on a new connection. A home cannot encrypt a
@@ -29,13 +29,13 @@ class DataPoolMachine {
   /// Whether the other end has acknowledged any byte of the last `SendData` of a connection.
   using IsDelivered = std::function<bool(DataId)>;
   static constexpr Millis ack_slack{100};
-  /// Connect timeouts. A client can turn to another super-peer; a home cannot, and may be slow.
+  /// TCP connect timeouts. A client's is shorter, since only it can switch to another super-peer.
   static constexpr Millis client_connect_timeout{3000};
   static constexpr Millis home_connect_timeout{10'000};
   static constexpr Millis handshake_patience{5000};
-  /// A parked connection that the peer closes within this time counts as refused.
+  /// If the peer closes an idle connection this soon, it counts as a refusal and starts a backoff.
   static constexpr Millis refusal_window{10'000};
-  /// A home redials this many times, as a flooded super-peer may close unauthenticated connections.
+  /// A home redials this many times if a super-peer, perhaps flooded, hangs up in the handshake.
   static constexpr unsigned redials_max = 8;
 
   struct Config {
@@ -46,8 +46,9 @@ class DataPoolMachine {
   DataPoolMachine(const Config& config, IsDelivered is_delivered);
 
   [[nodiscard]] PoolEffects want(ParkingWish wish, Instant now);
-  /// `job` must exceed all earlier ids. Unless forgotten, it gets one `HandOverData` or `FailData`,
-  /// perhaps at once. Errors: `unreachable`, `timed_out`, those of `DataInitiator::feed`.
+  /// Requests a connection under the id `job`, which must exceed all earlier ids. Unless `forget`
+  /// is called, one `HandOverData` or `FailData` follows, perhaps at once. Errors: `unreachable`,
+  /// `timed_out`, those of `DataInitiator::feed`.
   [[nodiscard]] PoolEffects open(DataJob job, DataRequest request, Instant now);
   /// Abandons a job, or reports that its stream has ended. An unknown job is ignored.
   [[nodiscard]] PoolEffects forget(DataJob job, Instant now);
@@ -70,28 +71,28 @@ class DataPoolMachine {
     PlaceId place;
     DataInitiator preface;
     State state = State::dialling;
-    DataJob job = 0;  ///< The job that it was dialled for, or whose order it carries.
-    Instant since{};  ///< When it entered `state`; for `watched`, when its order was sent.
+    DataJob job = 0;  ///< The request that this connection serves, or 0 if there is none.
+    Instant since{};  ///< When `state` began; for `watched`, when the stream request was sent.
     std::optional<Instant> deadline = {};
     std::chrono::microseconds round_trip{0};
     bool was_parked = false;
-    std::uint64_t pair = 0;  ///< The relay's pair id, while the state is `watched`.
+    std::uint64_t pair = 0;  ///< The super-peer's id of the stream, kept in order to cancel it.
   };
   struct Job {
     DataRequest request;
     PlaceId place;
     Instant deadline{};
     DataId dial = 0;     ///< The connection dialled for this job, while the job waits.
-    DataId ordered = 0;  ///< The connection with the stream request; in doubt if `dial` is set.
+    DataId ordered = 0;  ///< Where the stream request went. With `dial` set, it may be lost.
     unsigned redials = 0;
     bool is_retry = false;  ///< The stream request was lost once, and gets no further retry.
   };
   struct Site {
     DataPlace place;
     std::size_t target = 0;
-    std::size_t connections = 0;  ///< Counts connections in any state.
+    std::size_t connections = 0;  ///< All connections to this destination, dialling ones too.
     std::set<DataJob> waiting;    ///< The jobs that wait for a connection to start a stream.
-    std::set<DataId> spare;       ///< Dials without a job.
+    std::set<DataId> spare;       ///< Connections still being opened that no request waits for.
     std::set<DataId> parked;
   };
 
@@ -126,7 +127,7 @@ class DataPoolMachine {
   std::set<std::pair<Instant, DataId>> deadlines_;
   std::set<std::pair<Instant, DataJob>> job_deadlines_;
   DataId last_id_ = 0;
-  DataJob last_decline_;  ///< The last id of an internal `DeclinePair` job, far above callers' ids.
+  DataJob last_decline_;  ///< The last id of the pool's own jobs, which cancel streams. Above 2^63.
   PoolCounts counts_;
 };
 

@@ -20,10 +20,10 @@ using DataJob = std::uint64_t;  ///< A request to a pool. Never 0, never reused.
 /// DataRequest asks a pool for a data connection that is authenticated and ready to carry a stream.
 struct DataRequest {
   DataPlace place;
-  NodeId peer;  ///< The node that the stream is with. It is in use until the job is forgotten.
-  /// Without an order the request is a probe: it makes a new handshake, and reports its round trip.
+  NodeId peer;  ///< The stream's other end. While it lasts, idle connections are kept ready.
+  /// The message that starts the stream. If empty, a new handshake only measures the round trip.
   std::optional<DataOrder> order;
-  Millis patience{5000};  ///< The timeout for connecting, and again for a client's stream request.
+  Millis patience{5000};  ///< The timeout to get a connection, and again for a client's answer.
 };
 
 // ---- effects, to be done in their order ----
@@ -38,14 +38,13 @@ struct SendData {
   DataId id = 0;
   Bytes bytes;
 };
-/// Tells the driver to close a connection or abandon its dial. If a stream already owns it (see
-/// `HandOverData::is_watched`), only `abort` closes it; otherwise the driver just stops watching.
+/// Tells the driver to close a connection (with a TCP reset if `abort`) or give up its dial. For
+/// one already handed to a stream, `abort == false` only ends the driver's reports about it.
 struct CloseData {
   DataId id = 0;
   bool abort = false;
 };
-/// Completes a job and gives the caller its connection, whose further bytes are the stream's. A
-/// probe, which only measures the round trip, gets no connection.
+/// Completes a request to the pool: the caller gets the connection, which now carries the stream.
 struct HandOverData {
   DataJob job = 0;
   DataId id = 0;                            ///< 0 if the job only measured the round trip.

@@ -8,11 +8,12 @@ namespace hearth::link {
 
 namespace {
 
-/// Only one dial in this many may detour, or a dead directory's homes would load the super-peers.
+/// Only one in this many dials of a directory may be retried through a super-peer. Otherwise the
+/// homes of a dead directory would load the super-peers.
 constexpr std::uint32_t tries_per_detour = 4;
 /// Set in the tunnel numbers that a home chooses. A super-peer's own numbers count up from 1.
 constexpr std::uint64_t detour_bit = std::uint64_t{1} << 63U;
-/// The limit at one super-peer. A home uses two directories, and may be changing to two others.
+/// A super-peer's limit on one home's tunnels to directories: two in use, and two replacing them.
 constexpr std::ptrdiff_t detours_per_home_max = 4;
 
 bool takes_detours(const LinkSession& session, Role role) {
@@ -27,8 +28,8 @@ void DetourPolicy::on_dial(std::uint64_t session, Role callee, std::uint32_t att
   }
 }
 
-/// The first session with a super-peer after the one that `tried` went through. Null if there is
-/// none, or if `tried` may take no detour.
+/// Returns the next super-peer session through which to retry the failed call `tried` to a
+/// directory. Null if all have been tried, or if this call may not be relayed.
 const LinkSession* DetourPolicy::next_carrier(const LinkSession& tried) const {
   if (!calls_.contains(tried.number)) {
     return nullptr;

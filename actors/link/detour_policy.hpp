@@ -20,7 +20,7 @@ class DetourPolicy {
   DetourPolicy(Role role, const LinkLimits& limits, SessionTable& sessions)
       : role_(role), limits_(limits), sessions_(sessions) {}
 
-  /// `attempt` counts the tries to reach a node of role `callee`, from 0.
+  /// Notes whether this dial may be retried through a super-peer. `attempt` counts dials from 0.
   void on_dial(std::uint64_t session, Role callee, std::uint32_t attempt);
   void on_detour(std::uint64_t session) { calls_.insert(session); }
   void remove(std::uint64_t session) { calls_.erase(session); }
@@ -33,7 +33,7 @@ class DetourPolicy {
   /// Returns a detour session that is old enough to close, so that a direct dial is tried again.
   [[nodiscard]] std::optional<std::uint64_t> expired(Instant now) const;
 
-  /// Whether a super-peer lets a home open one more detour, at `end`.
+  /// Whether a super-peer accepts a home's new tunnel to a directory. Each home has a quota.
   [[nodiscard]] static bool admits(const TunnelEnd& end, const TunnelTable& tunnels);
   [[nodiscard]] bool may_forward_to(const LinkSession& directory) const;
 

@@ -43,8 +43,9 @@ void FailureDetector::remove(std::uint64_t session) {
   }
 }
 
-/// Marks a session as in use, and so to be probed, for a request to a directory, an `OpenTunnel`,
-/// or a bulk request in a tunnel that it carries. Background renewals of tickets do not count.
+/// Marks a session as in use, so that a client pings it often. Any request to a directory counts.
+/// At a super-peer only an `OpenTunnel` or a bulk request in a tunnel does, so that background
+/// renewals of tickets cause no pings.
 void FailureDetector::on_request(LinkSession& session, const RequestTable::Departure& request,
                                  Instant now) {
   if (session.peer->role == Role::directory) {
@@ -85,19 +86,19 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
 }
 
 void FailureDetector::review_own_lines(Instant now) {
-  // A silent peer counts here only `late_after` later, as a slow network makes all peers pause.
+  // Silence counts only after a further `late_after`, as a slow network makes all peers pause.
   const auto is_silent = [this, now](const auto& each) {
     return now - Lateness::late_after >= silent_at(sessions_.at(each.first), each.second);
   };
-  // One peer that reports us as late makes us poorly connected: its Raft groups use that route, and
-  // a peer that is late itself reports nobody.
+  // One directory that finds us slow is enough: commands for its Raft groups take that route, and a
+  // directory whose own network is slow accuses nobody.
   const auto blames_us = [this](const auto& each) {
     return sessions_.at(each.first).finds_us_late;
   };
   const bool stays_poor = is_poorly_connected(now) && lateness_[Role::directory].are_all_delayed();
   const bool is_poor = stays_poor || std::ranges::any_of(probes_, blames_us) ||
                        2 * std::ranges::count_if(probes_, is_silent) > std::ssize(probes_);
-  // A poor verdict has no expiry, so it stands if all sessions end and these reviews stop.
+  // "Poorly connected" gets no expiry, so it still holds if all sessions end and these checks stop.
   poorly_connected_until_ =
       is_poor ? Instant::max()
               : std::min<Instant>(poorly_connected_until_, now + Lateness::late_for);
@@ -158,8 +159,8 @@ Instant FailureDetector::probe_due(const LinkSession& session, const PeerProbe& 
   return is_in_use ? std::min(quiet_since + limits_.probe_period, busy_due) : Instant::max();
 }
 
-/// When the peer counts as silent. A directory needs a pong, which proves both directions. A client
-/// accepts any byte, as servers send it little but answers, and a pong may queue behind a big page.
+/// When the peer counts as silent. If we are a directory, only a pong proves both directions. For a
+/// client any byte does, as servers send it little but answers, and a pong may queue behind one.
 Instant FailureDetector::silent_at(const LinkSession& session, const PeerProbe& probe) const {
   if (role_ != Role::directory) {
     return probe.overdue_at(limits_.client_patience, session.heard);

@@ -21,12 +21,11 @@ class FailureDetector {
                   const RequestTable& requests)
       : role_(role), limits_(limits), sessions_(sessions), requests_(requests) {}
 
-  /// Ignores a session that no failover depends on.
   void add(const LinkSession& session);
   void remove(std::uint64_t session);
 
   void on_request(LinkSession& session, const RequestTable::Departure& request, Instant now);
-  /// Call it before the ping is sent.
+  /// Starts to time a ping. Call it before sending, as the session's byte count is the ping's id.
   void on_ping(const LinkSession& session, Instant now);
   /// Returns the peer's health if that has changed.
   [[nodiscard]] std::optional<PeerHealth> on_pong(LinkSession& session, const FrameHeader& pong,
@@ -45,9 +44,9 @@ class FailureDetector {
     bool needs_spares = false;
   };
   [[nodiscard]] Finding check(const LinkSession& session, bool is_at_rest, Instant now);
-  /// Keyed by session number.
+  /// The ping state of each monitored session, keyed by session number.
   [[nodiscard]] const std::map<std::uint64_t, PeerProbe>& probes() const { return probes_; }
-  /// When the next ping, silence check or batch of a probed session is due.
+  /// When `check` is next needed: to ping, to notice a missing pong, or to send batched frames.
   [[nodiscard]] Instant wake_at(bool is_at_rest) const;
 
  private:

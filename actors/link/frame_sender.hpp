@@ -30,7 +30,7 @@ class FrameSender {
         outputs_(outputs) {}
 
   void hello(LinkSession& session, const std::optional<SessionTag>& spare_of = std::nullopt);
-  /// Introduces us to a caller that has authenticated. Does nothing for a session that we dialled.
+  /// Sends our identity frame to a caller that has authenticated. Does nothing if we dialled.
   void welcome(LinkSession& session, const LinkTime& at);
   /// Sends `bytes` unchanged, bypassing the outbox and the window.
   void transmit(LinkSession& session, Bytes bytes);
@@ -40,9 +40,10 @@ class FrameSender {
                     TrafficClass traffic = TrafficClass::command);
   /// Notifies the peer at `end`, if it is still connected, that the tunnel is closed.
   void say_closed(const TunnelEnd& end);
-  /// Sends what waits in the outbox, unless it is to wait for the next batch.
+  /// Sends queued frames as far as the window allows. A batching session holds back small amounts.
   void flush(LinkSession& session);
-  /// Begins or ends batching, and sends a batch that is due. Call it again at `session.batch_at`.
+  /// While the path `is_slow`, holds frames back and sends them periodically, in fewer packets,
+  /// since each lost packet stalls TCP for a round trip. Call it again at `session.batch_at`.
   void pace(LinkSession& session, bool is_slow, Instant now);
 
   void on_written(LinkSession& session, std::size_t unsent, Instant now);

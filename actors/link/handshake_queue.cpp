@@ -25,7 +25,7 @@ std::size_t line_of(Role role) {
 
 }  // namespace
 
-/// Queued callers may take only half of the limits on unauthenticated connections.
+/// The queue may hold only half of the allowed unauthenticated connections, in all and per source.
 std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
   const auto rank = line_of(caller.role);
   auto& line = lines_.at(rank);
@@ -39,7 +39,8 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
       (ahead > per_source &&
        std::cmp_greater(std::ranges::count(line.callers, caller.source, &Caller::source),
                         per_source));
-  // Servers (rank 0) may queue: they are few, and a refused super-peer reports its homes late.
+  // Servers (rank 0) may wait long: they are few, and while a directory refuses a super-peer, it
+  // does not learn which homes are connected there.
   const bool would_wait_long =
       rank > 0 && static_cast<std::int64_t>(ahead) * interval_ > limits_->hello_wait;
   if (has_no_room || would_wait_long) {
@@ -50,7 +51,8 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
 }
 
 std::optional<HandshakeQueue::Turn> HandshakeQueue::next(Instant now) {
-  // Slow handshakes run one at a time, as loading a first page queues behind them a dozen times.
+  // When handshakes are slow, only one runs at a time. A connected user's first page takes a dozen
+  // trips through this server, and each trip waits for the running handshakes.
   const bool is_long =
       static_cast<std::int64_t>(working_ + 1) * interval_ > limits_->hello_wait / 2;
   const bool is_free = working_ < (is_long ? 1 : limits_->hellos_at_once);

@@ -47,7 +47,7 @@ class HandshakeQueue {
   /// Queues `caller` and returns nothing, or refuses it and returns its retry delay.
   [[nodiscard]] std::optional<Millis> add(Caller caller, Instant now);
   [[nodiscard]] std::optional<Turn> next(Instant now);
-  /// Call it when work on a `Turn`'s handshake begins, so not if its caller is refused or gone.
+  /// Counts a handshake as running until `on_answered`. Skip it for a refused or departed caller.
   void on_begun(Instant now);
   void on_answered(Instant now);
 
@@ -66,7 +66,7 @@ class HandshakeQueue {
   std::array<Line, 3> lines_;
   bool is_rivalled_ = false;
   std::size_t working_ = 0;
-  /// The mean time between two answers while callers wait.
+  /// The mean time per finished handshake under load, from which waits and retry delays follow.
   Instant::duration interval_ = std::chrono::microseconds(500);
   std::int64_t samples_ = 4;
   Instant answered_at_{};

@@ -9,7 +9,7 @@
 
 namespace hearth::link {
 
-/// IdlePolicy reduces the traffic of an unused home, which sends its super-peers beats (empty
+/// IdlePolicy reduces the traffic of an unused home, which sends its super-peers heartbeats (empty
 /// frames) in place of pings. A dormant home also defers (parks) its dials of directories, unless
 /// `keep_directories` is set. Dials of nodes missing from the node list are deferred too. After
 /// `set`, `keep_directories` or a new node list, the link retries each of `take_deferred`. Pure.
@@ -18,7 +18,7 @@ class IdlePolicy {
   IdlePolicy(const seal::NodeList& nodes, const LinkLimits& limits)
       : nodes_(nodes), limits_(limits) {}
 
-  /// Returns whether the home has become unused, or used again.
+  /// Stores the home's idle state. Returns true if `is_unused` changed: heartbeats start or stop.
   [[nodiscard]] bool set(const Idle& idle, Instant now) {
     const bool has_changed = std::exchange(idle_, idle).is_unused != idle.is_unused;
     if (has_changed) {
@@ -29,7 +29,7 @@ class IdlePolicy {
   void keep_directories(bool are_kept) { keeps_directories_ = are_kept; }
   [[nodiscard]] const Idle& state() const { return idle_; }
 
-  /// Returns whether a beat is due, which then counts as sent.
+  /// Returns whether a heartbeat to the super-peers is due, and if so schedules the next one.
   [[nodiscard]] bool take_beat(Instant now) {
     if (now < beat_due_) {
       return false;
@@ -43,12 +43,12 @@ class IdlePolicy {
     const auto* listed = idle_.is_dormant && !keeps_directories_ ? nodes_.find(node) : nullptr;
     return listed != nullptr && listed->role == Role::directory;
   }
-  /// Call it when the link has disconnected from a directory because the home is dormant.
+  /// Notes that a dormant home left the directory `node` on purpose. It is redialled on waking.
   void on_parked(const NodeId& node) {
     defer(node);
     needs_no_directory_ = true;
   }
-  /// Call it when a dial of a directory has succeeded or failed.
+  /// Call it when a dial of a directory has ended. From then on, having none is a fault again.
   void on_directory_tried() { needs_no_directory_ = false; }
   [[nodiscard]] bool needs_no_directory() const { return needs_no_directory_; }
 

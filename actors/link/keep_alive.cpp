@@ -24,7 +24,8 @@ Millis look_period(const LinkLimits& limits) {
 
 constexpr Millis never = std::chrono::hours(24 * 36'500);
 
-/// Whether an idle `role` may ping `with` seldom. A home must stay reachable at its super-peers.
+/// Whether an idle node in `role` may slow down its pings to a peer in role `with`. A home may not
+/// do so with a super-peer, through which it must stay reachable.
 bool may_rest(Role role, Role with) {
   return role == Role::client || (role == Role::home && with == Role::directory);
 }
@@ -105,7 +106,7 @@ KeepAlive::Due KeepAlive::sweep(Instant now) {
 /// An idle tunnel needs no pings, because it ends with either of the connections that carry it.
 KeepAlive::Watch KeepAlive::watch_of(const LinkSession& session) const {
   if (session.beats) {
-    // The super-peer drops a home whose beat is this late, so the home must notice just as soon.
+    // A super-peer drops a home whose heartbeat is this late, so the home gives up just as soon.
     const auto unanswered = limits_.beat_period + limits_.silence_max / 2;
     return {never, session.dialled ? unanswered : limits_.beat_silence_max, never};
   }
@@ -135,7 +136,8 @@ Instant KeepAlive::check_due(const LinkSession& session, const Watch& watch, Ins
                   session.heard + watch.silence_max + Millis{1});
 }
 
-/// Starts to time the silence of a peer that was allowed to be quiet, with half the usual timeout.
+/// Call it when a peer that was allowed to be quiet must answer again. It forgives the past
+/// silence, so that at least half the usual timeout is left.
 void KeepAlive::expect_word(LinkSession& session, Instant now) const {
   session.heard = std::max<Instant>(session.heard, now - limits_.silence_max / 2);
 }

@@ -46,7 +46,7 @@ class NodeListGossip {
   [[nodiscard]] std::vector<std::pair<std::uint64_t, OutFrame>> take_frames(Instant now);
   [[nodiscard]] Instant wake_at() const;
 
-  /// In a directory, counts the homes that super-peers report, and servers that lack a root change.
+  /// Returns a directory's estimate of how many homes and servers have yet to get new root keys.
   [[nodiscard]] RootCensus census() const;
 
   [[nodiscard]] Bytes download() const;
@@ -65,7 +65,7 @@ class NodeListGossip {
     RootCensus reported = {};  ///< The peer's own census, if it is a super-peer.
   };
 
-  /// Adds `peer` to the counts if `sign` is 1, and subtracts it if `sign` is -1.
+  /// Adds `peer` to the counts of who has the newest root keys (`sign` 1), or removes it (-1).
   void tally(const Peer& peer, std::int64_t sign);
   [[nodiscard]] OutFrame version_frame(std::uint64_t session) const;
 
@@ -77,10 +77,10 @@ class NodeListGossip {
   std::set<std::uint64_t> behind_;  ///< Sessions that are due to be sent our newer node list.
   Instant burst_end_{};
   std::size_t burst_sent_ = 0;
-  RootCensus attached_;  ///< The homes that have a session with this node.
-  RootCensus heard_;     ///< The sum of super-peers' censuses, and servers with old root keys.
+  RootCensus attached_;  ///< This node's own homes, counted by the root keys that they have.
+  RootCensus heard_;     ///< The super-peers' counts summed, and servers lacking the newest keys.
   std::int64_t super_peers_ = 0;
-  std::set<std::uint64_t> to_report_;  ///< The sessions of directories, in a super-peer.
+  std::set<std::uint64_t> to_report_;  ///< The directory sessions that are sent our census.
   RootCensus reported_;
   Instant report_due_{};
 };

@@ -13,7 +13,7 @@
 
 namespace hearth::link {
 
-/// A key that is equal for equal `DataPlace`s. It holds no secret.
+/// A map key for a destination of data connections: its endpoints and its key's name, not the key.
 using PlaceId = std::string;
 [[nodiscard]] PlaceId id_of(const DataPlace& place);
 
@@ -28,8 +28,9 @@ class ParkingPolicy {
   static constexpr std::size_t under_load = 4;
   static constexpr std::size_t at_standby = 1;
   static constexpr Millis use_lasts{90'000};
-  /// Two streams that begin at a place within this time raise its idle connections to `under_load`
-  /// for this time. A client also stays parked at standbys this long after a stream, for seeks.
+  /// Two streams that begin at a destination within this time raise its idle connections to
+  /// `under_load` for as long. For seeks, a client also keeps one at the standby super-peer this
+  /// long after a stream.
   static constexpr Millis load_window{10'000};
   static constexpr Millis life_least = std::chrono::minutes{13};
   static constexpr Millis life_most = std::chrono::minutes{17};
@@ -43,23 +44,23 @@ class ParkingPolicy {
     bool may_dial = true;  ///< False during the pause after a failure.
   };
 
-  /// `role` matters at standby destinations: a home keeps an idle connection there whenever the
-  /// peer is in use, a client only during and just after streams.
+  /// `role` matters at a peer's fallback destinations: a home keeps an idle connection there
+  /// whenever the peer is in use, a client only during and just after streams.
   ParkingPolicy(Role role, std::uint64_t seed) : role_(role), random_(seed) {}
 
   void want(ParkingWish wish, Instant now);
   /// Each `stream_began` is followed by one `stream_ended` with the same peer.
   void stream_began(const NodeId& peer, const PlaceId& place, Instant now);
   void stream_ended(const NodeId& peer, Instant now);
-  /// Starts the backoff, after a connection could not be parked or was closed soon afterwards.
+  /// Pauses dials to `place`, after a connection there failed to open or was closed soon after.
   void failed(const PlaceId& place, Instant now);
-  /// Resets the backoff, after a parked connection has carried an order or stayed open long enough.
+  /// Resets the backoff of `place`, after an idle connection there carried a stream or stayed open.
   void worked(const PlaceId& place);
 
   [[nodiscard]] std::map<PlaceId, Target> targets(Instant now) const;
   /// When the result of `targets` may next change merely because time passes.
   [[nodiscard]] std::optional<Instant> next_change(Instant now) const;
-  /// Draws how long a connection stays parked.
+  /// Returns a random lifetime for a new idle connection, after which it is closed and replaced.
   [[nodiscard]] Millis draw_life();
 
  private:
@@ -68,7 +69,7 @@ class ParkingPolicy {
     std::size_t streams = 0;
     Instant used_until{};
     Instant streamed_until{};
-    PlaceId last_place;  ///< Where the peer's last stream ran. It counts as a primary place.
+    PlaceId last_place;  ///< The last stream's destination, also treated as a preferred one.
   };
   struct Place {
     DataPlace place;
@@ -84,8 +85,8 @@ class ParkingPolicy {
 
   Role role_;
   std::minstd_rand random_;
-  std::map<NodeId, Peer> peers_;     ///< Only the peers that have places or streams.
-  std::map<PlaceId, Place> places_;  ///< Only the places that a `ParkingWish` names.
+  std::map<NodeId, Peer> peers_;     ///< Dropped once they have no destination and no open stream.
+  std::map<PlaceId, Place> places_;  ///< Dropped once no peer asks for idle connections there.
 };
 
 }  // namespace hearth::link

@@ -26,9 +26,9 @@ struct DataPlace {
 struct ParkingWish {
   enum class Path : std::uint8_t { relay, direct };
 
-  NodeId peer;                    ///< A client's home, a home's client, or an edge's super-peer.
+  NodeId peer;                    ///< The streams' other end: a home, a client or a super-peer.
   std::vector<DataPlace> places;  ///< The primary comes first. Empty to withdraw the request.
-  bool is_use = false;            ///< Whether a user has just made a request.
+  bool is_use = false;            ///< True after a user's request, which keeps the peer in use.
   Path path = Path::relay;
 };
 
@@ -41,8 +41,8 @@ class ParkingWishes {
   static constexpr Millis use_period{5000};
 
   void use(const NodeId& peer) { used_.insert(peer); }
-  /// Returns the requests to send, given the data destinations of each connected peer. A `use`
-  /// waits while its peer has no destination, and is dropped if the peer is not in `current`.
+  /// Returns the changed requests for idle connections, given each connected peer's destinations. A
+  /// `use` waits while its peer has no destination, and is dropped if the peer is not in `current`.
   [[nodiscard]] std::vector<ParkingWish> changes(const Places& current, Instant now);
 
  private:

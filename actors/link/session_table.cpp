@@ -109,7 +109,7 @@ std::optional<std::uint64_t> SessionTable::stranger_to_evict(const std::string& 
   return oldest == strangers_.end() ? std::nullopt : std::optional(*oldest);
 }
 
-/// A peer that still has a session is admitted, because it replaces that, perhaps dead, session.
+/// A peer that already has a session is exempt from the limits, since the new one replaces it.
 bool SessionTable::is_crowded(const LinkSession& fresh, const NodeId& peer) const {
   if (fresh.dialled || fresh.via || by_peer_.contains(peer)) {
     return false;

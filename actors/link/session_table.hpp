@@ -24,7 +24,7 @@ class SessionTable {
   /// The returned reference stays valid until `remove`.
   LinkSession& add(ChannelMachine channel, Instant now);
   void mark_stranger(LinkSession& session, const std::string& source);
-  /// Marks a session that we asked for. Requests to `peer`, if that is given, wait for it.
+  /// Marks a session that we dialled or tunnelled. Requests to `peer`, if given, wait for it.
   void mark_expected(LinkSession& session, const std::optional<NodeId>& peer);
   /// Marks the session as authenticated. From now on `of_peer` finds it.
   void prove(LinkSession& session, PeerInfo peer);
@@ -32,7 +32,7 @@ class SessionTable {
   /// Removes the peer's entry for `of_peer`. Returns false if a newer session has taken that entry.
   [[nodiscard]] bool release_peer(const LinkSession& removed);
 
-  /// The number that `add` gives next. `take_number` uses it up, for a tunnel.
+  /// Peeks at the next session number. `take_number` consumes one, also to number a tunnel.
   [[nodiscard]] std::uint64_t next_number() const { return last_ + 1; }
   [[nodiscard]] std::uint64_t take_number() { return ++last_; }
 
@@ -46,7 +46,7 @@ class SessionTable {
   /// Whether the session limits leave no room for `fresh`, which has authenticated as `peer`.
   [[nodiscard]] bool is_crowded(const LinkSession& fresh, const NodeId& peer) const;
 
-  /// Returns the matching sessions by number, because ending one session may end others.
+  /// Returns the matching sessions' numbers, not pointers, as closing one session may close others.
   template <class Predicate>
   [[nodiscard]] std::vector<std::uint64_t> select(const Predicate& matches) const {
     std::vector<std::uint64_t> numbers;
@@ -57,7 +57,7 @@ class SessionTable {
     }
     return numbers;
   }
-  /// Returns the numbers of the matching unauthenticated sessions, those in `strangers` first.
+  /// Returns the numbers of the matching unauthenticated sessions, inbound ones first.
   template <class Predicate>
   [[nodiscard]] std::vector<std::uint64_t> select_unproven(const Predicate& matches) const {
     std::vector<std::uint64_t> numbers;

@@ -40,10 +40,11 @@ class SpareTable {
 
   /// Returns how many spares the link should dial now: 0 while earlier dials may be pending.
   [[nodiscard]] std::size_t claim_dials(std::uint64_t session, Instant now);
-  /// Beyond `spares_max`, the spare that was silent longest is closed. Precondition: `allows`.
+  /// Adds a spare connection to a session that `allows` them. Beyond `spares_max`, it replaces the
+  /// one that has been silent longest.
   void adopt(std::uint64_t session, std::uint64_t connection, ChannelMachine channel, Instant now);
 
-  /// Queues `bytes`, sent at `offset`, to be repeated on the session's spares, up to a size limit.
+  /// Queues `bytes`, at `offset` in the session's byte stream, for its spare connections to repeat.
   void sent(std::uint64_t session, std::uint64_t offset, BytesView bytes);
   /// Lets the session's spares repeat its next bytes without waiting for the batch period.
   void hurry(std::uint64_t session);

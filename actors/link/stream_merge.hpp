@@ -10,12 +10,12 @@ namespace hearth::link {
 /// StreamMerge joins copies of one stream of bytes that arrive on several connections.
 class StreamMerge {
  public:
-  /// Takes the next `bytes` of the session's own connection, and returns the part not yet seen.
+  /// Takes the next `bytes` of the main connection, and returns those that no copy has delivered.
   [[nodiscard]] BytesView from_own(BytesView bytes) {
     return from_copy(std::exchange(own_, own_ + bytes.size()), bytes);
   }
 
-  /// Returns the part not yet seen of `bytes`, which begin at `offset`, or nothing after a gap.
+  /// Takes a copy of the stream from `offset`, and returns its new bytes: none if it leaves a gap.
   [[nodiscard]] BytesView from_copy(std::uint64_t offset, BytesView bytes) {
     if (offset > merged_ || merged_ - offset >= bytes.size()) {
       return {};

@@ -17,14 +17,16 @@ constexpr std::chrono::seconds ages_differ_after{2};
 constexpr Millis told_in_vain_for{5000};
 constexpr Millis word_forgotten_after{60'000};
 
-/// Whether the process of `one` started first. Its id `run` breaks near ties, so servers agree.
+/// Whether `one`'s process started first. Random process ids break near ties, so all servers agree.
 bool is_elder(const LinkSession& one, const LinkSession& other) {
   const bool is_close = one.started < other.started + ages_differ_after &&
                         other.started < one.started + ages_differ_after;
   return is_close ? one.run < other.run : one.started < other.started;
 }
 
-/// Whether a `judge` may stop us as a twin: a directory may stop any node, a super-peer a home.
+/// Whether a peer in role `judge` may tell us to stop because another process has our keys. A
+/// directory may tell any node, a super-peer only a home. Nobody may if our `run` id is 0, which
+/// marks a process whose keys others may share.
 bool may_judge(Role judge, const LinkSelf& self) {
   return self.run != 0 &&
          (judge == Role::directory || (judge == Role::super_peer && self.role == Role::home));

@@ -22,16 +22,16 @@ class TwinArbiter {
               SessionTable& sessions)
       : self_(self), nodes_(nodes), limits_(limits), sessions_(sessions) {}
 
-  /// If another process has the peer's session, makes `fresh` wait and returns that session.
+  /// If another process with the same keys has a session, returns it and makes `fresh` wait.
   [[nodiscard]] LinkSession* hold(LinkSession& fresh, const PeerProven& proven, Instant now);
 
   enum class Verdict : std::uint8_t { none, drop_fresh, refuse_old, refuse_fresh };
   /// Decides which of two live processes with the same keys stays. Call it when `old` has answered
   /// its ping. The rival's session is `old.heir`.
   [[nodiscard]] Verdict judge(LinkSession& old);
-  /// The frame that tells the younger process about `elder`.
+  /// Builds the frame that tells a duplicate process to stop, as that of `elder` started first.
   [[nodiscard]] OutFrame refusal(const LinkSession& elder) const;
-  /// Returns the sessions that a duplicate waits to replace, and that missed their ping's deadline.
+  /// Returns the old sessions that did not answer a ping in time, so that newer ones replace them.
   [[nodiscard]] std::vector<std::uint64_t> overdue(Instant now) const;
 
   /// Handles a peer's claim that this process is the younger twin; the session ends anyway. Returns
@@ -46,7 +46,7 @@ class TwinArbiter {
   const seal::NodeList& nodes_;
   const LinkLimits& limits_;
   SessionTable& sessions_;
-  std::optional<Instant> twin_met_at_;  ///< When another process was first said to be the elder.
+  std::optional<Instant> twin_met_at_;  ///< When a server first told us to stop as a duplicate.
 };
 
 }  // namespace hearth::link
