@@ -36,7 +36,7 @@ void take_credit(const ArtistCredit& credit, Slot track, AlbumLink& link) {
 }  // namespace
 
 void AlbumLinks::read(const std::vector<Slot>& tracks, const LinkTo& link) const {
-  // Of tracks with equal tags only one is read, in an order that does not depend on their slots.
+  // Keeps one track per distinct set of tags, ordered by tag text so that slot order has no effect.
   using Texts = std::tuple<std::string_view, std::string_view, std::string_view,
                            std::vector<std::string_view>>;
   std::map<Texts, Slot> credited;

@@ -17,7 +17,7 @@ struct AlbumLink {
   std::string spelling;
   /// Bits of `ArtistRole`. Zero for a genre, and for an artist name that other tags override.
   std::uint32_t roles = 0;
-  Slot witness = no_slot;      ///< A track that has the artist's sort name or MusicBrainz id.
+  Slot witness = no_slot;      ///< A track to read the artist's sort name or MusicBrainz id from.
   std::uint32_t identity = 0;  ///< A hash of the artist's MusicBrainz id, or zero.
   bool has_sort_name = false;
   std::uint32_t tracks = 0;  ///< For a genre: how many of the album's tracks have it.

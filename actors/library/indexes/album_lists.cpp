@@ -17,8 +17,8 @@ namespace hearth::home {
 
 namespace {
 
-/// The number of a track's disc folder, or zero, and its file name. The extension is left out
-/// because rippers list the WAV files that they compress later.
+/// Identifies a track in a CD ripper's playlist: the number of its disc folder (or zero) and its
+/// file name without the extension, because rippers list the WAV files that they compress later.
 using RippedName = std::pair<std::uint32_t, std::string>;
 
 struct RippedLocations {
@@ -26,7 +26,7 @@ struct RippedLocations {
   std::vector<RippedName> names;
 };
 
-/// Splits a playlist's paths. Returns nothing unless all are in one folder or in its disc folders.
+/// Reduces a playlist's paths to `RippedName`s, if all lie in one folder or its disc folders.
 std::optional<RippedLocations> in_one_folder(const std::vector<std::string>& locations) {
   RippedLocations ripped;
   for (const auto& location : locations) {
@@ -66,7 +66,7 @@ std::string_view ripped_album(const CatalogueStore& store, Slot track) {
   return album_title(store.text(store.at(track).album));
 }
 
-/// Whether `names` list whole discs of the album of track `first`, sorted by number or name.
+/// Whether a playlist's `names` cover whole discs of the album of `first`, in track or name order.
 bool covers_discs(const CatalogueStore& store, const std::vector<RippedName>& names,
                   const std::map<RippedName, Slot>& tracks, Slot first) {
   const auto is_of_album = [&](Slot track) {

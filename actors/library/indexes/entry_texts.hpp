@@ -14,7 +14,8 @@
 
 namespace hearth::home {
 
-/// EntryTexts adds files and folders to a `SearchIndex`. It caches the search text of shared tags.
+/// EntryTexts builds the searchable text of a file or folder and puts it in a `SearchIndex`. Tags
+/// that many files share, such as the artist, are cached so that they are not normalised each time.
 class EntryTexts {
  public:
   void put(const CatalogueStore& store, Slot slot, SearchIndex& index) {

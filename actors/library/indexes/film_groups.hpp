@@ -1,5 +1,6 @@
 #pragma once
-// Summarises seasons and series. Their `picture` is the episode that supplies their details.
+// Derives the title, year and date added of TV seasons and series from their episodes. Each group's
+// `picture` is set to the one episode that represents it.
 
 #include "actors/library/indexes/library_groups.hpp"
 
@@ -7,10 +8,10 @@
 
 namespace hearth::home {
 
-/// Precondition: `episodes` is not empty.
+/// Fills in the title, year, picture and date added of `season`. `episodes` must not be empty.
 void summarise_season(const CatalogueStore& store, const LibraryScope& scope,
                       const std::vector<Slot>& episodes, LibraryGroup& season);
-/// Precondition: `summarise_season` has run for each season of `series`.
+/// Fills in the details of `series` from its seasons, so call `summarise_season` on those first.
 void summarise_series(const CatalogueStore& store, const LibraryScope& scope,
                       const LibraryGroups& groups, LibraryGroup& series);
 

@@ -18,7 +18,6 @@ namespace hearth::home {
 /// FolderFacts caches each folder's child count, picture and track order, for one `LibraryScope`.
 class FolderFacts {
  public:
-  /// The pictures in one folder that may show an artist.
   struct Portraits {
     Slot of_artist = no_slot;  ///< An image file named "artist", such as "artist.jpg".
     Slot of_folder = no_slot;  ///< An image file named "folder", "poster" or "thumb".
@@ -64,16 +63,17 @@ class FolderFacts {
 
   Facts& of(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder);
 
-  std::unordered_map<Slot, Facts> facts_;        ///< By the folder's slot. The root is `no_slot`.
-  SparseSlots<std::optional<Slot>> counted_in_;  ///< Per entry: the folder whose facts included it.
+  std::unordered_map<Slot, Facts> facts_;  ///< By the folder's slot. The root is `no_slot`.
+  /// Per entry: the folder that last counted it, whose facts go stale if it moves or is deleted.
+  SparseSlots<std::optional<Slot>> counted_in_;
   std::set<Slot> portrait_files_;
-  /// `portrait_files_` by the `plain_name` of their folders. Unset if stale, and rebuilt on demand.
+  /// Possible artist images by their folder's `plain_name`. Unset when stale; rebuilt on demand.
   std::optional<std::unordered_multimap<std::string, Slot>> portraits_by_name_;
   Slot next_unread_ = 0;
   SplitImages splits_;
 };
 
-/// Folds `name` and drops its article and punctuation, so that the folder "AC_DC" matches "AC/DC".
+/// Drops case, accents, article and punctuation, so that the folder "AC_DC" matches "AC/DC".
 [[nodiscard]] std::string plain_name(std::string_view name);
 
 }  // namespace hearth::home

@@ -16,7 +16,7 @@
 
 namespace hearth::home {
 
-// A structured binding must name every member, so a member that is forgotten does not compile.
+// Ties all members of `value`. The binding fails to compile if the snapshot would omit a member.
 #define HEARTH_MEMBERS(...)    \
   auto& [__VA_ARGS__] = value; \
   return std::tie(__VA_ARGS__)

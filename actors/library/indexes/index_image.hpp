@@ -20,8 +20,8 @@ class LibraryGroups;
 class RecordingIndex;
 class SearchIndex;
 
-/// ImageStream reads or writes an index snapshot in checksummed blocks. One function per type
-/// serves both directions. From the first bad block on, every read yields zeros.
+/// ImageStream reads or writes an index snapshot in checksummed blocks. `bytes` copies in either
+/// direction, so saving and loading share their code. After a bad block, every read yields zeros.
 class ImageStream {
  public:
   ImageStream(std::istream& from, std::string_view program);

@@ -117,7 +117,7 @@ std::vector<Slot> LibraryGroups::update(const CatalogueStore& store, const Libra
   return others;
 }
 
-/// Splits `album` into editions. The first keeps the id that is derived from title and artist.
+/// Splits `album` into editions, of which the first keeps its id. `moved` gets regrouped tracks.
 void LibraryGroups::divide(const CatalogueStore& store, const LibraryScope& scope, Slot album,
                            std::vector<Slot>& moved) {
   auto tracks = files(album);
@@ -182,7 +182,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
       note_other_ids(store, slot);
     }
   }
-  // Separates artists of equal name in `stale_`, which now holds only artists, genres and series.
+  // Splits same-named artists by MusicBrainz id. `stale_` holds only artists, genres and series.
   divide_artists();
   stale_holders_.merge(stale_);
   stale_ = std::move(waiting);
@@ -214,7 +214,7 @@ std::uint64_t LibraryGroups::digest_of(const CatalogueStore& store, Slot album,
     if (stamp == 0) {
       return 0;
     }
-    // A summary stores slots and the genre's `TextId`, so the digest must cover those too.
+    // The summary refers to files by slot and to the genre by `TextId`, so these are hashed too.
     const auto own = stable_hash((std::uint64_t{stamp} << 32U) | file,
                                  static_cast<std::int64_t>(store.at(file).genre));
     sum += stable_hash(credits_.credit(store, file),
@@ -223,7 +223,7 @@ std::uint64_t LibraryGroups::digest_of(const CatalogueStore& store, Slot album,
   return sum;
 }
 
-/// The result must not depend on the order of slots, which differs after a restart.
+/// Derives an album's or month's details, independently of slot order, which a restart may change.
 void LibraryGroups::summarise_files(const CatalogueStore& store, const LibraryScope& scope,
                                     Slot slot) {
   if (files(slot).empty()) {
@@ -306,8 +306,8 @@ bool LibraryGroups::copy_links(Slot album) {
   for (const auto slot : whole_->at(same).holders) {
     const auto& holder = whole_->at(slot);
     const auto& linked = holder.albums.at(same);
-    // An artist who is split off from a namesake in the whole library may have none in this scope,
-    // so the id is derived from the name again.
+    // The whole library may give this artist a special id because another has the same name. That
+    // other artist may be outside this scope, so start again from the id of the plain name.
     const auto own =
         find_or_add(holder.collection, whole_->namesakes_.first_of(slot) == slot
                                            ? holder.id

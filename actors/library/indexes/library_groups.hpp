@@ -21,8 +21,8 @@
 
 namespace hearth::home {
 
-/// A group of the library. An album, a month or a season holds files. An artist or a genre holds
-/// albums, and a series holds its seasons in `albums`.
+/// A collection derived from the files' metadata. An album, a month of photos or a TV season holds
+/// files. An artist or a genre holds albums, and a series holds its seasons in `albums`.
 struct LibraryGroup {
   ItemId id;
   Collection collection = Collection::folder;  ///< `folder` marks a free slot.
@@ -38,7 +38,7 @@ struct LibraryGroup {
   Slot picture = no_slot;
   std::int64_t added_at_ms = 0;  ///< When the group's newest file was added.
   std::uint64_t duration_ms = 0;
-  std::uint64_t digest = 0;  ///< A hash of the inputs of an album's summary. Zero: unknown.
+  std::uint64_t digest = 0;  ///< Hash of an album's tracks, to skip it if unchanged. Zero: unknown.
   std::string title;         ///< Empty for the album of an artist's tracks that have no album tag.
   std::string artist;
   std::vector<Slot> holders;  ///< An album's artists and genres, or a season's series.
@@ -49,30 +49,32 @@ struct LibraryGroup {
   }
 };
 
-/// LibraryGroups groups the files of one scope, and sees no other files. `update` keeps `group_of`,
-/// `files` and album ids current. All else is valid only once `summarise` has emptied `backlog`.
+/// LibraryGroups sorts the files that one user may see into albums, artists, genres, months,
+/// seasons and series. `update` at once refreshes `group_of`, `files` and album ids. All else, such
+/// as titles and artists' albums, is valid only once `summarise` has reduced `backlog` to zero.
 class LibraryGroups {
  public:
   /// `whole` holds the groups of the entire library, and must outlive this object. If an album is
   /// identical here and in `whole`, its artists and genres are copied instead of read again.
   explicit LibraryGroups(const LibraryGroups* whole = nullptr) : whole_(whole) {}
 
-  /// While frozen, `update` does nothing. Groups loaded from a snapshot already hold all files.
+  /// While frozen, `update` does nothing, so that loading a snapshot does not regroup every file.
   void set_frozen(bool is_frozen) { is_frozen_ = is_frozen; }
   [[nodiscard]] bool is_frozen() const { return is_frozen_; }
-  /// `present` are new or changed entries, and `absent` are those that are no longer listed.
-  /// Returns the files that moved to another album or month as a side effect.
+  /// Regroups the new or changed entries in `present`, and removes those in `absent` from their
+  /// groups. Returns the files that moved to another album or month as a side effect.
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            const TimeZones& zones, const std::vector<Slot>& present,
                            const std::vector<Slot>& absent);
-  /// Hashes the fields of an entry that `summarise` reads. Zero forces a new summary of its group.
+  /// Hashes an entry's metadata, so that unchanged albums are skipped. Zero means "assume changed".
   using StampOf = std::function<std::uint32_t(Slot)>;
-  /// Summarises stale groups within `budget`, and returns those added, changed or removed.
+  /// Recomputes the details of outdated groups within `budget`. Returns new, changed or freed ones.
   std::vector<Slot> summarise(const CatalogueStore& store, const LibraryScope& scope,
                               const StampOf& stamp_of, WorkBudget& budget);
   [[nodiscard]] std::size_t backlog() const { return stale_.size() + stale_holders_.size(); }
 
-  /// Finds a group by id, or else an album by the id that one track's own tags imply, or `no_slot`.
+  /// Finds a group by id, or returns `no_slot`. An album is also found by the id that a track's own
+  /// tags would give it, so that favourites saved under such an id still resolve.
   [[nodiscard]] Slot find(const ItemId& id) const;
   [[nodiscard]] const LibraryGroup& at(Slot group) const { return groups_[group]; }
   [[nodiscard]] Slot slot_count() const { return static_cast<Slot>(groups_.size()); }
@@ -127,7 +129,7 @@ class LibraryGroups {
   Namesakes namesakes_;
   std::set<Slot> stale_;
   std::set<Slot> stale_holders_;  ///< Artists, genres and series to summarise after their albums.
-  /// Changed albums (their first editions) that the current `update` must split into editions.
+  /// Albums, by the slot of their first edition, that this `update` must split into editions again.
   std::set<Slot> undivided_;
   std::map<Slot, std::vector<Slot>> later_editions_;  ///< First edition of an album -> the rest.
   std::map<Slot, Slot> first_editions_;               ///< Later edition of an album -> the first.

@@ -12,19 +12,19 @@ namespace hearth::home {
 
 struct LibraryGroup;
 
-/// Namesakes separates artists that share a name but have different MusicBrainz ids. The one whose
-/// album was added first keeps the name's `group_id`, and gets the albums without a MusicBrainz id.
+/// Namesakes separates artists that share a name but have different MusicBrainz ids. The one with
+/// the oldest album keeps the id derived from the name, and the albums without a MusicBrainz id.
 class Namesakes {
  public:
   using ArtistSlot = std::function<Slot(const ItemId&)>;
 
-  /// Of the artists that share the name of `artist`, the one that has the name's `group_id`.
+  /// Among the artists named like `artist`, returns the one whose id derives from the name alone.
   [[nodiscard]] Slot first_of(Slot artist) const;
-  /// Redistributes albums by MusicBrainz id among `first` and the other artists of its name.
+  /// Reassigns albums by MusicBrainz id between the artist `first` and the others of the same name.
   void divide(std::deque<LibraryGroup>& groups, Slot first, const ArtistSlot& slot_of);
 
   [[nodiscard]] bool has(const ItemId& id) const;
-  /// The ids of those artists of a track or an album who were split off from a namesake.
+  /// The ids of the item's artists that needed an id of their own because another has their name.
   [[nodiscard]] std::vector<ItemId> named_in(const ItemDetails& details) const;
 
  private:

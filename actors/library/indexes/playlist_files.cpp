@@ -15,7 +15,7 @@ namespace {
 
 /// Paths that end in this many equal components (artist, album, name) are taken as the same file.
 constexpr std::size_t telling_components = 3;
-/// If more files than this share an ending such as "CD1/01.mp3", a third component must match.
+/// If more files than this end alike, as in "CD1/01.mp3", the folder above must match as well.
 constexpr std::size_t short_tail_files_max = 16;
 
 using PathParts = std::vector<std::string>;
@@ -77,8 +77,9 @@ std::size_t tail_hash(const std::string& directory, const std::string& name) {
   return std::hash<std::string>{}(directory + '/' + name);
 }
 
-/// Counts the trailing path components that `file` shares with `wanted`. Fewer than three score
-/// zero, unless they cover the file's path below its media folder or a folder enclosing `playlist`.
+/// Scores `file` as a match for the playlist entry `wanted` by their equal trailing path
+/// components. One or two score zero, unless they are the file's whole path relative to its media
+/// folder, or to `playlist` (the playlist's directory) or a directory above that.
 std::size_t tail_score(const CatalogueStore& store, Slot file, const PathParts& wanted,
                        const PathParts& playlist) {
   auto own = folded_parts(absolute_directory(store, file).append(store.at(file).name()));
@@ -155,9 +156,9 @@ Slot PlaylistFiles::find_similar(const CatalogueStore& store, Slot playlist,
     return no_slot;
   }
   const auto own = folded_parts(absolute_directory(store, playlist));
-  // The folder names under which to look for the file: that of its folder in `path` and, if `path`
-  // is outside the playlist's media folder, those in the playlist's own path, because the file may
-  // have been copied along with the playlist.
+  // Candidates are looked up by folder name and file name. Tries the folder named in `path`. If
+  // `path` is outside the playlist's media folder, it also tries each folder on the playlist's own
+  // path, because the file may have been copied along with the playlist.
   std::set<std::string> directories;
   if (!path.starts_with(store.text(store.at(playlist).folder) + '/')) {
     directories.insert(own.begin(), own.end());

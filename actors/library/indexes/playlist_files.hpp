@@ -21,10 +21,9 @@ class PlaylistFiles {
   /// The media file that a path in a playlist means, or `no_slot` if none or several fit best.
   [[nodiscard]] Slot locate(const CatalogueStore& store, const LibraryScope& scope, Slot playlist,
                             const std::string& location);
-  /// Returns the media file with exactly the path of `location`, or `no_slot`.
   [[nodiscard]] static Slot locate_exactly(const CatalogueStore& store, Slot playlist,
                                            const std::string& location);
-  /// Whether a CD ripper wrote the playlist. A true result is cached, as there may be thousands.
+  /// Whether the playlist seems to be a CD ripper's track list, which the list of playlists omits.
   [[nodiscard]] bool is_album_list(const CatalogueStore& store, Slot playlist);
 
  private:
@@ -32,7 +31,7 @@ class PlaylistFiles {
   [[nodiscard]] Slot find_similar(const CatalogueStore& store, Slot playlist,
                                   std::string_view path) const;
 
-  /// The playlist files that `is_album_list` found to be written by a CD ripper, by their folder.
+  /// Caches the playlists for which `is_album_list` is true, by folder. There may be thousands.
   std::map<ItemId, std::set<Slot>> album_lists_;
   bool has_index_ = false;
   SlotIndex by_tail_;  ///< Media files by the last two components of their path.

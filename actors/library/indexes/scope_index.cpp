@@ -29,7 +29,7 @@ std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope
     ((stamp = (stamp ^ (stamp >> 29U) ^ static_cast<std::uint64_t>(values)) * 0x9E3779B97F4A7C15U),
      ...);
   };
-  // `version` and `probe_version` stand in for the other fields that were read from the file.
+  // `version` and `probe_version` identify the file and its parser, and so cover unhashed metadata.
   mix(id_hash(entry.version.view()), entry.probe_version, entry.added_at_ms, hash(entry.name()),
       hash(entry.title()), store.is_unavailable(slot));
   mix(store.hash_of(entry.artist), store.hash_of(entry.album), store.hash_of(entry.genre));
@@ -65,7 +65,7 @@ std::pair<std::string, std::string> sort_name_and_id(TextTags artist) {
   return {std::move(artist["artistsort"]), std::move(artist["musicbrainz_artistid"])};
 }
 
-/// Whether `entry_stamp` hashes everything about `entry` that affects lists, except for its path.
+/// Whether an unchanged `entry_stamp` proves that lists see no change in `entry` but for its path.
 bool is_told_by_stamp(const StoredEntry& entry) {
   return entry.is_folder() ||
          (entry.kind == ItemKind::audio && !entry.version.is_zero() &&
@@ -135,8 +135,8 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     const auto old = stamps_.get(slot);
     const bool is_present = store.is_used(slot) && store.is_in(scope_, slot);
     if (old == 0 && !is_present) {
-      // While `catch_up` is filling the index, `cards_` may already hold this slot as a film's
-      // external audio file. Reporting the slot as absent removes it from there.
+      // The entry was never indexed. But during `catch_up`, `cards_` may have found it beside a
+      // film as an external audio track. Reporting it as absent removes it from there.
       if (next_unread_ && !scope_.is_all()) {
         absent.push_back(slot);
       }
@@ -346,7 +346,7 @@ const TimeZones& ScopeIndex::zones(const CatalogueStore& store) {
     return store.at(slot).clock != ClockKind::utc || !is_in_timeline(slot);
   });
   if (!changed.empty()) {
-    // Regroups `changed` by month. That moves no other file, so the returned list is not needed.
+    // A new time zone may move these files to another month. That affects no other file's group.
     groups_.update(store, scope_, zones_, changed, {});
   }
   return zones_;

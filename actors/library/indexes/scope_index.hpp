@@ -26,9 +26,11 @@ namespace hearth::home {
 class ImageStream;
 class SmartLists;
 
-/// The cached lists of a scope. Each kind has its own cache, so cheap lists evict no costly ones.
+/// The cached sorted lists of one user's part of the library. Each kind of list has its own LRU
+/// cache, so that many cheap lists cannot evict a costly one.
 struct ScopeLists {
-  std::shared_ptr<SortedList> tree = std::make_shared<SortedList>();  ///< All files and folders.
+  /// The scope's files and folders in path order, without playlist files and hidden entries.
+  std::shared_ptr<SortedList> tree = std::make_shared<SortedList>();
   ListCache views{32};
   ListCache marked{160};  ///< Lists built from any account's favourites, ratings or plays.
   /// Lists that also hold deleted items. When the library changes they are dropped, not patched.
@@ -53,26 +55,26 @@ class ScopeIndex {
   void update(const CatalogueStore& store, const std::vector<Slot>& changed);
   /// Fills a new index from the store, a step at a time. Returns whether it is complete.
   [[nodiscard]] bool catch_up(const CatalogueStore& store, WorkBudget& budget);
-  /// Updates the cached lists after `account` changed its marks (favourite, rating, position,
-  /// plays) on `ids`. `known` holds the deleted items that such marks still refer to.
+  /// Updates the cached lists after `account` changed its favourites, ratings, resume positions or
+  /// play counts for `ids`. `known` describes the deleted items that still have such data.
   void touch_marks(const CatalogueStore& store, const CatalogueStore& known,
                    std::string_view account, const std::vector<ItemId>& ids);
 
   void save(const CatalogueStore& store, ImageStream& image);
-  /// Fills a new index like an `update` of all slots, but reads the groups from the snapshot.
+  /// Fills a new index from `store`, but reads the albums and other groups from a saved snapshot.
   void load(const CatalogueStore& store, ImageStream& image);
 
   [[nodiscard]] const LibraryScope& scope() const { return scope_; }
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] bool has(Ref ref) const { return ref.is_entry() && stamps_.get(ref.slot()) != 0; }
-  /// Whether lists show the entry. They omit a disc image, a cue track that also exists as a file,
-  /// and the media folder itself if there is only one.
+  /// False for the entries that no list shows: a whole-CD audio file with a cue sheet, a cue track
+  /// that also exists as a file, and the media folder itself if there is only one.
   [[nodiscard]] bool lists(const CatalogueStore& store, Slot slot) const {
     return folders_.splits().is_listed(store, slot) && !store.at(slot).is_lone_folder();
   }
-  /// A hash of the entry. Zero: it is not in the scope.
+  /// A hash of the entry's metadata, used to detect changes. Zero if the entry is not in the scope.
   [[nodiscard]] std::uint32_t stamp(Slot slot) const { return stamps_.get(slot); }
-  /// The entry's `stamp` if that hash covers all that affects lists except the path, or else zero.
+  /// Like `stamp`, but zero unless an equal hash proves that at most the entry's path has changed.
   [[nodiscard]] std::uint32_t whole_stamp(const CatalogueStore& store, Slot slot) const;
   /// A hash of the scope's entries and their availability. A restart alone does not change it.
   [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }
@@ -86,7 +88,7 @@ class ScopeIndex {
   /// Returns the groups, after bringing all their summaries up to date.
   const LibraryGroups& groups(const CatalogueStore& store);
   [[nodiscard]] bool summarise(const CatalogueStore& store, WorkBudget& budget);
-  /// An album's or artist's tags. A track or album artist has only a cached sort name and id.
+  /// An album's or artist's tags. For an artist these are just the sort name and MusicBrainz id.
   [[nodiscard]] TextTags group_tags(const CatalogueStore& store, Slot group);
   /// Returns the search index of albums, artists and other groups, after bringing it up to date.
   const SearchIndex& group_texts(const CatalogueStore& store);
@@ -117,7 +119,7 @@ class ScopeIndex {
   LibraryGroups groups_;
   SearchIndex group_texts_;
   std::set<Slot> without_texts_;  ///< The groups whose entry in `group_texts_` is out of date.
-  /// The sort name and the MusicBrainz id of the artists that have been asked for.
+  /// Caches each artist's sort name and MusicBrainz id for `group_tags`, by the artist's slot.
   std::unordered_map<Slot, std::pair<std::string, std::string>> artist_tags_;
   std::optional<Slot> next_unread_ = 0;  ///< The next slot for `catch_up`. Empty once it is done.
   FolderFacts folders_;

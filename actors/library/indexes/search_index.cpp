@@ -50,7 +50,7 @@ std::string fold_for_search(std::string_view text) {
   return folded;
 }
 
-/// `c` is a byte of folded text. '&' is no punctuation, because it counts as the word "and".
+/// `c` is a byte of lower-cased search text. '&' is excluded because it counts as the word "and".
 bool is_punctuation(char c) {
   return static_cast<std::uint8_t>(c) < 0x80 && (c < 'a' || c > 'z') && (c < '0' || c > '9') &&
          c != ' ' && c != '&';
@@ -97,8 +97,8 @@ std::string with_spaces(std::string_view word) {
   return spaced;
 }
 
-/// Encodes `word` so that it matches only as a whole: between two marker bytes, and in capitals and
-/// control characters, which no folded text has.
+/// Encodes a year or a file extension so that no partial query word matches it: it is put between
+/// marker bytes, and shifted to capitals and control characters, which normalised text never has.
 std::string as_whole_word(std::string_view word) {
   std::string spelled(1, '\x02');
   for (const char c : without_punctuation(word)) {
@@ -137,7 +137,7 @@ std::set<std::string> contractions_of_and(const std::vector<std::string>& words)
   return contractions;
 }
 
-/// Adds the byte pairs of `text` to `filter`. Two letters with a space between them count too.
+/// Adds the adjacent byte pairs of `text` to a Bloom filter, and the pair around each space.
 PairFilter filter_of(std::string_view text, PairFilter filter = {}) {
   const auto add = [&filter](char first, char second) {
     const auto pair = static_cast<std::uint8_t>(first) * 256U + static_cast<std::uint8_t>(second);
@@ -401,7 +401,7 @@ void SearchIndex::narrow_to_similar(const SearchQuery& query,
   clear_all_but(*similar, flags);
 }
 
-/// Reading all records once in slot order is much faster than reading them in a list's order.
+/// Scans all records once and caches the result: that is much faster than random access per item.
 std::vector<Slot> SearchIndex::titled(const SearchQuery& query) const {
   auto& titled = results_of(query).titled;
   if (!titled) {
@@ -413,7 +413,7 @@ std::vector<Slot> SearchIndex::titled(const SearchQuery& query) const {
   return *titled;
 }
 
-/// Names that resemble no query word, which most do not, cannot raise the rank and are skipped.
+/// Skips the shared names (artist, album) that resemble no query word: they cannot raise the rank.
 std::uint8_t SearchIndex::rank(const SearchQuery& query, Slot slot) const {
   auto& results = results_of(query);
   results.ranks.resize(records_.size());

@@ -18,10 +18,11 @@
 
 namespace hearth::home {
 
-/// A Bloom filter of the byte pairs in a text.
+/// A 256-bit Bloom filter of a text's adjacent byte pairs, to rule out a substring without a scan.
 using PairFilter = std::array<std::uint64_t, 4>;
 
-/// SearchText collects an item's searchable fields. Only punctuation can match across two fields.
+/// SearchText joins an item's searchable fields into one normalised text. A query word cannot span
+/// two fields, unless it is all punctuation, which is stored apart from the letters.
 class SearchText {
  public:
   void add(std::string_view field);
@@ -39,7 +40,7 @@ class SearchText {
   [[nodiscard]] std::size_t title_at() const { return title_at_; }
 
  private:
-  /// Adds the folded field, and returns its offset and its length in bytes within `letters_`.
+  /// Normalises and adds `field`. Returns its offset and its length in bytes within `letters_`.
   std::pair<std::size_t, std::size_t> place(std::string_view field);
 
   std::size_t title_at_ = 0;
@@ -48,13 +49,15 @@ class SearchText {
   std::string punctuation_;  ///< The fields' punctuation, so that a name like "!!!" can be found.
 };
 
-/// SearchQuery matches a text that contains each of its words in one of the word's spellings.
+/// SearchQuery is a parsed search. A text matches if it contains some variant of every query word:
+/// for example, "jay-z" also matches "jayz" and "jay z", and "2" matches "II".
 class SearchQuery {
  public:
   /// Errors: `value_invalid` for a query that is too long, is not UTF-8 or has no word.
   [[nodiscard]] static Result<SearchQuery> parse(std::string_view query);
 
-  /// A cache key that ignores case, accents, spacing and word order (but for words beside "and").
+  /// A cache key, equal for queries that differ only in case, accents, spacing or word order. The
+  /// neighbours of "and" do count, because "rock and roll" also matches "Rock'n'Roll".
   [[nodiscard]] const std::string& canonical() const { return canonical_; }
   [[nodiscard]] bool matches(const SearchText& text) const;
   [[nodiscard]] const SearchRank& rank() const { return rank_; }
@@ -67,13 +70,14 @@ class SearchQuery {
     std::string text;
   };
 
-  std::vector<std::vector<Spelling>> words_;  ///< Longest first, as that word is likely rarest.
+  /// Each query word's variants. The longest word comes first, as it is likely the rarest.
+  std::vector<std::vector<Spelling>> words_;
   std::string canonical_;
   SearchRank rank_{{}};
 };
 
-/// SearchIndex keeps the `SearchText` of each slot, and the names that many slots share, such as
-/// artists. A search tests each name once, and a Bloom filter rules out most texts unread. The app
+/// SearchIndex finds the items (slots) that match a query. Names that many items share, such as
+/// artists, are stored once, and a Bloom filter rules out most texts without reading them. The app
 /// sends one query to many lists, so the results of the last query are cached.
 class SearchIndex {
  public:
@@ -83,11 +87,10 @@ class SearchIndex {
     put(slot, text, std::span(&name, 1));
   }
   void erase(Slot slot);
-  /// Clears the flag of each slot that does not match.
+  /// `flags` has one byte per slot. Zeroes it for each slot that does not match `query`.
   void narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
-  /// Clears the flag of each slot whose title and names do not match even with typos allowed.
+  /// Like `narrow`, but compares only titles and shared names, and allows a typo in longer words.
   void narrow_to_similar(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
-  /// How well `slot` matches, as `SearchRank::of` scores it. Higher is better.
   [[nodiscard]] std::uint8_t rank(const SearchQuery& query, Slot slot) const;
   /// The slots whose title equals the whole query, in ascending order.
   [[nodiscard]] std::vector<Slot> titled(const SearchQuery& query) const;
@@ -98,7 +101,7 @@ class SearchIndex {
 
   struct Record {
     PairFilter filter = {};
-    /// `name_count` ids, then the bytes of the text and a NUL. Folded text has no other NUL.
+    /// Holds `name_count` ids of shared names, then the item's search text as a C string.
     std::unique_ptr<TextId[]> words;
     std::uint16_t name_count = 0;
     std::uint16_t title_at = 0;

@@ -45,8 +45,8 @@ bool is_whole(std::string_view word, std::string_view text) {
   return word.empty() && (text.empty() || ends_word(text.front()));
 }
 
-/// Whether one typo (a wrong, missing, extra or swapped letter) at the start of `word` is all that
-/// sets it apart from the first words of `text`. Digits are never typos: "Part 1" is not "Part 2".
+/// Whether one typo (a wrong, missing, extra or swapped letter) at the start of `word` is its only
+/// difference from the first words of `text`. Digits are never typos: "Part 1" is not "Part 2".
 bool is_one_typo_apart(std::string_view word, std::string_view text) {
   const auto is_digit = [](std::string_view letter) {
     return !letter.empty() && letter.front() >= '0' && letter.front() <= '9';
@@ -112,7 +112,7 @@ bool has_letters_of(std::string_view word, std::string_view text) {
   return (lacking & (lacking - 1)) == 0;
 }
 
-/// How well `word` matches its best word of `text`: whole, as a prefix, with a typo, or not at all.
+/// The best match of `word` among the words of `text`: whole, as a prefix, with a typo, or none.
 WordFit fit_in(std::string_view word, std::string_view text) {
   if (!has_letters_of(word, text)) {
     return WordFit::none;

@@ -7,7 +7,6 @@
 
 namespace hearth::home {
 
-/// The parts of a `SearchText` that decide how good a match is.
 struct RankedTexts {
   std::string_view title;
   std::string_view names;  ///< The item's artist, album and other tags.

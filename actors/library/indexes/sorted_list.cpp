@@ -14,7 +14,8 @@ namespace {
 
 /// Refs are sorted in runs of this size, to bound the memory of their much larger sort keys.
 constexpr std::size_t sort_run_size = 8192;
-/// An incremental sort caches this many keys. That covers most album lists, whose keys cost most.
+/// An incremental sort keeps up to this many sort keys in memory for its merge, and recomputes the
+/// rest. That is enough for most album lists, whose keys are the costliest to compute.
 constexpr std::size_t kept_keys_max = 20'000;
 
 /// The `WorkBudget` cost of making one sort key. A group's key needs its tags or its tracks.
@@ -98,9 +99,8 @@ void sort_refs(Refs& refs, const ListSource& source) {
   }
 }
 
-/// Build is an incremental merge sort. Beyond `kept_keys_max` members it recomputes keys for the
-/// merge. A member that changes meanwhile may get another key, so it is left out and is inserted by
-/// `patch` afterwards.
+/// Build sorts a list in steps of limited work, by merging sorted runs. A member that changes
+/// between steps may get another sort key, so it is left out, and `patch` inserts it afterwards.
 class SortedList::Build {
  public:
   explicit Build(Refs candidates) : candidates_(std::move(candidates)) {}
@@ -128,7 +128,7 @@ class SortedList::Build {
  private:
   struct Run {
     Refs members;                        ///< In reverse order: the next to merge is last.
-    std::vector<std::string> keys = {};  ///< One sort key for each member, or empty.
+    std::vector<std::string> keys = {};  ///< Cached sort keys of `members`; empty if not cached.
     std::string key = {};                ///< The sort key of `members.back()`.
 
     void pop() {
@@ -230,7 +230,7 @@ bool SortedList::advance(const ListSource& source, WorkBudget& budget) {
     is_built_ = is_sorted_ = true;
   }
   if (!touched_.empty() && budget.has_room()) {
-    // The average cost of a changed ref. Most are not members, but a member needs a binary search.
+    // The average budget cost per changed item. Most are not in this list and need no insertion.
     constexpr std::size_t patch_units = 32;
     budget.spend(refs_.size() / 256);
     patch(source, std::max<std::size_t>(budget.take(touched_.size(), patch_units), 1));
@@ -265,7 +265,7 @@ const Refs& SortedList::sorted(const ListSource& source) {
   return refs_;
 }
 
-/// Removes all changed refs from the list, and re-inserts up to `count_max`. The rest stay pending.
+/// Removes all changed items, and re-inserts up to `count_max` of them. The rest stay pending.
 void SortedList::patch(const ListSource& source, std::size_t count_max) {
   auto touched = std::exchange(touched_, {});
   std::sort(touched.begin(), touched.end());
@@ -278,7 +278,7 @@ void SortedList::patch(const ListSource& source, std::size_t count_max) {
     return suspects[ref.slot() % suspects.size()] &&
            std::binary_search(touched.begin(), touched.end(), ref);
   });
-  // Testing this many refs for membership counts as much toward `count_max` as inserting one.
+  // This many `contains` tests use up as much of the work limit `count_max` as one insertion does.
   constexpr std::size_t looks_per_member = 8;
   touched_ = std::exchange(touched, {});
   std::size_t looks = 0;

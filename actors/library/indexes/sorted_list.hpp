@@ -15,13 +15,13 @@
 
 namespace hearth::home {
 
-/// Ref names a member of a list in four bytes. It is valid until the library changes.
+/// Ref is a four-byte handle (table and index) of a list item. A library change may invalidate it.
 class Ref {
  public:
   enum class Table : std::uint8_t {
     entries,    ///< A slot of the `CatalogueStore`.
     groups,     ///< A slot of the scope's `LibraryGroups`.
-    playlists,  ///< An index into the caller's playlists, then those that others share.
+    playlists,  ///< An index into the user's own playlists, followed by those shared by others.
     views,      ///< A built-in list such as "albums", by its `View`. Zero is the root.
     missing,    ///< A deleted item, by its slot in `KnownItems`.
   };
@@ -54,14 +54,15 @@ struct ListSource {
   std::function<bool(Ref)> contains;
   /// Makes the sort key. If this function is unset, the list keeps the order of the candidates.
   std::function<std::string(Ref)> key;
-  /// Optional: makes a cheaper prefix of `key`. A sort calls `key` only where the prefixes tie.
+  /// Optional: makes a cheaper prefix of `key`, to save calls of `key` where the prefixes differ.
   std::function<std::string(Ref)> leading_key = {};
   /// Optional: does slow work that `candidates` needs, within a budget. Returns whether it is done.
   std::function<bool(WorkBudget&)> prepare = {};
 };
 
-/// SortedList caches a list's members without their keys. It sorts on first use, then re-inserts
-/// what `touch` named, or re-sorts after many changes. All calls must pass an equivalent source.
+/// SortedList caches the order of a list's items, but not their sort keys. It sorts on first use.
+/// Later it re-inserts only the items reported to `touch`, or sorts again if there are many. Every
+/// call must pass a `ListSource` that defines the same list.
 class SortedList {
  public:
   /// Records that the membership or the key of `ref` may have changed.
@@ -72,7 +73,7 @@ class SortedList {
     refs_ = std::move(refs);
     is_built_ = is_sorted_ = true;
   }
-  /// Returns the current members without sorting. They are in order only if `is_sorted` then holds.
+  /// Returns the current members but skips the sort. Check `is_sorted` afterwards if order matters.
   const Refs& members(const ListSource& source);
   const Refs& sorted(const ListSource& source);
   /// Builds and sorts the list within `budget`, and returns whether it is done. The library may
@@ -97,12 +98,12 @@ class SortedList {
 
 void sort_refs(Refs& refs, const ListSource& source);
 
-/// ListCache keeps the most recently used lists by name.
+/// ListCache is an LRU cache of `SortedList`s, keyed by name.
 class ListCache {
  public:
   explicit ListCache(std::size_t lists_max) : lists_max_(lists_max) {}
 
-  /// Adds the list if it is not there.
+  /// Returns the list of this name. A missing one is created empty, and may evict the oldest.
   [[nodiscard]] std::shared_ptr<SortedList> get(const std::string& name);
   void touch(Ref ref, std::string_view name_prefix = {});
   void forget(std::string_view name_prefix);
@@ -112,7 +113,8 @@ class ListCache {
     Refs sorted;
     Refs touched;
   };
-  /// Returns the sorted lists that hold only entries and groups, whose slots a snapshot preserves.
+  /// The lists to write to a snapshot: those that are sorted and hold only entries and groups,
+  /// because only the slots of these two tables are the same after loading.
   [[nodiscard]] std::vector<Saved> save() const;
   void load(std::vector<Saved> lists);
 

@@ -16,8 +16,8 @@ namespace {
 
 constexpr Slot zone_lenders = 0;
 constexpr Slot zone_borrowers = 1;
-/// The number of the set of files whose UTC time is within a day of the turn of a month, so that
-/// the inferred zone may decide their month.
+/// The index, in `files_`, of the set of files that have a UTC time within a day of a month
+/// boundary. The inferred time zone may move only these files to another month.
 constexpr Slot month_borrowers = 2;
 constexpr std::int64_t zone_day_s = 86'400;
 
@@ -104,8 +104,8 @@ std::vector<Slot> TimeZones::settle(const CatalogueStore& store) {
     if (zone.distance_s > zone_day_s) {
       zone = nearest_zone(by_time, TextId::empty, file);
     }
-    // Sorting uses the zone even of a file taken long before or after: a time limit would separate
-    // photos that were taken together.
+    // The nearest zone is used for sorting however far away in time it is, because a cut-off would
+    // separate photos taken together. It is shown to users only if it is within three days.
     const Borrowed borrowed{static_cast<std::int16_t>(zone.offset_min),
                             zone.distance_s <= 3 * zone_day_s};
     const auto before = std::exchange(borrowed_[slot], borrowed);

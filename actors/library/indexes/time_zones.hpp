@@ -24,7 +24,7 @@ class TimeZones {
   [[nodiscard]] std::int64_t date_of(const CatalogueStore& store, Slot slot) const;
   /// The month that lists a photo or a clip, such as "2021-03".
   [[nodiscard]] std::string month_of(const CatalogueStore& store, Slot slot) const;
-  /// Sets `item`'s inferred zone, if it comes from a file taken within three days of this one.
+  /// Writes the inferred zone into `item`, unless it comes from a file taken over three days apart.
   void describe(Slot slot, Item& item) const;
 
  private:

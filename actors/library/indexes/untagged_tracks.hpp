@@ -9,13 +9,13 @@
 
 namespace hearth::home {
 
-/// UntaggedTracks lets a search find the tracks that have neither artist nor album by the names of
-/// their folders. It numbers them densely, so that other files cost it no memory or search time.
+/// UntaggedTracks lets a search find tracks without artist and album tags by their folders' names.
+/// Its search index has its own dense numbering, so tagged files cost it no memory or search time.
 class UntaggedTracks {
  public:
   void update(const CatalogueStore& store, Slot slot);
-  /// Sets the flag in `hits` of each track that matches `query` once the names of its folders in
-  /// `scope` are added. It skips a track below a folder that is itself a hit.
+  /// Sets `hits[slot]` for each untagged track that matches `query` when the names of its folders
+  /// in `scope` count as its text. Tracks below a folder that is already in `hits` are skipped.
   void add_matches(const CatalogueStore& store, const LibraryScope& scope, const SearchQuery& query,
                    std::vector<std::uint8_t>& hits) const;
 

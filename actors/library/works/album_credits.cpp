@@ -56,8 +56,8 @@ std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks
         numbered.try_emplace({disc_of(store, track), track.track}, &share).first->second;
     numbers_clash = numbers_clash || (track.track != 0 && holder != &share);
   }
-  // If two artists share a track number, each has a separate album, unless there are so many
-  // artists that this is a compilation whose discs are not tagged.
+  // Two artists with the same track number suggest separate albums, so no album artist is inferred.
+  // The exception is a compilation without disc tags: six or more artists, with few tracks each.
   if (shares.empty() || (numbers_clash && (shares.size() < 6 || shares.size() * 2 < credited))) {
     return {};
   }
@@ -66,8 +66,8 @@ std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks
   return std::string(leader == shares.end() ? various_artists : leader->second.name);
 }
 
-/// Whether no track number repeats and, unless `may_have_gaps`, the tracks share a release id or
-/// are at least three and numbered without gaps.
+/// Guesses whether `tracks` form one album. No track number may repeat on a disc. Unless
+/// `may_have_gaps`, they must also share a release id, or be three or more numbered without gaps.
 bool are_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks,
                    bool may_have_gaps) {
   std::set<std::pair<std::uint32_t, std::uint32_t>> numbers;

@@ -22,11 +22,11 @@ class AlbumCredits {
  public:
   void put(const CatalogueStore& store, const std::vector<Slot>& files);
   void erase(Slot track) { move(track, no_slot); }
-  /// Evaluates the changed clusters, and returns the tracks of each whose album artist changed.
+  /// Re-infers the album artists after `put` or `erase`. Returns the tracks that may be affected.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
-  /// Returns the album artist as the text of a tag, which may name several artists or none.
+  /// The album artist that the track is filed under. It may name several artists, or be empty.
   [[nodiscard]] std::string_view credit(const CatalogueStore& store, Slot track) const;
-  /// Returns the track's own album artist tag, or else an artist inferred from untagged tracks.
+  /// Like `credit`, but the track's own album artist tag wins even if the other tracks disagree.
   [[nodiscard]] std::string_view own_credit(const CatalogueStore& store, Slot track) const;
 
  private:

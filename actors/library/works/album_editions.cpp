@@ -187,7 +187,7 @@ std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
     for (const auto& trait : first.traits) {
       label.append(trait).append("|");
     }
-    // Only the folder distinguishes untagged editions, whose ids must not depend on their order.
+    // An edition without an album tag is labelled by its folder, so its id is order-independent.
     label += first.is_tagged ? "" : to_text(first.oldest->parent);
     for (const auto& id : {first.oldest->parent, first.oldest->id}) {
       label += labels.contains(label) ? to_text(id) : "";

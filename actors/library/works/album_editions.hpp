@@ -13,9 +13,9 @@ struct AlbumEdition {
   std::vector<Slot> tracks;
 };
 
-/// Divides the tracks of one album title and artist by the rules in docs/dev/formats/views.md,
-/// whatever their order. Editions with an album tag come first, oldest first. The result is empty
-/// for one edition or too many tracks. With `is_compilation`, years keep no folders apart.
+/// Divides tracks of one album title and artist, in any order, into editions as in
+/// docs/dev/formats/views.md: those with an album tag first, oldest first. Empty for one edition or
+/// too many tracks. With `is_compilation`, folders of different years may form one edition.
 [[nodiscard]] std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
                                                        const std::vector<Slot>& tracks,
                                                        bool is_compilation);

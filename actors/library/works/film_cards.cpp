@@ -204,8 +204,8 @@ void FilmCards::erase(Slot slot, Stale& stale) {
   stale.folders.insert(video.folder);
 }
 
-/// Returns the videos that are connected to the first of `keys`, directly or through shared keys,
-/// and removes all their keys from `keys`.
+/// Returns the videos that may be one film: those with the first lookup key in `keys` and,
+/// transitively, all that share a key with them. Removes the keys it visits from `keys`.
 std::vector<Slot> FilmCards::take_lookalikes(std::set<Key>& keys) const {
   std::vector<Key> reached{*keys.begin()};
   std::set<Slot> videos;
@@ -253,13 +253,13 @@ void FilmCards::arrange(const CatalogueStore& store, const LibraryScope& scope, 
     return;
   }
   auto versions = versions_among(store, videos);
-  // Sorts the best identified versions first, so that an ambiguous one is compared with all films.
+  // Versions with ids and lengths go first, so that an ambiguous one is compared with every film.
   std::ranges::sort(versions, {}, [&](const FilmVersion& version) {
     const auto& work = work_at(version.front());
     return std::tuple(work.ids == WorkIds{}, work.length_ms == 0 || work.cut != 0, work.label == 0,
                       work.length_ms, store.at(version.front()).id);
   });
-  // All files of a card belong to one series and hold the same episodes.
+  // Groups by series id and last episode, as only files with equal episodes can be one list item.
   std::map<std::pair<ItemId, std::uint32_t>, std::vector<FilmCard>> divided;
   for (auto& version : versions) {
     const auto& work = work_at(version.front());
@@ -303,8 +303,8 @@ void FilmCards::assign_sounds(const CatalogueStore& store, const ItemId& folder,
   std::ranges::sort(sounds, {}, [&store](Slot slot) { return store.at(slot).name(); });
   for (const auto sound : sounds) {
     auto owners = videos_of_sound(store, store.at(sound), videos);
-    // Keeps only videos in the audio file's directory. While a folder moves, its files are in two
-    // places, of which one may be out of the scope.
+    // Keeps only videos with the audio file's directory path. While a folder is being moved, some
+    // of its files still have the old path, and only one of the two paths may be in the scope.
     std::erase_if(owners, [&](Slot video) {
       return store.at(video).directory != store.at(sound).directory ||
              store.at(video).folder != store.at(sound).folder;

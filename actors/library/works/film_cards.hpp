@@ -15,7 +15,7 @@
 
 namespace hearth::home {
 
-/// The parts of one version of a film, in their order. Most versions have one.
+/// The video files (such as CD1 and CD2) of one version of a film, in order. Most have just one.
 using FilmVersion = std::vector<Slot>;
 using FilmCard = std::vector<FilmVersion>;
 
@@ -24,13 +24,13 @@ using FilmCard = std::vector<FilmVersion>;
 /// lists show as the film's card. No result depends on the order of the changes.
 class FilmCards {
  public:
-  /// Takes the new or changed entries in `present`, and the entries that left the scope in
-  /// `absent`. Afterwards `present` has what lists show, and `absent` the rest. Returns the files
-  /// that were regrouped, hidden or unhidden, which are also added to `present` or `absent`.
+  /// Applies the new or changed entries in `present` and the removed ones in `absent`, and then
+  /// moves the files that it `hides` from `present` to `absent`. Returns the files that were
+  /// regrouped, hidden or unhidden, which are also added to `present` or `absent`.
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            std::vector<Slot>& present, std::vector<Slot>& absent);
 
-  /// Whether only its folder lists `file`: a secondary version or part, a sound file, or a theme.
+  /// Whether library-wide lists omit `file`: a film's other version, part, audio track or theme.
   [[nodiscard]] bool hides(Slot file) const { return hidden_.get(file) != 0; }
   /// Returns the video that represents the film of `file` in lists, which may be `file` itself.
   [[nodiscard]] Slot lead_of(Slot file) const;
@@ -39,9 +39,9 @@ class FilmCards {
   /// Returns the films (each with all its versions, even if it has just one) that match `work` or
   /// share an episode with it, at most one for each range of episodes.
   [[nodiscard]] std::vector<FilmCard> cards_of(const Work& work) const;
-  /// Precondition: `video` is a film or an episode of the scope.
+  /// What identifies the film or episode in `video`. Precondition: it is one, and is in the scope.
   [[nodiscard]] const Work& work_at(Slot video) const { return videos_.at(video).work; }
-  /// Returns the external audio files of `video`, sorted by name.
+  /// Returns the separate audio files that lie beside `video` and belong to it, sorted by name.
   [[nodiscard]] const std::vector<Slot>& sounds_of(Slot video) const;
   /// Maps the series and season ids that an earlier release of Hearth used to their episodes.
   [[nodiscard]] const std::map<ItemId, std::set<Slot>>& former_ids() const { return former_ids_; }

@@ -13,8 +13,8 @@ namespace hearth::home {
 
 namespace {
 
-// How far two lengths may differ, in percent of the longer, for a better copy (PAL is 4 % faster),
-// a version (broadcasts lose their credits), and another cut (some are twice as long).
+// The allowed difference in duration, in percent of the longer video, for a better copy (PAL is 4 %
+// faster), a version (broadcasts lose their credits) and another cut (some are twice as long).
 constexpr std::uint64_t upgrade_gap_percent = 10;
 constexpr std::uint64_t version_gap_percent = 16;
 constexpr std::uint64_t cut_gap_percent = 66;
@@ -30,7 +30,8 @@ bool differ_in_length(const Work& one, const Work& other, std::uint64_t gap_perc
   return shorter != 0 && longer - shorter > std::max(longer / 100 * gap_percent, logo_ms);
 }
 
-/// Compares titles only for equal episode ranges, because a double episode has a title of its own.
+/// Whether both have a label (an episode title, or the words after a film's year) and these differ.
+/// Only equal episode ranges are compared, because a double episode has a title of its own.
 bool differ_in_label(const Work& one, const Work& other) {
   return one.first == other.first && one.last == other.last &&
          differ_if_known(one.label, other.label);
@@ -57,7 +58,7 @@ Work work_of(const CatalogueStore& store, const LibraryScope& scope, const Store
   work.place = hash_of(folder);
   if (facts.role == VideoRole::episode && keys.film != 0) {
     auto series = series_of(store, scope, entry);
-    // The scope hides the series' folder and "Season 1" is no title, so look outside the scope.
+    // Without its hidden series folder the title would be just "Season 1", so ignore the scope.
     if (series.folder == nullptr && !scope.is_all() && read_season_name(series.title)) {
       series = series_of(store, LibraryScope::all(), entry);
     }
@@ -93,9 +94,9 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   }
   const bool lengths_differ =
       differ_in_length(one, other, one.cut == other.cut ? version_gap_percent : cut_gap_percent);
-  // Whether both files have the same database id, or lie in one folder named after the film. A film
-  // may then differ in length or in descriptive words, but not in both. For episodes this
-  // identifies only the series, so it counts only if they have a number.
+  // Whether there is strong evidence of identity: a shared database id, or one folder named after
+  // the film. Films then differ only if both length and descriptive words do. For episodes such
+  // evidence identifies only the series, so it counts only if they have an episode number.
   const bool is_vouched_for =
       (have_same_id || (one.own_folder != 0 && one.own_folder == other.own_folder)) &&
       (one.season == 0 || one.last != 0);
@@ -103,7 +104,7 @@ WorkVerdict weigh(const Work& one, const Work& other) {
   if (is_vouched_for && one.season == 0) {
     differ = lengths_differ && one.label != other.label;
   } else if (is_vouched_for) {
-    // Episodes with one number, such as two cartoons, differ only if their known titles do too.
+    // Equally numbered episodes of one series differ only if both have titles and these differ.
     differ = differ && differ_if_known(one.label, other.label);
   }
   return differ ? WorkVerdict::different : WorkVerdict::same;
@@ -124,7 +125,7 @@ CatalogueEntry with_complete_keys(CatalogueEntry video) {
       role > VideoRole::episode) {
     return video;
   }
-  // No folder listing or NFO file is at hand, so the stored title and year are used in their place.
+  // Repeats the scan's identification without disk access: the stored item stands in for an NFO.
   const auto folder = display_name(split_path(split_path(video.path).first).second);
   VideoEvidence evidence{video.folder, video.path,
                          item.title.starts_with(read_film_name(folder).title)};

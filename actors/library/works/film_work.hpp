@@ -1,6 +1,6 @@
 #pragma once
-// Decides whether two files are the same film or episode. Cards, marks, playlists and links all use
-// this one rule, which docs/dev/formats/films.md describes.
+// Decides whether two files are the same film or episode (docs/dev/formats/films.md). This one rule
+// groups a film's versions, and moves favourites, playlist entries and share links to new files.
 
 #include "actors/library/entries/film_files.hpp"
 
@@ -10,15 +10,15 @@
 namespace hearth::home {
 
 /// Returns what identifies the film or episode in `entry`. Its `name` is zero for any other entry,
-/// or one that cannot have versions. If `scope` lacks the series' folder, the series is named by
-/// the episode's own name.
+/// or one that cannot have versions. If `scope` hides the series' folder, the series' title comes
+/// from the name of the file or its own folder, unless that names only a season.
 [[nodiscard]] Work work_of(const CatalogueStore& store, const LibraryScope& scope,
                            const StoredEntry& entry);
 
-/// Two files of the same work share at least one of these keys. Zero means no key.
+/// Hashes to look up candidates: two files of one film or episode share one or more. Zero: none.
 [[nodiscard]] std::array<std::uint64_t, 4> lookup_keys(const Work& work);
 
-/// The result of comparing two works. When several results are combined, the greatest wins.
+/// Whether two videos show the same film or episode. In combining results, the greatest value wins.
 enum class WorkVerdict : std::uint8_t {
   unrelated,  ///< Nothing connects the two works.
   same,       ///< The works are one film, or have an episode in common.
@@ -27,11 +27,11 @@ enum class WorkVerdict : std::uint8_t {
 
 [[nodiscard]] WorkVerdict weigh(const Work& one, const Work& other);
 
-/// Whether `heir` is a copy of `former` with the same cut and a similar length, filed in the same
-/// folder. Share links use this test, which is stricter than `weigh`, to accept a better copy.
+/// Whether a share link may switch from `former` to its replacement `heir`. Both must be the same
+/// film or episode (see `weigh`) in the same folder, with the same cut and a similar length.
 [[nodiscard]] bool is_upgrade(const Work& former, const Work& heir);
 
-/// Computes the `CardKeys` that a scan would, for a video from an import or an earlier release.
+/// Fills in the keys that identify a film or episode, which imports and older releases may lack.
 [[nodiscard]] CatalogueEntry with_complete_keys(CatalogueEntry video);
 
 }  // namespace hearth::home

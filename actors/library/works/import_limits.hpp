@@ -4,8 +4,8 @@
 
 namespace hearth::home {
 
-/// At most this many imported items with the same lookup key are matched to files, as a file with
-/// that key is compared with each. One request, of up to `imported_items_max` items, stays below.
+/// Caps the imported items with one lookup key that are matched to files, since each is compared
+/// with every file of that key. It exceeds `imported_items_max`, so one request never reaches it.
 inline constexpr std::size_t alike_imports_max = 256;
 
 }  // namespace hearth::home

@@ -4,8 +4,8 @@
 
 namespace hearth::home {
 
-/// Whether `find_recordings` matches `found` to `lost` only by similar metadata. Such a match
-/// always counts as a guess, wherever the two files lie.
+/// Whether only the weakest evidence links the deleted file `lost` to `found`: an edited photo or a
+/// reissued song with similar metadata. Such a match is a guess, which share links do not follow.
 [[nodiscard]] bool is_mere_likeness(const Recording& lost, const Recording& found);
 
 }  // namespace hearth::home

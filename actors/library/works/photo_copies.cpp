@@ -14,8 +14,8 @@ namespace hearth::home {
 
 namespace {
 
-/// A fingerprint covers only some of the bytes, so the names must agree too. They may differ as
-/// "IMG_1(1).jpg" and "IMG_1 - Copy.jpg" do.
+/// A hash that copies of a photo share. It includes the name, as the fingerprint covers only some
+/// of the bytes. Suffixes as in "IMG_1(1).jpg" and "IMG_1 - Copy.jpg" are ignored.
 std::uint64_t copy_identity(const StoredEntry& file) {
   auto stem = ascii_lower(name_stem(file.name()));
   stem.resize(std::min({stem.size(), stem.find('('), stem.find(" copy")}));

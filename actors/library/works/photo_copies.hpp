@@ -26,7 +26,7 @@ class PhotoCopies {
 
   SparseSlots<State> states_;
   SlotIndex by_bytes_;
-  std::vector<std::uint32_t> unsettled_;  ///< The hashes for `settle` to check, with repeats.
+  std::vector<std::uint32_t> unsettled_;  ///< Hashes of files that changed since the last `settle`.
 };
 
 }  // namespace hearth::home

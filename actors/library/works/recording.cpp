@@ -18,7 +18,8 @@ namespace hearth::home {
 
 namespace {
 
-/// The reasons to treat two files as one recording, with the weakest first.
+/// Why two files count as one recording, weakest first: similar metadata, same path but for the
+/// extension, equal tags, equal audio hash, same MusicBrainz id, same inode, equal content.
 enum class Evidence : std::uint8_t { none, likeness, place, tags, sound, id, file, bytes };
 
 std::string letters_of(std::string_view text) {
@@ -34,7 +35,7 @@ bool agree_if_known(std::uint64_t one, std::uint64_t other) {
   return one == other || one == 0 || other == 0;
 }
 
-/// Allows about 5 % for videos, as PAL is 4 % faster, and else 10 % but at most 5 s, for silence.
+/// Video durations may differ by 5 % (PAL is 4 % faster), others by 10 % up to 5 s (for silence).
 bool have_like_lengths(const Recording& one, const Recording& other) {
   const auto longer = std::max(one.duration_ms, other.duration_ms);
   const auto slack =
@@ -58,7 +59,7 @@ bool have_same_bytes(const Recording& one, const Recording& other) {
          one.size != 0;
 }
 
-/// Silent and generated tracks share an audio hash, so two of artist, title and album must agree.
+/// Equal audio hashes also need two of artist, title and album to agree, as silent tracks collide.
 bool have_same_sound(const Recording& lost, const Recording& found) {
   const std::array agreements{
       have_like_artists(lost, found), lost.title == found.title || !lost.is_tagged(),
@@ -66,7 +67,7 @@ bool have_same_sound(const Recording& lost, const Recording& found) {
   return lost.sound != 0 && lost.sound == found.sound && std::ranges::count(agreements, true) >= 2;
 }
 
-/// Matches a photo that was moved and had its metadata edited, or a song's reissue in its folder.
+/// The weakest match: a moved photo with edited metadata, or a song reissued in the same folder.
 bool are_alike(const Recording& lost, const Recording& found) {
   constexpr std::uint64_t metadata_bytes_max = 8192;  // Size change by an edit; XMP adds ~3 KiB.
   if (lost.kind != found.kind || lost.folder.empty()) {
@@ -94,7 +95,7 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
   if (is_inode_key(lost.disk_key) && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
     return Evidence::file;
   }
-  // Two films or episodes are compared by `weigh` instead of by the tests below.
+  // Two films or episodes are matched elsewhere, by `weigh` in film_work.hpp, not by tags or path.
   if (lost.has_card && found.has_card) {
     return Evidence::none;
   }

@@ -15,7 +15,8 @@ namespace hearth::home {
 
 inline constexpr std::string_view recording_id_tag = "musicbrainz_recording_id";
 
-/// Recording holds what identifies a song, film or photo. Its tags and stem are folded to letters.
+/// Recording holds the facts by which a song, film or photo is recognised in another file. Its tags
+/// and file name are stored without case, accents, spaces and punctuation.
 struct Recording {
   Recording(const CatalogueStore& store, Slot slot);
 
@@ -23,7 +24,7 @@ struct Recording {
   [[nodiscard]] bool is_tagged() const { return !artist.empty() || !album.empty(); }
 
   ItemKind kind;
-  bool has_card;  ///< The file is a film or an episode that may have versions: see heirs.hpp.
+  bool has_card;  ///< True for a film or an episode that may have versions in other files.
   std::uint64_t fingerprint;
   std::uint64_t disk_key;
   std::uint32_t sound;
@@ -39,11 +40,11 @@ struct Recording {
   std::string artist;
   std::string album;
   std::string stem;
-  std::string_view folder;  ///< The media folder. This and `directory` point into the store.
+  std::string_view folder;  ///< The media folder's path. It and `directory` point into the store.
   std::string_view directory;
 };
 
-/// Whether an item that kept its id holds another recording now.
+/// Whether a file was overwritten with a different song, film or photo, and not merely edited.
 [[nodiscard]] bool is_replaced(const Recording& before, const Recording& after);
 
 [[nodiscard]] bool have_same_content(const Recording& one, const Recording& other);
@@ -51,8 +52,8 @@ struct Recording {
 /// Whether a share link to `former` may switch to `heir`, the file that was found to replace it.
 [[nodiscard]] bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir);
 
-/// Returns the `Work` by which a share link to one file recognises a better copy. Its `name` is
-/// zero if the file has only a file name to identify it, and no year, episode, id or song tags.
+/// Returns the identity that a share link to `file` stores to recognise a better copy later. Its
+/// `name` is zero if only a file name identifies the file, with no year, episode, id or song tags.
 [[nodiscard]] Work linked_work(const CatalogueStore& store, Slot file);
 
 /// Returns for each of `wanted` the best file with the same recording among the `candidates` in
@@ -62,7 +63,7 @@ struct Recording {
                                                 const LibraryScope& scope,
                                                 const std::vector<Slot>& candidates);
 
-/// Two files that can match as one recording share at least one of these keys. Zero means no key.
+/// Hashes to look up candidates: files that match as one recording share one or more. Zero: none.
 [[nodiscard]] std::array<std::uint64_t, 7> lookup_keys(const Recording& file);
 
 }  // namespace hearth::home

@@ -14,8 +14,8 @@ namespace {
 constexpr std::size_t files_per_bucket = 16;
 constexpr std::size_t recording_units = 8;
 
-/// Any number of silent or generated tracks share one audio hash. A tagged track is therefore
-/// looked up by that hash combined with its title, or with its album and track number.
+/// The keys to index `file` under or, if `is_sought`, to look it up by. Silent tracks share one
+/// audio hash, so a tagged track is sought by that hash plus its title, or its album and number.
 std::vector<std::uint64_t> index_keys(const Recording& file, bool is_sought) {
   const auto own = lookup_keys(file);
   std::vector<std::uint64_t> keys(own.begin(), own.end());

@@ -9,9 +9,9 @@
 
 namespace hearth::home {
 
-/// RecordingIndex finds the files that may hold a recording without a walk through the library. It
-/// is empty until the first `catch_up`, and valid whenever that has returned true. The old keys of
-/// changed files remain until there are so many that the index is rebuilt.
+/// RecordingIndex finds the files that may hold a given song, film or photo without reading the
+/// whole catalogue. Query it only after `catch_up` has returned true, with no `touch` since. The
+/// old keys of changed files remain until there are so many that the index is rebuilt.
 class RecordingIndex {
  public:
   void touch(const std::vector<Slot>& slots);
@@ -20,7 +20,7 @@ class RecordingIndex {
 
   /// Returns a superset of the files that `find_recordings` could choose for `wanted`.
   [[nodiscard]] std::vector<Slot> candidates(const std::vector<Recording>& wanted) const;
-  /// Returns `no_slot` unless the scope has exactly one folder with this title.
+  /// Returns the folder in `scope` with this title, or `no_slot` if there are none or several.
   [[nodiscard]] Slot only_folder(std::string_view title, const CatalogueStore& store,
                                  const LibraryScope& scope) const;
 
@@ -38,7 +38,7 @@ class RecordingIndex {
 
   std::vector<std::vector<Entry>> buckets_;
   std::vector<Slot> unread_;
-  std::size_t touches_left_ = 0;  ///< How many more changes are taken before a rebuild.
+  std::size_t touches_left_ = 0;  ///< Changes still allowed before a rebuild drops outdated keys.
 };
 
 }  // namespace hearth::home

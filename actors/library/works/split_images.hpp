@@ -8,11 +8,11 @@
 
 namespace hearth::home {
 
-/// SplitImages finds the cue tracks of disc images that also exist as separate files in the same
-/// folder. Lists show only the separate file, so that each track plays once.
+/// SplitImages handles a CD that a folder holds twice: as one audio file with a cue sheet (a disc
+/// image), and as one file per track. Lists show only the latter, so that each track plays once.
 class SplitImages {
  public:
-  /// `changed` may hold any slots. Returns the cue tracks not in it whose `is_listed` has changed.
+  /// Rechecks the folders of `changed`. Returns other cue tracks that became listed or hidden.
   [[nodiscard]] std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                                          const std::vector<Slot>& changed);
   /// False for a disc image, and for a cue track that also exists as a separate file.
