@@ -24,7 +24,7 @@ std::uint64_t recording_hash(const CatalogueStore& store, Slot slot) {
     return 0;
   }
   const auto& entry = store.at(slot);
-  // Copies match only within one folder, since a user may never have seen a copy in another.
+  // Hash the folder too: a user may never have seen a copy in another folder, so it must not match.
   const auto place =
       stable_hash(store.text(entry.directory), stable_hash(store.text(entry.folder)));
   if (const auto work = work_of(store, LibraryScope::all(), entry); work.name != 0) {

@@ -1,5 +1,5 @@
 #pragma once
-// A file that replaces a copy of the same song or film in its folder inherits its added date.
+// When a song or film is replaced by another copy in its folder, the copy keeps the old added date.
 
 #include "actors/library/entries/catalogue_store.hpp"
 
@@ -10,16 +10,17 @@ namespace hearth::home {
 
 class MoveTracker;
 
-/// Hashes what copies of a song or video in one folder share, or returns zero for other entries.
-/// The hash is stored in `GoneItem::recording`, so a new formula would not match old deletions.
+/// Returns a hash that is equal for copies of a song or video in one folder, or zero for the rest.
+/// It is stored in `GoneItem::recording`, so a new formula would not match earlier deletions.
 [[nodiscard]] std::uint64_t recording_hash(const CatalogueStore& store, Slot slot);
 
-/// Returns the entries that may be newer copies of the `deleted` files, which must still be stored.
+/// Returns candidates for `backdated_copies`: entries added after a `deleted` file, with its track
+/// number and a similar duration. Call it while the `deleted` files are still in `store`.
 [[nodiscard]] std::vector<Slot> later_copies(const CatalogueStore& store,
                                              const std::vector<Slot>& deleted);
 
-/// Returns the entries of `files` that replace an older, deleted copy, each with that copy's added
-/// date. A file that `moves` is about to find elsewhere does not count as deleted.
+/// Returns those of `files` that replace an older, deleted copy, with the added date set to that
+/// copy's. A file that a running scan has found at a new path (`moves`) does not count as deleted.
 [[nodiscard]] std::vector<CatalogueEntry> backdated_copies(const CatalogueStore& store,
                                                            const std::vector<Slot>& files,
                                                            const MoveTracker& moves);

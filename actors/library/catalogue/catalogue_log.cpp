@@ -13,8 +13,8 @@ namespace hearth::home {
 
 namespace {
 
-/// The content of the snapshot that marks the rows as valid. Its length is no multiple of 8, so a
-/// release that expects a Cap'n Proto message there refuses to start.
+/// This text is stored as the log's snapshot, to say that the rows hold the whole catalogue. Its
+/// length is no multiple of 8, so an old release fails to parse it as Cap'n Proto and cannot start.
 constexpr std::string_view rows_marker = "hearth catalogue rows 1";
 constexpr std::string_view any_rows_marker = "hearth catalogue ";
 static_assert(rows_marker.size() % 8 != 0);
@@ -108,7 +108,7 @@ Result<void> CatalogueLog::recover(const storage::LogReader& log, CatalogueMachi
     recovered = log.rows(stream, "", [&](std::string_view, BytesView value) {
       return restore_part(value, catalogue);
     });
-    // A log that was repaired may lack its last record. Its position is then not known.
+    // Read the last record to set `position_`. If a repair dropped it, the position stays unknown.
     static_cast<void>(log.replay(stream, sequence_ - 1, [this](auto number, BytesView record) {
       position_ = {number, storage::crc32c(record)};
       return Result<void>();
@@ -143,8 +143,8 @@ bool CatalogueLog::catch_up(const storage::LogReader& log, const Position& posit
     catalogue.apply(event.value());
     return {};
   };
-  // Reading the rows of a large catalogue would double the startup time. The daily backup and
-  // compactions find damage in them instead, and a repair removes the saved index.
+  // Checking a larger catalogue against its rows would double the startup time. There the daily
+  // backup or a compaction finds damaged rows, and a repair then deletes the cached index file.
   constexpr std::size_t compared_entries_max = 20'000;
   const auto& store = catalogue.store();
   if (!log.replay(stream, position.sequence - 1, take) || reached.sequence == 0 ||
@@ -207,7 +207,8 @@ storage::Append CatalogueLog::record(const std::vector<CatalogueEvent>& events,
   return append;
 }
 
-/// Stages a row for every item, past the log's write buffers. A later marker makes the rows valid.
+/// Converts a log without valid rows: adds a row for every item to `append`, and deletes stale
+/// rows. The new rows bypass the write buffers, and count only once `rows_marker` is stored too.
 void CatalogueLog::write_all_rows(const CatalogueStore& store, storage::Append& append) {
   StoreChanges all;
   all.slots = store.slots();

@@ -29,11 +29,11 @@ class CatalogueLog {
   /// Old events are trimmed from the log once `trim_after` more have been recorded.
   explicit CatalogueLog(std::uint64_t trim_after) : trim_after_(trim_after) {}
 
-  /// Fills an empty `catalogue`. Errors: those of the log and of the codecs, `format_newer`.
+  /// Loads the log into an empty `catalogue`. Fails if it is unreadable or from a newer release.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, CatalogueMachine& catalogue);
-  /// Applies the events after `position` to a `catalogue` that is at that position, and leaves them
-  /// for `take_changes`. Returns false if the log is damaged or lacks that position, or if a result
-  /// of at most 20,000 entries disagrees with the stored rows.
+  /// A faster `recover` for a `catalogue` that was loaded from a cache made at `position`: applies
+  /// the later events, which stay pending for `take_changes`. Returns false if the log is damaged,
+  /// lacks `position`, or has rows for other items (checked only up to 20,000 entries).
   [[nodiscard]] bool catch_up(const storage::LogReader& log, const Position& position,
                               CatalogueMachine& catalogue);
   [[nodiscard]] Position position() const { return position_; }
@@ -49,7 +49,7 @@ class CatalogueLog {
   std::uint64_t trim_after_;
   storage::Sequence sequence_ = 0;
   Position position_;
-  storage::Sequence marker_at_ = 0;  ///< The last snapshot's sequence, or zero without valid rows.
+  storage::Sequence marker_at_ = 0;  ///< Where the "rows are valid" snapshot is, or zero if none.
   /// The keys of stale rows, left by an interrupted conversion of an older log to rows.
   std::set<std::string> leftovers_;
 };

@@ -13,24 +13,25 @@
 namespace hearth::home {
 
 /// FolderCopies recognises a folder that moved to another disk, and so has a new inode, by where
-/// its children appear. Playlist files do not count, because they are listed before their folder.
+/// its children appear. It ignores playlist files, which a scan may report before their folder.
 class FolderCopies {
  public:
-  /// Counts a child that was copied into the new folder `new_parent`. Call it before `id` moves.
+  /// Counts `id` as copied to `new_parent` if its disk key changes. Call it before the entry moves.
   void note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
                  const CatalogueStore& store);
-  /// Call it before removing an item for which no copy was found, for children before their folder.
+  /// Records that `entry` is about to be removed with no copy found. Call it for children before
+  /// their folder. Set `awaits_copy` if a scan that is still running may yet find a folder's copy.
   void note_deleted(const StoredEntry& entry, WallTime now, bool awaits_copy);
   /// Forgets the deletions that predate `oldest` or were undone, and the counts of children that
   /// were copied into a folder for which `is_new` is now false.
   void prune(WallTime oldest, const std::function<bool(const ItemId&)>& is_new,
              const CatalogueStore& store);
 
-  /// The new folder of the same name that holds most of the children of `folder` and nothing else,
-  /// or `no_slot`.
+  /// Returns the new folder that is a copy of `folder`, or `no_slot`. It must have the name in
+  /// `trace`, and hold copies of more than half of the children of `folder` and nothing else.
   [[nodiscard]] Slot copy_of(const ItemId& folder, const ItemTrace& trace,
                              const CatalogueStore& store) const;
-  /// Returns the deleted folders noted with `awaits_copy`, children first. Call `prune` first.
+  /// Returns the deleted folders whose copy may yet be found, children first. Call `prune` first.
   [[nodiscard]] std::vector<GoneItem> awaited(const CatalogueStore& store) const;
 
  private:

@@ -14,7 +14,7 @@ namespace hearth::home {
 
 namespace {
 
-/// A run after a change on disk is shown as a scan while at least this many files remain to probe.
+/// Clients see a rescan of changed paths as "scanning" only with at least this many files to read.
 constexpr std::uint64_t visible_backlog = 100;
 
 MissingFolder stalled_folder(const std::string& path, std::uint64_t files) {
@@ -28,8 +28,8 @@ bool is_visible_change(const CatalogueEntry& before, const CatalogueEntry& after
          (before.disk.sidecars != after.disk.sidecars && before.item != after.item);
 }
 
-/// Moves the entries of the media folder `former` to `folder`, and returns true, if more than half
-/// of its files are in `layout`, the sorted hashes of the paths and sizes found in `folder`.
+/// Whether the media folder `former` is now at the path `folder`: more than half of its files are
+/// in `layout`, the sorted (path, size) hashes of `folder`. If so, moves its entries there.
 bool relocate(const std::string& former, const std::string& folder,
               const std::vector<std::uint64_t>& layout, const CatalogueMachine& catalogue,
               const WriteEvent& write) {
@@ -51,8 +51,8 @@ bool relocate(const std::string& former, const std::string& folder,
   }
   for (const auto slot : slots) {
     auto entry = store.entry(slot);
-    // Skip the old media folder's own entry if at least half of the files in `folder` are not from
-    // it, so that a share of the old folder does not expose them.
+    // If half or more of the files in `folder` are new, the media folder itself does not keep its
+    // id. Otherwise a share of the old folder would expose the new files.
     if (entry.path.empty() && 2 * found <= layout.size()) {
       continue;
     }
@@ -84,7 +84,7 @@ bool widen_to_replaced(const ScanWalked& walked, const CatalogueStore& store, Sc
 
 constexpr auto not_scanned_yet = std::numeric_limits<std::int64_t>::max();
 
-/// The earliest added date of a media folder and its subfolders, or zero if none has an entry.
+/// When a media folder was first scanned (Unix ms): its folders' earliest added date, or zero.
 std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& store) {
   auto first = not_scanned_yet;
   for (Slot slot = 0; slot < store.slot_count(); ++slot) {
@@ -96,8 +96,8 @@ std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& stor
   return first == not_scanned_yet ? 0 : first;
 }
 
-/// Returns a file's added date. A file that predates the first scan, even one that was resumed
-/// after a restart, is not new to its owner, and is dated by its mtime.
+/// Returns the "date added" for a newly found file: usually `now`. A file that was on disk before
+/// its media folder's first scan is not new to its owner, so it gets its mtime instead.
 WallTime time_added(const FileSeen& file, std::int64_t first_scan_ms, WallTime now) {
   const auto changed_ms = file.disk.ctime_ns / 1'000'000;
   const bool was_there =
@@ -190,7 +190,7 @@ void LibraryScan::end_run(Folder& folder) {
   }
 }
 
-/// Starts the runs that are due, and ends the requested scan when it is complete.
+/// Starts a scanner run in each idle media folder with pending paths, and reports a finished scan.
 void LibraryScan::advance(ScanStep& step) {
   bool may_relocate = false;
   bool is_awaited = false;
@@ -295,7 +295,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
     return relocate(former, path, walked.layout, step.catalogue, counting_writer(step));
   };
   if (std::exchange(run.may_relocate, false) && std::ranges::any_of(retired_, moves_here)) {
-    // The entries were relocated. Restart the run, so that the scanner gets them as known files.
+    // A former media folder's entries moved here. Restart the run, so the scanner is told of them.
     folder->is_wanted = folder->is_wanted || run.is_requested;
     folder->pending = {path};
     end_run(*folder);
@@ -328,7 +328,7 @@ bool LibraryScan::put(const Run& run, FileProbed probed, ScanStep& step) {
     const bool is_known = before && before->disk.key == probed.file.disk.key;
     if (!is_known || !complete_moved_file(std::move(*before), probed)) {
       auto& folder = *folder_of(run.number);
-      folder.pending.add(probed.file.path);  // The next run must probe the file.
+      folder.pending.add(probed.file.path);  // It moved, and must be read again by the next run.
       folder.is_wanted = folder.is_wanted || run.is_requested;
     }
     if (!is_known) {
@@ -391,7 +391,7 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
                                         scans_elsewhere, store, write);
   const auto copies = later_copies(store, deleted);
   for (const auto slot : deleted) {
-    if (!store.at(slot).is_folder()) {  // Folders are removed later, unless an item stays in them.
+    if (!store.at(slot).is_folder()) {  // `decide` below removes folders, unless an item stays.
       write(ItemRemoved{store.at(slot).id});
     }
   }
@@ -406,7 +406,7 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
   folder->problems_left_out = finished.problems_left_out;
   folder->skipped = finished.skipped;
   end_run(*folder);
-  for (auto& [path, each] : folders_) {  // This run may have found another folder's missing items.
+  for (auto& [path, each] : folders_) {  // Any folder's missing files may have moved here.
     each.missing.publish(path, store, step.commands);
   }
 }

@@ -22,10 +22,10 @@ struct ScanStep {
   WallTime now;
 };
 
-/// LibraryScan decides when the scanner runs, and turns its findings into catalogue events. It
-/// holds each media folder's one current run in memory, and relies on `ScanStep::write` to apply
-/// events at once. A requested scan (at start-up, on demand, or for a new list of media folders) is
-/// a full run in each media folder. Runs after changes on disk do not count as such scans.
+/// LibraryScan decides when the scanner runs, and turns its findings into catalogue events, which
+/// `ScanStep::write` must apply at once. A "run" is one pass over all or part of one media folder,
+/// and each folder has at most one at a time. A "requested scan" (at start-up, on demand, or for
+/// new media folders) is a full run in every folder. Changes on disk cause runs, but no such scan.
 class LibraryScan {
  public:
   /// Starts a scan. If one is running, it may have missed recent changes, so another follows it.
@@ -48,15 +48,16 @@ class LibraryScan {
     std::uint64_t number = 0;
     ScanScope scope;
     bool is_requested = false;
-    bool is_initial = false;    ///< The library was empty at its start, so it finds no copies.
+    bool is_initial = false;    ///< The library was empty at the start: no file can be a copy.
     bool may_relocate = false;  ///< The media folder may be a former one under a new path.
     ScanProgress progress;
-    /// When the media folder was first scanned. A file with an earlier ctime is dated by its mtime.
+    /// When the media folder was first scanned (Unix ms): INT64_MAX if by this run, and zero for a
+    /// partial run. New files with an earlier ctime get their mtime as their added date.
     std::int64_t first_scan_ms = 0;
   };
   struct Folder {
     std::optional<Run> run;
-    ScanScope pending;       ///< The paths that have changed since `run` began.
+    ScanScope pending;       ///< The paths that the next run will scan. Empty if none is due.
     bool is_wanted = false;  ///< The requested full scan has yet to start in this folder.
     bool is_stalled = false;
     std::uint64_t files = 0;  ///< The number of files that the last full run counted.
@@ -70,7 +71,7 @@ class LibraryScan {
   void on(const ScanBatch& batch, ScanStep& step);
   void on(const ScanFinished& finished, ScanStep& step);
   void on(const SetMediaFolders& wanted, ScanStep& step);
-  /// Writes one finding into the catalogue. Returns true if the library has never had the item.
+  /// Adds or updates the entry for one scanned file or folder. Returns true if its id is a new one.
   bool put(const Run& run, FileProbed probed, ScanStep& step);
   void begin_scan(ScanStep& step);
   void begin_run(Folder& folder, ScanStep& step);
@@ -81,7 +82,7 @@ class LibraryScan {
   [[nodiscard]] Folder* folder_of(std::uint64_t run);
 
   std::map<std::string, Folder> folders_;
-  PathSet retired_;  ///< The former media folders that still have entries.
+  PathSet retired_;  ///< Folders that are no longer configured, but still have catalogue entries.
   MoveTracker moves_;
   ChangeTally since_scan_;  ///< The changes since the last requested scan ended.
   ChangeTally in_step_;
@@ -94,7 +95,7 @@ class LibraryScan {
   bool again_ = false;  ///< A full scan was requested during the current one, and follows it.
 };
 
-/// Sorts and deduplicates `shown.problems`, and drops and counts those that do not fit in a reply.
+/// Shortens a scan status to fit in one reply. Problems are sorted, and dropped ones are counted.
 void fit_into_answer(ScanShown& shown);
 
 }  // namespace hearth::home

@@ -40,7 +40,7 @@ void MissingPlaces::take(const ScanScope& scope, ScanWalked& walked, CatalogueMa
       continue;
     }
     catalogue.set_unavailable(slot, false);
-    // A file that was found makes its drive count as mounted, even if it was only copied there.
+    // If a known file is still at its path, its drive counts as mounted even with no mount there.
     if (auto mount = store.at(slot).is_folder() ? std::nullopt : mount_point_of(store, slot)) {
       mounted.insert(std::move(*mount));
     }

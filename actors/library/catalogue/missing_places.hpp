@@ -8,16 +8,17 @@
 
 namespace hearth::home {
 
-/// MissingPlaces tracks the paths in one media folder that are unmounted, unreadable or emptied
-/// without a deletion, and marks their items as unavailable instead of deleted.
+/// MissingPlaces tracks the paths in one media folder that are unmounted, unreadable, or empty with
+/// no deletion seen. Their items are marked unavailable instead of deleted, so they keep their ids.
 class MissingPlaces {
  public:
-  /// Updates which paths in `scope` are missing, and leaves only deleted items in `walked.absent`.
+  /// Classifies the items that a scan of `scope` did not find: those under an unmounted, unreadable
+  /// or emptied path become unavailable, and only the truly deleted ones stay in `walked.absent`.
   void take(const ScanScope& scope, ScanWalked& walked, CatalogueMachine& catalogue);
   /// Counts the unavailable items, and adds a notice for each path that went missing or came back.
   void publish(const std::string& folder, const CatalogueStore& store,
                std::vector<ScanCommand>& commands);
-  /// Extends `scope` to cover each missing path that it overlaps.
+  /// Adds to `scope` each unreachable path that lies above a path in it, so it is rechecked whole.
   void widen(ScanScope& scope) const;
 
   [[nodiscard]] bool is_empty() const { return reasons_.empty(); }

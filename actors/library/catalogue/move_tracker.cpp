@@ -19,19 +19,19 @@ GoneItem traced_item(const CatalogueStore& store, Slot slot) {
   return {store.at(slot).id, store.at(slot).added_at_ms, trace_of(store, slot)};
 }
 
-/// Whether no moved file has taken the id of `item`: its catalogue entry is unchanged or removed.
+/// Whether the id of the vanished `item` is still free: no file at a new path has taken it.
 bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
   const auto slot = store.find(item.item);
   return slot == no_slot || trace_of(store, slot) == item.trace;
 }
 
-/// Returns a free id for a new item. Only folder ids are salted: after a restore from backup, play
-/// queues need a file to get its old id again, and a share link to a file checks its content.
+/// Derives an unused id from the path of a new item. Only folders get `salt`. After a restore from
+/// backup a file must get its old id again, for play queues, and links to files check the content.
 ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueStore& store) {
   const auto first = item_id_of(file.is_folder ? salt + file.folder : file.folder, file.path);
   for (auto id = first;; id = item_id_of(to_text(id), file.path)) {
-    // A file may reuse the id of a deleted item that has no recorded path (`trace.place`). That
-    // deletion predates move tracking, when an id always belonged to the same path.
+    // A deleted item's id is taken, unless its record is from an old release that stored no path
+    // (`trace.place`). Ids then never left their path, so a file here may have that id again.
     const auto gone = store.gone().find(id);
     if (store.find(id) == no_slot &&
         (gone == store.gone().end() || (gone->second.trace.place == 0 && !file.is_folder))) {
@@ -40,7 +40,7 @@ ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueS
   }
 }
 
-/// Whether more than half of a folder's children are available and not in the sorted `changed`.
+/// Whether over half of a folder's children are in place: reachable and not in `changed` (sorted).
 bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed,
                         const CatalogueStore& store) {
   auto children = store.children(store.parent_within(folder));
@@ -51,9 +51,9 @@ bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed
   return 2 * kept > std::ssize(children);
 }
 
-/// Whether `found` is a different folder from `listed`, which has its path. New inodes do not prove
-/// that, as a replaced disk has them too, so at least half of the files must be gone. Without
-/// stable inodes, one remaining file, even a renamed one, makes it the same folder.
+/// Whether the folder `found` has replaced the catalogue's folder `listed` at the same path. New
+/// inodes are no proof, as a replacement disk has them too, so half or more of the files must be
+/// gone (`missed`). Without stable inodes all must be gone, and none just renamed (`arrived`).
 bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
                      const std::vector<ItemId>& missed, const std::vector<std::uint64_t>& arrived,
                      const CatalogueStore& store) {
@@ -133,7 +133,8 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
   changed.insert(changed.end(), walked.replaced.begin(), walked.replaced.end());
   std::sort(changed.begin(), changed.end());
   for (const auto& id : walked.replaced) {
-    // Without inodes a folder's key changes with its content, so a new key alone proves no move.
+    // Without stable inodes, a folder's disk key is a hash of its listing and changes with any
+    // edit. Such a folder may have moved only if half or more of its children changed too.
     if (const auto slot = store.find(id);
         slot != no_slot &&
         (is_inode_key(store.at(slot).disk.key) || !keeps_its_children(id, changed, store))) {
@@ -147,7 +148,7 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
   }
   own.departed.emplace_back(std::move(absent));
 
-  // A replaced or unavailable item has moved only if its key turns up elsewhere.
+  // An item that is unavailable, or whose path holds another file, moved only if its key is found.
   for (auto& [number, run] : runs_) {
     if (number != walked.run) {
       run.take_arrived(own.replaced, store);
@@ -283,7 +284,7 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
       match_gone(trace, place_suffices, store, best);
     }
   }
-  // A tie that neither inode nor path settles gets a new id, so no share moves to a wrong folder.
+  // If neither inode nor path breaks a tie, a folder gets a new id, so no share follows a guess.
   const bool is_guess =
       file.is_folder && best.is_tied && !best.likeness.place && !is_inode_key(file.disk.key);
   const auto id = best.id.is_zero() || is_guess ? unused_id(file, salt_, store) : best.id;
@@ -350,7 +351,7 @@ void MoveTracker::take_over(const GoneItem& original, Slot copy, const Catalogue
   replace_copy(original, copy, store, write);
 }
 
-/// Gives deleted folders' ids to their copies on another disk, which a scan may list only later.
+/// Gives the id of each deleted folder to its copy, if a scan has found one since the deletion.
 void MoveTracker::revive_folders(const CatalogueStore& store, const WriteEvent& write) {
   for (const auto& folder : folder_copies_.awaited(store)) {
     if (const auto copy = folder_copies_.copy_of(folder.item, folder.trace, store);

@@ -17,13 +17,13 @@ namespace hearth::home {
 /// Applies an event to the catalogue at once, and has it logged.
 using WriteEvent = std::function<void(CatalogueEvent)>;
 
-/// MoveTracker decides whether a scanned file or folder is new, or an item that moved and keeps its
-/// id (see docs/dev/formats/catalogue.md). For each run call `begin`, `identify` for each finding,
-/// `hand_over` for what is still `unclaimed`, then `end`. Runs in several media folders may
-/// overlap. Its state is not persisted.
+/// MoveTracker decides whether a scanned file or folder is new, or a moved item that keeps its id
+/// (docs/dev/formats/catalogue.md). For each run (one scan of one media folder) call `begin`, then
+/// `identify` for each file or folder found, then `hand_over` with the `unclaimed` items, then
+/// `end`. Runs in several media folders may overlap. Its state is not persisted.
 class MoveTracker {
  public:
-  /// Starts tracking a run. `walked.absent` must not include the items of a missing drive.
+  /// Starts tracking a scan run. `walked.absent` must omit items whose drive is merely unreachable.
   void begin(const ScanWalked& walked, const CatalogueStore& store);
   /// Returns the id for a scanned file, and removes any other item that is listed at its path.
   [[nodiscard]] ItemId identify(std::uint64_t run, const FileProbed& probed,
@@ -32,15 +32,16 @@ class MoveTracker {
   void note_new(const ItemId& id, std::uint64_t run, WallTime now);
   /// Returns the items that the scan `run` did not find at their paths, and that have not moved.
   [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
-  /// Gives the ids of `deleted` items to their recent copies, and returns the items without a copy.
-  /// If `scans_elsewhere`, another media folder's run may still find a folder's copy later.
+  /// Handles a move by copy and delete: a copy found in the last hour takes the id of its original
+  /// in `deleted`. Returns the items without a copy, for the caller to remove. `scans_elsewhere`
+  /// says that a scan of another media folder may yet find a deleted folder's copy.
   [[nodiscard]] std::vector<Slot> hand_over(std::vector<Slot> deleted, WallTime now,
                                             bool scans_elsewhere, const CatalogueStore& store,
                                             const WriteEvent& write);
   void end(std::uint64_t run);
   /// Whether a running scan has found the file with this `DiskState::key` at a new path.
   [[nodiscard]] bool has_arrived(std::uint64_t key) const;
-  /// Salts the ids of new folders, so that none reuses an id that a restore from backup has lost.
+  /// Sets random text for new folders' ids, so none repeats an id that a restored backup forgot.
   void set_salt(std::string salt) { salt_ = std::move(salt); }
   /// Drops the cached index of deleted items. Call it after removing items outside of a scan.
   void refresh_gone() { gone_.reset(); }
@@ -53,7 +54,8 @@ class MoveTracker {
   /// Items that may have moved, each with its `DiskState::key`.
   using Suspects = std::vector<std::pair<ItemId, std::uint64_t>>;
   struct Run {
-    /// Items that may have moved: first those not found, then those whose key is at a new path.
+    /// Items that may have moved. Element 0 holds those that the run did not find. Later elements
+    /// hold replaced or unavailable items whose `DiskState::key` the run found at a new path.
     std::vector<TraceIndex> departed;
     Suspects replaced;
     std::vector<std::uint64_t> arrived;

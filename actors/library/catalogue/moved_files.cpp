@@ -12,7 +12,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Whether the title starts like the file's name without extension, even if it came from a tag.
+/// Whether the title seems to come from the file's name. A title tag that equals it counts too.
 bool has_title_of_name(const CatalogueEntry& entry) {
   const auto stem = name_stem(split_path(entry.path).second);
   constexpr std::size_t compared_bytes = 64;  // A title is cleaned, and may be cut short.
@@ -34,8 +34,8 @@ bool reads_alike(const CatalogueEntry& before, const FileProbed& probed) {
     return name == old_name && time_of_folder(file.path) == time_of_folder(before.path);
   }
   const auto extension = [](std::string_view each) { return each.substr(name_stem(each).size()); };
-  // A renamed file must be reread if its extension changed or its title came from its name. So must
-  // a song in a folder with any cue sheet (`sidecars`), because sheets find songs by name.
+  // A renamed file must be read again if its extension changed or its title came from its name, or
+  // if it has sidecar files such as a cue sheet, which refers to its audio file by name.
   if (name != old_name && (extension(name) != extension(old_name) || has_title_of_name(before) ||
                            file.disk.sidecars != 0)) {
     return false;

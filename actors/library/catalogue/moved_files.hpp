@@ -4,10 +4,10 @@
 
 namespace hearth::home {
 
-/// Fills in `probed` for a song, photo or playlist that moved and was not read, from its old entry
-/// `before`. `probed` supplies the path, the cover and lyrics files, and the title from the name.
-/// Returns false if the old metadata may be wrong at the new path, or was already due to be reread.
-/// `probe_version` is then zero, so that the next scan reads the file.
+/// Copies the metadata of the old entry `before` into `probed`, so that a moved song, photo or
+/// playlist need not be read again. `probed` keeps its new path and its cover and lyrics files.
+/// Returns false if the metadata may be wrong at the new path, or was already due to be read again.
+/// `probed.probe_version` is then zero, which makes the next scan read the file.
 [[nodiscard]] bool complete_moved_file(CatalogueEntry before, FileProbed& probed);
 
 }  // namespace hearth::home

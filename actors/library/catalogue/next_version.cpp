@@ -20,7 +20,7 @@ bool has_same_bytes(const CatalogueEntry& before, const CatalogueEntry& after) {
   };
   const bool has_same_tags = tags(before) == tags(after) &&
                              (before.path != after.path || before.item.title == after.item.title);
-  // A video or a photo also takes its title and date from its path and from other files.
+  // A video's or photo's tags also come from its path and sidecar files, not only from its bytes.
   const bool is_redescribed =
       after.item.kind != ItemKind::audio &&
       (before.path != after.path || before.disk.sidecars != after.disk.sidecars);

@@ -16,17 +16,17 @@ namespace hearth::home {
 
 // ---- scanner to machine (external inputs) ----
 
-/// One folder or file as the scanner saw it. Folders come before what they hold.
+/// One folder or file as the scanner saw it. A folder is reported before the media files in it.
 struct FileSeen {
   std::string folder;  ///< Absolute path of the media folder.
-  std::string path;    ///< In `folder`; empty for the media folder itself. Any bytes.
+  std::string path;    ///< Relative to `folder` ("" is that folder). It need not be UTF-8.
   bool is_folder = false;
   std::uint64_t size = 0;
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
   DiskState disk = {};
   std::uint64_t fingerprint = 0;
-  bool was_written = false;  ///< It was written in place, perhaps outside the fingerprinted bytes.
+  bool was_written = false;  ///< inotify reported a write, which `fingerprint` (a sample) may miss.
 };
 
 /// A file or folder that is new, changed or moved, with the metadata that the scanner has for it.
@@ -50,7 +50,8 @@ struct FileProbed {
 struct FileBroken {
   FileSeen file;
   std::uint32_t probe_version = 0;
-  std::uint32_t hidden_stamp = 0;  ///< The `DiskState::sidecars` that hides it; zero if broken.
+  /// Zero if broken. If hidden, its `DiskState::sidecars`, a change of which makes a scan retry it.
+  std::uint32_t hidden_stamp = 0;
 };
 
 /// Reports that the cover image beside an unchanged file was added, removed or renamed.
@@ -78,16 +79,17 @@ struct ScanWalked {
   std::vector<ItemId> absent;    ///< The known items that were not found.
   std::vector<ItemId> replaced;  ///< The known items whose path has another `DiskState::key` now.
   std::vector<std::uint64_t> arrived;  ///< The disk keys that are new at their path, sorted.
-  /// If the run had no known files, `stable_hash(path, size)` of every file, sorted.
+  /// The sorted `stable_hash(path, size)` of every file, if `StartScan::known` was empty. The
+  /// library recognises by it a former media folder that is now mounted at another path.
   std::vector<std::uint64_t> layout;
   std::vector<std::string> mounts;  ///< The mount points, relative to the media folder.
   std::vector<std::string> unreadable;
   std::vector<std::string> ignored;  ///< The folders that an exclusion or skip rule hides.
   bool is_emptied = false;  ///< The media folder seems empty, and no deletion explains that.
-  /// Known files that their folder has not kept: those whose content changed in a folder that was
-  /// replaced, and those that the scanner recognised at a new path without reading them.
+  /// Known files that do not count as still in their folder, when judging if it is the same folder:
+  /// those with new content in a folder whose disk key changed, and those found at a new path.
   std::vector<ItemId> rewritten = {};
-  bool leads_outside = false;  ///< The media folder links to a forbidden place, and was not read.
+  bool leads_outside = false;  ///< The media folder is a forbidden symlink, and was not read.
 };
 
 /// A batch of a run's findings. The machine answers with `ContinueScan` once they are durable, so
@@ -100,15 +102,15 @@ struct ScanBatch {
   ScanProgress progress;
 };
 
-/// Ends a scan run that covered its `ScanScope`. `seen` holds `item_id_of` the path of everything
-/// found, even unchanged and broken files. Other items there count as deleted, unless they are
-/// unavailable or in an unreadable folder. `problems` and `skipped` cover the whole media folder.
+/// Ends a scan run that covered its `ScanScope`. Items in that scope whose path is not in `seen`
+/// count as deleted, unless they are unavailable or under an `unreadable` path. `problems` and
+/// `skipped` cover the whole media folder, even if the scope was smaller.
 struct ScanFinished {
   std::uint64_t run = 0;
-  ScanProgress progress;     ///< Its state is idle, and it counts all files of the run.
-  std::vector<ItemId> seen;  ///< The sorted `item_id_of` of each path that the run found.
-  /// Absolute paths that could not be read, or not to the end: a media folder or a place in one.
-  /// They and what is below them are kept as they are.
+  ScanProgress progress;     ///< The final file counts of the run, with the state `idle`.
+  std::vector<ItemId> seen;  ///< Sorted `item_id_of` of each path found, even unchanged or broken.
+  /// The absolute paths, at or below a media folder, that could not be read completely. The
+  /// catalogue keeps their entries, and all entries below them, as they are.
   std::vector<std::string> unreadable;
   std::vector<ScanProblem> problems;
   std::uint64_t problems_left_out = 0;
@@ -120,7 +122,7 @@ struct SetMediaFolders {
   std::vector<std::string> folders;
 };
 
-/// Whether the log's disk has no room. While it has none, changes are refused and scans wait.
+/// Says whether the event log's disk is full. While it is, changes are refused and scans wait.
 struct SetDiskFull {
   bool is_full = false;
 };
@@ -137,7 +139,7 @@ struct KnownFile {
   std::uint64_t inode = 0;
   DiskState disk = {};
   ItemId id = {};
-  std::uint32_t art_hash = 0;  ///< `paths_hash` of its cover file.
+  std::uint32_t art_hash = 0;  ///< A hash of its cover file's path, to detect another cover.
   std::uint32_t subtitles_hash = 0;
   std::uint32_t probe_version = 0;
   bool embedded_art = false;  ///< It has its own cover: folder covers do not matter.
@@ -154,7 +156,7 @@ struct StartScan {
   /// The known files, keyed and sorted by `item_id_of(folder, path)`.
   std::vector<std::pair<ItemId, KnownFile>> known;
   ScanScope scope = {};
-  bool is_requested = true;  ///< Part of a full scan, which does not skip files being written.
+  bool is_requested = true;  ///< True in a full scan. Other runs skip files still being written.
 };
 
 /// The findings of this run so far are durable: send the next batch.

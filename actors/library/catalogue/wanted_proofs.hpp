@@ -11,8 +11,9 @@
 
 namespace hearth::home {
 
-/// WantedProofs lists the files whose content hash (`CatalogueEntry::proof`) a share link or a
-/// user's albums and favourites need. Hashing is slow, so unchanged files are reread only if here.
+/// WantedProofs lists the files that need a "proof": a hash of the content without metadata, by
+/// which share links, albums and favourites recognise an edited file. Hashing is slow, so the
+/// scanner reads an unchanged file for it only if the file is listed here.
 class WantedProofs {
  public:
   /// Requests a content hash for `files`, and a scan for each that was not requested before. If

@@ -21,7 +21,7 @@ bool is_among_words(std::string_view word, std::initializer_list<std::string_vie
   return std::ranges::find(words, word) != words.end();
 }
 
-/// The lower-case stem without the number of "fanart2" or "booklet 01".
+/// Returns the lower-case name without extension or trailing number: "Fanart2.jpg" gives "fanart".
 std::string unnumbered_stem(std::string_view file_name) {
   auto stem = ascii_lower(name_stem(file_name));
   stem.erase(stem.find_last_not_of("0123456789() ._-") + 1);
@@ -36,7 +36,7 @@ bool is_undated_image(const StoredEntry& entry) {
   return entry.kind == ItemKind::image && !entry.has_taken_at;
 }
 
-/// A folder such as "Scans" may hold the family's own scans, so this alone does not prove artwork.
+/// Whether its folder has a name such as "Scans" or "Covers". It may still be a family's own photo.
 bool is_in_scans_folder(const CatalogueStore& store, const StoredEntry& entry) {
   return is_among_words(folder_name_of(store, entry),
                         {"art", "artwork", "booklet", "cover", "covers", "scan", "scans"});
@@ -151,8 +151,9 @@ Slot ArtworkJudge::subject_of(const StoredEntry& entry) {
 
 std::vector<Slot> AmbiguousImages::update(const CatalogueStore& store,
                                           const std::vector<Slot>& changed) {
-  // Nearby files decide whether to hide a short clip, or an undated image with a doubtful name or
-  // in a scans folder. Other images are tracked only once a film or photo of their name changes.
+  // Whether other files in the folder decide if `entry` is hidden: true for a possible Live Photo
+  // video, and for an undated image that is named somewhat like artwork or is in a scans folder.
+  // Any other image is tracked only once a film or photo with its name changes.
   const auto is_ambiguous = [&store](const StoredEntry& entry) {
     if (!is_undated_image(entry)) {
       return may_be_motion(entry);

@@ -15,9 +15,9 @@ namespace hearth::home {
 /// How strongly an image's file name suggests artwork rather than a photo, weakest first.
 enum class ArtworkName : std::uint8_t {
   none,
-  /// "Sea front" ends in an artwork word. It is artwork beside music or a video named "Sea".
+  /// A name such as "Sea front": artwork only if undated and beside music or a video named "Sea".
   ends_like_it,
-  needs_subject,  ///< "back" or "Up-poster": artwork beside any music or film.
+  needs_subject,  ///< "back" or "Up-poster": artwork if undated and beside any music or film.
   unless_dated,   ///< "poster" or "fanart2": artwork unless it has a capture date.
   certain,        ///< "cover" or "folder": always artwork.
 };
@@ -32,16 +32,16 @@ class ArtworkJudge {
   explicit ArtworkJudge(const CatalogueStore& store) : store_(store), shots_(store) {}
 
   [[nodiscard]] bool hides(const StoredEntry& entry);
-  /// The other entry that hides `entry`, such as a poster's film. `no_slot` if no other entry does.
+  /// The entry because of which `entry` is hidden, such as a poster's film, or else `no_slot`.
   [[nodiscard]] Slot subject_of(const StoredEntry& entry);
   [[nodiscard]] PhotoShots& shots() { return shots_; }
 
  private:
   struct Subjects {
     Slot music = no_slot;
-    /// Any film, episode, extra or season folder in this folder that an image may be artwork for.
+    /// One film, episode, extra or season folder here, if any. Images beside it may be its artwork.
     Slot film = no_slot;
-    std::map<std::string, Slot> videos;  ///< By the lower-case stem of the name.
+    std::map<std::string, Slot> videos;  ///< Keyed by lower-case file name without extension.
   };
 
   const Subjects& subjects_in(const ItemId& folder);

@@ -51,7 +51,7 @@ struct StoredLists {
   std::unique_ptr<StoredFilm> film = {};
 };
 
-/// The fields of a `StoredEntry` that own no memory.
+/// The trivially copyable fields of a `StoredEntry`. A `TextId` names a text in the store's pool.
 struct StoredFields {
   ItemId id;
   ItemId parent;
@@ -67,7 +67,7 @@ struct StoredFields {
   TextId album = {};
   TextId album_artist = {};
   TextId genre = {};
-  TextId tags = {};  ///< The list that `CatalogueStore::tag_parts` reads. Equal tags share an id.
+  TextId tags = {};  ///< A pooled list of the ids of its pooled tags. See `tag_parts`.
   TextId art_path = {};
   TextId art_extension = {};
   TextId mime = {};
@@ -91,7 +91,7 @@ struct StoredFields {
   std::uint16_t channels = 0;
   std::uint16_t bit_depth = 0;
   std::uint16_t own_tags_bytes = 0;
-  bool has_id_of_place = false;  ///< Whether `id` equals `item_id_of(folder, path)`.
+  bool has_id_of_place = false;  ///< `id == item_id_of(folder, path)`, so `place_id` need not hash.
   std::uint8_t rating = 0;
   bool is_audiobook = false;
   bool has_lyrics = false;
@@ -111,8 +111,8 @@ struct StoredFields {
   DiskState disk;
 };
 
-/// The `parent` of a home's only media folder. No item has this id, so no folder lists that media
-/// folder. The value is stored on disk.
+/// The `parent` of a media folder's own entry if the home has only that one. No item has this id,
+/// so the folder is in no listing. Its content appears at the root. The value is persisted.
 inline constexpr ItemId lone_folder_parent{{0xFF, 0xFF, 0xFF, 0xFF}};
 
 /// A `CatalogueEntry` as it is kept in memory. `CatalogueStore::text` resolves its text ids.
@@ -128,7 +128,7 @@ struct StoredEntry : StoredFields {
   [[nodiscard]] std::string_view keywords() const {
     return {own_texts.get() + name_bytes + title_bytes, keywords_bytes};
   }
-  /// The tags whose values differ from track to track, in the format of `PackedTags`.
+  /// The tags that are not pooled because they differ for each track, encoded as `PackedTags`.
   [[nodiscard]] std::string_view own_tags() const {
     return {own_texts.get() + name_bytes + title_bytes + keywords_bytes, own_tags_bytes};
   }
@@ -182,7 +182,7 @@ class EntryTable {
 /// What was written to a `CatalogueStore` or erased from it. The lists may have duplicates.
 struct StoreChanges {
   std::vector<Slot> slots;
-  /// The parent and id that entries had before they were erased or given another parent.
+  /// The former (parent, id) of each erased or reparented entry, whose old row must be deleted.
   std::vector<std::pair<ItemId, ItemId>> vacated;
   std::vector<ItemId> gone;
   std::vector<ItemId> rejected;
@@ -193,8 +193,8 @@ struct StoreChanges {
 /// `take_changes` after each step and hands the result to `CatalogueLog` and `CatalogueIndex`.
 class CatalogueStore {
  public:
-  /// Adds the entry, or replaces the one with its id, which keeps its slot. Two entries may have
-  /// the same folder and path for a while.
+  /// Adds the entry, or replaces the one with the same id in its slot, and returns the slot. Paths
+  /// are not checked, so two entries may have the same folder and path for a while.
   Slot put(const CatalogueEntry& entry);
   void erase(const ItemId& id);
   void put_gone(const GoneItem& gone);
@@ -206,9 +206,9 @@ class CatalogueStore {
   /// Lookups return `no_slot` if there is no such entry.
   [[nodiscard]] Slot find(const ItemId& id) const;
   [[nodiscard]] Slot find(std::string_view folder, std::string_view path) const;
-  /// In no particular order. A zero `parent` is the root.
+  /// The entries directly in the folder `parent`, in no particular order. A zero id is the root.
   [[nodiscard]] std::vector<Slot> children(const ItemId& parent) const;
-  /// The `parent` of the entries in `folder`: its id, or zero if it is the only media folder.
+  /// The id to pass to `children` for `folder`: its own, or zero if it is the only media folder.
   [[nodiscard]] ItemId parent_within(const ItemId& folder) const {
     const auto slot = find(folder);
     return slot != no_slot && at(slot).is_lone_folder() ? ItemId{} : folder;
@@ -225,11 +225,11 @@ class CatalogueStore {
   [[nodiscard]] const std::string& text(TextId id) const { return texts_[id]; }
   [[nodiscard]] std::uint32_t hash_of(TextId id) const { return texts_.hash_of(id); }
   [[nodiscard]] std::string path(Slot slot) const;
-  /// The `item_id_of` the entry's current folder and path, which is not its id after a move.
+  /// The id hashed from the entry's current path. It differs from its real id after a move.
   [[nodiscard]] ItemId place_id(Slot slot) const;
   [[nodiscard]] TextTags tags(Slot slot) const;
-  /// The `TextPool` ids of the entry's `PackedTags`: one for all `TagLevel::album` tags, then one
-  /// per `TagLevel::shared` tag. Credits recur in many combinations, so each is stored once.
+  /// The `TextPool` ids of the entry's pooled tags, each text a `PackedTags`. The first holds all
+  /// album-level tags. Each other holds one tag, such as a composer, that many tracks may share.
   [[nodiscard]] TextIds tag_parts(const StoredEntry& entry) const { return {text(entry.tags)}; }
   [[nodiscard]] std::string_view album_tags(const StoredEntry& entry) const {
     return entry.tags == TextId::empty ? std::string_view() : text(tag_parts(entry)[0]);

@@ -17,7 +17,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The id depends on the track's number, so that favourites and plays survive a corrected sheet.
+/// The id ignores the track's title and start, so favourites and plays survive an edited cue sheet.
 ItemId cue_track_id(const ItemId& image, const CueTrack& track) {
   return item_id_of(to_text(image), "cue track " + std::to_string(track.number));
 }
@@ -26,7 +26,8 @@ std::uint64_t cue_start_ms(const CueTrack& track) {
   return std::uint64_t{track.first_frame} * 1000 / cue_frames_per_s;
 }
 
-/// A disc image's length in samples. `duration_ms` is rounded, so whole CD frames are preferred.
+/// Converts a disc image's duration to samples. `duration_ms` is rounded, so a value that is within
+/// rounding of a whole number of CD frames (1/75 s) is taken as exactly that many.
 std::uint64_t image_samples(std::uint64_t duration_ms, std::uint64_t rate_hz) {
   const auto frames = (duration_ms * cue_frames_per_s + 500) / 1000;
   const auto exact_ms = frames * 1000 / cue_frames_per_s;
@@ -126,7 +127,7 @@ CatalogueEntry cue_track_entry(const CatalogueEntry& image, std::size_t index) {
   entry.art_path = image.art_path;
   entry.probe_version = image.probe_version;
   entry.fingerprint = stable_hash(std::to_string(track.first_frame), image.fingerprint);
-  // The served FLAC contains the tags, which a sheet can change alone, so the version hashes them.
+  // Hash the tags into the version: the served FLAC holds them, and a cue sheet edit changes them.
   const auto& item = entry.item;
   auto content = stable_hash(to_text(image.item.version), entry.cut.first_sample);
   for (const auto& text :
@@ -188,7 +189,7 @@ bool is_corrected_cue_track(const CatalogueStore& known, Slot before, const Cata
                             Slot slot) {
   const auto& former = known.at(before);
   const auto& track = store.at(slot);
-  // Editing an embedded cue sheet changes the file's mtime, so an equal album tag counts too.
+  // Editing an embedded cue sheet changes the mtime, so an equal album also means the same file.
   const bool is_same_image =
       former.mtime_ns == track.mtime_ns ||
       (track.album != TextId::empty && known.text(former.album) == store.text(track.album));

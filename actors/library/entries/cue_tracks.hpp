@@ -22,8 +22,8 @@ void take_cue_tracks(const CueSheet& sheet, CatalogueEntry& image);
 /// The disc image if `slot` is a cue track, and otherwise `slot` itself.
 [[nodiscard]] Slot image_of(const CatalogueStore& store, Slot slot);
 
-/// Whether the cue track `slot` of `store` is still the track `before` of the older state `known`,
-/// even if its title or start was corrected. False if another track now has the old title or start.
+/// Whether the cue track `slot` is the same song as `before` in the older store `known`, perhaps
+/// with a corrected title or start. False if another track of the disc has the old title or start.
 [[nodiscard]] bool is_corrected_cue_track(const CatalogueStore& known, Slot before,
                                           const CatalogueStore& store, Slot slot);
 

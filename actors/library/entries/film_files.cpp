@@ -20,7 +20,8 @@ constexpr std::uint64_t motion_ms_max = 6000;
 /// The iCloud downloader adds this to the name of a Live Photo's video.
 constexpr std::string_view motion_suffix = "_HEVC";
 
-/// The first file at the path `start` plus one of `endings` that `accepts` takes, or `no_slot`.
+/// Tries the path `start` with each of `endings`, in the media folder of `neighbour`. Returns the
+/// first entry that exists and for which `accepts` is true, or `no_slot`.
 template <class Accepts>
 Slot find_with_ending(const CatalogueStore& store, const StoredEntry& neighbour, std::string start,
                       std::initializer_list<std::string_view> endings, const Accepts& accepts) {
@@ -38,7 +39,8 @@ std::string path_without_extension(const CatalogueStore& store, const StoredEntr
   return join_path(store.text(entry.directory), name_stem(entry.name()));
 }
 
-/// Cameras reuse file names, so the times must agree, apart from a time zone that one may lack.
+/// Whether two files of one name are a Live Photo. Cameras reuse names, so the capture times, if
+/// both are known, must agree within 30 s after allowing for a time zone offset.
 bool is_live_photo(const StoredEntry& still, const StoredEntry& video) {
   constexpr std::int64_t slack_s = 30;
   return still.kind == ItemKind::image && may_be_motion(video) &&
@@ -46,7 +48,7 @@ bool is_live_photo(const StoredEntry& still, const StoredEntry& video) {
           offset_between(still.taken_at_s, video.taken_at_s, slack_s));
 }
 
-/// Season 0 (the specials) wraps around to the highest number, and so sorts last.
+/// Returns (season, episode) for sorting. Season 0, the specials, wraps around and so sorts last.
 std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& episode) {
   return {film_facts(episode).season - 1U, episode_rank(film_facts(episode))};
 }
@@ -174,7 +176,7 @@ std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& f
       file.lists->film->series.title == TextId::empty) {
     return directory;
   }
-  // For a series known only online, `series.path` is the episode's path, so `directory` is uncut.
+  // If the series has no folder, `series.path` is the episode's own path, and nothing is cut off.
   return directory.substr(0, store.text(file.lists->film->series.path).size());
 }
 

@@ -1,5 +1,4 @@
 #pragma once
-// How the videos in a store relate to the files beside them and to their series.
 
 #include "actors/library/entries/catalogue_store.hpp"
 
@@ -10,7 +9,6 @@
 
 namespace hearth::home {
 
-/// Returns empty facts for an entry that has none, such as a song.
 [[nodiscard]] const FilmFacts& film_facts(const StoredEntry& entry);
 /// Whether it is a film, an episode or an extra, as opposed to a home video.
 [[nodiscard]] bool is_production(const StoredEntry& entry);
@@ -24,12 +22,13 @@ namespace hearth::home {
 
 [[nodiscard]] std::vector<Slot> images_named_like(const CatalogueStore& store,
                                                   const StoredEntry& video);
-/// The picture in `directory` whose name without extension is the earliest of `stems`, as given or
-/// capitalised, or `no_slot`. `neighbour` is any entry of the same media folder.
+/// Looks in `directory` for an image named like each of `stems` in turn ("poster" finds
+/// "poster.jpg" or "Poster.png"), or returns `no_slot`. `neighbour` only selects the media folder.
 [[nodiscard]] Slot find_image(const CatalogueStore& store, const StoredEntry& neighbour,
                               std::string_view directory, const std::vector<std::string>& stems);
 
-/// An episode's series as a caller with a given `LibraryScope` sees it. Valid until a store change.
+/// An episode's series as one user sees it: described by its folder if the user may see that, and
+/// otherwise by the episode alone. It points into the store, and is valid until that changes.
 struct SeenSeries {
   std::string_view title;
   std::uint32_t year = 0;
@@ -43,13 +42,13 @@ struct SeenSeries {
 [[nodiscard]] SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,
                                    const StoredEntry& episode);
 
-/// Any episode whose series has this folder, or `no_slot`.
+/// Returns any one episode of the series whose folder is `series`, or `no_slot`.
 [[nodiscard]] Slot episode_in(const CatalogueStore& store, const LibraryPlace& series);
-/// The series' folder for an episode that has one, or else the file's own, within its media folder.
+/// The folder, relative to its media folder, of an episode's series if any, or else of `file`.
 [[nodiscard]] std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& file);
 
-/// If a new Hearth release or an online lookup changes an episode's series or season, `after` keeps
-/// the old ids for favourites and share links. Moving the file to another series drops them.
+/// Series and season ids are hashed from names. If a new release or an online lookup changes them,
+/// this saves the old ids in `after` for favourites and links. A move to another series drops them.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after);
 
 /// The episode's number for sorting. An unnumbered episode gets `UINT32_MAX`, and so comes last.

@@ -17,10 +17,11 @@ namespace hearth::home {
 
 [[nodiscard]] ItemTrace trace_at(std::string_view folder, std::string_view path, std::uint64_t key,
                                  std::uint64_t content);
-/// For a file without a fingerprint, the trace's `content` is `stable_hash(size, mtime_ns)`.
+/// The hashes that identify an entry after a move. Size and mtime replace a missing fingerprint.
 [[nodiscard]] ItemTrace trace_of(const CatalogueStore& store, Slot slot);
 
-/// What two items have in common, strongest evidence first. A file and a folder share nothing.
+/// What two items have in common: disk key (inode), content, path and names. The strongest evidence
+/// is first, so the greater `Likeness` is the better match. A file and a folder share nothing.
 struct Likeness {
   bool key = false;
   bool content = false;
@@ -32,15 +33,15 @@ struct Likeness {
 
 [[nodiscard]] Likeness likeness_of(const ItemTrace& one, const ItemTrace& other);
 
-/// TraceIndex finds, in a fixed list of vanished items, those that resemble a file or folder.
+/// TraceIndex searches a fixed list of items for those that resemble a given file or folder.
 class TraceIndex {
  public:
   using Visit = std::function<void(const GoneItem&, Likeness)>;
 
   explicit TraceIndex(std::vector<GoneItem> items);
 
-  /// Visits the items with the same inode or other disk key, path or content, some more than once.
-  /// Each lookup is capped, so equal content is also looked up by name, to find the likeliest copy.
+  /// Calls `visit`, perhaps repeatedly, for items with the disk key, path or content of `trace`. A
+  /// lookup stops at 256 items, so content is also looked up with the name, to reach the best copy.
   void visit_similar(const ItemTrace& trace, const Visit& visit) const;
   [[nodiscard]] const std::vector<GoneItem>& items() const { return items_; }
 

@@ -13,8 +13,8 @@ namespace {
 constexpr std::string_view kept_tag_prefix = "kept:";
 constexpr std::array<std::string_view, 4> kept_picture_names{"cover", "backdrop", "series",
                                                              "season"};
-/// A picture's id is its video's id with another last byte. That byte encodes the kind and one of
-/// `kept_variants` hashes of the path, so that a new picture gets a URL that no browser has cached.
+/// A stored picture's id is its video's id with the last byte changed. The change encodes the kind
+/// and the path's hash modulo this, so a new picture usually gets a URL that no browser has cached.
 constexpr std::size_t kept_variants = 63;
 
 ItemId with_difference(ItemId id, std::size_t difference) {

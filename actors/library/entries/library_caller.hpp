@@ -9,8 +9,7 @@
 
 namespace hearth::home {
 
-/// Returns the name of a person of the family, an empty one for the home's owner, and nothing for
-/// any other account.
+/// Looks up a household member's name. It is "" for the home's owner, and nullopt for a non-member.
 using FamilyNames = std::function<std::optional<std::string>(const AccountId&)>;
 
 /// Returns the folders that a family member may see, and none for any other account.
@@ -22,7 +21,8 @@ struct LibraryCaller {
   AccountId account = {};  ///< Zero: the home's owner.
   WallTime now = {};
   FamilyNames family = {};  ///< Empty if the caller is not of the household, such as a guest.
-  bool knows_cards = true;  ///< False for an older gateway, which lists each file of a film.
+  /// Whether a film's several files are listed as one item ("card"). False for an older gateway.
+  bool knows_cards = true;
   FamilyScopes family_scopes = {};
   ItemId tv = {};  ///< The grant id of the household TV that sends the request, or zero.
 };

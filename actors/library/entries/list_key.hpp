@@ -10,8 +10,8 @@
 
 namespace hearth::home {
 
-/// ListKey builds a byte string that sorts like the sequence of values added to it. No value's
-/// bytes are a prefix of another value's.
+/// ListKey builds a sort key: comparing two keys bytewise compares the values in the order in which
+/// they were added. Each value's encoding is prefix-free, so it never runs into the next value.
 class ListKey {
  public:
   /// Adds a text that sorts by ICU's root collation, ignoring case, and with numbers by value. At
@@ -28,7 +28,6 @@ class ListKey {
   ListKey& descending();
 
   [[nodiscard]] std::string then(std::string_view rest) { return std::move(bytes_.append(rest)); }
-  /// Ends the key with an id, which makes it unique.
   [[nodiscard]] std::string then(const ItemId& id) {
     return then(std::string_view(reinterpret_cast<const char*>(id.bytes.data()), ItemId::size));
   }

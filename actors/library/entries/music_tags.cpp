@@ -41,7 +41,7 @@ NameViews people_in(std::string_view tag) {
   return people;
 }
 
-/// Splits a sort tag such as "Hart, Beth & Bonamassa, Joe", at "&" too if `count` needs more names.
+/// Splits a sort tag into names. If that gives fewer than `count`, it also splits at "&" or "with".
 NameViews sort_names_in(std::string_view tag, std::size_t count) {
   auto names = artists_in(tag);
   if (names.size() < count) {
@@ -51,7 +51,7 @@ NameViews sort_names_in(std::string_view tag, std::size_t count) {
   return names;
 }
 
-/// Adds a credit for each name. `sort_tag` and `id_tag` count only with one value for each name.
+/// Adds a credit for each name. Sort names and ids are used only if there is exactly one per name.
 void add_credited(ArtistRole role, const NameViews& names, std::string_view sort_tag,
                   std::string_view id_tag, std::vector<ArtistCredit>& credits) {
   const auto sort_names = sort_names_in(sort_tag, names.size());
@@ -69,8 +69,8 @@ void add_credited(ArtistRole role, const NameViews& names, std::string_view sort
   }
 }
 
-/// Gives a credit its `namesake_id` if that id is in `namesakes`. Credits of the same name without
-/// a MusicBrainz id get it too, because roles such as composer never have one.
+/// Gives artists who share a name with another artist their distinct id, if `namesakes` lists it.
+/// Credits with that name but no MusicBrainz id get it too, as roles like composer never have one.
 void name_namesakes(const std::vector<ItemId>& namesakes, std::vector<ArtistCredit>& credits) {
   for (const auto& credit : credits) {
     const auto id = namesake_id(credit.name, artist_identity(credit.musicbrainz_id));
@@ -124,7 +124,7 @@ std::vector<RoleTags> role_tags(std::string_view artist, std::string_view album_
   roles.push_back(
       {ArtistRole::artist, artist, tag("artists"), tag("artistsort"), tag("musicbrainz_artistid")});
   roles.push_back({ArtistRole::album_artist, album_artist});
-  // The track's album artist tags are used only if they describe the artist of its album.
+  // Use the track's own album artist tags (ids, sort names) only if they are about `album_artist`.
   if (tagged.empty() ? album_artist != various_artists : tagged == album_artist) {
     roles.back() = {ArtistRole::album_artist, album_artist, tag("albumartists"),
                     tag("albumartistsort"), tag("musicbrainz_albumartistid")};
@@ -171,11 +171,11 @@ std::vector<ArtistCredit> credits_of(const Item& item) {
   auto credits = credits_in(
       role_tags(is_track ? artist : std::string_view(), album_artist, item.details.album_artist,
                 [&item](std::string_view name) { return value_in(item.details.tags, name); }));
-  // Credits get ids only for artists that the caller can open: none through a share link, and only
-  // artists and album artists at an older home, which sends no `context.album_artist`.
+  // A credit gets an id only if the user can browse to that artist. A share link allows none, and
+  // an older home (which sends no `context.album_artist`) only artists and album artists.
   const auto last_role =
       context.album_artist.empty() ? ArtistRole::album_artist : ArtistRole::narrator;
-  // How many earlier credits are searched for the same name. Beyond this, hashing it is cheaper.
+  // An id is reused from a credit of the same name this far back. Beyond that, hashing is cheaper.
   constexpr std::ptrdiff_t compared_max = 16;
   for (auto at = credits.begin(); at != credits.end(); ++at) {
     if (!context.artist.is_zero() && at->role <= last_role) {

@@ -54,19 +54,20 @@ inline constexpr std::uint32_t main_roles =
 }
 [[nodiscard]] std::vector<std::string_view> role_names(std::uint32_t roles);
 
-/// One artist in one role. The texts after `name` are empty unless they are tagged.
+/// One artist in one role on a track or album. The optional texts are empty if no tag gives them.
 struct ArtistCredit {
   ArtistRole role = ArtistRole::artist;
   std::string name;
   std::string instrument = {};  ///< Set only for `ArtistRole::performer`.
   std::string sort_name = {};
   std::string musicbrainz_id = {};
-  ItemId id = {};  ///< Zero: the caller cannot open the artist.
+  ItemId id = {};  ///< The artist's item id, or zero if the user cannot browse to the artist.
 };
 
-/// A hash of an artist's MusicBrainz id. Zero: there is none.
+/// Hashes a MusicBrainz id, to tell artists of the same name apart. Returns zero for an empty id.
 [[nodiscard]] std::uint32_t artist_identity(std::string_view musicbrainz_id);
-/// The id of an artist whose `name` an earlier artist has too. Ids are stored, so never change it.
+/// The item id of an artist whose `name` already belongs to another artist. `identity` comes from
+/// `artist_identity`. These ids are stored, so the formula must not change.
 [[nodiscard]] ItemId namesake_id(std::string_view name, std::uint32_t identity);
 
 /// The credits of a track or an album, by role. An album has only album artists.
@@ -103,7 +104,7 @@ struct RoleTags {
 [[nodiscard]] std::vector<std::string_view> values_of(const ItemDetails& details,
                                                       std::string_view tag);
 
-/// Zero stands for unknown.
+/// A date from a music tag, which may be partial. A part that the tag does not give is zero.
 struct TagDate {
   std::uint32_t year = 0;
   std::uint32_t month = 0;

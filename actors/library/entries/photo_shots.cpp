@@ -84,7 +84,7 @@ ShotName shot_name_of(const CatalogueStore& store, const StoredEntry& photo) {
   return name;
 }
 
-/// Cameras reuse file names, so the times must agree. One of the files may lack its time zone.
+/// Whether two files may be one photo by capture time, allowing for a time zone. Names get reused.
 bool is_same_moment(const StoredEntry& one, const StoredEntry& other) {
   constexpr std::int64_t slack_s = 2;
   if (!one.has_taken_at || !other.has_taken_at) {
@@ -95,7 +95,8 @@ bool is_same_moment(const StoredEntry& one, const StoredEntry& other) {
          (apart_min && one.clock != other.clock);
 }
 
-/// The file of a photo with the least key is shown. Undated ones sort last, as copying sets mtime.
+/// Orders the files of one photo, and the first is shown: dated ones first, then by `ShotForm`,
+/// then the newest. An undated file would be dated by its mtime, which copying resets.
 auto showing_rank(const CatalogueStore& store, const StoredEntry& photo) {
   return std::tuple(!photo.has_taken_at, shot_name_of(store, photo).form, -photo.mtime_ns,
                     photo.name());

@@ -8,7 +8,6 @@
 
 namespace hearth::home {
 
-/// Returns a free slot: the last of `unused`, or else that of a new element at the end of `table`.
 template <class Table>
 [[nodiscard]] Slot take_slot(Table& table, std::vector<Slot>& unused) {
   if (unused.empty()) {
@@ -25,7 +24,7 @@ template <class Table>
 /// constant time however many others have its hash.
 class SlotIndex {
  public:
-  /// Makes room for `slots` at once. Growing by doubling would leave as much freed memory behind.
+  /// Allocates for this many slots at once. Gradual growth would leave freed buffers in the heap.
   void reserve(std::size_t slots);
   void insert(std::size_t hash, Slot slot);
   /// Precondition: `slot` was inserted.
@@ -67,7 +66,7 @@ class SlotIndex {
 
   void link(Slot slot);
 
-  std::vector<Slot> heads_ = {no_slot};  ///< The size is a power of two.
+  std::vector<Slot> heads_ = {no_slot};  ///< Each bucket's first slot. The size is a power of 2.
   std::vector<Link> links_;
 };
 

@@ -9,7 +9,7 @@
 
 namespace hearth::home {
 
-/// The file that a stream reads, with its state at the last scan, by which a change is detected.
+/// The file behind a stream, with its size, mtime and inode as last scanned to detect changes.
 struct StreamSource {
   std::string folder;
   std::string path;

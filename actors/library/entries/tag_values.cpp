@@ -31,7 +31,7 @@ std::uint32_t leading_disc_number(std::string_view text) {
   return number < 100 && (after == end || *after < 'a' || *after > 'z') ? number : 0;
 }
 
-/// The 2 of "2-01 Title" or "2.01 Title", if the tags have that track but no disc. Otherwise zero.
+/// Disc 2 for a file named "2-01 Title" whose tags have track 1 but no disc. Otherwise zero.
 std::uint32_t disc_in_name(const StoredEntry& track) {
   const auto name = track.name();
   const auto digits = name.find_first_not_of("0123456789");

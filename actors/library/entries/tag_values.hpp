@@ -1,5 +1,4 @@
 #pragma once
-// How tags and folder names are interpreted when files are grouped.
 
 #include "actors/library/entries/slot.hpp"
 #include "messages/home/item_details.hpp"
@@ -12,8 +11,8 @@
 
 namespace hearth::home {
 
-/// The values in a tag, without outer spaces. `separators` are in lower case, and begin with a
-/// space or with punctuation up to ";".
+/// Splits a tag at `separators`, ignoring case, and trims spaces. Each separator must be in lower
+/// case and start with a character no greater than ';' in ASCII, as the search skips all others.
 [[nodiscard]] std::vector<std::string_view> split_tag(
     std::string_view tag, std::initializer_list<std::string_view> separators);
 /// The artists in a tag, divided at ";", " / ", "feat.", "ft." and "featuring". Commas, "&" and a
