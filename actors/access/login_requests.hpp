@@ -21,7 +21,7 @@ struct LoginRequest {
 
 /// LoginRequests holds sign-in requests in memory only, as they are unauthenticated. An address at
 /// its limit loses its oldest pending request, and so does the address with the most when the table
-/// is full. An attacker thus displaces only its own requests, unless it has a thousand addresses.
+/// is full. An attacker thus needs a thousand addresses to displace another's only request.
 class LoginRequests {
  public:
   static constexpr std::size_t per_source_max = 8;

@@ -84,7 +84,8 @@ TwinArbiter::Verdict TwinArbiter::judge(LinkSession& old) {
   }
   HEARTH_PROBE(true, "link: two processes run with the same keys");
   if (is_elder(*fresh, old)) {
-    // If `fresh` began its handshake before `old` connected, its process may have ended since.
+    // The process that started first wins. But if our handshake with it predates `old`'s session,
+    // it may have exited since.
     return fresh->spoke < old.up_since ? Verdict::drop_fresh : Verdict::refuse_old;
   }
   old.heir = 0;

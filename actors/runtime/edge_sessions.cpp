@@ -16,7 +16,8 @@ constexpr int missed_by_chance = 20;
 /// A healthy edge handles this many connections a second, so such a load never excuses slowness.
 constexpr std::uint64_t calls_of_any_edge = 20;
 
-/// Returns the percentage of requests that an edge missed. For older releases it is an estimate.
+/// Returns the percentage of an edge's own polls and probes of servers that were late or failed.
+/// Older releases do not report it, so it is estimated from the fault that they name.
 int missed_percent_of(const edge::IntroduceEdge& report) {
   if (report.missed_percent > 0 || !is_fault(report.trouble)) {
     return report.missed_percent;

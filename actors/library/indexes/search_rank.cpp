@@ -45,8 +45,9 @@ bool is_whole(std::string_view word, std::string_view text) {
   return word.empty() && (text.empty() || ends_word(text.front()));
 }
 
-/// Whether one typo (a wrong, missing, extra or swapped letter) at the start of `word` is its only
-/// difference from the first words of `text`. Digits are never typos: "Part 1" is not "Part 2".
+/// Whether `word` equals whole words at the start of `text`, but for one wrong, missing, extra or
+/// swapped letter. The caller has cut off their common prefix, so that typo must come first. Digits
+/// are never typos: "Part 1" is not "Part 2".
 bool is_one_typo_apart(std::string_view word, std::string_view text) {
   const auto is_digit = [](std::string_view letter) {
     return !letter.empty() && letter.front() >= '0' && letter.front() <= '9';

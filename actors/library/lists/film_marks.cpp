@@ -176,7 +176,7 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
     return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
   };
   unfavourite_shot(event, items);
-  // Resume positions are not copied to other ids: they are saved often, and the latest one wins.
+  // Saving a resume position updates no other id: it happens often, and reads take the latest.
   if (const auto& change = event.change; event.replaced.empty() &&
                                          change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
                                          !holders_of(change.target()).empty()) {

@@ -11,7 +11,8 @@ namespace hearth::home {
 /// ItemDescriber builds the items of one reply, with the caller's ratings, covers and child counts.
 class ItemDescriber {
  public:
-  /// With `with_paths`, as for an export, `ItemContext::file_name` is the file's path.
+  /// `with_paths` is for exports: `ItemContext::file_name` is the file's path, and ratings in tags,
+  /// an album's plays and a film's files are not merged in.
   explicit ItemDescriber(const LibraryItems& items, bool with_paths = false)
       : items_(items), with_paths_(with_paths), films_(items) {}
 
