@@ -25,7 +25,7 @@ struct Rights {
   [[nodiscard]] bool is_household() const {
     return is_owner() || kind == UserKind::person || kind == UserKind::screen;
   }
-  /// Whether the user may list, create and revoke the logins and app passwords of their account.
+  /// Whether this kind of user manages an account's credentials. `may_ask` limits apps further.
   [[nodiscard]] bool manages_grants() const { return is_owner() || kind == UserKind::guest; }
   friend bool operator==(const Rights&, const Rights&) = default;
 };

@@ -85,7 +85,9 @@ class ServiceAgreement {
   NodeId self_;
   std::shared_ptr<ServiceView> view_;
   ServiceRecord record_;
-  CompareService own_;  ///< What we tell the other directories: our settings and the agreed ones.
+  /// What we send the other directories: our own settings as a vote, and the agreed record, which
+  /// they adopt if it is newer.
+  CompareService own_;
   std::map<NodeId, Peer> peers_;
   std::vector<seal::EdgePermit> edges_;
   std::size_t listed_ = 1;  ///< Directories in the node list.

@@ -17,7 +17,7 @@ namespace hearth::edge {
 /// Failed probes are repeated, so an edge recovers without traffic. Call `tick` every 250 ms.
 class EdgeFitness {
  public:
-  /// The timeout of a probe, and the minimum interval between two probes of one server.
+  /// The minimum interval between two probes of one server, and a super-peer's time to answer.
   static constexpr Millis trial_time{2000};
   /// The edge stays out of DNS for this long after it was last found worse than other edges.
   static constexpr Millis withdrawn_for{10'000};

@@ -156,7 +156,9 @@ struct StartScan {
   /// The known files, keyed and sorted by `item_id_of(folder, path)`.
   std::vector<std::pair<ItemId, KnownFile>> known;
   ScanScope scope = {};
-  bool is_requested = true;  ///< True in a full scan. Other runs skip files still being written.
+  /// False if a change on disk or a periodic sweep caused the run. It then skips files that are
+  /// still being written.
+  bool is_requested = true;
 };
 
 /// The findings of this run so far are durable: send the next batch.

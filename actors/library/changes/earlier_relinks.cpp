@@ -69,7 +69,7 @@ std::optional<CatalogueEntry> EarlierRelinks::describe(const ItemId& id) {
 }
 
 RelinkKind EarlierRelinks::judge(const ItemId& from, const ItemId& to) {
-  // If `to` never was a file, this was only a change of id. A later move to a file is judged then.
+  // `to` is neither a present nor a deleted file, so the item only got a new id.
   if (store_.find(to) == no_slot && !store_.gone().contains(to)) {
     return RelinkKind::renamed;
   }

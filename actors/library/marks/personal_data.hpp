@@ -28,7 +28,8 @@ class PersonalData {
   void apply(const PersonalChange& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
-  /// The sorted ids of the items that have marks, are in a playlist, or gave or inherited marks.
+  /// The sorted ids of the items that have marks (such as a rating or a resume position) or are in
+  /// a playlist, and of both files wherever marks moved to a replacement.
   [[nodiscard]] std::vector<ItemId> referenced() const;
   [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;
 
