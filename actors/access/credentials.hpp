@@ -1,5 +1,6 @@
 #pragma once
-// The ids and secrets of grants. docs/dev/formats/access.md specifies how they are derived.
+// The ids and secrets of grants, which are permissions to use a home, such as logins and share
+// links. docs/dev/formats/access.md specifies how they are derived.
 
 #include "messages/home/access_commands.hpp"
 #include "messages/seal/digest.hpp"
@@ -20,9 +21,9 @@ class CredentialKey {
   /// those of the home's id, which tells a gateway which home to ask.
   [[nodiscard]] GrantId id_for(GrantKind kind, const AccountId& account,
                                const ChangeId& nonce) const;
-  /// The grant id of the person with this name. Names with the same `name_key` share an id.
+  /// The id of the record of the family member `name`. Names with the same `name_key` share an id.
   [[nodiscard]] GrantId id_of_person(std::string_view name) const;
-  /// 20 typable characters for an app password, "" for a person, or else 32 hexadecimal digits.
+  /// Returns 32 hex digits, but "xxxxx-xxxxx-xxxxx-xxxxx" for an app password and "" for a person.
   [[nodiscard]] std::string secret_of(const Grant& grant) const;
   /// Whether `secret` is the grant's secret. For an app password with a `salt`, it must be the
   /// Subsonic token instead: the MD5 of password and salt. It is false for a TV viewer's grant.

@@ -42,12 +42,12 @@ class PathChoice {
   /// The period of address requests to a home that has direct paths off, or is too old for them.
   static constexpr Millis ask_period_off{60'000};
   static constexpr Millis ask_again_after{2000};
-  /// How long a probe's result is valid, a slow path is avoided, and breaks are remembered.
+  /// How long the client remembers a probe's result, a measured rate, and a slow or broken path.
   static constexpr Millis memory{600'000};
   /// The backoff before a broken path is probed doubles with each break, up to `hold_most`.
   static constexpr Millis hold_first{2000};
   static constexpr Millis hold_most{64'000};
-  /// After a break, probes of the other addresses wait this long, so the stream resumes by relay.
+  /// After a direct path breaks or is too slow, probes wait this long, so streams resume by relay.
   static constexpr Millis doubt_lasts{500};
 
   /// If `is_allowed` is false, no stream goes direct, and only `refresh` fetches the addresses.

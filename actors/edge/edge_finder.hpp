@@ -18,7 +18,7 @@ class EdgeFinder {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edges";
 
-  /// While the service has no edge, the retry interval doubles from `pause_first` to `pause_max`.
+  /// Until a directory names an edge, the retry interval doubles from `pause_first` to `pause_max`.
   static constexpr Millis pause_first{2000};
   static constexpr Millis pause_max{3'600'000};
 

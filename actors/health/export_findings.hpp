@@ -13,7 +13,7 @@ namespace hearth::health {
 inline constexpr const char* last_export_file = "last_export";
 /// An export older than this gives a warning. It is four periods of the usual export timer.
 inline constexpr std::chrono::hours export_late_after{1};
-/// An export older than this gives a finding. It leaves room for a daily export timer.
+/// The health check `export` fails if the last export is older. This allows for a daily timer.
 inline constexpr std::chrono::hours export_overdue_after{26};
 
 struct LastExport {

@@ -50,8 +50,8 @@ class DelayTrend {
 /// the only sign that households cannot reach the servers. Call `look` about once a second.
 class HomeTrend {
  public:
-  /// The check fails if the number of online homes halves within this time. It is short, so that
-  /// homes being switched off for the night do not trigger it.
+  /// The check fails if most homes, and at least `lost_least`, go offline within this time. It is
+  /// short, so that homes being switched off for the night do not trigger it.
   static constexpr Millis window{60'000};
   /// This long after most homes went offline, the lower count is normal and the check passes again.
   static constexpr Millis memory{3'600'000};

@@ -90,8 +90,8 @@ void FailureDetector::review_own_lines(Instant now) {
   const auto is_silent = [this, now](const auto& each) {
     return now - Lateness::late_after >= silent_at(sessions_.at(each.first), each.second);
   };
-  // One directory that finds us slow is enough: commands for its Raft groups take that route, and a
-  // directory whose own network is slow accuses nobody.
+  // One directory that reports us as late is enough, as commands for the Raft groups that it leads
+  // must reach it. A directory that finds most peers slow reports none of them as late.
   const auto blames_us = [this](const auto& each) {
     return sessions_.at(each.first).finds_us_late;
   };

@@ -62,7 +62,7 @@ class FailureDetector {
   SessionTable& sessions_;
   const RequestTable& requests_;
   std::map<std::uint64_t, PeerProbe> probes_;
-  std::map<std::uint64_t, NodeId> peers_;  ///< By session.
+  std::map<std::uint64_t, NodeId> peers_;  ///< The peer of each session in `probes_`.
   std::map<Role, Lateness> lateness_;
   Instant poorly_connected_until_ = Instant::min();
 };

@@ -48,7 +48,7 @@ class IdlePolicy {
     defer(node);
     needs_no_directory_ = true;
   }
-  /// Call it when a dial of a directory has ended. From then on, having none is a fault again.
+  /// Call it when a dial of a directory ends. The health check then requires a directory again.
   void on_directory_tried() { needs_no_directory_ = false; }
   [[nodiscard]] bool needs_no_directory() const { return needs_no_directory_; }
 

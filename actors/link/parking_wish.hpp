@@ -32,9 +32,9 @@ struct ParkingWish {
   Path path = Path::relay;
 };
 
-/// ParkingWishes limits how often a machine sends a `ParkingWish`: when the places of a peer
-/// change, and at most every `use_period` to report its use. Call `use` for each request of a user,
-/// and then `changes`.
+/// ParkingWishes decides when to ask the pool for idle connections (a `ParkingWish`): when the
+/// destinations of a peer's streams change, and at most every `use_period` to report that the peer
+/// is in use. Call `use` for each request of a user, and then `changes`.
 class ParkingWishes {
  public:
   using Places = std::map<NodeId, std::vector<DataPlace>>;

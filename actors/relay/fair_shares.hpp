@@ -26,7 +26,7 @@ namespace hearth::relay {
 /// call. It is pure.
 class FairShares {
  public:
-  /// A stream is new until it has sent this much. New ones get half of their account's bandwidth.
+  /// A stream is new until it has sent this much. New and old ones split their account's share.
   static constexpr std::uint64_t new_stream_bytes = 256U << 10U;
   static constexpr std::uint64_t turn_bytes_min = 256;
   static constexpr std::uint64_t turn_bytes_max = 2U << 20U;
@@ -63,7 +63,7 @@ class FairShares {
   /// Records the `bytes` sent in `turn`. Returns the account each time that it has spent another
   /// `throttle_notice` at its own rate limit, so that its complaints of slowness can be ignored.
   std::optional<AccountId> used(const Turn& turn, std::uint64_t bytes, Instant now);
-  /// When to call `next` again, which may be in the past. Nothing while no connection waits.
+  /// When to call `next` again, which may be in the past. Nullopt implies that no stream waits.
   [[nodiscard]] std::optional<Instant> next_at() const;
 
   [[nodiscard]] const Throttled& throttled() const { return throttled_; }

@@ -19,7 +19,7 @@ class SuspensionList {
  public:
   static constexpr Millis refresh_every{5'000};
   static constexpr Millis retry_after{1'000};
-  static constexpr std::size_t ids_max = 1'000'000;  ///< Caps account plus device ids.
+  static constexpr std::size_t ids_max = 1'000'000;  ///< At this many ids, pages are ignored.
 
   [[nodiscard]] std::optional<directory::ListSuspended> due(Instant now);
   /// Takes one page. After the last page, returns the accounts that are no longer suspended.

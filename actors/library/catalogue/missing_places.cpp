@@ -40,7 +40,7 @@ void MissingPlaces::take(const ScanScope& scope, ScanWalked& walked, CatalogueMa
       continue;
     }
     catalogue.set_unavailable(slot, false);
-    // If a known file is still at its path, its drive counts as mounted even with no mount there.
+    // A former mount point that still holds one of its files is not reported as unmounted.
     if (auto mount = store.at(slot).is_folder() ? std::nullopt : mount_point_of(store, slot)) {
       mounted.insert(std::move(*mount));
     }

@@ -75,8 +75,9 @@ std::set<ItemId> take_referenced(const PersonalData& data, std::set<ItemId>& ids
   return referenced;
 }
 
-/// Removes from `queue` and returns the unmatched imports beyond `alike_imports_max` with equal
-/// tags, to bound the cost of matching. `find_recordings` sees too few at a time to enforce that.
+/// Bounds the cost of finding files for imported songs that have none yet. Of those with the same
+/// title, artist and album, `alike_imports_max` stay in `queue`, and the rest are returned.
+/// `find_recordings` sees too few at a time to enforce that limit.
 std::vector<ItemId> take_surplus_imports(std::vector<ItemId>& queue, const CatalogueStore& known) {
   std::unordered_map<std::uint64_t, std::size_t> counts;
   std::vector<ItemId> surplus;
@@ -232,7 +233,8 @@ bool Relinker::advance(const RelinkStep& step, WorkBudget& budget) {
     const auto former =
         set_aside_displaced_album(id, step.index.items(whole), step.tracker.known());
     for (const auto& [account, follower] : followers_) {
-      // Another album took this id. Only accounts that see the displaced one have marks to move.
+      // If an album with the same title and artist took over `id`, the earlier album is now
+      // `former`. The ratings of the accounts that can see the earlier album move there too.
       if (!former.is_zero() && known.is_in(follower.scope, witness)) {
         relink(account, {.renamed = {{id, former}}}, step);
       }
@@ -359,7 +361,8 @@ bool Relinker::forget_unused(const RelinkStep& step, WorkBudget& budget) {
   const auto& known = step.tracker.known().store();
   while (!maybe_unused_.empty() && budget.has_room()) {
     const auto ids = take_last(maybe_unused_, budget.take(maybe_unused_.size(), forgetting_units));
-    // A container's representative file is needed as long as the container is, so check both.
+    // An album or other container is found again through one of its files, which `known` stores as
+    // its parent. That file's metadata must stay while the container is in use, so check both.
     std::set<ItemId> unused(ids.begin(), ids.end());
     for (const auto& id : ids) {
       for (const auto container : id.is_zero() ? std::vector<Slot>() : known.children(id)) {

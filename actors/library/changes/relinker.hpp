@@ -20,9 +20,10 @@ struct RelinkStep {
   RecordingTracker& tracker;
 };
 
-/// After a scan, Relinker hands `RecordingTracker`, in small steps, the items whose marks may have
-/// to move: those that the scan changed, containers, cue tracks, and files that are missing or
-/// outside an account's scope. After startup or a large scan it checks all items.
+/// Relinker keeps marks (ratings, plays and so on) and playlist entries with their items when files
+/// change. After a scan it asks `RecordingTracker`, in small steps, where they now belong. It asks
+/// about changed items, containers, cue tracks, and files that are missing or that an account may
+/// not see. After startup or a large scan it asks about all items.
 class Relinker {
  public:
   /// Must be called with each event of a scan, before the event is applied to `store`.
@@ -32,15 +33,16 @@ class Relinker {
   void touch(const std::vector<Slot>& slots);
   /// Schedules the recheck of items that scans changed since the last call. Call it between scans.
   void settle(const RelinkStep& step);
-  /// Sets the scope within which the account is relinked. A new scope has all its items rechecked.
+  /// Sets the folders that the account may see, in which replacements for its files are sought. If
+  /// they have changed, all the account's items are rechecked.
   void meet(const AccountId& account, const LibraryScope& scope);
   /// Reports that the account may now refer to `ids`, so that later scans recheck them if needed.
   void watch(const AccountId& account, const std::vector<ItemId>& ids, const CatalogueStore& store);
   /// Reports items whose saved metadata may be unused. It is kept until a scan, to allow an undo.
   void release(const std::vector<ItemId>& ids);
   void release_all(const CatalogueStore& known);
-  /// Moves the account's marks and playlist entries as `relinking` says, and logs that. Items that
-  /// the account has no data on are skipped, unless `takes_all` is set.
+  /// Moves the account's ratings, plays and playlist entries to renamed, replacing or returned
+  /// items. Moves from an item that the account has no data on are logged only if `takes_all`.
   void relink(const AccountId& account, Relinking relinking, const RelinkStep& step,
               bool takes_all = false);
   [[nodiscard]] bool has_unused() const { return !maybe_unused_.empty(); }
@@ -69,9 +71,9 @@ class Relinker {
   bool is_settled_ = false;
   /// The catalogue slots changed since `settle`. Nullopt, at startup or if too many, means all.
   std::optional<std::vector<Slot>> touched_;
-  std::vector<ItemId> removed_;  ///< The known files removed since `settle`.
+  std::vector<ItemId> removed_;  ///< The ids in `KnownItems` that scans removed since `settle`.
   std::vector<ItemId> released_;
-  std::vector<Slot> changed_;  ///< The changed slots that `advance` still has to process.
+  std::vector<Slot> changed_;  ///< Recently changed slots, among which missing files are sought.
   std::vector<ItemId> unreviewed_;
   std::vector<ItemId> maybe_unused_;
   /// The most recently deleted songs and videos. Their metadata is kept, because an offline phone

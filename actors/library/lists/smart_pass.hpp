@@ -37,13 +37,13 @@ class SmartPass {
   [[nodiscard]] std::optional<SmartResult> advance(const LibraryItems& items, WorkBudget& budget);
 
  private:
-  /// Caches the folded values of a text field for the previous song. Folding is the main cost, and
-  /// neighbouring files mostly share their tags.
+  /// Caches a text field of the previous song with case and accents removed (folded). Folding is
+  /// the main cost, and neighbouring files mostly share their tags.
   struct FoldedField {
     Slot slot = no_slot;
     std::string text;
     std::string names;
-    std::vector<std::string> values;  ///< The whole folded text, and then each of its values.
+    std::vector<std::string> values;  ///< `fold_letters` of `text`, then of each value in it.
   };
 
   struct Candidate {

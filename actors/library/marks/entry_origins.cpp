@@ -45,7 +45,7 @@ void replace_entries(Playlist& playlist, std::vector<ItemId> items) {
     playlist.items = std::move(items);
     return;
   }
-  // If one of two entries for a file is removed, keep the origin that was not guessed, if any.
+  // If a file is now listed fewer times, its entries from an uncertain match are dropped first.
   std::multimap<std::pair<ItemId, std::uint64_t>, EntryOrigin> before;
   for (std::size_t at = 0; at < playlist.items.size(); ++at) {
     const auto origin = origin_at(playlist, at);

@@ -13,8 +13,8 @@ namespace hearth::home {
 [[nodiscard]] EntryOrigin origin_at(const Playlist& playlist, std::size_t entry);
 void set_origin(Playlist& playlist, std::size_t entry, const EntryOrigin& origin);
 
-/// Returns a playlist entry's provenance after `relink` has pointed it at another file. For an
-/// uncertain match it records the account's `revision`, so that older share links omit the entry.
+/// Returns a playlist entry's origin after `relink` has pointed it at another file. An uncertain
+/// match records the account's `revision`, so that earlier share links do not expose that file.
 [[nodiscard]] EntryOrigin origin_after(EntryOrigin origin, const Relink& relink,
                                        std::uint64_t revision);
 
