@@ -33,8 +33,8 @@ struct HeldTicket {
   [[nodiscard]] bool names(const NodeId& super_peer) const {
     return std::ranges::count(super_peers, super_peer) > 0;
   }
-  /// Whether this ticket names `super_peer` and the previous one did not. That proves that the home
-  /// has just connected there, whereas a repeated name may stem from a connection that has died.
+  /// Whether the previous ticket named only other super-peers, and this one names `super_peer`.
+  /// Then the home has just connected there, whereas a repeated name may be of a dead connection.
   [[nodiscard]] bool adds(const NodeId& super_peer) const {
     return !named_before.empty() && names(super_peer) &&
            std::ranges::count(named_before, super_peer) == 0;

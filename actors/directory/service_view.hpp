@@ -17,7 +17,7 @@ namespace hearth::directory {
 /// A directory's knowledge of the agreed service settings, and of what each directory proposes.
 struct ServiceState {
   ServiceRecord record = {};
-  /// The latest `CompareService` of this directory and of each directory that it reaches.
+  /// The settings last reported by this directory and by each directory that it reaches.
   std::map<NodeId, CompareService> directories = {};
   std::vector<seal::EdgePermit> edges = {};  ///< The connected edges.
   seal::NodeList nodes = {};

@@ -45,7 +45,8 @@ struct SuperPeerLost {
   NodeId super_peer;
 };
 
-/// The directories have agreed on this domain. The edge serves it as well as its permit's domain.
+/// Tells the edge to serve the domain that the directories have agreed on, as well as the domain in
+/// its permit (a server's signed statement that this edge belongs to the service).
 struct ServeDomain {
   std::string domain;
 };

@@ -82,7 +82,7 @@ void find_other_setting(const ServiceState& state, const ServerNames& server_nam
                       own.text == agreed.text ? same_words : agreed.text, words.source));
     } else if (const bool is_own_folder = own.is_default && words.which == &ServiceSettings::store;
                !is_own_folder && std::ranges::any_of(state.directories, differs)) {
-      // `is_own_folder` excludes default store folders, which always differ between servers.
+      // A server's default store folder is not reported, as it differs on every server.
       problems.push_back(fmt::format(
           "server {} differs from others in {}: it has {}. Give every server the same {}", server,
           words.noun, own.text, words.source));

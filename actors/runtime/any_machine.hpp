@@ -30,7 +30,7 @@ class CommandBatch {
 
 using AnyEffects = Effects<std::unique_ptr<CommandBatch>>;
 
-/// AnyMachine hides the type of a machine, so that the shell is compiled once.
+/// AnyMachine hides a state machine's type, so that the actor that runs it is compiled only once.
 class AnyMachine {
  public:
   virtual ~AnyMachine() = default;
@@ -63,7 +63,7 @@ concept StepsOn = requires(M& machine, const Input& input) {
   machine.step(input, Instant{});
 };
 
-/// MachineAdapter wraps `M` as an `AnyMachine`. Its commands go to `Port`, which must not block.
+/// MachineAdapter wraps `M` as an `AnyMachine`. The callback for `M`'s commands must not block.
 template <class M>
 class MachineAdapter final : public AnyMachine {
  public:

@@ -32,7 +32,7 @@ struct FileSeen {
 /// A file or folder that is new, changed or moved, with the metadata that the scanner has for it.
 struct FileProbed {
   FileSeen file;
-  Item item;  ///< The probed metadata and extensions. Its ids, version and times are not set.
+  Item item;             ///< The metadata and file name extensions, without ids, version or times.
   std::string art_path;  ///< The folder's cover image, relative to the media folder, if any.
   std::string keywords = {};
   std::vector<std::string> subtitle_paths = {};
@@ -46,11 +46,12 @@ struct FileProbed {
   std::uint32_t proof = 0;
 };
 
-/// A file with a media extension that no prober can open, or that has turned out to be hidden.
+/// A file with a media extension that stays out of the library: it cannot be opened, or a sidecar
+/// file hides it, such as an exclusion file or a Google Takeout JSON that says it was trashed.
 struct FileBroken {
   FileSeen file;
   std::uint32_t probe_version = 0;
-  /// Zero if broken. If hidden, its `DiskState::sidecars`, a change of which makes a scan retry it.
+  /// A hash of the sidecar files that hide the file, which is retried if they change. 0 if broken.
   std::uint32_t hidden_stamp = 0;
 };
 
@@ -76,9 +77,9 @@ struct FolderStalled {
 /// batches, so that the library can tell a moved file from a new one.
 struct ScanWalked {
   std::uint64_t run = 0;
-  std::vector<ItemId> absent;    ///< The known items that were not found.
-  std::vector<ItemId> replaced;  ///< The known items whose path has another `DiskState::key` now.
-  std::vector<std::uint64_t> arrived;  ///< The disk keys that are new at their path, sorted.
+  std::vector<ItemId> absent;          ///< The known items that were not found.
+  std::vector<ItemId> replaced;        ///< Known items whose path seems to hold another file now.
+  std::vector<std::uint64_t> arrived;  ///< Sorted `DiskState::key`s of files new at their path.
   /// The sorted `stable_hash(path, size)` of every file, if `StartScan::known` was empty. The
   /// library recognises by it a former media folder that is now mounted at another path.
   std::vector<std::uint64_t> layout;
@@ -86,8 +87,8 @@ struct ScanWalked {
   std::vector<std::string> unreadable;
   std::vector<std::string> ignored;  ///< The folders that an exclusion or skip rule hides.
   bool is_emptied = false;  ///< The media folder seems empty, and no deletion explains that.
-  /// Known files that do not count as still in their folder, when judging if it is the same folder:
-  /// those with new content in a folder whose disk key changed, and those found at a new path.
+  /// Known files that count as gone from their folder when the library detects folder moves: those
+  /// with new content in a folder that seems to be another one, and those found at a new path.
   std::vector<ItemId> rewritten = {};
   bool leads_outside = false;  ///< The media folder is a forbidden symlink, and was not read.
 };
@@ -143,7 +144,7 @@ struct KnownFile {
   std::uint32_t subtitles_hash = 0;
   std::uint32_t probe_version = 0;
   bool embedded_art = false;  ///< It has its own cover: folder covers do not matter.
-  bool rejected = false;      ///< The file is broken, or hidden if `disk.sidecars` is not zero.
+  bool rejected = false;      ///< A scan left it out of the library (see `FileBroken`).
   bool is_video = false;
   std::uint64_t fingerprint = 0;
   bool has_proof = false;    ///< It has a content hash, to be recomputed if the file changes.

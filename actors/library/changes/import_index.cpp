@@ -239,8 +239,8 @@ bool may_be_extended(const std::string& one, const std::string& other) {
   return one.starts_with(other) || other.starts_with(one);
 }
 
-/// Whether equal file sizes prove a match. They are common at equal durations, so the tags must fit
-/// too, unless the whole path does, since the server gonic reports unreliable albums and artists.
+/// Whether equal file sizes prove a match. Files of equal duration often have equal sizes, so the
+/// tags must fit too. A whole matching path will do instead, as gonic's tags are unreliable.
 bool size_agrees(const ImportClues& wanted, const ImportClues& file, const CommonTail& tail) {
   const bool has_path = tail.is_whole && tail.has_extension && tail.parts > 1;
   return wanted.size != 0 && wanted.size == file.size &&

@@ -45,11 +45,10 @@ std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryIt
   return holders;
 }
 
-/// Witness is the representative file through which a container is found again after a rename.
 struct Witness {
   ItemId file = {};
   std::uint32_t position = 0;      ///< The container's index in `holders_of(file)`.
-  std::uint32_t replacements = 0;  ///< How often `file` was replaced by another file.
+  std::uint32_t replacements = 0;  ///< How often another file took over. Renames do not count.
 };
 
 // A container's saved metadata stores its `Witness` in the fields parent, track and disc.
@@ -72,7 +71,8 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
   entry.item = items.item(container);
   set_witness(entry, {});
   if (!items.view().scope().is_all()) {
-    entry.item.details.year = 0;  // All accounts share this entry, but may see different albums.
+    // All accounts share this entry, but a guest may see an album of another year under its id.
+    entry.item.details.year = 0;
   }
   const auto files = expand_containers(items, {entry.item.id});
   for (const auto& file : files ? files.value() : std::vector<ItemId>()) {

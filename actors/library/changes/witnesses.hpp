@@ -13,7 +13,8 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
 /// Makes `relink.to` the representative file of every container that `relink.from` represented.
 void relink_witness(const Relink& relink, KnownItems& known);
 
-/// Returns the container that now holds the representative file of `described`, or zero.
+/// Given a container's saved metadata, returns the one that now holds its representative file, or
+/// zero. After a rename, that is the container's new id.
 [[nodiscard]] ItemId holder_of_witness(const StoredEntry& described, const LibraryItems& items);
 
 /// Of several albums with one title and artist, the oldest has the id derived from those names. If
@@ -22,8 +23,8 @@ void relink_witness(const Relink& relink, KnownItems& known);
 [[nodiscard]] ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items,
                                                KnownItems& known);
 
-/// Whether a container whose marks moved to another exists again. A different container that has
-/// only taken the old name of a renamed one does not count.
+/// Whether the container with the saved metadata `described` exists again under its old id. It must
+/// hold its representative file, unless that file has been replaced: then any namesake counts.
 [[nodiscard]] bool has_returned(const StoredEntry& described, const LibraryItems& items);
 
 }  // namespace hearth::home

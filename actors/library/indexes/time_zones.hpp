@@ -9,9 +9,9 @@
 
 namespace hearth::home {
 
-/// TimeZones infers a zone for each photo and clip of one scope that states none. It takes the zone
-/// of the file nearest in time that has one, preferring the same folder within a day. Call `touch`
-/// for each change, and `settle` before the next query.
+/// TimeZones infers a zone for each photo and clip that states none, within the folders that a user
+/// may see. It takes the zone of the file nearest in time that has one, preferring the same folder
+/// within a day. Call `touch` for each change, and `settle` before the next query.
 class TimeZones {
  public:
   void touch(const CatalogueStore& store, Slot slot, bool is_present);

@@ -14,8 +14,8 @@ namespace hearth::home {
 class UntaggedTracks {
  public:
   void update(const CatalogueStore& store, Slot slot);
-  /// Sets `hits[slot]` for each untagged track that matches `query` when the names of its folders
-  /// in `scope` count as its text. Tracks below a folder that is already in `hits` are skipped.
+  /// Sets `hits[slot]` for each untagged track whose title, file name and folder names match. Only
+  /// what the user may see (`scope`) counts. Tracks below a folder already in `hits` are skipped.
   void add_matches(const CatalogueStore& store, const LibraryScope& scope, const SearchQuery& query,
                    std::vector<std::uint8_t>& hits) const;
 

@@ -71,7 +71,7 @@ std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   return holders;
 }
 
-/// Merges a user's play state over the ids that share it. The latest play sets the resume position.
+/// Merges a user's favourite, rating and plays over `holders`. The latest play sets the position.
 PersonalMarks merged_marks(const PersonalData& data, const std::vector<MarkHolder>& holders) {
   PersonalMarks sum;
   for (const auto& holder : holders) {

@@ -9,7 +9,7 @@
 
 namespace hearth::home {
 
-/// Returns the series or season to which an earlier release gave the id `id`, or `no_slot`.
+/// Returns the series or season that had `id` before an upgrade or online lookup, or `no_slot`.
 [[nodiscard]] Slot group_formerly(const LibraryItems& items, const ItemId& id);
 
 /// Returns the audiobook that the file `item` is part of, or `no_slot`. A file with neither an

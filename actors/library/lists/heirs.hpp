@@ -12,7 +12,7 @@
 
 namespace hearth::home {
 
-/// The result of a search for the files that replace a lost one. At least one of them exists.
+/// The files found to replace a lost one. At least one is a real file, not just a placeholder.
 struct FoundSuccession : Succession {
   /// Placeholders for the heirs that have no file yet: episodes that are still to arrive.
   std::vector<CatalogueEntry> awaited = {};

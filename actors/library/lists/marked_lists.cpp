@@ -89,7 +89,8 @@ Refs with_rated_by_tags(const LibraryItems& items, Refs refs) {
   return refs;
 }
 
-/// Lists items by stars. An export ignores ratings in file tags, but keeps the user's zero ratings.
+/// Lists rated items, most stars first. When the user's data is being exported, ratings in file
+/// tags are left out, and the user's own ratings of zero stars are included.
 ListSource rated_source(const LibraryItems& items, Missing missing) {
   auto source = marks_source(items, View::rated, missing);
   if (missing != Missing::exported) {

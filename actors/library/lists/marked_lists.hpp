@@ -13,7 +13,7 @@ namespace hearth::home {
 [[nodiscard]] bool is_marked_view(View view);
 [[nodiscard]] ListSource marked_source(const LibraryItems& items, View view, Missing missing);
 
-/// Opens a cached, incrementally updated list of the caller's that is not a `View`. A file's
+/// Opens an internal list, cached per account under `name` and updated incrementally. A file's
 /// membership and sort key may depend only on the file and the caller's marks on it, such as plays.
 [[nodiscard]] OpenList kept_list(const LibraryItems& items, std::string_view name,
                                  ListSource source);

@@ -66,8 +66,8 @@ struct SmartLists::Links {
   std::vector<std::vector<std::shared_ptr<List>>> named;  ///< The playlists each rule matches.
   std::size_t depth = 0;                                  ///< The longest chain of references.
   bool is_circular = false;                               ///< Rules loop or nest too deeply.
-  /// Set if a referenced playlist is by another person than the author or the home's owner. No
-  /// revision tracks that person's scope, so the references are resolved anew for each answer.
+  /// Set if a referenced playlist is by someone other than the author or the home's owner. No
+  /// revision tracks which folders they may see, so references are resolved anew for each answer.
   bool has_other_authors = false;
   std::string problem;
   std::uint64_t accounts_revision = 0;
@@ -126,7 +126,7 @@ struct SmartLists::List {
   }
 
   SmartQuery query;
-  LibraryScope scope;  ///< The scope of the playlist's author.
+  LibraryScope scope;  ///< The folders that the playlist's author may see.
   std::uint64_t library_revision;
   std::uint64_t personal_revision;
   WallTime began_at;
@@ -222,7 +222,8 @@ const PlaylistNames& SmartLists::names(const LibraryView& reader) {
   return *names_;
 }
 
-/// Returns the index of `scope`, and moves it to the LRU list's first two, which are never evicted.
+/// Returns the index of the folders in `scope`. It moves a guest's index into the first two places
+/// of the LRU list, where it is safe from eviction.
 ScopeIndex& SmartLists::index_of(const LibraryScope& scope) {
   if (scope.is_all()) {
     return whole_;

@@ -36,7 +36,7 @@ class SmartLists {
 
   /// Evaluates `query` for the caller `reader` within `budget`, and returns whether it is done.
   bool advance(const LibraryView& reader, const SmartQuery& query, WorkBudget& budget);
-  /// Completes the evaluation without a budget, and returns the songs in their order.
+  /// Completes the evaluation, and returns the songs in order, even those `reader` may not see.
   [[nodiscard]] const std::vector<ItemId>& songs(const LibraryView& reader,
                                                  const SmartQuery& query);
   /// Returns the playlist's comment and problem without a pass through the library.

@@ -32,7 +32,7 @@ class KnownItems {
   std::vector<ItemId> changed_;
 };
 
-/// Returns a new id for the old content of a file that was overwritten with other content.
+/// Derives an id for the former state of an overwritten file, or of an album whose id was taken.
 [[nodiscard]] ItemId overwritten_id(const Item& item);
 
 }  // namespace hearth::home

@@ -54,8 +54,8 @@ enum class SmartType : std::uint8_t { text, number, date };
 /// What a field describes: the song, its album or its first artist.
 enum class SmartSubject : std::uint8_t { song, album, artist };
 
-/// What a smart playlist field is computed from: one song's tags, file properties such as size, or
-/// the user's ratings and plays (`marks`). The last two also exist for albums and artists.
+/// What a smart playlist field is computed from: one song, totals or dates of `files`, or the
+/// user's ratings and plays (`marks`). Albums and artists have only `files` and `marks` fields.
 enum class SmartBasis : std::uint8_t { song, files, marks };
 
 struct SmartField {

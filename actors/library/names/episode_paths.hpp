@@ -10,7 +10,7 @@ namespace hearth::home {
 [[nodiscard]] std::optional<EpisodeName> episode_by_path(const VideoPath& path,
                                                          const VideoEvidence& evidence);
 
-/// Sets the episode numbers, title and `CardKeys` of `video`, and returns its series' folder.
+/// Sets `video`'s numbers, title and the hashes that group its copies. Returns its series' folder.
 [[nodiscard]] SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evidence,
                                                const EpisodeName& read, Item& video);
 

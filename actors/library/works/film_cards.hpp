@@ -19,7 +19,7 @@ namespace hearth::home {
 using FilmVersion = std::vector<Slot>;
 using FilmCard = std::vector<FilmVersion>;
 
-/// FilmCards finds the files of one scope that are one film or one episode: its versions, their
+/// FilmCards groups the files that a user may see (a scope) by film or episode: its versions, their
 /// parts, and the sound files beside them. The first part of the first version is the lead, which
 /// lists show as the film's card. No result depends on the order of the changes.
 class FilmCards {
@@ -43,7 +43,7 @@ class FilmCards {
   [[nodiscard]] const Work& work_at(Slot video) const { return videos_.at(video).work; }
   /// Returns the separate audio files that lie beside `video` and belong to it, sorted by name.
   [[nodiscard]] const std::vector<Slot>& sounds_of(Slot video) const;
-  /// Maps the series and season ids that an earlier release of Hearth used to their episodes.
+  /// Maps the ids that series and seasons had before an upgrade or online lookup to their episodes.
   [[nodiscard]] const std::map<ItemId, std::set<Slot>>& former_ids() const { return former_ids_; }
 
  private:
@@ -54,7 +54,7 @@ class FilmCards {
     std::vector<Slot> sounds = {};
     std::shared_ptr<const FilmCard> card = {};  ///< Null if the film has only this video.
   };
-  /// One of the `lookup_keys` of a work, and the number of the work's first episode.
+  /// A hash that files of one film or episode may share, and the file's first episode number.
   using Key = std::pair<std::uint64_t, std::uint32_t>;
   struct Stale {
     std::set<Key> keys;
@@ -75,7 +75,7 @@ class FilmCards {
   std::unordered_map<Slot, Video> videos_;  ///< Films and episodes.
   std::set<std::pair<Key, Slot>> by_key_;
   std::map<ItemId, std::uint32_t> folders_;  ///< The number of `videos_` in each folder.
-  std::map<Slot, ItemId> sounds_;            ///< The folder of each sound file.
+  std::map<Slot, ItemId> sounds_;            ///< The folder of each audio file tied to a video.
   std::set<Slot> themes_;                    ///< The files that are named like theme music.
   std::map<ItemId, std::set<Slot>> former_ids_;
   SparseSlots<std::uint8_t> hidden_;

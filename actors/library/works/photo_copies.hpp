@@ -8,9 +8,9 @@
 
 namespace hearth::home {
 
-/// PhotoCopies finds the photos and clips of one scope that duplicate another's name and bytes, as
-/// the photos in the albums of Google Takeout do. One file represents all its copies. Call `put`
-/// for each change, and then `settle`.
+/// PhotoCopies finds, among the photos and clips that a user may see, those that duplicate
+/// another's name and bytes, as the photos in the albums of Google Takeout do. One file represents
+/// all its copies. Call `put` for each change, and then `settle`.
 class PhotoCopies {
  public:
   void put(const CatalogueStore& store, Slot slot, bool is_in_timeline);
