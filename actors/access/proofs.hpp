@@ -10,8 +10,8 @@ namespace hearth::home {
 /// holder with its own rights, so it may not verify another account's or a family member's grant.
 [[nodiscard]] bool may_see(const AccessCaller& caller, const Grant& grant);
 
-/// ProofCheck finds the grant that a presented credential belongs to. Each `find` returns null if
-/// there is none. The grant that it returns may have expired.
+/// ProofCheck finds the grant (a permission such as a share link or app password) that a presented
+/// credential belongs to. `find` returns null if there is none, and may return an expired grant.
 struct ProofCheck {
   const GrantLog& log;
   const CredentialKey& key;

@@ -69,7 +69,7 @@ class EdgeFitness {
 
   std::size_t super_peers_listed = 0;
   bool is_crowded = false;
-  bool knows_routes = false;  ///< The edge has cached routes, which work without a directory.
+  bool knows_routes = false;  ///< A route was once cached, so some may work without a directory.
 
  private:
   struct Server {

@@ -71,8 +71,9 @@ class RoutingLimit {
     mean += (std::min<Instant::duration>(sample, routing_time) - mean) / samples;
   }
 
-  /// The most browsers that may be routed at once under overload. The more are refused, the sooner
-  /// a free slot is refilled, so the limit shrinks, but it allows for round trips to distant homes.
+  /// The most browsers that may be routed at once under overload. The limit falls as refusals rise:
+  /// with many browsers for each free slot, a long queue only delays those that are served. It
+  /// stays higher if routing is slow even without overload, as it is to distant homes.
   [[nodiscard]] std::size_t at_once() const {
     const auto joins = joins_.size();
     const auto for_gaps = joins * joins / (joins + refusals_.size() + 1);

@@ -1,6 +1,6 @@
 #pragma once
-// The kinds of findings, with the Prometheus alert and the runbook of each. A test checks the table
-// against deploy/monitoring/alerts.yml. Only Prometheus decides whether an alert fires.
+// The servers' health checks, with the Prometheus alert and runbook of each. A test compares them
+// with deploy/monitoring/alerts.yml. Only Prometheus decides whether an alert fires.
 
 #include <cstdint>
 #include <span>
@@ -9,7 +9,7 @@
 
 namespace hearth::health {
 
-/// Check is the kind of a finding. Causes are listed before their symptoms.
+/// Check identifies a health check of a server or cluster. Causes are listed before their symptoms.
 enum class Check : std::uint8_t {
   region,
   node_list,
@@ -53,7 +53,7 @@ struct CheckInfo {
 /// Returns the first check of that name, or `other`.
 [[nodiscard]] Check check_named(std::string_view name);
 
-/// The alert's section of docs/operating/alerts.md, without markup. Empty if there is none.
+/// The alert's section of docs/operating/alerts.md as one line, without links or emphasis, or "".
 [[nodiscard]] std::string runbook_of(std::string_view alert);
 
 }  // namespace hearth::health

@@ -32,7 +32,8 @@ class Dormancy {
     must_hear_after_ = now + news_within;
     is_in_step_ = false;
   }
-  /// Call it when a directory has sent the whole chain. `wakes_homes`: it announces later changes.
+  /// Call it when a directory has sent the account's whole history. `wakes_homes` is whether that
+  /// directory can notify a dormant home of later changes.
   void heard(bool wakes_homes, Instant now) {
     is_fresh_ = true;
     is_in_step_ = wakes_homes && now >= must_hear_after_;
@@ -66,8 +67,8 @@ class Dormancy {
     }
     return holds;
   }
-  /// Ends the waking state once the home's and its guests' chains are fresh, or after `wait_max`.
-  /// It then returns the held requests, oldest first. At any other time it returns nothing.
+  /// Ends the waking state once the owner's and guests' account histories are up to date, or after
+  /// `wait_max`. It then returns the held requests, oldest first, and at any other time nothing.
   [[nodiscard]] std::optional<std::vector<Request>> release(bool are_guests_known, Instant now) {
     if (!is_waking() || (now < wait_ends_ && !(is_fresh_ && are_guests_known))) {
       return std::nullopt;
@@ -85,7 +86,7 @@ class Dormancy {
   Instant wait_ends_{};
   WallTime dozed_at_{};
   bool is_fresh_ = false;    ///< A directory has answered since `wake`.
-  bool is_in_step_ = false;  ///< The chain is up to date, and later changes will be announced.
+  bool is_in_step_ = false;  ///< The account is up to date, and later changes will be announced.
   std::vector<Request> held_;
 };
 

@@ -30,7 +30,8 @@ class LanAdmission {
   /// Call it when a directory has sent the account's devices. It renews the offline grace.
   void heard(Appends& out);
   /// Updates whether LAN sessions are accepted. `is_served`: the home is attached to a super-peer,
-  /// and directories answer. `unheard_for`: the time since the last `heard`, or since the start.
+  /// and directories answer or the home is dormant or waking. `unheard_for`: the time since the
+  /// last `heard`, or since the start.
   void review(bool is_served, Millis unheard_for, Instant now, Appends& out);
 
   [[nodiscard]] bool is_open() const { return !is_served_ && is_due_ && !is_grace_over_; }
@@ -42,7 +43,7 @@ class LanAdmission {
 
  private:
   Millis grace_;
-  Millis used_before_{0};  ///< The offline grace that was used up before this process started.
+  Millis used_before_{0};  ///< The offline grace used before this start. `heard` resets it.
   Millis recorded_{0};     ///< The used offline grace as last written to the log, or zero.
   bool is_served_ = false;
   std::optional<Instant> since_;  ///< When `is_served_` last changed.

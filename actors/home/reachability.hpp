@@ -27,7 +27,7 @@ struct Reachability {
   ErrorCode refusal = ErrorCode::none;  ///< The error of the last request to a super-peer, if any.
   std::size_t attachments = 0;  ///< Super-peers that have confirmed that the home is attached.
   std::uint64_t time_corrections = 0;  ///< How often the servers' time jumped by over 1 s.
-  Millis last_correction{0};           ///< The last counted jump of time; negative if backwards.
+  Millis last_correction{0};           ///< The last of `time_corrections`; negative if backwards.
   friend bool operator==(const Reachability&, const Reachability&) = default;
 };
 

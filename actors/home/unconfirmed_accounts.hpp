@@ -9,9 +9,9 @@
 
 namespace hearth::home {
 
-/// UnconfirmedAccounts lists the accounts whose chain at this home may lack revocations, as after
-/// an unverifiable deletion or a restore from backup. Their devices are refused until a directory
-/// has sent the whole chain. The zero id stands for the home's own account.
+/// UnconfirmedAccounts lists the accounts whose history (chain) at this home may lack revocations,
+/// as after an unverifiable deletion or a restore from backup. Their devices are refused until a
+/// directory has sent the whole chain. The zero id stands for the home's own account.
 ///
 /// The list is stored in rows of the trust stream, so it survives a restart. Call `recover` first.
 class UnconfirmedAccounts {
@@ -29,7 +29,7 @@ class UnconfirmedAccounts {
   [[nodiscard]] bool may_be_closed() const { return accounts_.contains({}); }
 
   void add(const AccountId& account, Appends& out);
-  /// Unblocks `account`, once a directory has sent its whole chain or the home has forgotten it.
+  /// Unblocks `account`, once a directory has sent its whole history or the home has forgotten it.
   void remove(const AccountId& account, Appends& out);
 
  private:
@@ -37,7 +37,7 @@ class UnconfirmedAccounts {
   bool is_restored_ = false;
 };
 
-/// Returns the log append by which a restore bars all devices until a directory confirms the chain.
+/// Returns what a restore logs to block all devices until a directory sends the account's history.
 [[nodiscard]] storage::Append await_directory_after_restore();
 
 }  // namespace hearth::home

@@ -20,7 +20,7 @@ using DataJob = std::uint64_t;  ///< A request to a pool. Never 0, never reused.
 /// DataRequest asks a pool for a data connection that is authenticated and ready to carry a stream.
 struct DataRequest {
   DataPlace place;
-  NodeId peer;  ///< The stream's other end. While it lasts, idle connections are kept ready.
+  NodeId peer;  ///< The stream's other end. The pool keeps spare connections during the stream.
   /// The message that starts the stream. If empty, a new handshake only measures the round trip.
   std::optional<DataOrder> order;
   Millis patience{5000};  ///< The timeout to get a connection, and again for a client's answer.

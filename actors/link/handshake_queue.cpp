@@ -25,7 +25,8 @@ std::size_t line_of(Role role) {
 
 }  // namespace
 
-/// The queue may hold only half of the allowed unauthenticated connections, in all and per source.
+/// Refuses a caller if those queued ahead of it exceed half of the limit on unauthenticated
+/// connections, or if those of its source and priority exceed half of the limit per source.
 std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
   const auto rank = line_of(caller.role);
   auto& line = lines_.at(rank);
@@ -39,8 +40,8 @@ std::optional<Millis> HandshakeQueue::add(Caller caller, Instant now) {
       (ahead > per_source &&
        std::cmp_greater(std::ranges::count(line.callers, caller.source, &Caller::source),
                         per_source));
-  // Servers (rank 0) may wait long: they are few, and while a directory refuses a super-peer, it
-  // does not learn which homes are connected there.
+  // Servers (rank 0) are queued whatever the expected wait: they are few, and while a directory
+  // refuses a super-peer, it does not learn which homes are connected there.
   const bool would_wait_long =
       rank > 0 && static_cast<std::int64_t>(ahead) * interval_ > limits_->hello_wait;
   if (has_no_room || would_wait_long) {

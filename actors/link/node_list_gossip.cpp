@@ -52,8 +52,8 @@ bool NodeListGossip::on_version(std::uint64_t session, BytesView body, std::uint
   if (!has_census && body.size() != list_version_bytes) {
     return false;
   }
-  // A super-peer reports its homes' root keys (`RootCensus`) only after the directory's first
-  // announcement, which shows whether its release accepts that. So it announces again here.
+  // A directory's first announcement shows whether it accepts counts of homes by their root keys
+  // (`RootCensus`). Our earlier announcements left those counts out, so announce again.
   if (!peer.has_announced && to_report_.contains(session) && reported_ != RootCensus{}) {
     to_announce_.insert(session);
   }

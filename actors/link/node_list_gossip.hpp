@@ -23,14 +23,14 @@ class NodeListGossip {
   /// The bytes of node lists sent per `burst_period`, which paces a server with many sessions.
   static constexpr std::size_t burst_bytes = std::size_t{4} << 20U;
   static constexpr Millis burst_period{250};
-  /// A super-peer sends the directories its `RootCensus` at most this often.
+  /// A super-peer reports changes in how many of its homes have new root keys at most this often.
   static constexpr Millis report_period{1000};
 
   /// Precondition: `signed_list` has been verified, and `version` is its version.
   NodeListGossip(std::vector<SigningKey> roots, seal::SignedListBytes signed_list,
                  seal::NodeListVersion version);
 
-  /// `gets_reports` means that the peer, a directory, is sent this super-peer's `RootCensus`.
+  /// With `gets_reports`, the peer (a directory) is told how many of our homes have new root keys.
   void add(std::uint64_t session, Role role = Role::client, bool gets_reports = false);
   void remove(std::uint64_t session);
 
@@ -46,7 +46,7 @@ class NodeListGossip {
   [[nodiscard]] std::vector<std::pair<std::uint64_t, OutFrame>> take_frames(Instant now);
   [[nodiscard]] Instant wake_at() const;
 
-  /// Returns a directory's estimate of how many homes and servers have yet to get new root keys.
+  /// Estimates, at a directory, how many homes have new root keys and how many nodes lack them.
   [[nodiscard]] RootCensus census() const;
 
   [[nodiscard]] Bytes download() const;
@@ -62,7 +62,7 @@ class NodeListGossip {
     /// How many root key changes the peer has. Empty if its release is too old to announce that.
     std::optional<std::uint64_t> generation = {};
     Rank sent = {};            ///< The rank of the last list sent to the peer.
-    RootCensus reported = {};  ///< The peer's own census, if it is a super-peer.
+    RootCensus reported = {};  ///< A super-peer's counts of homes with and without new root keys.
   };
 
   /// Adds `peer` to the counts of who has the newest root keys (`sign` 1), or removes it (-1).
@@ -78,9 +78,9 @@ class NodeListGossip {
   Instant burst_end_{};
   std::size_t burst_sent_ = 0;
   RootCensus attached_;  ///< This node's own homes, counted by the root keys that they have.
-  RootCensus heard_;     ///< The super-peers' counts summed, and servers lacking the newest keys.
+  RootCensus heard_;     ///< The sum of all `Peer::reported`, plus servers lacking new root keys.
   std::int64_t super_peers_ = 0;
-  std::set<std::uint64_t> to_report_;  ///< The directory sessions that are sent our census.
+  std::set<std::uint64_t> to_report_;  ///< The directory sessions that are sent `attached_`.
   RootCensus reported_;
   Instant report_due_{};
 };

@@ -18,8 +18,7 @@ using SpliceEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join
 using SpliceEffects = std::vector<SpliceEffect>;
 
 /// SpliceRules is how the loop that forwards bytes between sockets, real or simulated, reports
-/// events to the super-peer's or edge's state machine. `relay::RelayEngineMachine` documents each
-/// call.
+/// events to the super-peer's or edge's state machine. Most calls are `RelayEngineMachine`'s.
 class SpliceRules {
  public:
   SpliceRules() = default;

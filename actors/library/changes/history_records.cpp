@@ -153,7 +153,8 @@ struct EntryWriter {
             .list = is_queued ? data.queue().list : ItemId{}};
   }
 
-  /// Builds an undo entry with the marks as they were before the change, once for a film's files.
+  /// Builds an undo entry that saves the affected items' favourite flag, rating, plays and position
+  /// (marks) from before the change. Files of one film that share their marks are saved as one.
   [[nodiscard]] HistoryEntry of_marks(HistoryKind kind, const ItemId& named = {}) const {
     HistoryEntry entry{step(kind, named.is_zero() ? change.target() : named)};
     std::set<ItemId> noted;

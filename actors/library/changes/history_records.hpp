@@ -8,7 +8,7 @@
 namespace hearth::home {
 
 /// Returns the undo entry for `change`, whose complete record `event` is not applied yet. It is
-/// empty if nothing is worth undoing, such as normal playback progress or a counted song.
+/// empty if nothing is worth undoing, such as normal playback progress or a song's play count.
 [[nodiscard]] HistoryEntry history_entry_of(const PersonalChange& change,
                                             const PersonalChanged& event,
                                             const LibraryItems& items);
@@ -18,8 +18,8 @@ namespace hearth::home {
 /// release still replays the history that the user saw, and has perhaps cleared.
 void fit_into_history(PersonalChanged& event, const PersonalHistory& history);
 
-/// Fills `event` with the marks or queue that the undone change overwrote, for the items that the
-/// caller sees. Fails with `not_found` if the history no longer has that change.
+/// Fills `event` with what the undone change overwrote: the queue, or visible items' marks (such as
+/// rating and position). Fails with `not_found` if the history no longer shows that change.
 [[nodiscard]] Result<void> write_undo(const UndoChange& undo, PersonalChanged& event,
                                       ChangeOrder& order, const LibraryItems& items);
 

@@ -254,7 +254,7 @@ std::optional<Ref> album_of_song(const Item& album, const LibraryItems& items, I
 }
 
 /// Returns the id of an imported album, artist or genre. Unless a sample song identifies it, the id
-/// is derived from its names, so that marks stored under it apply once the music arrives.
+/// is derived from its names, so that an imported rating or favourite applies once music arrives.
 ItemId group_from_elsewhere(const Item& item, const LibraryItems& items, ImportIndex& index) {
   const auto& artist = item.details.album_artist.empty() ? item.artist : item.details.album_artist;
   const bool is_album = item.collection == Collection::album;

@@ -13,7 +13,7 @@ namespace hearth::home {
 struct LibraryGroup;
 
 /// Namesakes separates artists that share a name but have different MusicBrainz ids. The one with
-/// the oldest album keeps the id derived from the name, and the albums without a MusicBrainz id.
+/// the oldest album keeps the id derived from the name, and gets the albums with no MusicBrainz id.
 class Namesakes {
  public:
   using ArtistSlot = std::function<Slot(const ItemId&)>;

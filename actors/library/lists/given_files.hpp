@@ -32,7 +32,7 @@ namespace hearth::home {
 /// Whether a share link's sorted `rows` cover `content`: a row has its fingerprint, or has its id
 /// and either the same audio or picture data or no hashes (the first release stored none).
 [[nodiscard]] bool holds(const std::vector<GivenFile>& rows, const GivenFile& content);
-/// Adds or updates `rows` in a share link's list of allowed files. If it is full, old ones go.
+/// Adds or updates `rows` in a share link's allowed files. If the list overflows, it drops others.
 void add_rows(const std::vector<GivenFile>& rows, LinkReach& reach);
 /// Lets a share link serve `files`. Unshared copies of the same works in their folders are noted in
 /// `reach.rivals`, so that no scan adds them to the link. If `notes_all_rivals` is false, this is

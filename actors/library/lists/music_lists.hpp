@@ -20,7 +20,7 @@ namespace hearth::home {
 [[nodiscard]] ListSource artist_albums_source(const LibraryItems& items,
                                               const LibraryGroup& artist);
 
-/// Returns the file's sort title tag, or else its title, for a film without the leading article.
+/// Returns the file's sort title tag, or else its title. A film's title loses its leading article.
 [[nodiscard]] std::string_view sort_title_of(const CatalogueStore& store, Slot file);
 [[nodiscard]] std::string_view sort_artist_of(const CatalogueStore& store, Slot file);
 

@@ -17,7 +17,7 @@ bool is_other_word(std::string_view lower) {
   return lower == "sub" || lower == "the" || lower == "dts" || lower == "aac" || lower == "dub";
 }
 
-/// Keeps codes such as "en" and "pt-BR", and turns "English" into "en". Other words give "".
+/// Keeps what looks like a code ("en", "pt-BR"), and turns "English" into "en". Others give "".
 std::string language_of_word(const std::string& word) {
   const auto lower = ascii_lower(word);
   const auto letters =
