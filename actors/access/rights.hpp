@@ -14,7 +14,7 @@ enum class UserKind : std::uint8_t {
   guest,     ///< A friend with an account of their own, with whom folders are shared.
   person,    ///< A family member other than the owner, using a login or an app password.
   owner,     ///< A login, app password or device of the home's owner.
-  local,     ///< The holder of the local token, who is the owner at the machine itself.
+  local,     ///< The holder of the home's API token (`token_file`), who has the owner's rights.
 };
 
 struct Rights {
@@ -30,7 +30,7 @@ struct Rights {
   friend bool operator==(const Rights&, const Rights&) = default;
 };
 
-/// Returns the pseudo-grant of the local token's holder. It has no id and is never stored or sent.
+/// Returns a stand-in credential for the home's API token. It has no id and is not stored or sent.
 [[nodiscard]] Grant local_token();
 
 /// Returns the rights of whoever holds `grant`. It does not verify the grant.

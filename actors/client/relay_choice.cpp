@@ -25,7 +25,7 @@ StreamRoute RelayChoice::choose(std::vector<NodeId> candidates, const PlanStream
   const auto turn = question.slow ? 0 : question.attempt % candidates.size();
   StreamRoute route{candidates[turn]};
   // A slow stream stays put while its alternative is marked as slow. A sole candidate counts as its
-  // own alternative, so a stream may leave it once, which makes an idle client dial the standby.
+  // own alternative, so a stream may leave it once: an idle client then dials a second super-peer.
   const auto next = marks_.find(candidates[candidates.size() > 1 ? 1 : 0]);
   if (turn > 0) {
     route.stay_for = stay_after_failure;

@@ -65,7 +65,7 @@ class AttachmentIndex {
   using Leaves = std::map<NodeId, Leaf, Less>;
 
   [[nodiscard]] static std::size_t homes_in(const Leaf& leaf);
-  /// Erases `leaf` if it is empty and not the first. Returns the next leaf.
+  /// Returns the next leaf. The first leaf always stays, so that every id falls into some leaf.
   Leaves::iterator drop_if_empty(Leaves::iterator leaf);
   void split(Leaves::iterator leaf);
 

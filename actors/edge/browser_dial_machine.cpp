@@ -110,7 +110,7 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerDown& down, Insta
     if (takes_parked(server->second)) {
       out.commands.emplace_back(link::ParkingWish{down.node, {}});
     }
-    // Connections of browsers through a super-peer may outlive the home's session with it.
+    // Browsers' connections through this super-peer may outlive the session, so drain them.
     if (server->second.role == Role::super_peer) {
       out.commands.emplace_back(WindDownBrowsers{down.node});
     }

@@ -97,9 +97,9 @@ class BrowserDialMachine {
   EdgeService service_;                   ///< The edges' last known domain and port.
   bool is_enabled_ = false;
   bool takes_name_ = false;
-  bool has_met_older_ = false;  ///< The last directory to connect is too old for `feature_names`.
+  bool has_met_older_ = false;  ///< The directory that connected last predates relayed DOMAIN/NAME.
   bool is_asking_ = false;
-  bool is_answered_ = false;        ///< A directory has answered since the last `EnableBrowsers`.
+  bool is_answered_ = false;        ///< A directory's answer was accepted since `EnableBrowsers`.
   bool keeps_directories_ = false;  ///< The link was last told to stay connected to directories.
   std::uint32_t last_timer_ = 0;    ///< The id of the newest polling timer. Older ones are ignored.
   std::size_t questions_ = 0;

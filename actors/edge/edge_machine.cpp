@@ -20,7 +20,7 @@ constexpr Millis introduction_pause{2000};
 /// a slow edge gets the answer, which may tell it to leave DNS because other edges do better.
 constexpr Millis verdict_budget{20'000};
 constexpr Millis domain_pause{1000};
-/// For this long, a super-peer that failed to connect a home is the last choice for that home.
+/// For this long, a super-peer that failed to connect a home ranks after its equally healthy peers.
 constexpr Millis failure_memory{30'000};
 /// For this long, the edge claims to be draining to a super-peer that has become slow, so that the
 /// browsers connected through that super-peer reconnect through another.
@@ -116,7 +116,7 @@ EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
   Effects out;
   const auto* listed = config_.nodes.find(up.peer.node);
   if (listed != nullptr && (up.peer.features & link::feature_edge) != 0) {
-    // If no other server of this role is connected, all may have restarted and forgotten the homes.
+    // With no other server of this role connected, all may have restarted, so homes will reconnect.
     const auto has_its_role = [&up](const auto& each) {
       return each.first != up.peer.node && each.second.info.role == up.peer.role;
     };

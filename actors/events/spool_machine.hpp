@@ -13,7 +13,8 @@
 namespace hearth::events {
 
 struct SpoolLimits {
-  /// A new event is refused if it does not fit in `bytes`, or while one older than `age` waits.
+  /// A new event is refused if it does not fit in `bytes`, or if one older than `age` still waits
+  /// after this process has tried an upload.
   std::uint64_t bytes = std::uint64_t{4} << 30U;
   Millis age = std::chrono::hours(48);
   Millis flush_interval{5000};  ///< How long events are batched before an upload.

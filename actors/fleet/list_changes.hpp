@@ -14,8 +14,8 @@ namespace hearth::fleet {
                                              const seal::NodeList& root_list);
 
 /// Returns `list` with `member` added. `member` replaces its older entry, and any disconnected
-/// member at the same address. Errors: `wrong_role` (the root lists the key), `already_exists` (the
-/// address is taken), `limit_reached`, `value_invalid`.
+/// member at the same address. Errors: `wrong_role` (it is no super-peer, or `root_list` has its
+/// key), `already_exists` (the address is taken), `limit_reached`, `value_invalid`.
 [[nodiscard]] Result<seal::NodeList> with_member(
     seal::NodeList list, const seal::NodeList& root_list, const seal::ListedNode& member,
     const std::function<bool(const NodeId&)>& is_connected);

@@ -14,8 +14,8 @@
 namespace hearth::home {
 
 /// DirectorySchedule decides which directory a home asks, and when it requests its certificate and
-/// its account's chain. The home uses the nearest connected directory until that fails, and then
-/// the next. Consecutive failures double the backoff, from `retry_first` up to `retry_most`.
+/// its account's signed history (chain). It starts with the nearest connected directory, and moves
+/// on after a transient error. Consecutive failures double the backoff, up to `retry_most`.
 ///
 /// Report connections with `up` and `down`. Send each request that is due to `current()`, and
 /// report the outcome with `answered` or `failed`.
@@ -46,7 +46,6 @@ class DirectorySchedule {
   /// Whether `directory` is connected and can notify dormant homes of changes to their accounts.
   [[nodiscard]] bool wakes_homes(const NodeId& directory) const;
 
-  /// The directory to ask, if any is connected.
   [[nodiscard]] std::optional<NodeId> current() const;
   /// Returns the nearest directory if it is connected but the home has failed over to another.
   [[nodiscard]] std::optional<NodeId> nearest_passed_over() const;
@@ -69,7 +68,6 @@ class DirectorySchedule {
 
   void answered() { failures_ = 0; }
   void failed(Question question, const NodeId& directory, ErrorCode why, Instant now);
-  /// True if no request has failed since the last answer.
   [[nodiscard]] bool is_answering() const { return failures_ == 0; }
 
  private:
@@ -77,7 +75,7 @@ class DirectorySchedule {
 
   std::vector<NodeId> wanted_;
   std::map<NodeId, PeerInfo> up_;
-  std::size_t turn_ = 0;  ///< The index in `wanted_` of the preferred directory.
+  std::size_t turn_ = 0;  ///< The preferred directory's index in `wanted_`, modulo its size.
   unsigned failures_ = 0;
   Instant chain_due_{};
   Instant certificate_due_{};

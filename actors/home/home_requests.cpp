@@ -110,14 +110,14 @@ void HomeMachine::warm_persons(Instant now) {
 
 void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effects) {
   stay_awake(now, effects);
-  // A ticket is not enough: the home must trust the device. LAN sessions also need `lan_` open.
+  // The home checks the device itself, and accepts sessions without a tunnel only in an outage.
   if ((!peer.tunnelled && !lan_.is_open()) || !is_trusted(peer.keys, now)) {
     HEARTH_PROBE(true, "home: a stranger is turned away");
     effects.link.emplace_back(DropPeer{peer.node, peer.session});
     return;
   }
   sessions_.add(peer);
-  if (!peer.tunnelled) {  // A LAN client's streams need the direct listener to know its key.
+  if (!peer.tunnelled) {  // Give the session's key to the listener for streams without a relay.
     static_cast<void>(direct_.show(sessions_, peer.session, effects.commands));
   }
 }
@@ -334,8 +334,8 @@ AccessContext HomeMachine::access_context(Instant now) const {
       }};
 }
 
-/// Whether a login or share link is still valid, given the state of its account and device. One
-/// without a device was made at the home itself, so the offline grace does not apply to it.
+/// Whether a login or share link is still valid, given its account and the device that made it. One
+/// made at the home itself has no device, and stays valid however long no directory answers.
 Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (trust_.chain().is_closed()) {
     return Standing::ended;
@@ -381,7 +381,7 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   return AccessCaller::of(held.value());
 }
 
-/// A local request needs a directory, and so wakes the home, only if it involves a login or link.
+/// A local request wakes the home only if it manages access or uses a credential or share link.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
   const bool manages = std::holds_alternative<AccessQuestion>(*input.question);
   if (manages || !input.grant.is_zero() || access_.is_link(sole_id(*input.question))) {

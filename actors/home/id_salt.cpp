@@ -6,7 +6,8 @@ namespace hearth::home {
 
 namespace {
 
-/// The salt's row key. It is in the log's trust stream, as an empty catalogue's rows are ignored.
+/// The key of the salt's row in the event log. The row is not in the catalogue's stream, whose rows
+/// are ignored while the catalogue is empty.
 constexpr const char* id_salt_key = "id_salt";
 
 }  // namespace

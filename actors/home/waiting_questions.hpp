@@ -18,7 +18,7 @@ class WaitingQuestions {
  public:
   using Request = std::variant<Delivered, LocalQuestion>;
 
-  /// If this many requests are queued, a further one is answered in a single step.
+  /// If this many requests are queued, a further one is answered at once, even out of order.
   static constexpr std::size_t questions_max = 1024;
   static constexpr std::uint32_t steps_max = 5000;
 

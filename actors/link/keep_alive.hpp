@@ -47,7 +47,7 @@ class KeepAlive {
   struct Watch {
     Millis ping_after;
     Millis silence_max;
-    Millis look_after;  ///< A shorter silence schedules no sweep for this session.
+    Millis look_after;  ///< The session needs no sweep for a ping until it is silent this long.
   };
 
   [[nodiscard]] Watch watch_of(const LinkSession& session) const;
@@ -60,7 +60,7 @@ class KeepAlive {
   SessionTable& sessions_;
   const RequestTable& requests_;
   Millis ping_at_rest_;
-  bool is_at_rest_ = false;  ///< Whether the node is idle, and so pings seldom.
+  bool is_at_rest_ = false;
   Instant next_check_{};
 };
 

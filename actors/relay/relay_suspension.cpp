@@ -41,7 +41,7 @@ void RelayMachine::on(const SuspensionsAsked& /*asked*/, const Answered& answer,
   }
   if (page && suspended_.accounts() > 0) {
     cut_suspended(out);
-    overdue_at_ = now;  // The next tick closes suspended peers' parked connections.
+    overdue_at_ = now;  // The next tick closes the idle data connections of suspended peers.
   }
   ask_for_suspensions(now, out);
 }

@@ -20,7 +20,7 @@ class DirectoryHealth {
   void take(const PeerHealth& line) { lines_[line.node] = line; }
   /// Drops the latency data of a directory that has disconnected. Returns whether there was any.
   bool forget(const NodeId& node) { return lines_.erase(node) > 0; }
-  /// Whether most other directories report this one as late. It cannot detect that itself, because
+  /// Whether most connected directories report this one as slow. It cannot detect that itself, as
   /// from its side a slow link of its own looks the same as a slow network.
   [[nodiscard]] bool is_found_late() const;
 

@@ -11,7 +11,7 @@ namespace hearth {
 namespace {
 
 /// A margin in percentage points, because edges with a common fault still differ by chance. An edge
-/// is worse than another only if its rate of missed requests is 1.5 times the other's plus this.
+/// is worse than another only if it misses at least 1.5 times the other's percentage plus this.
 constexpr int missed_by_chance = 20;
 /// A healthy edge handles this many connections a second, so such a load never excuses slowness.
 constexpr std::uint64_t calls_of_any_edge = 20;

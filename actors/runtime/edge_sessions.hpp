@@ -41,7 +41,7 @@ class EdgeSessions {
     seal::EdgePermit permit;
     edge::IntroduceEdge report;
     Instant reported_at;
-    Instant same_since;                  ///< When the edge last changed between faulty and healthy.
+    Instant same_since;                  ///< Since when this session has been faulty, or healthy.
     std::optional<Instant> worse_since;  ///< Since when another edge has done clearly better.
 
     [[nodiscard]] bool has_reported(Instant now) const {

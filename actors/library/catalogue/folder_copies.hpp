@@ -16,7 +16,7 @@ namespace hearth::home {
 /// its children appear. It ignores playlist files, which a scan may report before their folder.
 class FolderCopies {
  public:
-  /// Counts `id` as copied to `new_parent` if its disk key changes. Call it before the entry moves.
+  /// Call it before `id` moves. If its `DiskState::key` (inode) changes, it counts as a copy.
   void note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
                  const CatalogueStore& store);
   /// Records that `entry` is about to be removed with no copy found. Call it for children before

@@ -25,8 +25,8 @@ bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
   return slot == no_slot || trace_of(store, slot) == item.trace;
 }
 
-/// Derives an unused id from the path of a new item. Only folders get `salt`. After a restore from
-/// backup a file must get its old id again, for play queues, and links to files check the content.
+/// Derives an unused id from the path of a new item. Only folders get `salt`: after a restore, play
+/// queues need files to get their old ids again. That is safe, as share links check file content.
 ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueStore& store) {
   const auto first = item_id_of(file.is_folder ? salt + file.folder : file.folder, file.path);
   for (auto id = first;; id = item_id_of(to_text(id), file.path)) {
@@ -148,7 +148,8 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
   }
   own.departed.emplace_back(std::move(absent));
 
-  // An item that is unavailable, or whose path holds another file, moved only if its key is found.
+  // An item that is unavailable, or whose path holds another file, counts as moved only if a scan
+  // finds its `DiskState::key` (usually the inode) at a new path.
   for (auto& [number, run] : runs_) {
     if (number != walked.run) {
       run.take_arrived(own.replaced, store);

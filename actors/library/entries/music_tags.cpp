@@ -41,7 +41,7 @@ NameViews people_in(std::string_view tag) {
   return people;
 }
 
-/// Splits a sort tag into names. If that gives fewer than `count`, it also splits at "&" or "with".
+/// Splits a sort tag into names. If it gets fewer than `count`, it also splits at words like "and".
 NameViews sort_names_in(std::string_view tag, std::size_t count) {
   auto names = artists_in(tag);
   if (names.size() < count) {

@@ -17,8 +17,8 @@ namespace hearth::home {
 namespace {
 
 constexpr std::size_t path_key_bytes_max = 640;
-/// With more pending changes than this, the sorted list of all files is brought up to date right
-/// away instead of on its next use, so that no search has to wait for it.
+/// With more pending changes than this, the whole library's list of files is sorted right away
+/// instead of on its next use, so that no search has to wait for it.
 constexpr std::size_t tree_backlog_max = 128;
 
 std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
@@ -65,7 +65,7 @@ std::pair<std::string, std::string> sort_name_and_id(TextTags artist) {
   return {std::move(artist["artistsort"]), std::move(artist["musicbrainz_artistid"])};
 }
 
-/// Whether an unchanged `entry_stamp` proves that lists see no change in `entry` but for its path.
+/// Whether the hash `entry_stamp` covers everything that lists read from `entry`, except its path.
 bool is_told_by_stamp(const StoredEntry& entry) {
   return entry.is_folder() ||
          (entry.kind == ItemKind::audio && !entry.version.is_zero() &&
@@ -83,7 +83,7 @@ void touch_lists_of_paths(ScopeLists& lists, Ref ref) {
   lists.searches.touch(ref);
 }
 
-/// PathKeys makes sort keys from paths with `natural_key`, which is fast enough for start-up.
+/// PathKeys makes keys that sort entries by path, "2" before "10". It is fast enough for start-up.
 class PathKeys {
  public:
   PathKeys(const CatalogueStore& store, const LibraryScope& scope) : store_(store), scope_(scope) {}
@@ -135,8 +135,8 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     const auto old = stamps_.get(slot);
     const bool is_present = store.is_used(slot) && store.is_in(scope_, slot);
     if (old == 0 && !is_present) {
-      // The entry was never indexed. But during `catch_up`, `cards_` may have found it beside a
-      // film as an external audio track. Reporting it as absent removes it from there.
+      // The entry was never indexed. But during `catch_up`, the index of films (`cards_`) may have
+      // taken it as a film's external audio track. Reporting it as absent removes it from there.
       if (next_unread_ && !scope_.is_all()) {
         absent.push_back(slot);
       }

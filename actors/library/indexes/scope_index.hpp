@@ -85,7 +85,7 @@ class ScopeIndex {
                                    std::function<bool(Slot)> accepts) const;
   [[nodiscard]] ListSource tree(const CatalogueStore& store) const;
 
-  /// Returns the groups, after bringing all their summaries up to date.
+  /// Returns the albums, artists, series and other groups, after updating their titles and details.
   const LibraryGroups& groups(const CatalogueStore& store);
   [[nodiscard]] bool summarise(const CatalogueStore& store, WorkBudget& budget);
   /// An album's or artist's tags. For an artist these are just the sort name and MusicBrainz id.
@@ -94,7 +94,7 @@ class ScopeIndex {
   const SearchIndex& group_texts(const CatalogueStore& store);
   /// Updates the search index of the groups within `budget`, and returns whether it is complete.
   [[nodiscard]] bool make_group_texts(const CatalogueStore& store, WorkBudget& budget);
-  /// Updates and returns the time zones. Call it before reading a list that is sorted by date.
+  /// Infers the time zones of photos and clips. Call it before reading a list sorted by date.
   const TimeZones& zones(const CatalogueStore& store);
   [[nodiscard]] const FilmCards& cards() const { return cards_; }
   /// Whether the timeline shows this photo or clip: it is no artwork, copy or variant of another.

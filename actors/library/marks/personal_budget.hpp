@@ -13,9 +13,9 @@ namespace hearth::home {
 /// One account's quota in bytes. An export of this size can be imported even if no item matches.
 inline constexpr std::size_t personal_bytes_max = std::size_t{64} << 20U;
 
-/// PersonalBudget limits the bytes that each account stores: its marks, its playlists, room for a
-/// full queue, and the texts of the imported items that are missing. Only growth is refused, so an
-/// account above the limit keeps all its data, and can change and delete it.
+/// PersonalBudget limits the bytes that each account stores: its marks (such as favourites and
+/// ratings), playlists, room for a full queue, and the texts of imported items that match no file.
+/// Only growth is refused, so an account above the limit keeps its data, and can edit or delete it.
 ///
 /// It keeps a running total of the charged bytes. After the first count, it recounts an account's
 /// data only when that total would pass the limit. So a long import takes linear time.

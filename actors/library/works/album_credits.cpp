@@ -88,7 +88,7 @@ bool are_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks,
 }
 
 /// Returns one album artist for tracks whose album artist tags differ or are partly missing. It is
-/// empty if the tags agree on the main artist, or if the tracks do not look like one album.
+/// empty if every track's tag has the same main artist, or if they do not look like one album.
 std::string common_artist(const CatalogueStore& store, const std::vector<Slot>& tracks) {
   const auto has_first_tag = [&](Slot slot) {
     return store.at(slot).album_artist == store.at(tracks.front()).album_artist;
