@@ -41,7 +41,7 @@ bool continues_on_wifi(const Grant* asking, const AccessQuestion& question) {
          question.is<CreateInvitation>() && question.in_lan;
 }
 
-/// Whether `question` creates a grant for a person, or presents a person's grant as a token.
+/// Whether `question` issues a credential to a family member, or verifies a `person` token.
 bool acts_for_person(const AccessQuestion& question) {
   return std::visit(
       []<class Command>(const Command& command) {
@@ -225,7 +225,7 @@ AccessChanged with_new_contents(const std::vector<Grant>& links, const AccessCon
   return change;
 }
 
-/// A person with no stored folders sees the whole library, so never prune deleted ones from them.
+/// An empty `person.folders` means the whole library, so never prune deleted folders from it.
 GivenFolders<ItemId> folders_given(const Grant& person) {
   return {person.kind == GrantKind::person && person.folders.empty(), person.folders};
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The rules for grants: their limits and lifetimes, who may manage them, and what ends with them.
+// The limits, lifetimes and revocation of grants (logins, share links etc.), and who manages them.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
@@ -40,7 +40,7 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 /// Whether the stream may contain GPS data, so a share link that hides originals must refuse it:
 /// original cover art, non-audio originals, and a home video's subtitles, even burnt in.
 [[nodiscard]] bool may_tell_place(const StreamRequest& request, const Item& item);
-/// The `creators` of a grant that `creator` issues: up to 99 ancestors, oldest first, then itself.
+/// The `creators` of a new grant: up to 99 of `creator`'s ancestors, oldest first, then `creator`.
 [[nodiscard]] std::vector<GrantId> lineage_of(const Grant& creator);
 /// Returns the items of the unexpired share links that also work outside the LAN.
 [[nodiscard]] std::vector<ItemId> items_linked_outside_lan(const std::vector<Grant>& grants,
@@ -51,8 +51,8 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] bool may_ask(const AccessQuestion& question, const AccessCaller& caller,
                            const Grant* asking);
 
-/// Copies the name and LAN restriction of a pending sign-in `request` into the new grant
-/// `approved`. Errors: `value_invalid` if a browser is given a lifetime, and `not_allowed` if a
+/// Gives the new grant `approved` its expiry, and the name and LAN restriction of the sign-in
+/// `request`. Errors: `value_invalid` if a browser is given a lifetime, and `not_allowed` if a
 /// LAN-only login approves a request from outside the LAN.
 [[nodiscard]] Result<void> answer_request(const Grant& request, std::uint32_t lifetime_s,
                                           Grant& approved);
@@ -88,8 +88,8 @@ void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& questi
 /// the owner's approval. Error: `item_changed` if the owner was shown other withheld files.
 [[nodiscard]] Result<Grant> confirmed(Grant link, const ConfirmLink& command,
                                       const AccessContext& context);
-/// Returns the grants to remove when `invitation` is redeemed: the invitation itself and, if a
-/// person's login issued it, the LAN login that the same login obtained earlier.
+/// Returns the grants to remove when `invitation` is redeemed: itself and, if a family member's
+/// login issued it, the logins that came from that one earlier, so that it has only one LAN login.
 [[nodiscard]] std::vector<GrantId> replaced_by(const Grant& invitation,
                                                const std::vector<Grant>& logins);
 /// Whether `command` also revokes `grant`. `revoked` is the grant that the command names, or null

@@ -28,7 +28,8 @@ class ServiceAgreement {
   static constexpr Millis settle_time{2000};
   /// The delay before a new domain is adopted while more directories or edges may yet connect.
   static constexpr Millis settle_time_in_doubt{15'000};
-  /// After this long as the only edge, with all directories up, an edge may set the domain alone.
+  /// An edge that is the only one for this long, with all directories up, is recorded as the
+  /// service's `sole_edge`. It may then change the domain without a second edge.
   static constexpr Millis alone_time{600'000};
   /// `CompareService` is resent at this period, because one-way messages can get lost.
   static constexpr Millis repeat_period{10'000};

@@ -15,7 +15,7 @@ namespace hearth::edge {
 struct Route {
   NodeId home = {};  ///< Zero if no directory has found a home for the DNS label.
   std::vector<NodeId> super_peers = {};
-  Instant heard_at{};  ///< When a directory last answered a lookup of this label.
+  Instant heard_at{};  ///< When a directory last answered a lookup, even if it found no home.
   Instant seen_at{};   ///< When a directory last said the home was online, or had just left.
   NodeId failed = {};  ///< The super-peer that last failed to connect the home.
   Instant failed_at{};

@@ -175,7 +175,7 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
   if (why == edge::Refusal::overloaded) {
     overloaded_until = now + overload_shown_for;
   }
-  // An edge that has heard from no server since its start also has no usable super-peer.
+  // No super-peer is usable. This includes an edge that has reached no server since it started.
   const bool has_no_way = std::ranges::none_of(
       status.regions, [](const auto& each) { return each.second.super_peers_open > 0; });
   // `home_unreachable` is the service's fault only if the edge cannot use the servers. An edge that
@@ -191,7 +191,7 @@ void EdgeFacts::on_refused(edge::Refusal why, Instant now) {
 HealthChecks edge_checks(const EdgeFacts& facts, Instant now) {
   const auto& status = facts.status;
   HealthCheck accepted{"super_peers", {}, true};
-  // A withdrawn edge must fail readiness, because Kubernetes sends traffic to every ready pod.
+  // An edge that has left DNS must fail readiness too, as Kubernetes routes to every ready pod.
   HealthCheck serving{"serving", {}, status.is_withdrawn};
   if (status.is_refused) {
     accepted.problems.push_back(fmt::format("the servers refuse the permit: {}", permit_remedy));

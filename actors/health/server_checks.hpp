@@ -17,7 +17,7 @@
 
 namespace hearth::health {
 
-/// A server warns when it uses this fraction of a limit or more.
+/// A server warns, and an edge reports itself crowded, when it uses this fraction of a limit.
 inline constexpr double crowded_share = 0.8;
 inline constexpr std::string_view permit_remedy =
     "sign a new one with `hearth cluster edges --keep-edge` or `hearth cluster permit-edge`";
@@ -57,7 +57,6 @@ class LoadChecks {
 
   void look(const Facts& facts, Instant now);
   [[nodiscard]] HealthChecks checks() const;
-  /// The fraction of the session limit that is in use.
   [[nodiscard]] double session_load() const { return session_load_; }
 
  private:
@@ -88,7 +87,7 @@ struct EdgeFacts {
   Instant overloaded_until = Instant::min();
   DelayTrend requests = DelayTrend::of_requests();
 
-  /// True if the edge's only trouble is that servers answer late. It still connects browsers.
+  /// Whether the edge's reported trouble is that servers answer late. It still connects browsers.
   [[nodiscard]] bool is_late() const { return status.trouble == edge::Trouble::late; }
 
   void on_refused(edge::Refusal why, Instant now);
@@ -97,7 +96,7 @@ struct EdgeFacts {
 };
 
 [[nodiscard]] HealthChecks edge_checks(const EdgeFacts& facts, Instant now);
-/// Returns a cause and a remedy, worded to follow an edge's name. Empty if there is no trouble.
+/// Returns a cause and a remedy, worded to follow an edge's name. Empty if no trouble is known.
 [[nodiscard]] std::string_view trouble_text(edge::Trouble trouble);
 
 [[nodiscard]] HealthCheck events_check(const events::SpoolStatus& status);

@@ -37,7 +37,8 @@ class Attachments {
   void close(const NodeId& super_peer, Instant now) { choice_.close(super_peer, now); }
   /// Call it at every tick. Returns the connected super-peers that are not paused after a refusal.
   [[nodiscard]] std::vector<NodeId> review(Instant now);
-  /// Appends commands to dial the chosen super-peers and drop the rest. A deleted account has none.
+  /// Appends commands to dial the super-peers that are chosen or being evaluated, and to drop the
+  /// rest. If the account was deleted, it drops them all.
   void connect(bool is_account_closed, std::vector<LinkOrder>& orders);
 
   /// Whether `super_peer`, which must be connected, is chosen but not yet attached in this session.
@@ -53,7 +54,8 @@ class Attachments {
   }
   /// Whether an attached super-peer can notify the home of account changes while it is dormant.
   [[nodiscard]] bool can_wake_home() const;
-  /// The attached super-peers for a client's ticket. One that the home is leaving is a last resort.
+  /// The attached super-peers to name in a ticket, the signed permission for a client to reach the
+  /// home. One that the home is leaving is a last resort.
   [[nodiscard]] std::vector<NodeId> for_ticket() const;
   [[nodiscard]] HomeParking::SuperPeers for_parking(const seal::NodeList& nodes) const;
 

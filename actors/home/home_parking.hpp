@@ -11,7 +11,7 @@
 namespace hearth::home {
 
 /// HomeParking decides at which super-peers a home keeps idle (parked) data connections ready for
-/// each client, and whether the client is active. The client's own super-peer is preferred.
+/// each client, and whether the client is active. It prefers the one that the client last used.
 class HomeParking {
  public:
   using SuperPeers = std::vector<std::pair<NodeId, link::DataPlace>>;

@@ -17,7 +17,7 @@ constexpr std::chrono::seconds ages_differ_after{2};
 constexpr Millis told_in_vain_for{5000};
 constexpr Millis word_forgotten_after{60'000};
 
-/// Whether `one`'s process started first. Random process ids break near ties, so all servers agree.
+/// Whether `one`'s process started first. In a near tie, the one with the lower `run` id wins.
 bool is_elder(const LinkSession& one, const LinkSession& other) {
   const bool is_close = one.started < other.started + ages_differ_after &&
                         other.started < one.started + ages_differ_after;

@@ -35,7 +35,7 @@ class TwinArbiter {
   [[nodiscard]] std::vector<std::uint64_t> overdue(Instant now) const;
 
   /// Handles a peer's claim that this process is the younger twin; the session ends anyway. Returns
-  /// `Rejected` for a bad claim, `IdentityTaken` if we must stop, or nothing to dial again.
+  /// `Rejected` for a bad claim, `IdentityTaken` if we must stop, or nothing if we may redial.
   [[nodiscard]] std::optional<LinkOutput> on_duplicate(const PeerInfo& judge,
                                                        const FrameReceived& frame, Instant now);
 

@@ -391,7 +391,7 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
                                         scans_elsewhere, store, write);
   const auto copies = later_copies(store, deleted);
   for (const auto slot : deleted) {
-    if (!store.at(slot).is_folder()) {  // `decide` below removes folders, unless an item stays.
+    if (!store.at(slot).is_folder()) {  // `decide` below removes folders that hold no kept item.
       write(ItemRemoved{store.at(slot).id});
     }
   }

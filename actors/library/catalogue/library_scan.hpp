@@ -84,7 +84,7 @@ class LibraryScan {
   std::map<std::string, Folder> folders_;
   PathSet retired_;  ///< Folders that are no longer configured, but still have catalogue entries.
   MoveTracker moves_;
-  ChangeTally since_scan_;  ///< The changes since the last requested scan ended.
+  ChangeTally since_scan_;  ///< Changes to report when a scan ends. Kept if another is queued.
   ChangeTally in_step_;
   LibraryNotice last_scan_;
   std::vector<ItemId> moved_;

@@ -62,7 +62,7 @@ Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
 }
 
 /// RecordWriter writes one command into the log record `event`. So that every release can read it,
-/// a command that the first release lacked is stored as its effect, such as the item's new marks.
+/// a command that the first release lacked is stored as its effect, such as the item's new rating.
 struct RecordWriter {
   const PersonalChange& change;
   PersonalChanged& event;
@@ -188,7 +188,7 @@ struct RecordWriter {
     return {};
   }
 
-  /// Adds the current marks of `id` to the log record, and returns that copy for editing.
+  /// Copies the marks of `id` (rating, position etc.) into the log record, for the caller to edit.
   [[nodiscard]] PersonalMarks& replace_marks(const ItemId& id) const {
     const auto ref = items.find(id);
     event.replaced.push_back({id, ref ? items.marks(*ref) : items.view().personal().marks_of(id)});
@@ -216,7 +216,8 @@ struct RecordWriter {
       auto& marks = replace_marks(id);
       if (order.claim(MarkAspect::position, id)) {
         marks.position_ms = 0;
-        // A watched file keeps its date, except in a book, which resumes after its latest file.
+        // A file that was already watched keeps its last-played time, except in an audiobook,
+        // which resumes after the file that was played last.
         if (!is_watched || marks.play_count == 0 || book_of(items, id) != no_slot) {
           marks.played_at_ms = is_watched ? event.at_ms : 0;
         }

@@ -8,8 +8,9 @@
 
 namespace hearth::home {
 
-/// Fills the log record `event` with the effect of `change` and its undo entry. `order.admit()`
-/// must have returned true. Errors include `value_invalid`, `not_allowed` and `not_found`.
+/// Fills the log record `event` with the effect of `change` and its undo entry. First check with
+/// `order.admit()` that no newer change supersedes it. Errors include `value_invalid`,
+/// `not_allowed` and `not_found`.
 [[nodiscard]] Result<void> complete_record(PersonalChange change, PersonalChanged& event,
                                            ChangeOrder& order, bool has_family,
                                            const LibraryItems& items);
@@ -19,7 +20,7 @@ namespace hearth::home {
                                                             const Succession& succession);
 
 /// If `change` sets a position in a film, returns the same change for the other single-file
-/// versions of that cut. A caller such as the household's TV may see only one of the versions.
+/// versions of that cut. A device that sees only one version, such as a TV, can then resume too.
 [[nodiscard]] std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& change,
                                                                       const LibraryItems& items);
 

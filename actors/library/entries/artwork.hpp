@@ -15,7 +15,7 @@ namespace hearth::home {
 /// How strongly an image's file name suggests artwork rather than a photo, weakest first.
 enum class ArtworkName : std::uint8_t {
   none,
-  /// A name such as "Sea front": artwork only if undated and beside music or a video named "Sea".
+  /// "Sea front" or "back2": artwork if undated and, say, beside music or a video named "Sea".
   ends_like_it,
   needs_subject,  ///< "back" or "Up-poster": artwork if undated and beside any music or film.
   unless_dated,   ///< "poster" or "fanart2": artwork unless it has a capture date.
@@ -32,7 +32,8 @@ class ArtworkJudge {
   explicit ArtworkJudge(const CatalogueStore& store) : store_(store), shots_(store) {}
 
   [[nodiscard]] bool hides(const StoredEntry& entry);
-  /// The entry because of which `entry` is hidden, such as a poster's film, or else `no_slot`.
+  /// The nearby entry that makes `entry` hidden, such as the film for "Up-poster.jpg". It is
+  /// `no_slot` if `entry` is visible, or is hidden by its name alone, as "poster.jpg" is.
   [[nodiscard]] Slot subject_of(const StoredEntry& entry);
   [[nodiscard]] PhotoShots& shots() { return shots_; }
 

@@ -31,7 +31,7 @@ std::uint32_t leading_disc_number(std::string_view text) {
   return number < 100 && (after == end || *after < 'a' || *after > 'z') ? number : 0;
 }
 
-/// Disc 2 for a file named "2-01 Title" whose tags have track 1 but no disc. Otherwise zero.
+/// The disc in a name like "2-01 Title", if the track tag agrees and there is no disc tag, or 0.
 std::uint32_t disc_in_name(const StoredEntry& track) {
   const auto name = track.name();
   const auto digits = name.find_first_not_of("0123456789");

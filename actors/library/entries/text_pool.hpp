@@ -35,7 +35,7 @@ class TextPool {
  public:
   TextPool();
 
-  /// Adds a reference to `text` and returns its id. If `guess` is that id, the lookup is saved.
+  /// Adds a reference to `text` and returns its id. A correct `guess` of the id avoids a lookup.
   [[nodiscard]] TextId hold(std::string_view text, TextId guess = TextId::empty);
   void release(TextId id);
 

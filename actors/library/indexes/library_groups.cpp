@@ -268,7 +268,7 @@ void LibraryGroups::summarise_files(const CatalogueStore& store, const LibrarySc
   groups_[slot] = std::move(group);
 }
 
-/// A season's id is derived from its series, so a season never moves to another series.
+/// Summarises a season and lists it in its series. Its id is derived from that one series.
 void LibraryGroups::link_season(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
   auto& season = groups_[slot];
   if (!files(slot).empty()) {
@@ -306,8 +306,8 @@ bool LibraryGroups::copy_links(Slot album) {
   for (const auto slot : whole_->at(same).holders) {
     const auto& holder = whole_->at(slot);
     const auto& linked = holder.albums.at(same);
-    // The whole library may give this artist a special id because another has the same name. That
-    // other artist may be outside this scope, so start again from the id of the plain name.
+    // The whole library may give this artist a special id because another has the same name. This
+    // user may not see that other artist, so start again from the id of the plain name.
     const auto own =
         find_or_add(holder.collection, whole_->namesakes_.first_of(slot) == slot
                                            ? holder.id

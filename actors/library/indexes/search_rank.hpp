@@ -30,7 +30,7 @@ class SearchRank {
   /// Scores an item. Higher is better, and an exact title scores 255. A whole word scores above a
   /// prefix, and the same kind of match scores higher in the title than in the names.
   [[nodiscard]] std::uint8_t of(const RankedTexts& texts) const;
-  /// Whether each query word is a whole word of `title`, so that names cannot raise the rank.
+  /// Whether each query word is a whole word of `title`, so no match in a tag can raise the rank.
   [[nodiscard]] bool is_all_in(std::string_view title) const;
   /// Whether each word of the query is in `texts` as a word, as a prefix or with one typo.
   [[nodiscard]] bool resembles(const RankedTexts& texts) const;

@@ -11,12 +11,12 @@ namespace hearth::home {
 class LinkedItem {
  public:
   /// `owner` is the library view of the share link's owner. `index` must outlive this object. The
-  /// link's holder may know `root` as `alias`, because an album's id depends on the scope.
+  /// link's holder may know `root` as `alias`, as an album's id can change if files are hidden.
   LinkedItem(const CatalogueIndex& index, const LibraryView& owner, const ItemId& root,
              bool has_all_parts = false, const ItemId& alias = {});
 
   /// Answers `BrowseItems`, where the parent zero is the linked item, and `ShowItem`. Errors: those
-  /// of `CatalogueIndex`, and `not_allowed` for any other question.
+  /// of `CatalogueIndex`, `item_unknown` outside the link, and `not_allowed` for other questions.
   [[nodiscard]] Result<ItemsPage> answer(const LibraryQuestion& question) const;
   /// Returns the access scope for streaming `item`. It allows nothing if `item` is not shared.
   [[nodiscard]] LibraryScope scope_for(const ItemId& item) const;

@@ -1,5 +1,5 @@
 #pragma once
-// What the name of a video or of a folder says. All names are UTF-8 and have no extension.
+// Parsers for the names of videos and folders. Names have no extension, and are UTF-8 unless noted.
 
 #include <cstdint>
 #include <optional>
