@@ -43,7 +43,8 @@ class EdgeRequests {
   const ServiceAgreement& agreement_;
   std::vector<TelemetryEvent> events_;
   EdgeSessions edges_;
-  /// The homes that browsers may find by account name (at DOMAIN/NAME), each with its session id.
+  /// The homes that told this directory to let browsers find them by account name (at DOMAIN/NAME),
+  /// each with its session id. `PresenceTable::takes_name` may know further ones.
   std::map<NodeId, std::uint64_t> taking_names_;
 };
 

@@ -64,7 +64,7 @@ FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant 
   return with_owed({});
 }
 
-/// Makes `signed_list` current if valid and newer. The link's copy may lack our latest amendment.
+/// Adopts `signed_list` if valid and newer. `Config::signed_list` may lack our own latest change.
 void FleetMachine::adopt(Bytes signed_list) {
   auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
   if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
@@ -190,11 +190,11 @@ void FleetMachine::evict_unproven(Instant now, Effects& out) {
       late.push_back(id);
     }
   }
-  // Stop awaiting a token proof two ticks after the member's removal: until then, a concurrent
-  // amendment may restore it. A member that rejoins later proves its token to one directory only.
+  // A removed member owes its token proof for two more ticks, as another directory's concurrent
+  // list may restore it. Then forget it: if it rejoins, it shows its token to one directory only.
   std::erase_if(unproven_, [](const auto& each) { return each.second.ticks_unlisted >= 2; });
   if (!late.empty()) {
-    // The error is ignored: amending fails only if this directory is no longer in the node list.
+    // The error is ignored: a directory that cannot amend the node list can remove nobody.
     (void)amend(without_members(list_, root_list_, late), {Outcome::struck, late}, out);
   }
 }
@@ -222,7 +222,7 @@ FleetMachine::Effects FleetMachine::step(const TimerFired& /*fired*/, Instant no
     }
   }
   if (!vanished.empty()) {
-    // The error is ignored: amending fails only if this directory is no longer in the node list.
+    // The error is ignored: a directory that cannot amend the node list can remove nobody.
     (void)amend(without_members(list_, root_list_, vanished), {Outcome::struck, vanished}, out);
   }
   return out;

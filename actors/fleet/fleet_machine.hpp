@@ -59,7 +59,7 @@ class FleetMachine {
   struct Config {
     seal::Identity self;
     std::vector<SigningKey> roots;
-    std::function<Bytes()> signed_list;  ///< Returns the link's current list.
+    std::function<Bytes()> signed_list;  ///< Returns the node list that the network layer uses.
     AcceptedTokens tokens;
     /// A super-peer that joined by token is removed after this long without a session. The count
     /// restarts whenever this directory is cut off from the majority of directories.

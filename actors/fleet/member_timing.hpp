@@ -7,7 +7,7 @@
 
 namespace hearth::fleet {
 
-/// RejoinTimer backs off the rejoin attempts of a member that seems to have been removed.
+/// RejoinTimer backs off a super-peer's or edge's attempts to rejoin, or to prove its token again.
 class RejoinTimer {
  public:
   static constexpr Millis pause_min{2000};

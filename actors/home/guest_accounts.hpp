@@ -36,8 +36,8 @@ class GuestAccounts {
 
   /// Starts to track the accounts in `shares`. Returns true if one is new, and so due for a poll.
   [[nodiscard]] bool follow(const TrustMachine::Shares& shares, Instant now);
-  /// Updates the shares that `account` may use, and returns true if they have changed. The account
-  /// is no longer tracked if `shares` do not name it.
+  /// Updates the shares that `account` may use, and returns true if they have changed. It gets none
+  /// unless `is_confirmed` (see `UnconfirmedAccounts`), and is forgotten if `shares` omit it.
   [[nodiscard]] bool review(const AccountId& account, const TrustMachine::Shares& shares,
                             bool is_confirmed, Instant now);
   [[nodiscard]] bool empty() const { return followed_.empty(); }
@@ -51,8 +51,8 @@ class GuestAccounts {
   void asked(const Question& question, std::uint64_t token, Instant now);
   /// Ends and returns the pending request with `token`, if any. Its account is due within `retry`.
   [[nodiscard]] std::optional<Question> answered(std::uint64_t token, Instant now);
-  /// Renews the offline grace of `account`. Call it when a directory's copy of the account's
-  /// history is at least as long as the home's.
+  /// Restarts `offline_grace`, the time for which the account's shares work without a directory.
+  /// Call it when a directory's copy of the account's history is at least as long as the home's.
   void heard(const AccountId& account, Instant now);
   /// Puts off the next poll of a deleted account by a full `period`: it has no devices to revoke.
   void closed(const AccountId& account, Instant now) { followed_.at(account).due = now + period; }
@@ -65,7 +65,7 @@ class GuestAccounts {
   /// Whether another poll may be due right after the answer about `account`: that account is due
   /// again, or the limit `asked_at_once_max` may have held other accounts back.
   [[nodiscard]] bool has_more_to_ask(const AccountId& account, Instant now) const;
-  /// Whether all guests' chains are fresh: no poll is pending, has failed or is due within `retry`.
+  /// Whether all guest accounts are up to date: no poll is pending, failed or due within `retry`.
   [[nodiscard]] bool are_known(Instant now) const;
   /// Whether `directory` got the latest poll for at least one guest account.
   [[nodiscard]] bool rely_on(const NodeId& directory) const;
@@ -73,7 +73,7 @@ class GuestAccounts {
  private:
   struct Followed {
     Instant due{};
-    Instant heard{};  ///< When a directory last sent the account's chain, or tracking began.
+    Instant heard{};  ///< When a directory last sent the account's history, or tracking began.
     Instant asked{};
     std::vector<directory::Share> shares = {};  ///< The shares that the account may use now.
     std::uint64_t token = 0;                    ///< The pending request's token, or 0.

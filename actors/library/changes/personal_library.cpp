@@ -82,8 +82,8 @@ Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& 
   return std::optional(RecordDecision{std::move(event), std::move(unhiding)});
 }
 
-/// Returns the placeholders for unmatched imports (`missing`) that `event` marks or adds to a
-/// playlist, and that `known` lacks. Only those are stored, as others would escape the quota.
+/// `missing` holds placeholders for imported items that match no file. Returns those that `event`
+/// refers to (not in a queue) and `known` lacks. Storing others would let them escape the quota.
 std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
                                const CatalogueStore& known) {
   std::set<Slot> slots;

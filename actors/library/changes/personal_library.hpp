@@ -24,8 +24,9 @@ struct PersonalStep {
 };
 
 /// PersonalLibrary decides which changes of personal data a caller may make, and where that data
-/// moves when files change. It stores each account's marks, playlists and queue, and their items'
-/// metadata. It does no I/O, and relies on its owner to report scans and persist its appends.
+/// moves when files change. It stores each account's marks (favourites, ratings, plays and resume
+/// positions), playlists and queue, and the metadata of the items that they refer to (known items).
+/// It does no I/O, and relies on its owner to report scans and persist its appends.
 class PersonalLibrary {
  public:
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const CatalogueStore& store);
@@ -44,6 +45,7 @@ class PersonalLibrary {
 
   /// For each of `ids` whose file was replaced, returns the replacements that the caller sees. If
   /// the account had no data on such a file yet, the replacement is looked up and logged first.
+  /// The result is empty if more than `relinks_max` of `ids` are deleted or replaced.
   [[nodiscard]] Successions find_heirs(std::vector<ItemId> ids, const LibraryCaller& caller,
                                        const PersonalStep& step);
 
@@ -65,16 +67,17 @@ class PersonalLibrary {
     relinker_.note(event, store, tracker_.known());
   }
   void touch(const std::vector<Slot>& slots);
-  /// Schedules moving marks to replacement files, for the files that scans changed since the last
-  /// call, or for all files after startup. Call it only between scans.
+  /// Gives `advance` the files to check for replacements: those that scans changed since the last
+  /// call, or all files after startup. Call it only between scans.
   void settle(const PersonalStep& step);
 
   // The functions below that take a `budget` return true when finished, and false if it ran out.
 
-  /// Moves marks to replacement files and updates the known items. Call it only between scans.
+  /// Moves ratings, plays and playlist entries to the files that replaced theirs, and updates the
+  /// saved metadata of the items that they refer to. Call it only between scans.
   [[nodiscard]] bool advance(const PersonalStep& step, WorkBudget& budget);
-  /// Call it before answering `caller`. It learns the account's scope from the request, and relinks
-  /// the account's marks within that scope if the scope is new.
+  /// Call it before answering `caller`. If the folders that the account may see are new or have
+  /// changed, it moves the account's ratings, plays and so on to replacement files in them.
   [[nodiscard]] bool meet(const LibraryCaller& caller, const PersonalStep& step,
                           WorkBudget& budget);
   /// Whether `change` has left work for `advance`.

@@ -283,7 +283,7 @@ void RecordingTracker::find_heirs(std::set<ItemId>& missing, const LibraryItems&
       }
     }
     if (!succession) {
-      return store.find(id) != no_slot;  // A file that is only out of scope keeps its marks.
+      return store.find(id) != no_slot;  // A file that is merely hidden keeps its personal data.
     }
     for (auto& entry : std::exchange(succession->awaited, {})) {
       known_.put(std::move(entry));
@@ -366,7 +366,7 @@ bool RecordingTracker::is_lost(const ItemId& id, const LibraryView& view) const 
            view.store().find(described.parent) == no_slot;
   }
   const auto file = view.store().find(id);
-  // A song outside the scope keeps its marks, because the scope may change again.
+  // A song that the account may not see keeps its ratings and plays, as access may be restored.
   return file == no_slot ||
          (described.kind == ItemKind::video && !view.store().is_in(view.scope(), file));
 }

@@ -15,7 +15,7 @@ namespace hearth::home {
 struct Relinking {
   std::vector<Relink> renamed = {};
   Successions successions = {};
-  std::set<ItemId> returned = {};  ///< Items that are back, and get their marks back.
+  std::set<ItemId> returned = {};  ///< Reappeared items, which regain their ratings and plays.
 };
 
 /// RecordingTracker finds the item to which ratings, plays and playlist entries belong after files

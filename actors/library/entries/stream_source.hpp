@@ -19,11 +19,11 @@ struct StreamSource {
   bool embedded_art = false;   ///< The stream is the cover embedded in the file.
   bool art_file = false;       ///< `path` is a cover file, and is not checked for changes.
   bool subtitle_file = false;  ///< `path` is a subtitle or lyrics file, not checked for changes.
-  Item item = {};              ///< The item that was asked for.
+  Item item = {};
   DiskState disk = {};
   std::uint64_t fingerprint = 0;
   CueCut cut = {};  ///< Set if `item` is a track of the disc image at `path`.
-  /// The film's other files that this stream needs: external audio tracks, then later parts.
+  /// Other files that the stream needs: external audio tracks, then later parts or their subtitles.
   std::vector<StreamSource> more = {};
 };
 

@@ -23,7 +23,7 @@ class Ref {
     groups,     ///< A slot of the scope's `LibraryGroups`.
     playlists,  ///< An index into the user's own playlists, followed by those shared by others.
     views,      ///< A built-in list such as "albums", by its `View`. Zero is the root.
-    missing,    ///< A deleted item, by its slot in `KnownItems`.
+    missing,    ///< A deleted or imported item that has no file, by its slot in `KnownItems`.
   };
 
   Ref() : Ref(root()) {}

@@ -20,7 +20,7 @@ namespace hearth::home {
 
 /// Whether two videos show the same film or episode. In combining results, the greatest value wins.
 enum class WorkVerdict : std::uint8_t {
-  unrelated,  ///< Nothing connects the two works.
+  unrelated,  ///< Nothing suggests that they are one work, as with episodes 1 and 2.
   same,       ///< The works are one film, or have an episode in common.
   different,  ///< An id, length or label shows that the works differ.
 };
@@ -28,10 +28,11 @@ enum class WorkVerdict : std::uint8_t {
 [[nodiscard]] WorkVerdict weigh(const Work& one, const Work& other);
 
 /// Whether a share link may switch from `former` to its replacement `heir`. Both must be the same
-/// film or episode (see `weigh`) in the same folder, with the same cut and a similar length.
+/// film or episode (see `weigh`), with the same cut and a similar length, and lie in the same
+/// folder. A folder named after the film, or a subfolder of the series, may differ.
 [[nodiscard]] bool is_upgrade(const Work& former, const Work& heir);
 
-/// Fills in the keys that identify a film or episode, which imports and older releases may lack.
+/// Fills in the keys that identify a film or episode, if an import or Hearth < 0.6 omitted them.
 [[nodiscard]] CatalogueEntry with_complete_keys(CatalogueEntry video);
 
 }  // namespace hearth::home

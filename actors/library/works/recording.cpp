@@ -230,8 +230,8 @@ bool is_upgrade(const CatalogueEntry& former, const CatalogueEntry& heir) {
            (former.sound != 0 && former.sound == heir.sound &&
             former.item.title == heir.item.title && former.item.track == heir.item.track);
   }
-  // An identical video qualifies only in the same folder, or if it is the same file on disk. A copy
-  // elsewhere would expose that folder's subtitles and audio through the share link.
+  // Equal bytes suffice for a video only in the same folder, or if it is the same file on disk. A
+  // copy elsewhere would expose that folder's subtitles and audio through the share link.
   if (has_bytes && (is_neighbour || former.disk.key == heir.disk.key)) {
     return true;
   }
