@@ -146,7 +146,7 @@ class AccessMachine::Impl {
     return grant;
   }
 
-  /// Assigns `grant` to the family member in `holder`, if any. Returns a new one's record to store.
+  /// Assigns `grant` to the person in `holder`, if any. Returns the person's record if it is new.
   Result<Grants> give_to(const GrantHolder& holder, Grant& grant, const AccessStep& step) const {
     if (holder.person.empty()) {
       return Grants();

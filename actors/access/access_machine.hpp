@@ -37,7 +37,8 @@ struct AccessCaller {
   [[nodiscard]] static AccessCaller of(const Grant& held) {
     AccessCaller caller{held.account, held.device, held.id, held.person, rights_of(held)};
     if (held.kind == GrantKind::screen) {
-      caller.tv = held.item.is_zero() ? held.id : held.item;  // A viewer's grant names its TV.
+      // A grant by which a person lets a TV use their history has the TV's own grant in `item`.
+      caller.tv = held.item.is_zero() ? held.id : held.item;
     }
     return caller;
   }
@@ -61,9 +62,9 @@ struct AccessContext {
   std::function<void(Grant&)> add_findings = {};
 };
 
-/// AccessMachine decides who may create, use and revoke a home's grants: logins, share links, app
-/// passwords, TVs and persons. It stores them in the log stream "access", but does no I/O itself.
-/// Its caller must call `recover` first, and make `appends` durable before sending an answer.
+/// AccessMachine decides who may create, use and revoke a home's grants, such as logins, share
+/// links, app passwords, TVs and persons. It keeps them in the log stream "access". It does no I/O,
+/// so its caller must call `recover` first, and make `appends` durable before sending an answer.
 class AccessMachine {
  public:
   static constexpr storage::StreamId stream{4};

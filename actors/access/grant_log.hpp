@@ -25,7 +25,8 @@ class GrantLog {
   [[nodiscard]] storage::Append record(const AccessChanged& change);
   /// Removes the grants `ids`, notes the logins for `was_revoked`, and returns the append to write.
   [[nodiscard]] storage::Append revoke(const std::vector<GrantId>& ids);
-  /// Whether `revoke` removed `login`. Expiry, replacement or a restore does not count.
+  /// Whether `login` is among the last `revoked_max` logins that `revoke` removed. Expiry,
+  /// replacement or a restore does not count.
   [[nodiscard]] bool was_revoked(const GrantId& login) const { return revoked_.contains(login); }
   /// Removes all grants but the person records, since a restored backup may contain revoked ones.
   [[nodiscard]] storage::Append end_credentials();
@@ -36,7 +37,8 @@ class GrantLog {
   /// Returns null if there is no such grant. The pointer is valid until the next change.
   [[nodiscard]] const Grant* find(const GrantId& id) const;
   [[nodiscard]] const Grant* find_user(std::string_view user) const;
-  /// Returns the account's grants of one kind, oldest first. Those of TV viewers are left out.
+  /// Returns the account's grants of one kind, oldest first. It leaves out viewers' grants, by
+  /// which people let a household TV use their history and playlists.
   [[nodiscard]] std::vector<Grant> of(const AccountId& account, GrantKind kind) const;
 
  private:

@@ -9,9 +9,9 @@
 
 namespace hearth::home {
 
-/// A browser that shows a code and waits for a signed-in device to approve it.
+/// A browser or TV app that shows a code and waits for a signed-in device to approve it.
 struct LoginRequest {
-  Grant grant;  ///< A temporary grant, whose secret the browser shows to fetch its approved login.
+  Grant grant;  ///< A temporary grant, whose secret the requester sends to fetch `login`.
   std::string code;
   std::string source;
   Instant expires_at = {};

@@ -51,7 +51,7 @@ class HomesSchedule {
   /// Whether requests that need the list of homes still wait for a new one.
   [[nodiscard]] bool is_awaited(Instant now) const { return now < awaited_until_; }
 
-  /// When the owner must next look at this schedule. A due poll is left out unless `can_poll`.
+  /// When the client must next check this schedule. The next poll counts only if `can_poll`.
   [[nodiscard]] Instant wake_at(bool can_poll, Instant now) const {
     return std::min({can_poll ? due_ : Instant::max(),
                      is_unused(now) ? Instant::max() : used_at_ + unused_after + Millis{1},

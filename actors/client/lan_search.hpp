@@ -37,7 +37,7 @@ class LanSearch {
   void forget(const NodeId& home, ClientEffects& effects);
 
   /// Call it for every home after every input, and at `wake_at`. `is_awaited`: the session is down,
-  /// and a question waits for it.
+  /// and a user's request is waiting for it to come up.
   void advance(HomeSession& session, bool is_awaited, Instant now, ClientEffects& effects);
   [[nodiscard]] Instant wake_at() const;
 

@@ -20,7 +20,7 @@ struct FetchOrder {
 };
 
 /// StreamFetcher downloads one item from a home. After a broken connection it resumes the same
-/// version at the offset reached, perhaps by another path. It pauses once its consumer holds about
+/// version at the offset reached, perhaps by another path. Its consumer holds at most about
 /// `credit_max` unused bytes, or twice that after breaks. It lives on its `FetchPort`'s thread.
 class StreamFetcher final : public MediaStream, public std::enable_shared_from_this<StreamFetcher> {
  public:
@@ -56,7 +56,7 @@ class StreamFetcher final : public MediaStream, public std::enable_shared_from_t
   ResumePolicy policy_;
   std::unique_ptr<DataConnection> connection_;
   FetchPort::Handle retry_;
-  Instant heard_at_{};      ///< When media last arrived, or the stream was last routed.
+  Instant heard_at_{};      ///< When media last arrived, or a path to the home was last chosen.
   std::uint64_t pace_ = 0;  ///< The path's last measured throughput, in bytes a second.
   bool header_told_ = false;
   bool rate_asked_ = false;

@@ -29,7 +29,7 @@ class AvatarMachine {
   /// An avatar that its account's profile does not refer to is kept this long after its upload, as
   /// the profile may be about to change. This also covers an error in the object store's clock.
   static constexpr std::chrono::hours unnamed_grace{1};
-  /// The cleanup of unused avatars waits this long after each page that it lists, or fails to list.
+  /// The cleanup of unused avatars waits this long between pages of a listing, and after an error.
   static constexpr Millis page_pause{5'000};
   static constexpr Millis sweep_pause{30'000};
 

@@ -52,7 +52,8 @@ class RosterMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "roster";
 
-  /// How often an edge reports. It is short, as the operator waits for replies to deliver permits.
+  /// How often an edge reports its load. It is short because a renewed permit reaches the edge in
+  /// the reply to a report, and the operator waits for that.
   static constexpr Millis edge_period{900};
   static constexpr Millis server_period{5000};
   /// The minimum interval between reports of a changed load, which on a busy server always changes.

@@ -5,8 +5,8 @@
 
 namespace hearth::home {
 
-/// PlaylistLinks applies the rules between playlists and the share links that expose them. It lives
-/// for one request.
+/// PlaylistLinks applies a change to a playlist and keeps the playlist's share links in step with
+/// it. It lives for one request.
 struct PlaylistLinks {
   LibraryMachine& library;
   AccessMachine& access;

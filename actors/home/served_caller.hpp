@@ -1,5 +1,4 @@
 #pragma once
-// Functions that decide whose personal data a request to the library concerns.
 
 #include "actors/access/access_machine.hpp"
 #include "actors/library/entries/library_caller.hpp"

@@ -1,5 +1,4 @@
 #pragma once
-// The library's types that the enclosing `HomeMachine` and its node use.
 
 #include "actors/library/catalogue/scan_ports.hpp"
 #include "actors/library/lists/index_port.hpp"

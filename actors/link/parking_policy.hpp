@@ -28,8 +28,8 @@ class ParkingPolicy {
   static constexpr std::size_t under_load = 4;
   static constexpr std::size_t at_standby = 1;
   static constexpr Millis use_lasts{90'000};
-  /// Two streams that begin at a destination within this time raise its idle connections to
-  /// `under_load` for as long. For seeks, a client also keeps one at the standby super-peer this
+  /// Two streams that begin at a preferred destination within this time raise its idle connections
+  /// to `under_load` for as long. For seeks, a client also keeps one at the standby super-peer this
   /// long after a stream.
   static constexpr Millis load_window{10'000};
   static constexpr Millis life_least = std::chrono::minutes{13};

@@ -25,7 +25,7 @@ class BrowserPairs {
  public:
   /// The bytes that a home may send to an unauthenticated browser before its account is billed.
   static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
-  /// A home may report a browser as logged in, and so be billed, this long after it disconnects.
+  /// How long an ended pair is kept, so that its home can still report a login and be billed.
   static constexpr Millis vouch_patience{10'000};
   /// Browsers retry a request when a reused connection closes, but not when a new one does. A new
   /// pair therefore lasts this long even if its home moves to another super-peer.

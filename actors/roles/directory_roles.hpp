@@ -20,7 +20,8 @@ struct DirectorySettings {
   std::optional<std::size_t> presence_part = {};
   replication::GroupOptions group = {};
   directory::AvatarPort avatars = {};  ///< Object store access. Empty: no avatars.
-  std::shared_ptr<directory::ServiceView> service = {};  ///< The service's settings. May be null.
+  /// Holds the settings that the directories agree on, such as the monthly quota. May be null.
+  std::shared_ptr<directory::ServiceView> service = {};
 };
 
 /// The callbacks that connect the operator's commands to a directory's replicas.

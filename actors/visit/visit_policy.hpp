@@ -37,7 +37,7 @@ struct Device {
 enum class EndReason : std::uint8_t { command, expired, revoked, network_changed };
 
 /// VisitPolicy decides which LAN devices a visit (a temporary media server) serves, and when it
-/// ends. It stores nothing, and learns the time, network and homes from the `observe` calls.
+/// ends. It persists nothing, and learns the time, network and homes from the `observe` calls.
 ///
 /// A device is allowed by its IP address and, once known, its MAC address. The permission then does
 /// not pass to the next holder of a DHCP lease, or to the same IP address in another LAN.
@@ -52,8 +52,8 @@ class VisitPolicy {
   void observe_network(const Network& network);
   void observe_homes(const Result<client::HomesView>& view);
 
-  /// Whether to serve a request from `seen`. A new device is refused, but may be listed in
-  /// `devices` so that the user can `allow` it.
+  /// Whether to serve a request from `seen`. A device that is not yet allowed is refused, but may
+  /// be listed in `devices` so that the user can `allow` it.
   [[nodiscard]] bool admit(const Device& seen);
   /// Allows a device, which need not have made a request yet. Error: `limit_reached`.
   [[nodiscard]] Result<void> allow(const std::string& address);

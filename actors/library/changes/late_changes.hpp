@@ -11,14 +11,15 @@ namespace hearth::home {
 /// ChangeOrder resolves one change against the account's earlier ones: the last writer wins.
 class ChangeOrder {
  public:
-  /// Backdates `event` to when the device made a mark or queue change. Arguments must outlive this.
+  /// If `wanted` changes the play queue or an item's marks (favourite, rating or play state), this
+  /// backdates `event` to when the device made the change. The arguments must outlive this object.
   ChangeOrder(const PersonalChange& wanted, PersonalChanged& event, const LibraryItems& items);
 
-  /// Returns false if a newer change supersedes this one, and otherwise records its time in the
-  /// event. Commands on many files, such as `SetWatched`, always pass, and must `claim` each file.
+  /// Returns false if `claim` finds that a newer change supersedes this one. Commands on many
+  /// files, such as `SetWatched`, always pass, and the caller must `claim` each file.
   [[nodiscard]] bool admit();
-  /// Records in the event when that aspect of `item` changed. Returns false instead if the change
-  /// states when it was made, and another device has changed that aspect since.
+  /// Records in the event when `aspect` of `item`, such as its rating, changed. Returns false
+  /// instead if the change states when it was made, and another device has changed `aspect` since.
   bool claim(MarkAspect aspect, const ItemId& item);
 
  private:
@@ -29,8 +30,8 @@ class ChangeOrder {
   const LibraryItems& items_;
 };
 
-/// Returns the id under which changes to that aspect of `item` are stamped. The files of a book
-/// share one position, and the versions of a film share all their marks.
+/// Returns the id under which the time of the last change to `aspect` of `item` is kept. The files
+/// of a book share one id for their position, and the versions of a film one for every aspect.
 [[nodiscard]] ItemId stamp_subject(const LibraryItems& items, MarkAspect aspect,
                                    const ItemId& item);
 

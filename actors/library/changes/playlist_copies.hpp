@@ -16,7 +16,8 @@ namespace hearth::home {
 /// derived from it, and so encodes `origin` without a stored field.
 [[nodiscard]] ChangeId copy_change_id(const AccountId& account, const Playlist& playlist,
                                       PlaylistOrigin origin);
-/// Returns where `playlist` came from. A copy that was edited, shared or marked counts as `own`.
+/// Returns where `playlist` came from. An imported copy counts as `own` once the user has edited or
+/// shared it, or has given it a mark such as a favourite.
 [[nodiscard]] PlaylistOrigin origin_of(const LibraryView& view, const Playlist& playlist);
 
 /// PlaylistOriginals finds the visible playlist file that an imported playlist is a copy of.
@@ -26,7 +27,7 @@ class PlaylistOriginals {
   explicit PlaylistOriginals(const LibraryItems& items);
 
   /// Returns the playlist file with the name and entries of `copy`. A read-only copy also matches a
-  /// smart playlist file with its name, or the file that its comment names.
+  /// smart playlist file with its name, or the file that its comment names. `own` matches nothing.
   [[nodiscard]] std::optional<Ref> find(const Playlist& copy, PlaylistOrigin origin) const;
   [[nodiscard]] bool is_empty() const { return by_name_.empty(); }
 

@@ -11,12 +11,12 @@
 
 namespace hearth::home {
 
-/// PlaylistFiles resolves the locations in playlist files to the media files of one scope. A
-/// location that names no file exactly is matched by the end of its path, without regard to case
-/// and normalisation. The index for that is built when it is first needed.
+/// PlaylistFiles resolves the locations in playlist files to media files in one scope, the part of
+/// the library that a user may see. A location that names no file exactly is matched by the end of
+/// its path, ignoring case and normalisation. The index for that is built when it is first needed.
 class PlaylistFiles {
  public:
-  /// Must be called for each entry of the scope that was added, changed or removed.
+  /// Updates the caches. Call it for each entry in `scope` that was added, changed or removed.
   void touch(const CatalogueStore& store, const LibraryScope& scope, Slot slot);
   /// The media file that a path in a playlist means, or `no_slot` if none or several fit best.
   [[nodiscard]] Slot locate(const CatalogueStore& store, const LibraryScope& scope, Slot playlist,

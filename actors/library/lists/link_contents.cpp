@@ -15,7 +15,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Whether a share link trusts `ref`'s id without checking content: a folder, playlist or `View`.
+/// Whether a share link trusts `ref`'s id alone: a folder, a `View`, or a playlist that is no file.
 bool is_known_by_id(Ref ref, const LibraryItems& items) {
   return items.is_folder(ref) || (!ref.is_entry() && !ref.is_group());
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The id of a file follows its path, and that of an album or a series follows its tags, so an id
+// A new file's id is derived from its path, and an album's or a series' id from its tags, so an id
 // can come to name other or more content. A share link therefore stores what its owner shared.
 // docs/dev/formats/access.md has the rules.
 
