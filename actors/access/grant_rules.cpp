@@ -41,7 +41,8 @@ bool continues_on_wifi(const Grant* asking, const AccessQuestion& question) {
          question.is<CreateInvitation>() && question.in_lan;
 }
 
-/// Whether `question` issues a credential to a family member, or verifies a `person` token.
+/// Whether `question` acts in a family member's name: it issues them a credential, or presents
+/// their `person` record as a token.
 bool acts_for_person(const AccessQuestion& question) {
   return std::visit(
       []<class Command>(const Command& command) {

@@ -95,7 +95,8 @@ class PathChoice {
     unsigned breaks = 0;
     Instant broke_at{};
     std::uint64_t slow_rate = 0;
-    Instant stay_until{};  ///< Until then slow streams stay on this path: the relay was no faster.
+    /// The relay was hardly faster, so until then a slow stream stays here unless it gets slower.
+    Instant stay_until{};
   };
 
   void take_addresses(Instant now);

@@ -49,8 +49,9 @@ class ServiceAgreement {
   /// Handles another directory's `CompareService`. Errors: `not_allowed`, `message_malformed`.
   [[nodiscard]] Result<void> take(const Delivered& message);
 
-  /// Updates the agreed settings from the directories' votes and the connected `edges`, and queues
-  /// messages to other directories in `tells`. Returns whether the domain or CA policy has changed.
+  /// Updates the agreed settings by the directories' votes, and the domain by what the connected
+  /// `edges` (the servers that browsers call) serve. Queues messages to other directories in
+  /// `tells`. Returns whether the domain or CA policy has changed.
   [[nodiscard]] bool review(std::vector<seal::EdgePermit> edges, const seal::NodeList& nodes,
                             Instant now, std::vector<Tell>& tells);
 

@@ -33,9 +33,9 @@ struct DiscName {
 [[nodiscard]] std::string_view album_title(std::string_view tag);
 /// The absolute path of a track's folder, without the disc number or the disc folder at its end.
 [[nodiscard]] std::string album_folder(const CatalogueStore& store, const StoredEntry& track);
-/// The title of a track's album, or empty. Without an album tag, a one-file audiobook uses its own
-/// title, and other audiobooks and tracks without an artist use their folder's name. A disc folder
-/// such as "CD1" uses its parent's name, if `scope` lets the caller see that.
+/// The title of a track's album, or empty. Without an album tag, audiobooks and tracks without an
+/// artist use their folder's name, or for "CD1" its parent's if `scope` shows that. An audiobook
+/// file with no track number uses its own title if it is an M4B or lies directly in a media folder.
 [[nodiscard]] std::string album_title(const CatalogueStore& store, const LibraryScope& scope,
                                       const StoredEntry& track);
 /// The disc number from the disc tag, the album tag, or the file or folder name. It is at least 1.
