@@ -174,6 +174,10 @@ export async function confirm(page: Page, yes: string): Promise<void> {
 export async function find(page: Page, title: string): Promise<void> {
   await go(page, `#/search?q=${encodeURIComponent(title)}`);
   await page.locator("main :is(a, button)", { hasText: title }).first().click();
+  // The results outlast the address by a moment, and may have the texts that the next step awaits.
+  await until("the screen follows the address", () =>
+    page.evaluate(() => location.hash.startsWith("#/search") || !document.querySelector(".found")),
+  );
 }
 
 /** Asks the API as the page's login. */
