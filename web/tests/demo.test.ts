@@ -96,10 +96,10 @@ test("the film plays on when its region is lost, and the findings clear afterwar
   await says(page, /The film (did not pause|paused for (?!0\.0))/);
   await says(page, new RegExp(`The stream moved to the region (?!${lost})`));
   await says(page, new RegExp(`directory ${lost} .* does not answer`));
-  await page.getByText("Runbook").first().click();
-  await says(page, "hearth node status");
+  await page.getByText("Runbook: HearthServerDown").first().click();
+  await says(page, "Read its log and restart it");
   await says(page, "hearth drill run region-loss-hard");
-  await page.getByText("Runbook").first().click();
+  await page.getByText("Runbook: HearthServerDown").first().click();
   await picture("cluster", page, page.locator(".stage"));
   await inspect(page, "demo with a lost region");
 
