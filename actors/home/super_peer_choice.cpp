@@ -246,6 +246,9 @@ void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attache
     up += is_up(candidates_[enough++]) ? 1 : 0;
   }
   review_return(up > 0, now);
+  if (std::ranges::any_of(leaving_, is_up)) {
+    cut_off_since_.reset();  // Clients still reach the home at a super-peer that it is leaving.
+  }
   // While the primary is down, the candidate of this rank is needed too. Zero means that none is.
   const auto near = candidates_.empty() || is_up(candidates_.front()) ? 0 : neighbour_rank();
   enough = std::max(enough, std::min(std::max(wanted, near + 1), chosen_));

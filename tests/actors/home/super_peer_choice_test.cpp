@@ -149,6 +149,24 @@ TEST_F(SuperPeerChoiceTest, YieldsToOtherHomesWhenItReturnsToABusySuperPeer) {
   EXPECT_EQ(choice.connected().size(), 3U);
 }
 
+TEST_F(SuperPeerChoiceTest, YieldsAfterBeingSentAwayOnlyIfItHasLostThatSuperPeerToo) {
+  for (const bool is_still_attached : {true, false}) {
+    for (const auto waited : {Millis(2000), Millis(5000), Millis(40'000)}) {
+      choice = SuperPeerChoice(around({1, 2, 3, 4, 5}));
+      up = {node(2)};
+      pass(Millis(500));
+      choice.close(node(2), now);
+      if (!is_still_attached) {
+        up.clear();
+      }
+      pass(waited);
+      up.insert(node(3));
+      choice.met(node(3), Millis(10), SuperPeerChoice::load_busy, now);
+      EXPECT_EQ(choice.connected() == std::vector{node(3)}, !is_still_attached) << waited.count();
+    }
+  }
+}
+
 TEST_F(SuperPeerChoiceTest, StopsYieldingWhenItIsCutOffAgainOrSentAway) {
   for (const bool is_sent_away : {false, true}) {
     up.clear();
