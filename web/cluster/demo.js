@@ -131,7 +131,7 @@ function measure(lost, before, stalledMs) {
 
 /** @type {(tools: PageTools, drill: keyof drills) => void} */
 function nameDrill({ part, write }, drill) {
-  write(part("drill"), `hearth drill run ${drills[drill]} --seeds 5 --report out`);
+  write(part("drill"), `hearth drill run ${drills[drill]} --seeds 20 --report out`);
 }
 
 /** @type {(tools: PageTools, processes: DemoServer[], verb: "kill" | "start") => void} */

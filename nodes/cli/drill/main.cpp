@@ -267,7 +267,7 @@ void add_work(CLI::App& app, Chosen& chosen) {
 constexpr std::array<std::string_view, 10> examples{
     "list",
     "check my-drill.toml",
-    "run region-loss-hard --seeds 5 --report out",
+    "run region-loss-hard --seeds 20 --report out",
     "run evening-peak --vary topology.super_peers_per_region=1..4",
     "replay region-loss-hard --seed 1 --short",
     "shrink my-drill.toml --seed 7 --output smallest.toml",

@@ -15,7 +15,7 @@ Three things to try:
   1. On that page, open the player, a phone and a TV.
   2. Lose the region that carries the film, and bring it back.
   3. Rehearse that in the simulator. In a checkout, type `./dev` for `hearth`:
-     hearth drill run region-loss-hard --seeds 5 --report out
+     hearth drill run region-loss-hard --seeds 20 --report out
 )";
 
 std::string links_text(const Options& options, const ClusterPlan& plan,

@@ -19,8 +19,8 @@ namespace {
 
 using testing::AnyOf;
 
-std::string page() {
-  std::ifstream stream(std::filesystem::path(HEARTH_SOURCE_DIR) / "docs/drills/README.md");
+std::string page(const char* path = "docs/drills/README.md") {
+  std::ifstream stream(std::filesystem::path(HEARTH_SOURCE_DIR) / path);
   return {std::istreambuf_iterator<char>(stream), {}};
 }
 
@@ -47,6 +47,16 @@ std::string with_few_runs(const std::string& command) {
 std::string example_in(const std::string& text) {
   const auto begin = text.find("```toml\n") + 8;
   return text.substr(begin, text.find("```", begin) - begin);
+}
+
+TEST(DrillDocs, TheFirstDrillOfTheReadmeHolds) {
+  const auto readme = page("README.md");
+  std::smatch command;
+  ASSERT_TRUE(std::regex_search(readme, command, std::regex(R"(\./dev (drill run .*))")));
+  const Shell shell;
+  const auto ran = shell.run("hearth " + command.str(1));
+  EXPECT_EQ(ran.exit_code, 0) << ran.out << ran.err;
+  EXPECT_TRUE(shell.has("out/report.html"));
 }
 
 TEST(LongDrillDocs, ShowCommandsThatRun) {

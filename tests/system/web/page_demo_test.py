@@ -16,7 +16,7 @@ class DemoTest(unittest.TestCase):
     def test_the_tour(self):
         pc = Machine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "pc")
         self.addCleanup(pc.stop)
-        pc.run("drill", "run", "region-loss-hard", "--seeds", "5", "--report", ".")
+        pc.run("drill", "run", "region-loss-hard", "--seeds", "20", "--report", ".")
         link = pc.start("up", "--quiet", "--http", "127.0.0.1:0", until=DEMO_LINK)[1]
         run_steps("demo", login=link, url=(pc.folder / "report.html").as_uri())
 
