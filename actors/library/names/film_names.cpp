@@ -194,8 +194,9 @@ std::optional<NameMatch> find_bare_number(std::string_view name, std::string_vie
   };
   static const std::array clear{
       around("[ _.]-[ _.]", R"((?=$|[ _.]-[ _.]|[ _.]?[\[(]))"),
-      // A number in brackets, as in "[12]", unless it is a resolution.
-      around(R"([\[{【]第?(?!(?:480|720|1080)\])(?=\d\d))", R"((?: ?end| fin|[话話集完])?[\]}】])"),
+      // An episode number, as in "[12]", unless it is a resolution.
+      around(R"([\[{【]第?(?!(?:480|720|1080)\])(?=\d\d))",  // In brackets.
+             R"((?: ?end| fin|[话話集完])?[\]}】])"),
       around("#", R"((?![\p{L}\d]))"),
       around(R"((?<![\p{L}\d]))", R"((?: ?of ?\d\d?|[. ]*(?:b[oö]l[uü]m|blm))(?![\p{L}\d]))")};
   static const std::array vague{
