@@ -96,7 +96,7 @@ ServiceFindings service_findings(const ServiceState& state, const ServerNames& s
   ServiceFindings found;
   find_other_domains(state, server_named, found.problems);
   // By default each server has its own object store. That harms only avatars, packages and events,
-  // so it is only a warning if no server has a shared store configured.
+  // so it is a warning, not a problem, when all servers use that default.
   const bool has_no_store =
       state.record.settings.store.value.empty() || state.record.settings.store.is_default;
   std::vector<std::string> without_store;

@@ -69,7 +69,7 @@ HealthCheck HomeTrend::check() const {
 
 HealthCheck restart_check(std::span<const Millis> ages) {
   constexpr Millis short_run_max{120'000};
-  constexpr Millis margin{10'000};  // A crash loop's next run may last this much longer.
+  constexpr Millis margin{10'000};  // A crash loop ends once a run outlives the others by this.
   HealthCheck check{"restarts"};
   if (ages.size() < starts_judged) {
     return check;

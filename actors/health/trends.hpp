@@ -46,8 +46,8 @@ class DelayTrend {
   std::deque<Totals> looks_;
 };
 
-/// HomeTrend is a directory's check `homes`, which fails if most homes go offline at once. That is
-/// the only sign that households cannot reach the servers. Call `look` about once a second.
+/// HomeTrend is a directory's check `homes`, which fails if most homes go offline at once: a sign
+/// that households cannot reach the servers. Call `look` about once a second.
 class HomeTrend {
  public:
   /// The check fails if most homes, and at least `lost_least`, go offline within this time. It is

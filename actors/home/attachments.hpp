@@ -35,13 +35,13 @@ class Attachments {
   [[nodiscard]] bool refused(const NodeId& super_peer, ErrorCode why, Instant now);
   /// Starts to move away from `super_peer`. The home stays there until it is attached elsewhere.
   void close(const NodeId& super_peer, Instant now) { choice_.close(super_peer, now); }
-  /// Call it at every tick. Returns the connected super-peers that are not paused after a refusal.
+  /// Call it at every tick. Returns the connected super-peers, except those in refusal backoff.
   [[nodiscard]] std::vector<NodeId> review(Instant now);
   /// Appends commands to dial the super-peers that are chosen or being evaluated, and to drop the
   /// rest. If the account was deleted, it drops them all.
   void connect(bool is_account_closed, std::vector<LinkOrder>& orders);
 
-  /// Whether `super_peer`, which must be connected, is chosen but not yet attached in this session.
+  /// Whether the home has chosen `super_peer` (which must be connected) but not registered there.
   [[nodiscard]] bool is_wanted_at(const NodeId& super_peer) const;
   [[nodiscard]] const std::map<NodeId, PeerInfo>& connected() const { return up_; }
   /// The id of the session in which the home attached, by super-peer.

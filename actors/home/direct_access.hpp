@@ -30,10 +30,10 @@ class DirectAccess {
   /// Returns the home's direct addresses, and lets the client of `session` connect with its key.
   [[nodiscard]] AddressesShown show(const ClientSessions& sessions, std::uint64_t session,
                                     Commands& out);
-  /// Call it when a direct stream of `client` begins, which subjects the client to `session_lease`.
+  /// Records a direct stream of `client`, which is ended later if the client loses its session.
   void served(const NodeId& client) { absent_since_[client].reset(); }
   void review(const ClientSessions& sessions, bool is_attached, Instant now, Commands& out);
-  /// Whether `session_lease` is running for a client that has lost its session.
+  /// Whether a client has lost its session, and the timeout that ends its direct streams runs.
   [[nodiscard]] bool is_waiting() const;
 
  private:
@@ -44,8 +44,8 @@ class DirectAccess {
   bool takes_sessions_ = false;
   bool announces_ = false;
   std::map<std::uint64_t, DoorKey> keys_;  ///< The keys that the listener accepts, by session id.
-  /// The clients that have had direct streams. The value is when a client's `session_lease` began
-  /// to run, and is empty while the client has a session or the home is attached to no super-peer.
+  /// For each client that has had direct streams, since when it has had no session (its streams end
+  /// 40 s later). Empty while it has one, or while the home is registered at no super-peer.
   std::map<NodeId, std::optional<Instant>> absent_since_;
 };
 

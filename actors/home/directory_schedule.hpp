@@ -26,10 +26,10 @@ class DirectorySchedule {
   /// How often a home in use polls its account's signed history (chain). While a directory answers,
   /// it learns of a revoked device within this time; the product promises 60 s.
   static constexpr Millis chain_period{5000};
-  /// The polling interval for the account's chain while the home is idle.
+  /// How often an idle home polls a directory for its account's signed history (chain).
   static constexpr Millis chain_period_idle{30'000};
   static constexpr std::chrono::hours certificate_renewal{10 * 24};
-  /// The delay before a home whose certificate was refused requests a new one.
+  /// A home whose certificate was refused requests a new one within this time.
   static constexpr Millis certificate_patience{2000};
   static constexpr Millis retry_first{500};
   static constexpr Millis retry_most{15'000};

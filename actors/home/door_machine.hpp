@@ -33,9 +33,9 @@ struct DoorCounts {
   std::uint64_t refused = 0;  ///< Connections that the machine closed before they proved a key.
 };
 
-/// DoorMachine decides which connections a home's direct listener keeps, and runs their handshake
-/// (the data preface, docs/dev/formats/direct_path.md). It answers no peer that lacks a key. It
-/// stores nothing, and owns a connection from `accepted` until it is closed or handed over. It
+/// DoorMachine decides which connections a home's direct listener keeps, and runs the handshake of
+/// data connections (docs/dev/formats/direct_path.md), in which it answers no peer without a key.
+/// It stores nothing, and owns a connection from `accepted` until it is closed or handed over. It
 /// relies on `HomeMachine` to authorise each stream, and to say whether LAN sessions are accepted.
 class DoorMachine {
  public:
@@ -54,7 +54,7 @@ class DoorMachine {
   [[nodiscard]] DoorEffects accepted(DoorId id, const AddressRange& source, Instant now);
   /// How many bytes may be read from the connection now.
   [[nodiscard]] std::size_t wants(DoorId id) const;
-  /// Processes bytes that were read from the connection. There must be from 1 to `wants(id)`.
+  /// Processes bytes that were read from the connection: at least one, and at most `wants(id)`.
   [[nodiscard]] DoorEffects received(DoorId id, BytesView bytes, Instant now);
   /// Reports that the connection has failed. The driver closes it by itself.
   void closed(DoorId id);

@@ -11,9 +11,9 @@
 
 namespace hearth::home {
 
-/// Dormancy decides when an unused home stops polling directories for its account's history
-/// (chain). From `doze` on, it may miss revocations and must admit nobody. After `wake`, requests
-/// are held until a directory has answered, or for `wait_max`; then the offline grace applies. It
+/// Dormancy decides when an unused home stops polling directories for its account's history. From
+/// `doze` on, it may miss revocations and must admit nobody. After `wake`, requests are held until
+/// a directory has answered, or for `wait_max`; then the home acts as in a service outage. It
 /// stores nothing. See docs/dev/decisions/0040-an-unused-home-is-dormant.md.
 class Dormancy {
  public:
@@ -21,19 +21,19 @@ class Dormancy {
 
   static constexpr Millis unused_after{60'000};
   static constexpr Millis wait_max{3000};
-  /// How long dormancy is put off so that an expected account change can reach all replicas.
+  /// How long an unused home keeps polling for an expected account change to reach all replicas.
   static constexpr Millis news_within{20'000};
   static constexpr std::size_t held_max = 1024;
 
   void use(Instant now) { used_at_ = now; }
   [[nodiscard]] bool is_unused(Instant now) const { return now - used_at_ >= unused_after; }
-  /// Call it when the account may change soon, or may have changed unnoticed. It delays dormancy.
+  /// Keeps an unused home polling, because its account may change soon or have changed unnoticed.
   void expect_news(Instant now) {
     must_hear_after_ = now + news_within;
     is_in_step_ = false;
   }
-  /// Call it when a directory has sent the account's whole history. `wakes_homes` is whether that
-  /// directory can notify a dormant home of later changes.
+  /// Call it when a directory has sent all events of the home's account. `wakes_homes` is whether
+  /// that directory can push later changes, which lets an unused home stop polling.
   void heard(bool wakes_homes, Instant now) {
     is_fresh_ = true;
     is_in_step_ = wakes_homes && now >= must_hear_after_;

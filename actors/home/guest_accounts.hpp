@@ -12,8 +12,8 @@
 namespace hearth::home {
 
 /// GuestAccounts tracks the accounts that a home is shared with. It decides which shares each may
-/// use now, and when to poll a directory for its signed history (chain). An account has no shares
-/// while its chain may lack revocations, or once no directory has sent it for the offline grace.
+/// use now, and when to poll a directory for its signed history. An account has no shares while
+/// that history may lack revocations, or once no directory has sent it for `offline_grace`.
 ///
 /// Whenever the shares may have changed, call `follow` and then `review` for each of `accounts`.
 /// Send a request for `next_due` and call `asked`, until none is due. Pass each answer's token to
@@ -37,7 +37,7 @@ class GuestAccounts {
   /// Starts to track the accounts in `shares`. Returns true if one is new, and so due for a poll.
   [[nodiscard]] bool follow(const TrustMachine::Shares& shares, Instant now);
   /// Updates the shares that `account` may use, and returns true if they have changed. It gets none
-  /// unless `is_confirmed` (see `UnconfirmedAccounts`), and is forgotten if `shares` omit it.
+  /// if its history may lack revocations (`!is_confirmed`), and is forgotten if `shares` omit it.
   [[nodiscard]] bool review(const AccountId& account, const TrustMachine::Shares& shares,
                             bool is_confirmed, Instant now);
   [[nodiscard]] bool empty() const { return followed_.empty(); }
@@ -49,7 +49,7 @@ class GuestAccounts {
   /// The account to poll now. Nothing if none is due, or `asked_at_once_max` requests are pending.
   [[nodiscard]] std::optional<AccountId> next_due(Instant now) const;
   void asked(const Question& question, std::uint64_t token, Instant now);
-  /// Ends and returns the pending request with `token`, if any. Its account is due within `retry`.
+  /// Ends and returns the pending poll with `token`, if any, and schedules the next within `retry`.
   [[nodiscard]] std::optional<Question> answered(std::uint64_t token, Instant now);
   /// Restarts `offline_grace`, the time for which the account's shares work without a directory.
   /// Call it when a directory's copy of the account's history is at least as long as the home's.
@@ -67,7 +67,7 @@ class GuestAccounts {
   [[nodiscard]] bool has_more_to_ask(const AccountId& account, Instant now) const;
   /// Whether all guest accounts are up to date: no poll is pending, failed or due within `retry`.
   [[nodiscard]] bool are_known(Instant now) const;
-  /// Whether `directory` got the latest poll for at least one guest account.
+  /// Whether the latest request for some guest account's history was sent to `directory`.
   [[nodiscard]] bool rely_on(const NodeId& directory) const;
 
  private:

@@ -27,7 +27,7 @@ class HomeParking {
 
  private:
   link::ParkingWishes wishes_;
-  /// The super-peer of each client's last tunnel. It has at most one entry per trusted device.
+  /// The super-peer of each client's last tunnel. Only admitted devices get an entry.
   std::map<NodeId, NodeId> primary_by_client_;
 };
 

@@ -245,7 +245,7 @@ Result<Envelope> HomeMachine::on_tunnel(const Asker& asker, const Header& header
     return offer.error();
   }
   if (!may_come_in(offer.value().client, now)) {
-    // The device may have been enrolled a moment ago, so poll the chain at the next tick.
+    // The device may have been enrolled a moment ago, so refetch the account's history soon.
     directories_.ask_at(Question::chain, {});
     guests_.hasten();
     wake_within(tick_busy, now, effects);
@@ -313,8 +313,6 @@ void HomeMachine::on_direct(const OpenDirect& input, Instant now, HomeEffects& e
   effects.commands.emplace_back(std::move(stream.value()));
 }
 
-// ---- who asks the library ----
-
 /// A home that has not received the service's time, such as a standalone one, uses its own clock.
 AccessContext HomeMachine::access_context(Instant now) const {
   const auto find_item = [this](const ItemId& id) -> Result<Item> {
@@ -381,7 +379,8 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   return AccessCaller::of(held.value());
 }
 
-/// A local request wakes the home only if it manages access or uses a credential or share link.
+/// Handles a request from a program at the home. A home that has stopped polling for revocations
+/// first catches up, if the request manages access or uses a credential or share link.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
   const bool manages = std::holds_alternative<AccessQuestion>(*input.question);
   if (manages || !input.grant.is_zero() || access_.is_link(sole_id(*input.question))) {

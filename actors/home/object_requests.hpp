@@ -11,8 +11,7 @@
 
 namespace hearth::home {
 
-/// ObjectRequests holds clients' requests for small objects, such as covers, while the node reads
-/// them. `take` turns a `FetchObject` into a `ReadObject`, and `finish` sends the reply.
+/// ObjectRequests holds requests for small objects, such as covers, while the node reads them.
 class ObjectRequests {
  public:
   /// Each request may hold `object_bytes_max` bytes, so a home holds at most 32 MiB.

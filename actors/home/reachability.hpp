@@ -18,14 +18,14 @@ enum class Obstacle : std::uint8_t {
   not_in_account,  ///< The home was revoked, or never paired.
   no_super_peer,   ///< No super-peer is connected.
   refused,         ///< A super-peer is connected, but refused to attach the home.
-  not_registered,  ///< The home still waits for its certificate, devices or attachment.
+  not_registered,  ///< It still awaits its certificate, device list or a super-peer's acceptance.
   grace_over,      ///< The home's list of devices may be outdated, so it admits nobody.
 };
 
 struct Reachability {
   Obstacle obstacle = Obstacle::no_super_peer;
   ErrorCode refusal = ErrorCode::none;  ///< The error of the last request to a super-peer, if any.
-  std::size_t attachments = 0;  ///< Super-peers that have confirmed that the home is attached.
+  std::size_t attachments = 0;         ///< Super-peers that have confirmed the home's registration.
   std::uint64_t time_corrections = 0;  ///< How often the servers' time jumped by over 1 s.
   Millis last_correction{0};           ///< The last of `time_corrections`; negative if backwards.
   friend bool operator==(const Reachability&, const Reachability&) = default;

@@ -13,8 +13,8 @@ inline constexpr Millis stream_dial_timeout{5000};
 /// overtake that byte.
 inline constexpr Millis stream_linger_max{10'000};
 
-/// StreamPlaces limits the streams that a home serves at once. A stream beyond the limit is told
-/// `limit_reached`. That takes a connection too, so refusals have a limit of their own.
+/// StreamPlaces limits the streams that a home serves at once. Refusing a further stream with
+/// `limit_reached` takes a connection too, so refusals have a limit of their own.
 class StreamPlaces {
  public:
   static constexpr std::size_t streams_max = 256;

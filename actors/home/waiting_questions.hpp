@@ -36,7 +36,7 @@ class WaitingQuestions {
   }
 
   [[nodiscard]] bool is_empty() const { return waiting_.empty(); }
-  /// Passes the next queued request to `take`, which may `hold` it again.
+  /// Passes the next queued request, which must exist, to `take`, which may queue it again.
   void resume(const std::function<void(const Request&)>& take);
 
  private:

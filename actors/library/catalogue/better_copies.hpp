@@ -14,8 +14,8 @@ class MoveTracker;
 /// It is stored in `GoneItem::recording`, so a new formula would not match earlier deletions.
 [[nodiscard]] std::uint64_t recording_hash(const CatalogueStore& store, Slot slot);
 
-/// Returns candidates for `backdated_copies`: entries added after a `deleted` file, with its track
-/// number and a similar duration. Call it while the `deleted` files are still in `store`.
+/// Returns the entries that may replace a `deleted` file, and so inherit its added date: newer ones
+/// with its track number and a similar duration. The `deleted` files must still be in `store`.
 [[nodiscard]] std::vector<Slot> later_copies(const CatalogueStore& store,
                                              const std::vector<Slot>& deleted);
 

@@ -108,7 +108,7 @@ Result<void> CatalogueLog::recover(const storage::LogReader& log, CatalogueMachi
     recovered = log.rows(stream, "", [&](std::string_view, BytesView value) {
       return restore_part(value, catalogue);
     });
-    // Read the last record to set `position_`. If a repair dropped it, the position stays unknown.
+    // Note the last record's number and checksum. They stay unknown if a repair dropped it.
     static_cast<void>(log.replay(stream, sequence_ - 1, [this](auto number, BytesView record) {
       position_ = {number, storage::crc32c(record)};
       return Result<void>();

@@ -21,7 +21,7 @@ class CatalogueLog {
 
   /// A position in the log. The checksum detects a log that was restored from backup and diverged.
   struct Position {
-    storage::Sequence sequence = 0;  ///< Zero if the position is unknown.
+    storage::Sequence sequence = 0;  ///< The number of a log record, or zero if unknown.
     std::uint32_t record_checksum = 0;
     friend bool operator==(const Position&, const Position&) = default;
   };
@@ -49,7 +49,8 @@ class CatalogueLog {
   std::uint64_t trim_after_;
   storage::Sequence sequence_ = 0;
   Position position_;
-  storage::Sequence marker_at_ = 0;  ///< Where the "rows are valid" snapshot is, or zero if none.
+  /// The log position of the last marker that says the stored rows hold the whole catalogue, or 0.
+  storage::Sequence marker_at_ = 0;
   /// The keys of stale rows, left by an interrupted conversion of an older log to rows.
   std::set<std::string> leftovers_;
 };

@@ -40,7 +40,7 @@ class FolderCopies {
     WallTime at;
   };
 
-  /// The number of children that moved, keyed by their old and their new folder.
+  /// The number of children that moved by copy (to a new inode), keyed by old and new folder.
   std::map<std::pair<ItemId, ItemId>, std::size_t> copied_children_;
   std::map<ItemId, std::size_t> lost_children_;  ///< Per folder, the children deleted with no copy.
   std::map<ItemId, Deletion> deletions_;

@@ -96,7 +96,7 @@ std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& stor
   return first == not_scanned_yet ? 0 : first;
 }
 
-/// Returns the "date added" for a newly found file: usually `now`. A file that was on disk before
+/// Returns the "date added" for a newly found file: usually `now`. A file that is known to predate
 /// its media folder's first scan is not new to its owner, so it gets its mtime instead.
 WallTime time_added(const FileSeen& file, std::int64_t first_scan_ms, WallTime now) {
   const auto changed_ms = file.disk.ctime_ns / 1'000'000;
@@ -295,7 +295,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
     return relocate(former, path, walked.layout, step.catalogue, counting_writer(step));
   };
   if (std::exchange(run.may_relocate, false) && std::ranges::any_of(retired_, moves_here)) {
-    // A former media folder's entries moved here. Restart the run, so the scanner is told of them.
+    // This is a known media folder at a new path. Restart the scan with its catalogue entries.
     folder->is_wanted = folder->is_wanted || run.is_requested;
     folder->pending = {path};
     end_run(*folder);
@@ -313,7 +313,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
   folder->missing.take(run.scope, walked, step.catalogue);
   moves_.begin(walked, store);
   if (had_absent && !folder->missing.is_empty() && store.find(path, "") == no_slot) {
-    FileProbed root;  // Earlier releases stored no entry for a home's only media folder.
+    FileProbed root;  // Add the media folder itself to the catalogue: old releases could omit it.
     root.file = {path, {}, true};
     root.item.title = display_name(split_path(path).second);
     put(run, std::move(root), step);
@@ -357,8 +357,8 @@ void LibraryScan::on(const ScanBatch& batch, ScanStep& step) {
   }
   const auto& store = step.catalogue.store();
   std::vector<Slot> added;
-  for (const auto& probed :
-       batch.probed) {  // One at a time, because each finding can change the id of the next.
+  // Add the files one at a time, because the id that one gets can affect the id of the next.
+  for (const auto& probed : batch.probed) {
     const bool is_new = put(*folder->run, probed, step);
     if (const auto slot = store.find(probed.file.folder, probed.file.path);
         is_new && slot != no_slot) {

@@ -48,7 +48,7 @@ class LibraryScan {
     std::uint64_t number = 0;
     ScanScope scope;
     bool is_requested = false;
-    bool is_initial = false;    ///< The library was empty at the start: no file can be a copy.
+    bool is_initial = false;    ///< The library began empty, so no new file counts as a copy.
     bool may_relocate = false;  ///< The media folder may be a former one under a new path.
     ScanProgress progress;
     /// When the media folder was first scanned (Unix ms): INT64_MAX if by this run, and zero for a
@@ -58,9 +58,9 @@ class LibraryScan {
   struct Folder {
     std::optional<Run> run;
     ScanScope pending;       ///< The paths that the next run will scan. Empty if none is due.
-    bool is_wanted = false;  ///< The requested full scan has yet to start in this folder.
+    bool is_wanted = false;  ///< The folder's next scan is part of the requested full scan.
     bool is_stalled = false;
-    std::uint64_t files = 0;  ///< The number of files that the last full run counted.
+    std::uint64_t files = 0;  ///< The number of files that the folder's last full scan counted.
     MissingPlaces missing;
     std::vector<ScanProblem> problems;
     std::uint64_t problems_left_out = 0;

@@ -13,7 +13,7 @@ namespace hearth::home {
 class MissingPlaces {
  public:
   /// Classifies the items that a scan of `scope` did not find: those under an unmounted, unreadable
-  /// or emptied path become unavailable, and only the truly deleted ones stay in `walked.absent`.
+  /// or emptied path become unavailable, and the moved or deleted ones stay in `walked.absent`.
   void take(const ScanScope& scope, ScanWalked& walked, CatalogueMachine& catalogue);
   /// Counts the unavailable items, and adds a notice for each path that went missing or came back.
   void publish(const std::string& folder, const CatalogueStore& store,

@@ -30,7 +30,7 @@ class MoveTracker {
                                 const CatalogueStore& store, const WriteEvent& write);
   /// Remembers a new item, which may be a copy whose original is about to be deleted.
   void note_new(const ItemId& id, std::uint64_t run, WallTime now);
-  /// Returns the items that the scan `run` did not find at their paths, and that have not moved.
+  /// Returns the items that the scan `run` did not find, and whose ids no new path has taken.
   [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
   /// Handles a move by copy and delete: a copy found in the last hour takes the id of its original
   /// in `deleted`. Returns the items without a copy, for the caller to remove. `scans_elsewhere`

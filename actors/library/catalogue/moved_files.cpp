@@ -15,7 +15,7 @@ namespace {
 /// Whether the title seems to come from the file's name. A title tag that equals it counts too.
 bool has_title_of_name(const CatalogueEntry& entry) {
   const auto stem = name_stem(split_path(entry.path).second);
-  constexpr std::size_t compared_bytes = 64;  // A title is cleaned, and may be cut short.
+  constexpr std::size_t compared_bytes = 64;  // A title may hold only the start of a long name.
   return first_letters(entry.item.title, compared_bytes) ==
          first_letters(display_name(stem), compared_bytes);
 }

@@ -14,7 +14,7 @@
 
 namespace hearth::home {
 
-// ---- scanner to machine (external inputs) ----
+// ---- inputs to the library, mostly from the scanner ----
 
 /// One folder or file as the scanner saw it. A folder is reported before the media files in it.
 struct FileSeen {
@@ -51,7 +51,8 @@ struct FileProbed {
 struct FileBroken {
   FileSeen file;
   std::uint32_t probe_version = 0;
-  /// A hash of the sidecar files that hide the file, which is retried if they change. 0 if broken.
+  /// A hash of the sidecar files (such as an exclusion list) that keep the file out of the library.
+  /// The file is retried if they change. Zero if it is left out because it cannot be opened.
   std::uint32_t hidden_stamp = 0;
 };
 
@@ -62,7 +63,7 @@ struct CoverSeen {
   std::string art_extension;  ///< The cover's file extension; empty if the item has no cover.
 };
 
-/// Files in `scope` may have changed. The library scans them once that folder's current run ends.
+/// Files in `scope` may have changed. The library scans them once no scan runs in that folder.
 struct FolderChanged {
   ScanScope scope;
 };
@@ -87,14 +88,14 @@ struct ScanWalked {
   std::vector<std::string> unreadable;
   std::vector<std::string> ignored;  ///< The folders that an exclusion or skip rule hides.
   bool is_emptied = false;  ///< The media folder seems empty, and no deletion explains that.
-  /// Known files that count as gone from their folder when the library detects folder moves: those
-  /// with new content in a folder that seems to be another one, and those found at a new path.
+  /// Known files whose content has left their path: they moved, or their folder may have been
+  /// replaced and they have new content. They help to tell a replaced folder from an edited one.
   std::vector<ItemId> rewritten = {};
   bool leads_outside = false;  ///< The media folder is a forbidden symlink, and was not read.
 };
 
-/// A batch of a run's findings. The machine answers with `ContinueScan` once they are durable, so
-/// that at most one batch is in flight.
+/// A batch of scan results. The library sends `ContinueScan` once they are durable, so that at most
+/// one batch is in flight.
 struct ScanBatch {
   std::uint64_t run = 0;
   std::vector<FileProbed> probed;
@@ -131,7 +132,7 @@ struct SetDiskFull {
 using ScanInput = std::variant<ScanBatch, ScanFinished, ScanWalked, FolderChanged, FolderStalled,
                                SetMediaFolders, SetDiskFull>;
 
-// ---- machine to scanner (commands) ----
+// ---- commands from the library ----
 
 /// What the catalogue knows of a file, so that an unchanged one is not opened again.
 struct KnownFile {
@@ -151,7 +152,7 @@ struct KnownFile {
   bool wants_proof = false;  ///< Read the file even if unchanged, to compute its content hash.
 };
 
-/// Starts a run in one media folder, and ends the one that is under way there.
+/// Starts a scan in one media folder, and cancels any that is under way there.
 struct StartScan {
   std::uint64_t run = 0;
   /// The known files, keyed and sorted by `item_id_of(folder, path)`.

@@ -37,7 +37,7 @@ void keep_unseen_entries(ReplaceEntries& command, const LibraryItems& items) {
 }
 
 /// Completes a playlist change for storing. An edit without a name gets the current one, because
-/// earlier releases read it as a rename. Fails with `not_allowed` for somebody else's playlist.
+/// earlier releases read any edit as a rename. Fails with `not_allowed` for someone else's list.
 Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
                                       const LibraryItems& items) {
   if (auto* replace = std::get_if<ReplaceEntries>(&change.command)) {

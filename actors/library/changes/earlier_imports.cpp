@@ -23,7 +23,7 @@ bool was_copied_as(const std::string& name, const Playlist& playlist, const Acco
       });
 }
 
-/// Returns the imported `marks` without those that the user has since cleared at this home.
+/// Drops from imported `marks` the favourite, play count or position that the user cleared here.
 PersonalMarks without_cleared(PersonalMarks marks, const ItemId& id, const LibraryItems& items) {
   const auto& data = items.view().personal();
   const auto ref = items.find(id);

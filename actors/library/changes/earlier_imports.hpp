@@ -18,8 +18,8 @@ namespace hearth::home {
                                             const LibraryView& view,
                                             std::optional<bool> is_smart = {});
 
-/// Adds imported `marks` to `event`, unless the account has them already or cleared them since. A
-/// resume position without a date gets the time of `event`, but loses to any playback at this home.
+/// Adds an item's imported `marks` (rating, plays etc.) to `event`, unless the account has or has
+/// cleared them. An undated resume position gets the time of `event`, but loses to any local play.
 void add_lacking_marks(const ItemId& id, PersonalMarks marks, const LibraryItems& items,
                        PersonalChanged& event);
 
