@@ -15,7 +15,7 @@ struct LibraryLimits {
   IndexPort index = {};
 };
 
-/// Tells services outside the machine, such as scrobbling, of a play or of an erased person.
+/// Reports a play, or the erasure of a person's data, to services such as scrobbling.
 struct PersonalNotice {
   enum class Kind : std::uint8_t { played, erased };
   Kind kind = Kind::played;

@@ -22,8 +22,8 @@ class PhotoShots {
   [[nodiscard]] Slot shown_for(const StoredEntry& photo);
 
  private:
-  /// The images of one folder, each with the hash of its `ShotName::shot`, sorted by hash. It is
-  /// empty if the folder has no RAW, HEIF or edited image.
+  /// A folder's images as sorted pairs: a hash of the file's stem without edit suffixes, and its
+  /// index in the catalogue. Empty if the folder has no RAW, HEIF or edited image.
   using Names = std::vector<std::pair<std::size_t, Slot>>;
 
   const Names& names_in(const ItemId& folder);

@@ -28,7 +28,7 @@ struct StreamSource {
 };
 
 struct FoundStream {
-  StreamHeader header;  ///< `error` is set if the request cannot be served.
+  StreamHeader header;  ///< Its `error` is set if the request cannot be served.
   StreamSource source;
 };
 

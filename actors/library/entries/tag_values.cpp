@@ -31,7 +31,7 @@ std::uint32_t leading_disc_number(std::string_view text) {
   return number < 100 && (after == end || *after < 'a' || *after > 'z') ? number : 0;
 }
 
-/// The disc in a name like "2-01 Title", if the track tag agrees and there is no disc tag, or 0.
+/// The disc in a file name like "2-01 Title". Zero if a disc tag exists or the track tag differs.
 std::uint32_t disc_in_name(const StoredEntry& track) {
   const auto name = track.name();
   const auto digits = name.find_first_not_of("0123456789");

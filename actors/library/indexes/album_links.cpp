@@ -50,7 +50,7 @@ void AlbumLinks::read(const std::vector<Slot>& tracks, const LinkTo& link) const
   }
   read_artists(credited | ranges::views::values | ranges::to<std::vector>(), link);
   for (const auto& [tag, count] : genres) {
-    std::set<const AlbumLink*> counted;  // A tag may name a genre twice.
+    std::set<const AlbumLink*> counted;  // Avoids counting a genre twice if a tag repeats it.
     for (const auto name : genres_in(tag)) {
       auto& linked = link(Collection::genre, name);
       linked.tracks += counted.insert(&linked).second ? count : 0;

@@ -26,7 +26,8 @@ struct RippedLocations {
   std::vector<RippedName> names;
 };
 
-/// Reduces a playlist's paths to `RippedName`s, if all lie in one folder or its disc folders.
+/// Reduces a playlist's paths to disc numbers and file stems. Returns nothing unless they all lie
+/// in one folder or in its disc folders, such as "CD1".
 std::optional<RippedLocations> in_one_folder(const std::vector<std::string>& locations) {
   RippedLocations ripped;
   for (const auto& location : locations) {

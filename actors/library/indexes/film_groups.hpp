@@ -1,6 +1,5 @@
 #pragma once
-// Derives the title, year and date added of TV seasons and series from their episodes. Each group's
-// `picture` is set to the one episode that represents it.
+// Derives the details of TV seasons and series. Their `picture` is a representative episode.
 
 #include "actors/library/indexes/library_groups.hpp"
 

@@ -26,7 +26,7 @@ class FolderFacts {
   [[nodiscard]] SplitImages& splits() { return splits_; }
   [[nodiscard]] const SplitImages& splits() const { return splits_; }
 
-  /// Invalidates the cached facts after the entry in `slot` was added, changed or removed.
+  /// Invalidates the folders affected by adding, changing or removing the catalogue entry `slot`.
   void touch(const CatalogueStore& store, Slot slot, bool is_present);
   /// Fills the cache in advance, within `budget`. Returns whether every folder has been read once.
   [[nodiscard]] bool advance(const CatalogueStore& store, const LibraryScope& scope,
@@ -63,11 +63,12 @@ class FolderFacts {
 
   Facts& of(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder);
 
-  std::unordered_map<Slot, Facts> facts_;  ///< By the folder's slot. The root is `no_slot`.
-  /// Per entry: the folder that last counted it, whose facts go stale if it moves or is deleted.
+  /// Cached data about each folder, by its catalogue index. The library's root is `no_slot`.
+  std::unordered_map<Slot, Facts> facts_;
+  /// Each entry's parent folder when that was cached, to invalidate it if the entry leaves it.
   SparseSlots<std::optional<Slot>> counted_in_;
   std::set<Slot> portrait_files_;
-  /// Possible artist images by their folder's `plain_name`. Unset when stale; rebuilt on demand.
+  /// Candidate artist images by normalised folder name. Unset when stale, and rebuilt on demand.
   std::optional<std::unordered_multimap<std::string, Slot>> portraits_by_name_;
   Slot next_unread_ = 0;
   SplitImages splits_;

@@ -63,8 +63,7 @@ constexpr bool is_copied_as_bytes =
     std::is_trivially_copyable_v<Value> && !std::is_pointer_v<Value> &&
     !std::is_same_v<Value, std::string_view>;
 
-/// ImageCopier writes a value to an index snapshot, or reads it back, member by member. An
-/// unsupported type does not compile.
+/// ImageCopier writes a value to an index snapshot, or reads it back, member by member.
 class ImageCopier {
  public:
   explicit ImageCopier(ImageStream& image) : image_(image) {}

@@ -117,7 +117,8 @@ std::vector<Slot> LibraryGroups::update(const CatalogueStore& store, const Libra
   return others;
 }
 
-/// Splits `album` into editions, of which the first keeps its id. `moved` gets regrouped tracks.
+/// Splits an album into editions (distinct releases). The first keeps the album's id. Tracks that
+/// change edition are appended to `moved`.
 void LibraryGroups::divide(const CatalogueStore& store, const LibraryScope& scope, Slot album,
                            std::vector<Slot>& moved) {
   auto tracks = files(album);
@@ -165,7 +166,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
   while (!waiting.empty() && budget.has_room()) {
     const auto slot = waiting.extract(waiting.begin()).value();
     const auto digest = digest_of(store, slot, stamp_of);
-    if (digest != 0 && digest == groups_[slot].digest) {  // The album's summary is still valid.
+    if (digest != 0 && digest == groups_[slot].digest) {  // The album's tracks are unchanged.
       budget.spend(files(slot).size());
       continue;
     }
@@ -214,7 +215,7 @@ std::uint64_t LibraryGroups::digest_of(const CatalogueStore& store, Slot album,
     if (stamp == 0) {
       return 0;
     }
-    // The summary refers to files by slot and to the genre by `TextId`, so these are hashed too.
+    // An album caches its files' catalogue indexes and its genre's id, so these are hashed too.
     const auto own = stable_hash((std::uint64_t{stamp} << 32U) | file,
                                  static_cast<std::int64_t>(store.at(file).genre));
     sum += stable_hash(credits_.credit(store, file),
@@ -223,7 +224,7 @@ std::uint64_t LibraryGroups::digest_of(const CatalogueStore& store, Slot album,
   return sum;
 }
 
-/// Derives an album's or month's details, independently of slot order, which a restart may change.
+/// Derives an album's or month's details. The files' order is ignored, as a restart may change it.
 void LibraryGroups::summarise_files(const CatalogueStore& store, const LibraryScope& scope,
                                     Slot slot) {
   if (files(slot).empty()) {
@@ -268,7 +269,7 @@ void LibraryGroups::summarise_files(const CatalogueStore& store, const LibrarySc
   groups_[slot] = std::move(group);
 }
 
-/// Summarises a season and lists it in its series. Its id is derived from that one series.
+/// Derives a season's details and adds it to its series, or removes it from there if it is empty.
 void LibraryGroups::link_season(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
   auto& season = groups_[slot];
   if (!files(slot).empty()) {

@@ -25,7 +25,7 @@ namespace hearth::home {
 /// files. An artist or a genre holds albums, and a series holds its seasons in `albums`.
 struct LibraryGroup {
   ItemId id;
-  Collection collection = Collection::folder;  ///< `folder` marks a free slot.
+  Collection collection = Collection::folder;  ///< `folder` means that this record is unused.
   bool is_compilation = false;
   bool is_audiobook = false;
   /// True if most of an artist's albums credit the artist only in a minor role, such as composer.
@@ -38,7 +38,7 @@ struct LibraryGroup {
   Slot picture = no_slot;
   std::int64_t added_at_ms = 0;  ///< When the group's newest file was added.
   std::uint64_t duration_ms = 0;
-  std::uint64_t digest = 0;  ///< Hash of an album's tracks, to skip it if unchanged. Zero: unknown.
+  std::uint64_t digest = 0;  ///< Hash of an album's tracks, to detect changes. Zero: unknown.
   std::string title;         ///< Empty for the album of an artist's tracks that have no album tag.
   std::string artist;
   std::vector<Slot> holders;  ///< An album's artists and genres, or a season's series.
@@ -68,7 +68,7 @@ class LibraryGroups {
                            const std::vector<Slot>& absent);
   /// Hashes an entry's metadata, so that unchanged albums are skipped. Zero means "assume changed".
   using StampOf = std::function<std::uint32_t(Slot)>;
-  /// Recomputes the details of outdated groups within `budget`. Returns new, changed or freed ones.
+  /// Refreshes outdated albums, artists and so on within `budget`, and returns those it changed.
   std::vector<Slot> summarise(const CatalogueStore& store, const LibraryScope& scope,
                               const StampOf& stamp_of, WorkBudget& budget);
   [[nodiscard]] std::size_t backlog() const { return stale_.size() + stale_holders_.size(); }
@@ -95,7 +95,7 @@ class LibraryGroups {
  private:
   friend struct ImageMembers;
 
-  /// The previous result of `group_for`. Consecutive files usually have the same group.
+  /// Caches the album or month found for the previous file, as the next file usually shares it.
   struct LastGroup {
     Collection collection = Collection::folder;
     std::string name;
@@ -128,8 +128,8 @@ class LibraryGroups {
   AlbumCredits credits_;
   Namesakes namesakes_;
   std::set<Slot> stale_;
-  std::set<Slot> stale_holders_;  ///< Artists, genres and series to summarise after their albums.
-  /// Albums, by the slot of their first edition, that this `update` must split into editions again.
+  std::set<Slot> stale_holders_;  ///< Artists, genres and series to refresh after their albums.
+  /// The albums whose tracks changed, and which must be split into editions (releases) again.
   std::set<Slot> undivided_;
   std::map<Slot, std::vector<Slot>> later_editions_;  ///< First edition of an album -> the rest.
   std::map<Slot, Slot> first_editions_;               ///< Later edition of an album -> the first.

@@ -51,7 +51,7 @@ void Namesakes::divide(std::deque<LibraryGroup>& groups, Slot first, const Artis
     const auto id = namesake_id(link->second.spelling, identity);
     const auto slot = slot_of(id);
     if (groups[slot].albums.empty()) {
-      // `later_` is sorted by id, so that no answer depends on the order of past changes.
+      // Keeps these same-named artists sorted by id, so results do not depend on insertion order.
       later_.insert(std::ranges::upper_bound(later_, id, {}, &Later::id),
                     {id, first, slot, identity});
     }

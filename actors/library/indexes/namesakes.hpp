@@ -13,7 +13,7 @@ namespace hearth::home {
 struct LibraryGroup;
 
 /// Namesakes separates artists that share a name but have different MusicBrainz ids. The one with
-/// the oldest album keeps the id derived from the name, and gets the albums with no MusicBrainz id.
+/// the oldest album that has such an id keeps the name-based id, and gets the albums without one.
 class Namesakes {
  public:
   using ArtistSlot = std::function<Slot(const ItemId&)>;

@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Paths that end in this many equal components (artist, album, name) are taken as the same file.
+/// This many equal trailing path components (artist, album, name) make a file a candidate match.
 constexpr std::size_t telling_components = 3;
 /// If more files than this end alike, as in "CD1/01.mp3", the folder above must match as well.
 constexpr std::size_t short_tail_files_max = 16;
@@ -156,9 +156,8 @@ Slot PlaylistFiles::find_similar(const CatalogueStore& store, Slot playlist,
     return no_slot;
   }
   const auto own = folded_parts(absolute_directory(store, playlist));
-  // Candidates are looked up by folder name and file name. Tries the folder named in `path`. If
-  // `path` is outside the playlist's media folder, it also tries each folder on the playlist's own
-  // path, because the file may have been copied along with the playlist.
+  // Chooses the folder names to look the file up under: the one in `path`, and if `path` is outside
+  // the playlist's media folder, those on the playlist's path, as both may have been copied.
   std::set<std::string> directories;
   if (!path.starts_with(store.text(store.at(playlist).folder) + '/')) {
     directories.insert(own.begin(), own.end());

@@ -31,7 +31,7 @@ class PlaylistFiles {
   [[nodiscard]] Slot find_similar(const CatalogueStore& store, Slot playlist,
                                   std::string_view path) const;
 
-  /// Caches the playlists for which `is_album_list` is true, by folder. There may be thousands.
+  /// Caches, by folder, the playlist files found to be a CD ripper's. There may be thousands.
   std::map<ItemId, std::set<Slot>> album_lists_;
   bool has_index_ = false;
   SlotIndex by_tail_;  ///< Media files by the last two components of their path.

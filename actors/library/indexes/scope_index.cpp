@@ -17,8 +17,7 @@ namespace hearth::home {
 namespace {
 
 constexpr std::size_t path_key_bytes_max = 640;
-/// With more pending changes than this, the whole library's list of files is sorted right away
-/// instead of on its next use, so that no search has to wait for it.
+/// Above this many pending changes, the file list is sorted at once so that no search waits.
 constexpr std::size_t tree_backlog_max = 128;
 
 std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
@@ -65,7 +64,7 @@ std::pair<std::string, std::string> sort_name_and_id(TextTags artist) {
   return {std::move(artist["artistsort"]), std::move(artist["musicbrainz_artistid"])};
 }
 
-/// Whether the hash `entry_stamp` covers everything that lists read from `entry`, except its path.
+/// Whether the entry's metadata hash covers all that lists read from the entry, except its path.
 bool is_told_by_stamp(const StoredEntry& entry) {
   return entry.is_folder() ||
          (entry.kind == ItemKind::audio && !entry.version.is_zero() &&
@@ -168,7 +167,7 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     return;  // A snapshot is being loaded, and will supply the sorted `lists_.tree` too.
   }
   if (groups_.backlog() > size_) {
-    groups(store);  // This frees the groups that have become empty.
+    groups(store);  // Frees the albums, artists and months that have become empty.
   }
   if (scope_.is_all() && (!lists_.tree->is_sorted() || lists_.tree->backlog() > tree_backlog_max)) {
     lists_.tree->sorted(tree(store));

@@ -74,7 +74,7 @@ class ScopeIndex {
   }
   /// A hash of the entry's metadata, used to detect changes. Zero if the entry is not in the scope.
   [[nodiscard]] std::uint32_t stamp(Slot slot) const { return stamps_.get(slot); }
-  /// Like `stamp`, but zero unless an equal hash proves that at most the entry's path has changed.
+  /// The entry's metadata hash, or zero if that hash may miss a change other than of its path.
   [[nodiscard]] std::uint32_t whole_stamp(const CatalogueStore& store, Slot slot) const;
   /// A hash of the scope's entries and their availability. A restart alone does not change it.
   [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }
@@ -90,7 +90,7 @@ class ScopeIndex {
   [[nodiscard]] bool summarise(const CatalogueStore& store, WorkBudget& budget);
   /// An album's or artist's tags. For an artist these are just the sort name and MusicBrainz id.
   [[nodiscard]] TextTags group_tags(const CatalogueStore& store, Slot group);
-  /// Returns the search index of albums, artists and other groups, after bringing it up to date.
+  /// Brings the search index of albums, artists and other groups up to date, and returns it.
   const SearchIndex& group_texts(const CatalogueStore& store);
   /// Updates the search index of the groups within `budget`, and returns whether it is complete.
   [[nodiscard]] bool make_group_texts(const CatalogueStore& store, WorkBudget& budget);
@@ -118,10 +118,11 @@ class ScopeIndex {
   FilmCards cards_;
   LibraryGroups groups_;
   SearchIndex group_texts_;
-  std::set<Slot> without_texts_;  ///< The groups whose entry in `group_texts_` is out of date.
+  std::set<Slot> without_texts_;  ///< Albums, artists and so on whose search text is outdated.
   /// Caches each artist's sort name and MusicBrainz id for `group_tags`, by the artist's slot.
   std::unordered_map<Slot, std::pair<std::string, std::string>> artist_tags_;
-  std::optional<Slot> next_unread_ = 0;  ///< The next slot for `catch_up`. Empty once it is done.
+  /// The next catalogue index to read while this index is first filled. Unset once it is full.
+  std::optional<Slot> next_unread_ = 0;
   FolderFacts folders_;
   PlaylistFiles playlist_files_;
   TimeZones zones_;

@@ -23,7 +23,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Moves `at` past one code point, and returns it. It is negative where `text` is not UTF-8.
+/// Returns the code point at `at` and moves past it. The result is negative for invalid UTF-8.
 UChar32 take_code_point(std::string_view text, std::size_t& at) {
   const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
   UChar32 point = 0;
@@ -162,7 +162,7 @@ bool has_pairs(const PairFilter& filter, const PairFilter& needed) {
 /// `word` with one typo has all the bits of at least one of them.
 std::vector<PairFilter> filters_of_typos(std::string_view word) {
   constexpr std::size_t letters_max = 8;
-  std::vector<std::size_t> starts;  // The byte offsets of the first letters, and of their end.
+  std::vector<std::size_t> starts;  // Byte offsets of the word's first 8 letters, and their end.
   for (std::size_t at = 0; at <= word.size() && starts.size() <= letters_max; ++at) {
     if (at == word.size() || (static_cast<std::uint8_t>(word[at]) & 0xC0U) != 0x80U) {
       starts.push_back(at);
@@ -356,7 +356,7 @@ void SearchIndex::keep_those_with(const Word& word, std::vector<Slot>& slots) co
     return word.may_be_in(name_filters_[name]) &&
            word.is_in(names_[TextId{name}].c_str(), names_[TextId{name}]);
   };
-  // With many slots it is cheaper to test each shared name once, in advance, than once per slot.
+  // With many candidates, test each distinct artist or album name once instead of once per item.
   const bool judges_all = slots.size() * 8 >= name_filters_.size();
   std::vector<std::uint8_t> fits(judges_all ? name_filters_.size() : 0);
   for (Slot name = 1; name < fits.size(); ++name) {
@@ -401,7 +401,7 @@ void SearchIndex::narrow_to_similar(const SearchQuery& query,
   clear_all_but(*similar, flags);
 }
 
-/// Scans all records once and caches the result: that is much faster than random access per item.
+/// Finds exact title matches in one cached scan, which is much faster than a lookup per item.
 std::vector<Slot> SearchIndex::titled(const SearchQuery& query) const {
   auto& titled = results_of(query).titled;
   if (!titled) {

@@ -89,10 +89,11 @@ class SearchIndex {
   void erase(Slot slot);
   /// `flags` has one byte per slot. Zeroes it for each slot that does not match `query`.
   void narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
-  /// Like `narrow`, but compares only titles and shared names, and allows a typo in longer words.
+  /// Zeroes the byte in `flags` of each item whose title and tags (such as artist) do not resemble
+  /// `query`. A query word may be a prefix, or have one typo if it has four or more letters.
   void narrow_to_similar(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
   [[nodiscard]] std::uint8_t rank(const SearchQuery& query, Slot slot) const;
-  /// The slots whose title equals the whole query, in ascending order.
+  /// The items whose normalised title equals the whole query, in ascending order of index.
   [[nodiscard]] std::vector<Slot> titled(const SearchQuery& query) const;
   [[nodiscard]] std::size_t slot_count() const { return records_.size(); }
 
@@ -120,7 +121,7 @@ class SearchIndex {
     std::optional<std::vector<Slot>> similar = {};
     std::optional<std::vector<Slot>> titled = {};
     std::vector<std::optional<std::uint8_t>> ranks = {};
-    /// By the `TextId` of a name: whether it resembles a query word. Unset until first tested.
+    /// Caches, by text id, whether an artist, album or other tag resembles a query word.
     std::vector<std::optional<bool>> name_is_similar = {};
   };
 

@@ -113,7 +113,6 @@ bool has_letters_of(std::string_view word, std::string_view text) {
   return (lacking & (lacking - 1)) == 0;
 }
 
-/// The best match of `word` among the words of `text`: whole, as a prefix, with a typo, or none.
 WordFit fit_in(std::string_view word, std::string_view text) {
   if (!has_letters_of(word, text)) {
     return WordFit::none;

@@ -14,7 +14,7 @@ struct RankedTexts {
 
 /// Whether `word` is a word of `text`, starts one, or has 4 or more letters and is one typo off.
 [[nodiscard]] bool resembles(std::string_view word, std::string_view text);
-/// Whether `word` equals `text`, or its first words, with at most one typo. Both must be folded.
+/// Whether `word` equals `text` or its first words, with at most one typo. Normalise both first.
 [[nodiscard]] bool is_within_one_typo(std::string_view word, std::string_view text);
 
 /// Turns "2" into "ii" and back, up to 39. Returns "" for other words, and for "i", "v" and "x".
@@ -24,7 +24,7 @@ struct RankedTexts {
 /// left out of a word, and a word of four letters or more may have one typo.
 class SearchRank {
  public:
-  /// `words` must be folded (see `fold_letters`) and have no punctuation.
+  /// `words` must be in lower case, without accents (see `fold_letters`) or punctuation.
   explicit SearchRank(std::vector<std::string> words);
 
   /// Scores an item. Higher is better, and an exact title scores 255. A whole word scores above a
@@ -40,7 +40,7 @@ class SearchRank {
 
  private:
   std::vector<std::string> words_;
-  std::vector<std::string> numerals_;  ///< The `other_numeral` of each word.
+  std::vector<std::string> numerals_;  ///< Per word, its other numeral ("ii" for "2"), or "".
   std::string phrase_;
 };
 

@@ -12,10 +12,9 @@ namespace hearth::home {
 
 namespace {
 
-/// Refs are sorted in runs of this size, to bound the memory of their much larger sort keys.
+/// Lists are sorted in runs of this many items, to bound the memory that their sort keys take.
 constexpr std::size_t sort_run_size = 8192;
-/// An incremental sort keeps up to this many sort keys in memory for its merge, and recomputes the
-/// rest. That is enough for most album lists, whose keys are the costliest to compute.
+/// An incremental sort caches at most this many sort keys, enough for most costly album lists.
 constexpr std::size_t kept_keys_max = 20'000;
 
 /// The `WorkBudget` cost of making one sort key. A group's key needs its tags or its tracks.
@@ -23,7 +22,7 @@ std::size_t key_units(Ref ref) {
   return ref.is_group() ? 12 : 4;
 }
 
-/// A key and the position of its ref. The position makes the sort stable.
+/// A list item's sort key and its position, which makes the sort stable.
 using KeyedPosition = std::pair<std::string, std::size_t>;
 
 void sort_run(std::span<Ref> run, const ListSource& source, bool by_leading_key) {
@@ -127,7 +126,7 @@ class SortedList::Build {
 
  private:
   struct Run {
-    Refs members;                        ///< In reverse order: the next to merge is last.
+    Refs members;                        ///< A sorted run of a merge sort, with the smallest last.
     std::vector<std::string> keys = {};  ///< Cached sort keys of `members`; empty if not cached.
     std::string key = {};                ///< The sort key of `members.back()`.
 
@@ -185,7 +184,7 @@ class SortedList::Build {
   Refs candidates_;
   std::size_t next_ = 0;
   std::size_t member_count_ = 0;
-  std::vector<Run> runs_;  ///< A min-heap by `Run::key`.
+  std::vector<Run> runs_;  ///< The sorted runs to merge, as a min-heap by their smallest key.
   std::set<Ref> changed_;
   Refs sorted_;
 };
@@ -230,7 +229,7 @@ bool SortedList::advance(const ListSource& source, WorkBudget& budget) {
     is_built_ = is_sorted_ = true;
   }
   if (!touched_.empty() && budget.has_room()) {
-    // The average budget cost per changed item. Most are not in this list and need no insertion.
+    // The average work (in about microseconds) per changed item. Most need no insertion.
     constexpr std::size_t patch_units = 32;
     budget.spend(refs_.size() / 256);
     patch(source, std::max<std::size_t>(budget.take(touched_.size(), patch_units), 1));

@@ -19,10 +19,10 @@ namespace hearth::home {
 class Ref {
  public:
   enum class Table : std::uint8_t {
-    entries,    ///< A slot of the `CatalogueStore`.
-    groups,     ///< A slot of the scope's `LibraryGroups`.
+    entries,    ///< The item is a file or folder, by its index in the catalogue.
+    groups,     ///< The item is an album, artist, series or the like, by its `LibraryGroups` index.
     playlists,  ///< An index into the user's own playlists, followed by those shared by others.
-    views,      ///< A built-in list such as "albums", by its `View`. Zero is the root.
+    views,      ///< The item is a built-in list such as "albums". Index 0 is the library's root.
     missing,    ///< A deleted or imported item that has no file, by its slot in `KnownItems`.
   };
 
@@ -49,8 +49,8 @@ using Refs = std::vector<Ref>;
 
 struct ListSource {
   std::function<Refs()> candidates;
-  /// Decides for any `Ref`, even a free slot, whether it is a member. If this function is unset,
-  /// all candidates are members, and any change rebuilds the list.
+  /// Whether an item belongs in the list. It must handle any `Ref`, even a deleted item's. If it is
+  /// unset, all candidates belong, and any change rebuilds the list.
   std::function<bool(Ref)> contains;
   /// Makes the sort key. If this function is unset, the list keeps the order of the candidates.
   std::function<std::string(Ref)> key;
@@ -65,7 +65,7 @@ struct ListSource {
 /// call must pass a `ListSource` that defines the same list.
 class SortedList {
  public:
-  /// Records that the membership or the key of `ref` may have changed.
+  /// Records that the item `ref` may have joined or left the list, or have a new sort key.
   void touch(Ref ref);
   /// Replaces the members with `refs`, which were saved in sorted order.
   void assume_sorted(Refs refs) {
@@ -103,7 +103,7 @@ class ListCache {
  public:
   explicit ListCache(std::size_t lists_max) : lists_max_(lists_max) {}
 
-  /// Returns the list of this name. A missing one is created empty, and may evict the oldest.
+  /// Returns the named list. A missing one is created, and may evict the least recently used.
   [[nodiscard]] std::shared_ptr<SortedList> get(const std::string& name);
   void touch(Ref ref, std::string_view name_prefix = {});
   void forget(std::string_view name_prefix);

@@ -17,7 +17,7 @@ class TimeZones {
   void touch(const CatalogueStore& store, Slot slot, bool is_present);
   /// Recomputes the inferred zones, and returns the files whose `date_of` or `month_of` may differ.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
-  /// Whether the next `settle` may change a `month_of`. If not, callers can defer that costly call.
+  /// Whether recomputing the zones may move a file to another month. If not, that work can wait.
   [[nodiscard]] bool may_change_months() const;
 
   /// The file's sort time in Unix seconds. A camera's local time is corrected by the inferred zone.

@@ -20,7 +20,7 @@ class UntaggedTracks {
                    std::vector<std::uint8_t>& hits) const;
 
  private:
-  std::map<Slot, Slot> numbers_;  ///< Maps a slot of the store to its slot in `texts_`.
+  std::map<Slot, Slot> numbers_;  ///< Maps a track's catalogue index to its index in `texts_`.
   std::vector<Slot> free_;
   SearchIndex texts_;
 };

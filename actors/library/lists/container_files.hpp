@@ -6,7 +6,7 @@
 
 namespace hearth::home {
 
-/// Whether `track` is by the artist, or of the genre, `holder`. Its album may mix several of them.
+/// Whether `track` has the artist or genre `holder`. Other tracks of its album may not.
 [[nodiscard]] bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track);
 
 /// Replaces each container among `ids` by its files, recursively and in listing order, without

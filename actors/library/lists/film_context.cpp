@@ -93,7 +93,7 @@ void FilmDescriber::describe_photo(Slot slot, Item& item) {
     if (auto& heart = item.context.marks.favourite_at_ms; heart == 0 && context.shot.is_zero()) {
       heart = items_.marks({Ref::Table::entries, other}).favourite_at_ms;
     }
-    if (context.motion.is_zero()) {  // An edited photo uses the motion video of its original.
+    if (context.motion.is_zero()) {  // An edited photo may use its original's motion video.
       context.motion = motion_id(store.at(other));
     }
   }

@@ -33,7 +33,7 @@ class FilmDescriber {
 
   const LibraryItems& items_;
   PhotoShots shots_;
-  std::map<Slot, Pictures> pictures_;  ///< A cache, by the slot of a series or season.
+  std::map<Slot, Pictures> pictures_;  ///< Cached by the index of a series or season.
 };
 
 }  // namespace hearth::home

@@ -70,8 +70,7 @@ Slot album_at(const LibraryItems& items, Ref ref) {
   return collection_of(items, ref) == Collection::album ? ref.slot() : no_slot;
 }
 
-/// Conditions holds the tests that an item must pass to be listed. Each `want` method adds tests
-/// for the values that it is given. The tests capture `this`, so the object cannot be copied.
+/// The tests that a listed item must pass. They capture `this`, which forbids copying.
 class Conditions {
  public:
   Conditions(const LibraryItems& items, const ListChoice& choice) : items_(items) {

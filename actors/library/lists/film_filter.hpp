@@ -8,7 +8,7 @@ namespace hearth::home {
 /// Returns which kind of group `ref` is, such as album or series, or `folder` if it is no group.
 [[nodiscard]] Collection collection_of(const LibraryItems& items, Ref ref);
 [[nodiscard]] std::optional<ItemType> item_type_of(const LibraryItems& items, Ref ref);
-/// Returns the cast and crew of a video or series. Unless `ref` is a file, `buffer` holds them.
+/// Returns the cast and crew of a video or series. The result may refer to `buffer`.
 [[nodiscard]] const FilmCredits& film_credits_of(const LibraryItems& items, Ref ref,
                                                  FilmCredits& buffer);
 /// Returns the caller's marks (favourite, rating, plays) for `ref`. An album adds its songs' plays.

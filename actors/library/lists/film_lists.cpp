@@ -62,7 +62,7 @@ ExtrasPlaces places_of_extras(const LibraryItems& items, Ref subject) {
   return {{folders.begin(), folders.end()}, {}};
 }
 
-/// Whether the bonus video `extra` is in a subfolder of `film`'s that has another film or episode.
+/// Whether the bonus video `extra` lies under a subfolder that holds another film or an episode.
 bool is_beside_other_film(const CatalogueStore& store, const StoredEntry& extra,
                           const StoredEntry& film) {
   for (auto folder = store.find(extra.parent);

@@ -15,8 +15,8 @@ namespace hearth::home {
 
 namespace {
 
-/// One of the ids that share a user's marks. For a later part of a film, the times give the part's
-/// span in the whole film, and its stored resume position counts from `start_ms`.
+/// One of several ids with a common favourite, rating and play state, such as a film's files. For a
+/// later part, the times give its span in the film, and its resume position counts from `start_ms`.
 struct MarkHolder {
   ItemId id;
   std::uint64_t start_ms = 0;
@@ -56,8 +56,8 @@ std::vector<MarkHolder> holders_of_group(const LibraryItems& items, Slot group) 
   return holders;
 }
 
-/// Returns all ids that share a user's marks with `ref`, including its own, such as the files of
-/// one film. The result is empty if there is no other id, as for a part that cannot be joined.
+/// Returns the ids that share a user's favourite, rating and plays with `ref`, including its own,
+/// such as the files of one film. The result is empty if there is no other id.
 std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   std::vector<MarkHolder> holders;
   if (ref.is_entry()) {
@@ -71,7 +71,8 @@ std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   return holders;
 }
 
-/// Merges a user's favourite, rating and plays over `holders`. The latest play sets the position.
+/// Merges a user's favourite, rating and plays over several ids of one film, series or season. The
+/// most recent play supplies the resume position.
 PersonalMarks merged_marks(const PersonalData& data, const std::vector<MarkHolder>& holders) {
   PersonalMarks sum;
   for (const auto& holder : holders) {
@@ -176,7 +177,7 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
     return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
   };
   unfavourite_shot(event, items);
-  // Saving a resume position updates no other id: it happens often, and reads take the latest.
+  // A resume position is not copied to a film's other files: it changes often, and the latest wins.
   if (const auto& change = event.change; event.replaced.empty() &&
                                          change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
                                          !holders_of(change.target()).empty()) {

@@ -16,14 +16,15 @@ namespace hearth::home {
 /// album tag nor a track number is part of none, because its folder may hold several books.
 [[nodiscard]] Slot book_of(const LibraryItems& items, const ItemId& item);
 
-/// Returns a user's marks merged over all ids that share them with `ref`, or nothing if none does.
+/// Returns the user's favourite, rating, plays and position, merged over all files of a film or all
+/// present and former ids of a series or season. Returns nothing if `ref` has no such other id.
 [[nodiscard]] std::optional<PersonalMarks> shared_marks(const LibraryItems& items, Ref ref);
 /// If `ref` is a secondary version or part that shares the user's marks (such as favourite) with
 /// its film, returns the file that represents the film in lists. Otherwise returns `ref`.
 [[nodiscard]] Ref listed_for_marks(const LibraryItems& items, Ref ref);
 
-/// Extends a change of a user's marks to all ids that share them, such as a film's versions, so
-/// that deleting a version loses no mark and revives none. A plain position update is not copied.
+/// Extends a change of a favourite, rating or play count to a film's other files or a series' other
+/// ids, so that deleting one loses or revives nothing. A mere position update is not copied.
 void spread_marks(PersonalChanged& event, const LibraryItems& items);
 
 }  // namespace hearth::home

@@ -10,7 +10,7 @@
 namespace hearth::home {
 
 struct FollowedFile {
-  Playlist playlist;  ///< It has no items if the stored playlist is to be dropped.
+  Playlist playlist;  ///< The playlist to store. Without items, the stored one is dropped.
   /// Placeholders for the playlist's paths that match no known file, to list them as missing.
   std::vector<CatalogueEntry> unknown = {};
 };
