@@ -168,7 +168,8 @@ class AccessMachine::Impl {
     return only(person);
   }
 
-  /// Logs `grant` and the new `persons`, and removes `replaced`, atomically. A retry is a no-op.
+  /// Stores `grant` and any new family members (`persons`), and removes the grants `replaced`, in
+  /// one log record. If `grant` is already stored, as after a retry, nothing changes.
   Result<Grant> add(const Grant& grant, const AccessStep& step, Grants persons,
                     std::vector<GrantId> replaced = {}) {
     if (step.question.nonce.is_zero()) {
@@ -235,8 +236,6 @@ class AccessMachine::Impl {
     return login && login.value().kind == GrantKind::login ? only_with_secret(login) : only(login);
   }
 
-  // ---- one function for each command ----
-
   Result<Grants> decide(const ListGrants& command, const AccessStep& step) const {
     return list(command.kind, step);
   }
@@ -262,7 +261,8 @@ class AccessMachine::Impl {
     std::ranges::transform(ended, ids.begin(), &Grant::id);
     step.appends.push_back(log_.revoke(ids));
     ended.erase(std::remove_if(ended.begin() + 1, ended.end(), is_viewer), ended.end());
-    ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));  // To fit in one reply.
+    // The reply lists only as many of the revoked grants as fit in one message.
+    ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));
     return ended;
   }
 

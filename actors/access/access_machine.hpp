@@ -26,7 +26,7 @@ enum class Standing : std::uint8_t {
 struct AccessCaller {
   AccountId account = {};   ///< The account of a friend. Zero for the owner's household.
   NodeId device = {};       ///< The calling device, or the issuer of `grant`. Zero: this server.
-  GrantId grant = {};       ///< The grant that a browser, app or TV presented. Zero for a device.
+  GrantId grant = {};       ///< The login, link or other credential presented. Zero if none.
   std::string person = {};  ///< The family member who holds `grant`. Empty: the account's owner.
   Rights rights = {};
   /// False for an old gateway that cannot show a film's files as one item.

@@ -307,7 +307,7 @@ Result<Grant> confirmed(Grant link, const ConfirmLink& command, const AccessCont
   if (command.digest == 0 || command.digest == found.doubts.digest) {
     return context.updated(link, true);
   }
-  // The owner saw an outdated list of withheld files. That is no error if none is withheld now.
+  // The owner saw a stale list of the files awaiting approval. That is no error if none is left.
   if (found.doubts == LinkDoubts{}) {
     return link;
   }

@@ -84,8 +84,8 @@ void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& questi
 [[nodiscard]] bool is_change(const AccessQuestion& question);
 [[nodiscard]] bool changes_persons(const AccessQuestion& question);
 [[nodiscard]] Result<Grant> amended(Grant link, const AmendLink& command);
-/// Lets a share link serve all files that its item has now, including those that it withheld until
-/// the owner's approval. Error: `item_changed` if the owner was shown other withheld files.
+/// Lets a share link serve all files that its item has now, including those awaiting approval.
+/// Error: `item_changed` if `command.digest` is nonzero and stale, and approval is still needed.
 [[nodiscard]] Result<Grant> confirmed(Grant link, const ConfirmLink& command,
                                       const AccessContext& context);
 /// Returns the grants to remove when `invitation` is redeemed: itself and, if a family member's

@@ -6,8 +6,9 @@
 
 namespace hearth::home {
 
-/// Whether `caller` may verify `grant`. The home's own process always may. A gateway serves the
-/// holder with its own rights, so it may not verify another account's or a family member's grant.
+/// Whether `caller` may verify the credential `grant`. The home's own process always may. Another
+/// caller would serve the credential's holder with the caller's own rights, so it may not verify a
+/// credential of another account or of a family member.
 [[nodiscard]] bool may_see(const AccessCaller& caller, const Grant& grant);
 
 /// ProofCheck finds the grant (a permission such as a share link or app password) that a presented

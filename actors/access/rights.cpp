@@ -6,7 +6,7 @@ namespace hearth::home {
 
 namespace {
 
-/// The kind of `local_token()`. It is not in the schema, so no record or peer has it.
+/// Marks the stand-in grant for the home's API token. No stored or sent grant has this kind.
 constexpr GrantKind local_token_kind{255};
 
 /// A friend's grant has an `account`, a family member's has a `person`, and the owner's neither.

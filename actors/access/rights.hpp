@@ -9,7 +9,7 @@ namespace hearth::home {
 
 enum class UserKind : std::uint8_t {
   stranger,  ///< Has presented no valid credential.
-  link,      ///< Has the URL of a share link.
+  link,      ///< A visitor who opened a share link, and needs no account.
   screen,    ///< A TV of the household. It browses, plays and records progress.
   guest,     ///< A friend with an account of their own, with whom folders are shared.
   person,    ///< A family member other than the owner, using a login or an app password.

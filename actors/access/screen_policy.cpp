@@ -93,7 +93,7 @@ Result<ScreenKey> ScreenPolicy::find_household_tv(const std::string& code, const
 
 const Screen& ScreenPolicy::sign_in(const ScreenKey& key, const Grant& grant, Instant now) {
   waiting_.remove(key);
-  screens_.erase(key);  // Drops a temporary screen that was approved for this browser.
+  screens_.erase(key);  // The browser may already be paired as a temporary player.
   auto& screen = screens_[grant.id];
   screen = {grant.id,
             key,

@@ -27,7 +27,8 @@ struct Screen {
   bool in_lan = false;  ///< Paired over unencrypted LAN HTTP, so it is refused from outside.
   WallTime ends_at = {};
   Instant deadline = {};  ///< Expiry on the monotonic clock, in case the wall clock is set back.
-  std::map<ScreenKey, ItemId> played = {};  ///< What it may fetch, by hash of the URL's secret.
+  /// The items that this TV or browser may fetch, keyed by the hash of the secret in each URL.
+  std::map<ScreenKey, ItemId> played = {};
 
   [[nodiscard]] bool is_household() const { return login.kind == GrantKind::screen; }
   /// The whole family may control a household TV. Only the approving login controls other screens.
@@ -60,7 +61,7 @@ class ScreenPolicy {
   /// Makes the browser with `key` the household TV of `grant`, replacing any earlier browser. The
   /// caller must have verified or created `grant`.
   const Screen& sign_in(const ScreenKey& key, const Grant& grant, Instant now);
-  /// Sets a household TV's deadline to `absence_max` after `now`. Other screens keep theirs.
+  /// Keeps the household TV `id` signed in for another `absence_max`. Ignores any other id.
   void renew(const ScreenKey& id, Instant now);
   /// Sets the items that the screen may fetch, each keyed by the hash of the secret in its URL.
   void play(const ScreenKey& id, std::map<ScreenKey, ItemId> played);

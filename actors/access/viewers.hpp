@@ -19,12 +19,13 @@ namespace hearth::home {
   return grant.kind == GrantKind::screen && !is_viewer(grant);
 }
 
-/// For a viewer's consent, returns the id of the TV's grant. Returns zero for any other grant.
+/// If `grant` lets a TV use a person's history and playlists, returns the TV's id, or else zero.
 [[nodiscard]] inline GrantId viewed_tv(const Grant& grant) {
   return is_viewer(grant) ? grant.item : GrantId{};
 }
 
-// Listing, adding and removing each return the TV's viewers. Errors: `not_allowed`, `not_found`.
+// These three functions return the TV's viewers: one grant for each person who lets the TV use
+// their history and playlists. Errors: `not_allowed`, `not_found`.
 
 [[nodiscard]] Result<std::vector<Grant>> list_viewers(const GrantId& tv, const AccessCaller& caller,
                                                       const GrantLog& log);

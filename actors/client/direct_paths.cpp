@@ -167,7 +167,7 @@ std::shared_ptr<HomePaths> DirectPaths::of(const NodeId& home) {
   if (const auto found = homes_.find(home); found != homes_.end()) {
     return found->second;
   }
-  // Requests may name any home id, so entries for homes that never answered must not pile up.
+  // Requests may name any home id, so from this many homes on, drop idle ones that never answered.
   static constexpr std::size_t kept_anyway = 16;
   if (homes_.size() >= kept_anyway) {
     std::erase_if(homes_, [](const auto& entry) {

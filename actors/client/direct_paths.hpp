@@ -21,8 +21,8 @@ struct PathCounts {
   std::array<std::atomic<std::uint64_t>, kinds> bytes{};
 };
 
-/// HomePaths runs the `PathChoice` of one home on the thread of its `FetchPort`, and measures the
-/// rate of that home's streams. `used`, `route`, `broke` and `was_slow` forward to `PathChoice`.
+/// HomePaths routes one home's streams directly or by relay, and measures their throughput. It runs
+/// the requests, probes and timers for `PathChoice`, which decides. Use it on its port's thread.
 class HomePaths final : public std::enable_shared_from_this<HomePaths> {
  public:
   struct Context {
@@ -46,7 +46,7 @@ class HomePaths final : public std::enable_shared_from_this<HomePaths> {
   [[nodiscard]] FetchPort& port() const { return *context_.port; }
   [[nodiscard]] const NodeId& home_id() const { return home_; }
   [[nodiscard]] const PathChoice& choice() const { return choice_; }
-  /// Whether the home has never answered a request for its addresses, and no `show` is pending.
+  /// Whether the home has never listed its addresses, and no caller awaits a path measurement.
   [[nodiscard]] bool is_unknown() const;
 
  private:

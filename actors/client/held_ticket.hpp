@@ -15,9 +15,9 @@ struct HeldTicket {
   Bytes bytes;
   Instant since{};
   std::vector<NodeId> super_peers;
-  std::vector<NodeId> named_before;  ///< The super-peers of the previous ticket.
+  std::vector<NodeId> named_before;  ///< The relays to the home before the last `replace`.
 
-  /// Stores `next` if it is a ticket for `home`. Otherwise returns false and keeps the old ticket.
+  /// Stores `next` if it parses as a permission to connect to `home`. Otherwise returns false.
   [[nodiscard]] bool replace(Bytes next, const NodeId& home, Instant now) {
     auto peeked = seal::peek_ticket(next);
     if (!peeked || peeked.value().home != home) {
@@ -33,8 +33,8 @@ struct HeldTicket {
   [[nodiscard]] bool names(const NodeId& super_peer) const {
     return std::ranges::count(super_peers, super_peer) > 0;
   }
-  /// Whether the previous ticket named only other super-peers, and this one names `super_peer`.
-  /// Then the home has just connected there, whereas a repeated name may be of a dead connection.
+  /// Whether the relay `super_peer` is new in the latest renewal of the list of the home's relays.
+  /// Then the home has just connected there, whereas a repeated entry may be of a dead connection.
   [[nodiscard]] bool adds(const NodeId& super_peer) const {
     return !named_before.empty() && names(super_peer) &&
            std::ranges::count(named_before, super_peer) == 0;

@@ -32,7 +32,7 @@ class HomesSchedule {
       awaited_until_ = now + patience;
     }
   }
-  /// Brings the next poll forward, because the next list may supply something missing. An idle
+  /// Brings the next poll for the list of homes forward, as when a home cannot be reached. An idle
   /// client does not hurry, or a lost super-peer would send all its clients to the directories.
   void hurry() {
     if (!is_idle_) {

@@ -36,8 +36,8 @@ class LanSearch {
               ClientEffects& effects);
   void forget(const NodeId& home, ClientEffects& effects);
 
-  /// Call it for every home after every input, and at `wake_at`. `is_awaited`: the session is down,
-  /// and a user's request is waiting for it to come up.
+  /// Dials the home's known LAN address once `is_awaited` (a user's request waits for the session
+  /// to come up) has held for `guess_after`. Call it per home after each input and at `wake_at`.
   void advance(HomeSession& session, bool is_awaited, Instant now, ClientEffects& effects);
   [[nodiscard]] Instant wake_at() const;
 

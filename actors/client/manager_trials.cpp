@@ -1,5 +1,3 @@
-// ManagerMachine: finishes commands, and fails overdue ones with their most informative error.
-
 #include "actors/client/manager_machine.hpp"
 #include "messages/base/probe.hpp"
 

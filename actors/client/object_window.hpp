@@ -28,14 +28,14 @@ class ObjectWindow {
 
   struct Outcome {
     std::uint64_t size = 0;      ///< The object's size in bytes, even if it was not sent.
-    std::uint64_t received = 0;  ///< The bytes of the object that the answer carried.
+    std::uint64_t received = 0;  ///< The bytes of the cover or subtitle that actually arrived.
     Millis making{0};            ///< The time that the home took to produce the object.
   };
 
   /// Reserves room for an object of `size` bytes (an estimate if unknown), up to
   /// `object_bytes_max`. Returns nothing while the window is full. An empty window always has room.
   [[nodiscard]] std::optional<Reservation> reserve(std::optional<std::uint64_t> size, Instant now);
-  /// Releases `reservation`. `outcome` is empty if the request failed.
+  /// Frees the in-flight bytes reserved for a finished download. `outcome` is empty if it failed.
   void settle(const Reservation& reservation, const std::optional<Outcome>& outcome, Instant now);
 
   /// An object above this size would hold up the session for too long, and needs a stream.

@@ -45,8 +45,6 @@ bool may_dial(const home::DirectAddress& address, const std::vector<AddressRange
          parsed->is_public();
 }
 
-// ---- probing ----
-
 bool PathChoice::is_in_use(Instant now) const {
   return used_at_ && now - *used_at_ < use_lasts;
 }
@@ -199,8 +197,6 @@ link::DataPlace PathChoice::place_of(const Candidate& candidate) const {
   return {{candidate.address.endpoint}, home_.key};
 }
 
-// ---- streams ----
-
 void PathChoice::route(StreamPlan& plan, Instant now) {
   used(now);
   if (!is_allowed_ || !has_answered_ || home_.is_outdated || plan.route.direct) {
@@ -247,7 +243,7 @@ void PathChoice::broke(const StreamRoute& route, const StreamBroken& broken, Ins
   failed->broke_at = now;
   failed->held_until = now + std::min<Millis>(hold_most, hold_first * (1U << failed->breaks) / 2);
   failed->trouble = PathReason::broke;
-  doubt_all(now + doubt_lasts);  // All addresses may share the failed network link.
+  doubt_all(now + doubt_lasts);  // Probe all addresses anew: they may share the failed link.
   ask_at_ = now;
 }
 
@@ -270,8 +266,6 @@ void PathChoice::was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, I
     }
   }
 }
-
-// ---- status for the user ----
 
 PathKind PathChoice::path(Instant now) const {
   const auto* best = usable(now);

@@ -12,7 +12,7 @@
 
 namespace hearth::client {
 
-/// Whether a client may dial a home's `address`: one on the LAN within `subnets`, or a public one.
+/// Whether a client may dial `address`. It must be public, or a LAN address within `subnets`.
 [[nodiscard]] bool may_dial(const home::DirectAddress& address,
                             const std::vector<AddressRange>& subnets);
 
@@ -77,7 +77,7 @@ class PathChoice {
   /// Call it when a stream leaves `route`, direct or not, as too slow for its media.
   void was_slow(const StreamRoute& route, std::uint64_t bytes_per_s, Instant now);
 
-  /// The kind of path that a stream would take now.
+  /// How a new stream would reach the home now: by LAN, IPv6, a forwarded port or a relay.
   [[nodiscard]] home::PathKind path(Instant now) const;
   [[nodiscard]] bool is_settled() const;
   /// Returns the path for display, without `bytes_per_s`, or nothing until the home has answered.
@@ -95,7 +95,7 @@ class PathChoice {
     unsigned breaks = 0;
     Instant broke_at{};
     std::uint64_t slow_rate = 0;
-    /// The relay was hardly faster, so until then a slow stream stays here unless it gets slower.
+    /// Until then a slow stream stays direct unless its rate halves, as the relay was no real help.
     Instant stay_until{};
   };
 

@@ -24,8 +24,9 @@ StreamRoute RelayChoice::choose(std::vector<NodeId> candidates, const PlanStream
                    [&left_at](const auto& a, const auto& b) { return left_at(a) < left_at(b); });
   const auto turn = question.slow ? 0 : question.attempt % candidates.size();
   StreamRoute route{candidates[turn]};
-  // A slow stream stays put while its alternative is marked as slow. A sole candidate counts as its
-  // own alternative, so a stream may leave it once: an idle client then dials a second super-peer.
+  // A slow stream keeps its relay while the next best relay is also marked as slow. With only one
+  // candidate, that relay's own mark is checked. So the first slow stream may still disconnect,
+  // which makes an idle client dial a second relay.
   const auto next = marks_.find(candidates[candidates.size() > 1 ? 1 : 0]);
   if (turn > 0) {
     route.stay_for = stay_after_failure;

@@ -45,7 +45,7 @@ class StreamFetcher final : public MediaStream, public std::enable_shared_from_t
   void move_if_better();
   void on_broken(const StreamBroken& broken);
   void fail(const Error& error);
-  /// Whether it fetches the item's file or a transcode of it, and no picture or subtitle.
+  /// Whether it fetches original bytes or a transcode, and no rendered picture or subtitle.
   [[nodiscard]] bool is_media() const;
   [[nodiscard]] relay::StreamPurpose purpose() const;
 

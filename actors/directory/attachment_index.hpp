@@ -22,9 +22,9 @@ struct Attachment {
   bool takes_name = false;
 };
 
-/// AttachmentIndex keeps millions of attachments sorted by home id, and those of one home in order
-/// of arrival. It is a B+ tree of two levels, because a tree with a node for each attachment spends
-/// its time on cache misses. Any change invalidates all pointers to rows.
+/// AttachmentIndex holds millions of (home, super-peer) connections, sorted by home id and then by
+/// arrival. It is a B+ tree of two levels, because a tree with a node for each row spends its time
+/// on cache misses. Any change invalidates all pointers to rows.
 class AttachmentIndex {
  public:
   /// Returns the row of `home` at `super_peer`, and whether it was added.
@@ -69,7 +69,7 @@ class AttachmentIndex {
   Leaves::iterator drop_if_empty(Leaves::iterator leaf);
   void split(Leaves::iterator leaf);
 
-  /// Keyed by the lowest home id that the leaf may hold. All rows of one home are in one leaf.
+  /// The B+ tree's leaves, by the lowest home id that each may hold. No home spans two leaves.
   Leaves leaves_{{NodeId{}, {}}};
   std::size_t homes_ = 0;
 };

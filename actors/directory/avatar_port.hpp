@@ -30,7 +30,7 @@ struct AvatarStoreRequest {
   std::uint64_t token = 0;
   Verb verb = Verb::get;
   std::vector<AvatarKey> keys = {};  ///< One to put or get; any number to remove.
-  Bytes image = {};                  ///< Only for `put`.
+  Bytes image = {};                  ///< The picture to upload. Empty for other requests.
   std::string cursor = {};           ///< Where a `list` continues.
 };
 

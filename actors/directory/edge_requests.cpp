@@ -31,7 +31,7 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
     if (told && is_attached) {
       note(told.value().order, policy);
     }
-    // Without an edge a CA could not reach the home, so the home is given no domain.
+    // Without an edge (a public proxy) a CA cannot reach the home, so the home gets no domain.
     const auto service = edges_.empty() ? edge::EdgeService{} : agreement_.edges();
     return pack(answer_header(header),
                 edge::EdgeDescribed{service, policy, !agreement_.hears_majority()});

@@ -13,8 +13,9 @@
 
 namespace hearth::directory {
 
-/// EdgeRequests answers the requests of edge_messages.hpp at a directory. They need no account and
-/// no quorum. What it learns from a peer is forgotten when that peer's session ends. It is pure.
+/// EdgeRequests answers a directory's requests about edges, the public proxies by which browsers
+/// reach homes: it registers edges, locates homes for them, and tells homes their domain. It needs
+/// no quorum, does no I/O, and forgets a peer when that peer's session ends.
 class EdgeRequests {
  public:
   /// Returns the devices of the account with this name. There are none if it is not known here.
@@ -30,7 +31,7 @@ class EdgeRequests {
   /// Returns and clears the telemetry events for the TLS certificate orders that homes reported.
   [[nodiscard]] std::vector<TelemetryEvent> take_events() { return std::exchange(events_, {}); }
   void forget(const NodeId& node, std::uint64_t session);
-  /// Forgets and disconnects each edge whose permit was signed by a server that is not in `nodes`.
+  /// Disconnects each edge (public proxy) that was authorised by a server no longer in `nodes`.
   void keep_permitted(const seal::NodeList& nodes, std::vector<LinkOrder>& orders) {
     edges_.keep_permitted(nodes, orders);
   }

@@ -20,7 +20,8 @@ ServiceSetting elect_setting(ServiceSetting ServiceSettings::*which, const Servi
     const auto& wanted = voice.own.*which;
     // A default replaces an agreed value only unanimously, so unconfigured servers cannot erase it.
     const auto needed = wanted.is_default && !agreed.value.empty() ? listed : listed / 2 + 1;
-    // Servers may spell one store's path differently. The agreed spelling stays while any uses it.
+    // Equal values may differ in their display text, such as two spellings of a path. The agreed
+    // text is kept while any directory still reports it.
     const bool is_agreed_still = std::ranges::any_of(
         voices, [&](const auto& each) { return each.second.own.*which == agreed; });
     if (!wanted.value.empty() && votes_for(wanted.value) >= needed) {
@@ -30,7 +31,7 @@ ServiceSetting elect_setting(ServiceSetting ServiceSettings::*which, const Servi
   return agreed;
 }
 
-/// Returns the edges of the domain that has the most edges, or none if there is a tie.
+/// Groups the edges (public proxies) by DNS name and port. Returns the largest group; none if tied.
 std::vector<seal::EdgePermit> leading_edges(const std::vector<seal::EdgePermit>& edges) {
   std::map<std::pair<std::string, std::uint16_t>, std::vector<seal::EdgePermit>> by_domain;
   for (const auto& edge : edges) {
@@ -211,8 +212,8 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
     return alone == record_.sole_edge || is_of_the_only_server_with_one ? after(settle_time)
                                                                         : std::nullopt;
   }
-  // A service's only directory takes the domain from the edge in its own process, if it has one.
-  // Otherwise it may wait before it follows a lone edge, because more edges may yet connect.
+  // A service's only directory takes the DNS domain from the edge (public proxy) in its own
+  // process, if any. Otherwise it may delay taking a lone edge's domain, as more may yet connect.
   if (!own_.own_edge.is_zero()) {
     return alone == own_.own_edge ? after(Millis{0}) : std::nullopt;
   }

@@ -15,16 +15,16 @@ namespace hearth::directory {
 
 /// ServiceAgreement keeps a directory's copy of the service-wide settings (`ServiceRecord`), so
 /// that no single server's flags change the domain, store, CAs or default quota. A setting changes
-/// when a majority of the listed directories want another value. The domain follows the largest
-/// group of edges, which must have two members unless the service has only one edge or no domain
-/// yet. A directory that is cut off from the majority decides nothing. docs/dev/formats/service.md
-/// has the rules.
+/// only if a majority of the listed directories want another value. The domain follows the largest
+/// group of edges (public proxies), which must have two members unless the service has only one
+/// edge or no domain yet. A directory that is cut off from the majority decides nothing.
+/// docs/dev/formats/service.md has the rules.
 ///
 /// Report every session and `CompareService` of another directory. Call `review` after each, after
 /// an edge's introduction, and every second. Its only side effect is to update `ServiceView`.
 class ServiceAgreement {
  public:
-  /// The usual delay before a new domain is adopted, because edges connect one after the other.
+  /// The usual delay before the service takes a new DNS name, as its proxies connect one by one.
   static constexpr Millis settle_time{2000};
   /// The delay before a new domain is adopted while more directories or edges may yet connect.
   static constexpr Millis settle_time_in_doubt{15'000};
@@ -46,7 +46,8 @@ class ServiceAgreement {
   void directory_up(const PeerInfo& peer);
   void directory_down(const NodeId& node, std::uint64_t session);
   void set_silent(const NodeId& node, bool is_silent);
-  /// Handles another directory's `CompareService`. Errors: `not_allowed`, `message_malformed`.
+  /// Records another directory's vote on the settings, and adopts its agreed settings if they are
+  /// newer. Errors: `not_allowed`, `message_malformed`.
   [[nodiscard]] Result<void> take(const Delivered& message);
 
   /// Updates the agreed settings by the directories' votes, and the domain by what the connected

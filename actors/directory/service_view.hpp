@@ -19,7 +19,7 @@ struct ServiceState {
   ServiceRecord record = {};
   /// The settings last reported by this directory and by each directory that it reaches.
   std::map<NodeId, CompareService> directories = {};
-  std::vector<seal::EdgePermit> edges = {};  ///< The connected edges.
+  std::vector<seal::EdgePermit> edges = {};  ///< The credentials of the connected public proxies.
   seal::NodeList nodes = {};
 };
 
@@ -45,7 +45,7 @@ class ServiceView {
   void show(ServiceState state);
   void show_homes_online(std::size_t homes);
 
-  /// Returns this directory's own settings. The `record` of the result is empty.
+  /// Returns this directory's locally configured settings, without those agreed with the others.
   [[nodiscard]] CompareService own() const;
   [[nodiscard]] ServiceState state() const;
   [[nodiscard]] ServiceRecord record() const;
