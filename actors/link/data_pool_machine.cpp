@@ -34,8 +34,6 @@ PoolCounts DataPoolMachine::counts() const {
   return counts;
 }
 
-// ---- jobs ----
-
 PoolEffects DataPoolMachine::want(ParkingWish wish, Instant now) {
   PoolEffects out;
   policy_.want(std::move(wish), now);
@@ -165,11 +163,9 @@ void DataPoolMachine::release(DataJob id, Instant now) {
   }
 }
 
-// ---- orders that may be lost ----
-
-/// Handles a stream request that TCP did not acknowledge on connection `id`: on a new connection a
-/// client repeats it, and a home cancels the stream. Idle connections to the same destination that
-/// predate the request are closed, as they may be dead too.
+/// Handles a stream request that TCP did not acknowledge on connection `id`: on another connection
+/// a client repeats it, and a home cancels the stream. Idle connections to the same destination
+/// that predate the request are closed, as they may be dead too.
 void DataPoolMachine::doubt(DataId id, bool is_closed, Instant now, PoolEffects& out) {
   auto& connection = connections_.at(id);
   auto& site = sites_.at(connection.place);
@@ -211,8 +207,6 @@ bool DataPoolMachine::settle_doubt(DataJob id, Instant now, PoolEffects& out) {
   }
   return true;
 }
-
-// ---- connections ----
 
 DataId DataPoolMachine::dial(const PlaceId& place, DataJob job, Instant now, PoolEffects& out) {
   auto& site = sites_.at(place);
@@ -381,8 +375,6 @@ void DataPoolMachine::rebalance(Instant now, PoolEffects& out) {
                    job_deadlines_.size() == jobs_.size());
   policy_changes_ = policy_.next_change(now);
 }
-
-// ---- time ----
 
 void DataPoolMachine::set_deadline(DataId id, std::optional<Instant> deadline) {
   if (const auto before = std::exchange(connections_.at(id).deadline, deadline)) {

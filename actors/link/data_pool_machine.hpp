@@ -22,8 +22,8 @@ namespace hearth::link {
 /// and relies on a driver, real or simulated, for all I/O. See docs/dev/formats/data_connection.md.
 ///
 /// An order on a parked connection must be acknowledged by TCP within two round trips and
-/// `ack_slack`. If it is not, a client repeats it on a new connection. A home cannot encrypt a
-/// begun stream twice, so it sends `DeclinePair` on the new connection, and the client asks again.
+/// `ack_slack`. If it is not, a client repeats it on another connection. A home cannot encrypt a
+/// begun stream twice, so it sends `DeclinePair` on another connection, and the client asks again.
 class DataPoolMachine {
  public:
   /// Whether the other end has acknowledged any byte of the last `SendData` of a connection.
@@ -58,7 +58,7 @@ class DataPoolMachine {
   [[nodiscard]] std::size_t wants(DataId id) const;
   /// Takes bytes that the driver has read from connection `id`: from 1 to `wants(id)` of them.
   [[nodiscard]] PoolEffects bytes(DataId id, BytesView bytes, Instant now);
-  /// Reports that a dial or a connection has failed. The effects include its `CloseData`.
+  /// Reports that a dial or a connection has failed. If `id` is known, its `CloseData` follows.
   [[nodiscard]] PoolEffects closed(DataId id, Instant now);
   [[nodiscard]] PoolEffects tick(Instant now);
   [[nodiscard]] std::optional<Instant> next_tick() const;
@@ -82,8 +82,8 @@ class DataPoolMachine {
     DataRequest request;
     PlaceId place;
     Instant deadline{};
-    DataId dial = 0;     ///< The connection dialled for this job, while the job waits.
-    DataId ordered = 0;  ///< Where the stream request went. With `dial` set, it may be lost.
+    DataId dial = 0;     ///< The connection dialled while the job waits to send or retry, or 0.
+    DataId ordered = 0;  ///< The connection on which the stream request was sent, or 0.
     unsigned redials = 0;
     bool is_retry = false;  ///< The stream request was lost once, and gets no further retry.
   };

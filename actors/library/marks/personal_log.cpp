@@ -28,7 +28,8 @@ std::uint64_t stamp_after(std::uint64_t stamp, const storage::Append& append) {
 
 }  // namespace
 
-/// Hashes in the last sequence number, as old releases append without updating the stored hash.
+/// Mixes the log's last sequence number into its stored hash, so that the result also changes after
+/// an old release has appended without updating that hash.
 Result<std::uint64_t> PersonalLog::stamp_in(const storage::LogReader& log) {
   HEARTH_TRY_VALUE(row, log.row(stream, personal_stamp_key));
   HEARTH_TRY_VALUE(last, log.last_sequence(stream));

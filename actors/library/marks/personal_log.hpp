@@ -30,7 +30,7 @@ class PersonalLog {
 
   /// A running hash of all appends. A saved index is valid only while its stamp equals this one.
   [[nodiscard]] std::uint64_t stamp() const { return stamp_; }
-  /// Reads the value of `stamp` from a stored log, without recovering it.
+  /// Reads the running hash of all appends from a stored log, without replaying its records.
   [[nodiscard]] static Result<std::uint64_t> stamp_in(const storage::LogReader& log);
 
  private:

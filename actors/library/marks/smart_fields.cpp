@@ -154,7 +154,7 @@ std::vector<std::string_view> smart_values_in(const SmartField& field, std::stri
     case SmartSource::artist:
     case SmartSource::album_artist: return performers_in(text, names);
     case SmartSource::genre: return genres_in(text);
-    case SmartSource::codec: return {text.substr(0, text.find('_'))};  // "pcm" of "pcm_s16le"
+    case SmartSource::codec: return {text.substr(0, text.find('_'))};  // "pcm_s16le" gives "pcm".
     case SmartSource::tag: break;
     default: return {};
   }

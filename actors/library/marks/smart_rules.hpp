@@ -16,7 +16,6 @@ namespace hearth::home {
 
 inline constexpr std::size_t smart_file_bytes_max = std::size_t{128} << 10U;
 
-/// Whether `byte` is a UTF-8 continuation byte.
 [[nodiscard]] constexpr bool is_utf8_tail(char byte) {
   return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
 }
@@ -66,11 +65,11 @@ struct SmartRules {
   std::uint32_t limit = 0;  ///< The maximum number of songs, or zero for no limit.
   std::uint32_t limit_percent = 0;
   std::uint32_t conditions = 0;
-  double media_folder_max = 0;  ///< The highest `library_id` asked for, to warn if none has it.
+  double media_folder_max = 0;  ///< The highest media folder number asked for, to warn if unknown.
   bool is_personal = false;     ///< The result depends on a user's data, such as ratings.
   bool is_timed = false;        ///< Uses "random" or a relative date, so results expire hourly.
   bool reads_groups = false;    ///< The rules read fields of albums or artists.
-  std::string comment = {};     ///< The "comment" member of the JSON.
+  std::string comment = {};     ///< The playlist's description, from the rules' "comment" key.
   std::string warning = {};     ///< Tells the user which part is not applied as written.
 };
 

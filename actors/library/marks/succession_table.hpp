@@ -15,13 +15,15 @@ namespace hearth::home {
 /// than the move that it continues, so a chain of moves has no cycle.
 class SuccessionTable {
  public:
-  /// Stores `succession` under its former item. If it has no heirs, that item's record is erased.
+  /// Records that ratings, plays and so on moved from an old item to its replacements (heirs). This
+  /// overwrites the old item's record, or erases it if `succession` lists no replacement.
   void put(const Succession& succession);
-  /// Replaces the id `from` with `to` wherever it is a former item or an heir.
+  /// Replaces the item id `from` with `to` in all records, as an old item or as a replacement.
   void rename(const ItemId& from, const ItemId& to);
 
   [[nodiscard]] const std::map<ItemId, Succession>& all() const { return by_former_; }
-  /// Returns the move of marks away from `former`, or null if none has a revision above `after`.
+  /// Returns the record of where the ratings, plays and so on of the replaced item `former` moved.
+  /// Returns null if there is none with a revision above `after`.
   [[nodiscard]] const Succession* find(const ItemId& former, std::uint64_t after = 0) const;
   [[nodiscard]] std::vector<const Succession*> to(const ItemId& heir) const;
   /// Whether `heir` inherited ratings or other marks, even through other files, by an uncertain

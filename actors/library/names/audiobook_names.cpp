@@ -28,7 +28,7 @@ bool names_audiobooks(std::string_view text) {
 bool is_audiobook_path(std::string_view path) {
   constexpr std::size_t plural_bytes_max = 2;
   const auto folded = fold_letters(path.substr(0, path.rfind('/') + 1));
-  // "My Audiobooks" counts, but "Music and Audiobooks" does not.
+  // "My Audiobooks" is a folder of audiobooks, but the mixed "Music and Audiobooks" is not.
   const auto names_a_folder = [&folded](std::string_view word) {
     if (folded.find(word) == std::string::npos) {  // `find` fails much faster than `rfind`.
       return false;

@@ -17,8 +17,9 @@ struct CaptureTime {
 };
 
 struct DateEvidence {
-  std::optional<CaptureTime> own = {};         ///< The time in the file's own metadata.
-  bool is_from_camera = false;                 ///< A camera made the file, so `own` is trusted.
+  std::optional<CaptureTime> own = {};  ///< The time in the file's own metadata.
+  /// A camera made the file, so the time in its metadata is preferred to a date in its name.
+  bool is_from_camera = false;
   std::optional<CaptureTime> xmp = {};         ///< The time in an XMP sidecar file.
   std::optional<std::int64_t> takeout_s = {};  ///< From a Google Takeout sidecar, in UTC.
   std::string_view name = {};                  ///< The file name without its extension.

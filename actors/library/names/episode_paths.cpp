@@ -99,8 +99,8 @@ SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
   return described(above);
 }
 
-/// Makes the hashes by which several files of one episode are listed as a single item. Files whose
-/// season or series is uncertain get different hashes, because a wrong merge would hide an episode.
+/// Makes the hashes by which several files of one episode are listed as a single item. If the
+/// season is uncertain, the folder is hashed too, because a wrong merge would hide an episode.
 CardKeys episode_keys(const VideoPath& path, const VideoEvidence& evidence, const EpisodeName& read,
                       const SeriesFolder& series) {
   if (read.episode == 0 && read.variant.empty() && !read.is_zero) {

@@ -194,8 +194,7 @@ std::optional<NameMatch> find_bare_number(std::string_view name, std::string_vie
   };
   static const std::array clear{
       around("[ _.]-[ _.]", R"((?=$|[ _.]-[ _.]|[ _.]?[\[(]))"),
-      // An episode number, as in "[12]", unless it is a resolution.
-      around(R"([\[{【]第?(?!(?:480|720|1080)\])(?=\d\d))",  // In brackets.
+      around(R"([\[{【]第?(?!(?:480|720|1080)\])(?=\d\d))",  // Episode "[12]", but not "[720]".
              R"((?: ?end| fin|[话話集完])?[\]}】])"),
       around("#", R"((?![\p{L}\d]))"),
       around(R"((?<![\p{L}\d]))", R"((?: ?of ?\d\d?|[. ]*(?:b[oö]l[uü]m|blm))(?![\p{L}\d]))")};
@@ -212,7 +211,7 @@ std::optional<NameMatch> find_bare_number(std::string_view name, std::string_vie
   return found;
 }
 
-/// The folded words of `title`. "and" is dropped, because other spellings have "&" or nothing.
+/// Splits `title` into lower-case, unaccented words. Drops "and", which others spell "&" or omit.
 std::vector<std::string> title_words(std::string_view title) {
   std::vector<std::string> words(1);
   for (const char c : fold_letters(title)) {

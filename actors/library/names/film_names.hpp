@@ -59,7 +59,7 @@ struct SeasonName {
 [[nodiscard]] std::optional<EpisodeName> read_episode_day(std::string_view name);
 [[nodiscard]] std::optional<SeasonName> read_season_name(std::string_view folder);
 
-/// Whether a camera, a phone or a messenger has named the file.
+/// Whether `name` looks like one that a camera, a phone or a messenger gives, such as "IMG_1234".
 [[nodiscard]] bool is_camera_name(std::string_view name);
 /// Whether two titles are equal, apart from case, accents, spaces, punctuation and "and".
 [[nodiscard]] bool is_same_title(std::string_view one, std::string_view other);

@@ -17,7 +17,7 @@ struct NameMatch {
   std::string_view after;
   std::vector<std::string_view> groups;  ///< The whole match, then each group, empty if unmatched.
 
-  /// The number at the start of a group, or zero.
+  /// Parses the leading digits of the regular expression's capture group `group`. Zero if none.
   [[nodiscard]] std::uint32_t number(std::size_t group) const;
 };
 

@@ -10,7 +10,7 @@
 
 namespace hearth::home {
 
-/// Finds the first word, such as "BluRay" or "1080p", that can only describe a source or encoding.
+/// Finds the first word, such as "BluRay" or "1080p", that describes the copy and not the film.
 [[nodiscard]] std::optional<NameMatch> find_release_word(std::string_view name);
 /// Cuts `text` at a final unclosed bracket, unless it comes first: "Film (HD" becomes "Film ".
 [[nodiscard]] std::string_view without_open_bracket(std::string_view text);

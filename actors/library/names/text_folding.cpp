@@ -71,7 +71,7 @@ void append_decomposed(UChar32 point, std::string& to) {
 void append_folded(UChar32 point, std::string& to) {
   auto status = U_ZERO_ERROR;
   const auto* folding = unorm2_getNFKCCasefoldInstance(&status);
-  std::array<UChar, 32> units{};  // The longest decomposition has 18.
+  std::array<UChar, 32> units{};  // Unicode's longest decomposition has 18 code units.
   const auto length = unorm2_getDecomposition(folding, point, units.data(), units.size(), &status);
   HEARTH_CHECK(U_SUCCESS(status) != 0);
   if (length < 0 || !ascii_spelling(point).empty()) {
@@ -98,7 +98,8 @@ const std::array<std::string, tabled_points>& folded_points() {
   return table;
 }
 
-/// Folds the first code point of `text`, and returns its length in bytes.
+/// Appends the first code point of `text` to `to`, normalised for search (without case, accents and
+/// so on). Returns how many bytes of `text` it read.
 std::size_t fold_first(std::string_view text, std::string& to) {
   const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
   std::size_t length = 0;

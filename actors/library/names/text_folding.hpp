@@ -8,10 +8,10 @@
 namespace hearth::home {
 
 /// Removes the differences that people do not type: case, accents, width, ligatures, and katakana
-/// against hiragana. White space becomes ' ' and all punctuation becomes ASCII. Each code point is
+/// against hiragana. Tabs and newlines become ' ' and punctuation becomes ASCII. Each code point is
 /// folded by itself, so a substring stays a substring. Bytes that are not UTF-8 are kept.
 [[nodiscard]] std::string fold_letters(std::string_view text);
-/// `fold_letters` without spaces and punctuation. It stops reading once it has `bytes_max` bytes.
+/// Returns up to `bytes_max` leading bytes of `text` without case, accents, spaces or punctuation.
 [[nodiscard]] std::string first_letters(std::string_view text, std::size_t bytes_max);
 
 /// Folds case and spacing as `name_key` does, but faster for ASCII. Accents and punctuation stay.

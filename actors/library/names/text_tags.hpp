@@ -13,7 +13,7 @@
 namespace hearth::home {
 
 enum class TagLevel : std::uint8_t {
-  track,   ///< The value differs from track to track.
+  track,   ///< The tag's value usually differs from track to track.
   shared,  ///< Neighbouring tracks often have the same value, which is then stored once.
   album,   ///< The tag describes the album. Tracks with equal values share one copy.
 };

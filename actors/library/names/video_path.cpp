@@ -65,7 +65,7 @@ void VideoPath::find_series(const VideoEvidence& evidence) {
     if (own == Shelf::none || own > Shelf::mixed) {
       series = outer == Shelf::series ? std::optional(above) : std::nullopt;
     } else if (own != Shelf::mixed && (own != Shelf::series || outer != Shelf::films)) {
-      // A folder named for series is ignored below one for films: "Films/Anime" holds films.
+      // A folder like "TV" or "Films" classifies those below it, but "Films/Anime" holds films.
       outer = own;
     }
   }

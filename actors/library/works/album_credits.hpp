@@ -26,7 +26,8 @@ class AlbumCredits {
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
   /// The album artist that the track is filed under. It may name several artists, or be empty.
   [[nodiscard]] std::string_view credit(const CatalogueStore& store, Slot track) const;
-  /// Like `credit`, but the track's own album artist tag wins even if the other tracks disagree.
+  /// Returns the track's own album artist tag, even if the album's other tracks disagree. Without
+  /// that tag, returns an artist inferred from the album's untagged tracks or the track itself.
   [[nodiscard]] std::string_view own_credit(const CatalogueStore& store, Slot track) const;
 
  private:

@@ -58,8 +58,8 @@ bool is_plainly_one_album(const CatalogueStore& store, const std::vector<Slot>& 
   return std::ranges::adjacent_find(numbers) == numbers.end();
 }
 
-/// Splits a folder's tracks into editions if track numbers repeat, and grouping them by one of
-/// release, version, format or year removes all repeats.
+/// Splits a folder's tracks into album editions if track numbers repeat, and grouping them by one
+/// of release, version, format or year removes all repeats without making too many groups.
 std::vector<std::vector<Slot>> divide_folder(const CatalogueStore& store,
                                              const std::vector<Slot>& tracks) {
   const auto is_unsorted = [&store](const auto& part) { return repeats_a_number(store, part); };
@@ -83,7 +83,7 @@ std::vector<std::vector<Slot>> divide_folder(const CatalogueStore& store,
   return {tracks};
 }
 
-/// Tracks that lie in one folder and belong to one edition.
+/// The tracks in one folder that belong to one edition of an album, such as its remaster.
 struct EditionPart {
   EditionPart(const CatalogueStore& store, std::string_view its_folder, std::vector<Slot> slots)
       : folder(its_folder),
@@ -187,7 +187,8 @@ std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
     for (const auto& trait : first.traits) {
       label.append(trait).append("|");
     }
-    // An edition without an album tag is labelled by its folder, so its id is order-independent.
+    // The label goes into the album edition's id. For tracks without an album tag it includes their
+    // folder's id, so that it does not depend on which of several such folders was added first.
     label += first.is_tagged ? "" : to_text(first.oldest->parent);
     for (const auto& id : {first.oldest->parent, first.oldest->id}) {
       label += labels.contains(label) ? to_text(id) : "";

@@ -24,9 +24,10 @@ using FilmCard = std::vector<FilmVersion>;
 /// lists show as the film's card. No result depends on the order of the changes.
 class FilmCards {
  public:
-  /// Applies the new or changed entries in `present` and the removed ones in `absent`, and then
-  /// moves the files that it `hides` from `present` to `absent`. Returns the files that were
-  /// regrouped, hidden or unhidden, which are also added to `present` or `absent`.
+  /// Regroups films after the files in `present` were added or changed and those in `absent` were
+  /// removed. Returns the files that were regrouped, hidden or unhidden, and adds them to
+  /// `present`. Then moves the files that lists omit, such as a film's other versions, from there
+  /// to `absent`.
   std::vector<Slot> update(const CatalogueStore& store, const LibraryScope& scope,
                            std::vector<Slot>& present, std::vector<Slot>& absent);
 
@@ -52,7 +53,7 @@ class FilmCards {
     ItemId folder;
     std::vector<ItemId> former_ids;
     std::vector<Slot> sounds = {};
-    std::shared_ptr<const FilmCard> card = {};  ///< Null if the film has only this video.
+    std::shared_ptr<const FilmCard> card = {};  ///< The film's versions; null if it is one file.
   };
   /// A hash that files of one film or episode may share, and the file's first episode number.
   using Key = std::pair<std::uint64_t, std::uint32_t>;
@@ -72,7 +73,7 @@ class FilmCards {
   [[nodiscard]] bool has_video(const CatalogueStore& store, const ItemId& folder, int depth) const;
   void set_hidden(Slot file, bool is_hidden, Stale& stale);
 
-  std::unordered_map<Slot, Video> videos_;  ///< Films and episodes.
+  std::unordered_map<Slot, Video> videos_;
   std::set<std::pair<Key, Slot>> by_key_;
   std::map<ItemId, std::uint32_t> folders_;  ///< The number of `videos_` in each folder.
   std::map<Slot, ItemId> sounds_;            ///< The folder of each audio file tied to a video.

@@ -15,7 +15,7 @@ namespace hearth::home {
 [[nodiscard]] Work work_of(const CatalogueStore& store, const LibraryScope& scope,
                            const StoredEntry& entry);
 
-/// Hashes to look up candidates: two files of one film or episode share one or more. Zero: none.
+/// Returns lookup hashes, of which two files of one film or episode share a nonzero one.
 [[nodiscard]] std::array<std::uint64_t, 4> lookup_keys(const Work& work);
 
 /// Whether two videos show the same film or episode. In combining results, the greatest value wins.

@@ -14,7 +14,7 @@ namespace hearth::home {
 class PhotoCopies {
  public:
   void put(const CatalogueStore& store, Slot slot, bool is_in_timeline);
-  /// Returns the files for which `is_copy` has changed.
+  /// Decides which files are duplicates. Returns those for which this call changed `is_copy`.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
 
   [[nodiscard]] bool is_copy(Slot slot) const { return states_.get(slot) == State::copy; }

@@ -35,7 +35,7 @@ bool agree_if_known(std::uint64_t one, std::uint64_t other) {
   return one == other || one == 0 || other == 0;
 }
 
-/// Video durations may differ by 5 % (PAL is 4 % faster), others by 10 % up to 5 s (for silence).
+/// Videos may differ in length by about 5 % (PAL is 4 % faster), songs by 10 % up to 5 s (silence).
 bool have_like_lengths(const Recording& one, const Recording& other) {
   const auto longer = std::max(one.duration_ms, other.duration_ms);
   const auto slack =
@@ -44,7 +44,7 @@ bool have_like_lengths(const Recording& one, const Recording& other) {
          gap_between(one.duration_ms, other.duration_ms) <= slack + 100;
 }
 
-/// One name may contain the other, because taggers add and drop articles and guest artists.
+/// One artist's name may contain the other's, because taggers add and drop articles and guests.
 bool have_like_artists(const Recording& one, const Recording& other) {
   return one.artist.find(other.artist) != std::string::npos ||
          other.artist.find(one.artist) != std::string::npos;

@@ -63,7 +63,7 @@ struct Recording {
                                                 const LibraryScope& scope,
                                                 const std::vector<Slot>& candidates);
 
-/// Hashes to look up candidates: files that match as one recording share one or more. Zero: none.
+/// Returns lookup hashes, of which two files that match as one recording share a nonzero one.
 [[nodiscard]] std::array<std::uint64_t, 7> lookup_keys(const Recording& file);
 
 }  // namespace hearth::home

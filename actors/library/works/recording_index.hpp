@@ -38,7 +38,8 @@ class RecordingIndex {
 
   std::vector<std::vector<Entry>> buckets_;
   std::vector<Slot> unread_;
-  std::size_t touches_left_ = 0;  ///< Changes still allowed before a rebuild drops outdated keys.
+  /// How many more files may change before the index is rebuilt to drop their outdated entries.
+  std::size_t touches_left_ = 0;
 };
 
 }  // namespace hearth::home

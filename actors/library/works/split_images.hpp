@@ -31,7 +31,7 @@ class SplitImages {
              std::vector<Slot>& reversed);
 
   std::set<ItemId> folders_;    ///< The folders with a whole-CD audio file and its cue sheet.
-  std::map<Slot, Slot> files_;  ///< Maps a cue track to its separate file.
+  std::map<Slot, Slot> files_;  ///< Maps a cue sheet's track to a duplicate with its own file.
 };
 
 }  // namespace hearth::home
