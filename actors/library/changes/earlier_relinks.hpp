@@ -12,8 +12,8 @@ namespace hearth::home {
 /// file (`guess`). It decides that from the old files' metadata in the catalogue's log.
 class EarlierRelinks {
  public:
-  /// The metadata of replaced files is read from the catalogue's `log` and added to `known`, so
-  /// that their ids still resolve. The arguments must outlive this.
+  /// Prepares to migrate old records. The metadata of the files that they replaced is copied from
+  /// the catalogue's `log` to `known`, so that their ids resolve. The arguments must outlive this.
   EarlierRelinks(const storage::LogReader& log, const CatalogueStore& store, KnownItems& known)
       : log_(log), store_(store), known_(known) {}
 

@@ -308,8 +308,8 @@ void join_skips(PersonalChanged& event, const PersonalHistory& history) {
     event.forgotten.push_back(move.step.id);
     return;
   }
-  // The first seek after a break looks like resumed playback, and was recorded as a start. If no
-  // position was saved since, undoing this seek returns to the position before that start.
+  // Without recent playback, a first seek looks like resuming and enters the history as a start. If
+  // no position was saved since, undoing this second seek returns to the position before both.
   const auto is_saved_later = [before](const MarkedItem& each) {
     return each.marks.played_at_ms > before->step.at_ms;
   };
@@ -391,7 +391,8 @@ void make_room(PersonalChanged& event, const PersonalHistory& history) {
     if (leaving == rooms.end()) {
       return;
     }
-    // Evicting a queue entry also clears the copy of its queue that the next queue entry saved.
+    // An undo entry of kind `queue` holds a copy of the play queue that it replaced. Evicting one
+    // also clears that copy in the next such entry, which frees its item ids.
     if (const auto next = next_queue(rooms, leaving);
         leaving->kind == HistoryKind::queue && next != rooms.end()) {
       ids -= std::exchange(next->ids, 0);

@@ -25,7 +25,7 @@ constexpr Slot import_key_count = 8;
 /// `ImportClues::keys` from this index on (such as a bare title) are tried only if no other fits.
 constexpr Slot first_broad_import_key = 5;
 constexpr std::size_t import_indexing_units = 4;
-/// Limits the files compared for one lookup key. It takes a name such as "Track 01" to reach it.
+/// A lookup by one key stops after comparing more files than this, as a name like "Track 01" may.
 constexpr std::size_t import_candidates_max = 64;
 /// This many equal trailing path components (artist, album and name) identify a file.
 constexpr std::size_t import_telling_parts = 3;
@@ -170,7 +170,7 @@ bool contradict(const Value& one, const Value& other) {
 }
 
 struct CommonTail {
-  std::size_t parts = 0;       ///< The number of equal trailing components, ignoring the extension.
+  std::size_t parts = 0;       ///< How many trailing components two paths share, extension aside.
   bool is_whole = false;       ///< All of the imported path matches, or all of the file's.
   bool has_extension = false;  ///< The file names match including their extensions.
 };

@@ -14,8 +14,8 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the marks of the replacement file `heir`, merged with those of the file it replaces. The
-/// position saved last wins. On a tie, one with a counted play wins, then the further one.
+/// Merges the favourite, rating, plays and position of a replaced file into those of its
+/// replacement `heir`. The latest position wins. On a tie, one with a play wins, then the further.
 PersonalMarks marks_after(const Succession& succession, const Heir& heir) {
   const auto& own = heir.own_marks;
   const auto inherited = marks_for_heir(succession.marks, succession, heir);
@@ -35,7 +35,7 @@ std::int64_t stamped_at_ms(const PersonalData& data, MarkAspect aspect, const It
   return stamp == nullptr ? 0 : stamp->at_ms;
 }
 
-/// Copies when each mark last changed to the item `to`, so that stale offline changes still lose.
+/// Gives `to` the times of `from`'s last rating and other changes, so older offline changes lose.
 void pass_stamps(const PersonalData& data, const ItemId& from, const ItemId& to,
                  PersonalChanged& event) {
   for (const auto aspect :
@@ -58,7 +58,7 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
     heir.favoured_at_ms = std::max(stamped_at_ms(data, MarkAspect::favourite, heir.id),
                                    stamped_at_ms(data, MarkAspect::favourite, succession.former));
     pass_stamps(data, succession.former, heir.id, event);
-    // The old file's marks free one place in the account's limit. Further replacements need room.
+    // The items with personal data are limited in number. One new file reuses the old one's quota.
     const auto added = event.replaced.size() - 1;
     if (const auto marks = marks_after(succession, heir);
         marks != PersonalMarks{} &&
@@ -70,15 +70,12 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
   return event;
 }
 
-/// Undoes a move of marks when a replaced file returns: returns the marks that its replacement
-/// `heir` keeps, and updates the returned file's marks `former`. A favourite or rating that was set
+/// Divides personal data (marks) when a replaced file returns: returns what its replacement `heir`
+/// keeps, and updates `former`, the returned file's share. A favourite or rating that was set
 /// meanwhile applies to both. A song's new plays go to `former` alone.
 ///
-/// For example, a film with two stars is replaced by two parts, and the second begins at 50:00. The
-/// user gives that part four stars and stops it at 10:00. When the film returns, both have four
-/// stars, the part keeps its position, and the film gets 60:00. Without such changes, each would
-/// get its old marks back. A song with three plays is replaced by a copy with one, which then has
-/// four. If the song returns after two more plays, it gets five, and the copy keeps its one.
+/// For example, a film is replaced by two parts, and the user stops 10:00 into the second, which
+/// begins at 50:00. When the film returns, it gets 60:00, and the part keeps its position.
 PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const PersonalData& data,
                            PersonalMarks& former) {
   const auto then = marks_after(succession, heir);
@@ -134,7 +131,7 @@ PersonalChanged return_of_marks(const AccountId& account, const Succession& succ
     event.replaced.push_back({heir.id, divide_marks(succession, heir, data, returned)});
     pass_stamps(data, heir.id, succession.former, event);
   }
-  // The returned file may have been played before the scan ended, so keep its current marks too.
+  // A file that is back on disk may have been played before the scan ended, so keep those plays.
   auto marks = data.marks_of(succession.former);
   merge_marks(marks, returned,
               succession.adds_plays ? std::uint64_t{marks.play_count} + returned.play_count
@@ -143,7 +140,7 @@ PersonalChanged return_of_marks(const AccountId& account, const Succession& succ
   return event;
 }
 
-/// Returns the move of marks `first` and all later moves that touch its target files, directly or
+/// Returns the file replacement `first` and the later ones that touch its new files, directly or
 /// indirectly, keyed by revision. They must all be undone, newest first, to undo `first`.
 std::map<std::uint64_t, Succession> with_later_ones(const Succession& first,
                                                     const SuccessionTable& table) {
@@ -308,9 +305,9 @@ std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& 
     if (first == nullptr) {
       continue;
     }
-    // Undo this move and the later ones in reverse order, then redo the later ones.
+    // Undo this file's replacement and later related ones, newest first, then redo the later ones.
     const auto undone = with_later_ones(*first, data.successions());
-    // Marks stay with the replacement files if moving them back could exceed the account's limit.
+    // Leave ratings and plays with the new files if the account could exceed its limit on items.
     if (data.marks().size() + undone.size() > personal_items_max) {
       continue;
     }

@@ -1,5 +1,5 @@
 #pragma once
-// Moves marks and playlist entries from files to their replacements (heirs), and undoes such moves.
+// Moves favourites, ratings, plays and playlist entries to replacement files (heirs), and back.
 
 #include "actors/library/lists/heirs.hpp"
 #include "actors/library/marks/personal_log.hpp"
@@ -13,17 +13,17 @@ namespace hearth::home {
   return succession.is_guess ? RelinkKind::guess : RelinkKind::upgrade;
 }
 
-/// Converts a replaced file's `marks` for its replacement `heir`, such as shifting the position.
+/// Adapts a replaced file's plays and resume position (`marks`) to its replacement `heir`.
 [[nodiscard]] PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession,
                                            const Heir& heir);
 
-/// Moves the account's marks to the replacing files, and converts positions to their timelines.
-/// Playlist entries follow, and are split or merged as their files were. `view.known()` must
-/// describe the replaced files.
+/// Moves the account's favourites, ratings and plays to the replacing files, and converts positions
+/// to their timelines. Playlist entries follow, and are split or merged as their files were.
+/// `view.known()` must describe the replaced files.
 void pass_to_heirs(const LibraryView& view, const Successions& successions, PersonalLog& log);
 
-/// Undoes `pass_to_heirs` for `formers`, which get their marks and entries back, along with what
-/// was added to their replacements meanwhile. Returns the items whose marks may have changed.
+/// Gives the replaced files `formers` their ratings, plays and playlist entries back, with what was
+/// added to their replacements meanwhile. Returns the items whose personal data may have changed.
 std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& formers,
                               PersonalLog& log);
 

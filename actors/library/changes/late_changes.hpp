@@ -15,8 +15,8 @@ class ChangeOrder {
   /// backdates `event` to when the device made the change. The arguments must outlive this object.
   ChangeOrder(const PersonalChange& wanted, PersonalChanged& event, const LibraryItems& items);
 
-  /// Returns false if `claim` finds that a newer change supersedes this one. Commands on many
-  /// files, such as `SetWatched`, always pass, and the caller must `claim` each file.
+  /// Returns false if a newer change from another device supersedes this one. Commands on many
+  /// files, such as `SetWatched`, always pass, and the caller must check each file with `claim`.
   [[nodiscard]] bool admit();
   /// Records in the event when `aspect` of `item`, such as its rating, changed. Returns false
   /// instead if the change states when it was made, and another device has changed `aspect` since.

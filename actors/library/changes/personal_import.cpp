@@ -1,5 +1,5 @@
-// The imports of `PersonalLibrary`. Marks and playlists gain only what the account lacks, and a
-// queue replaces only an empty or older one, so repeating an import changes nothing.
+// The imports of `PersonalLibrary`. They add only the favourites, ratings, plays and playlist
+// entries that an account lacks, and replace only an empty or older queue, so they can be repeated.
 
 #include "actors/library/changes/earlier_imports.hpp"
 #include "actors/library/changes/import_index.hpp"
@@ -31,7 +31,6 @@ struct ImportedPart {
   const LibraryView& view = items.view();
   std::int64_t now_ms = caller.now.time_since_epoch().count();
 
-  /// Builds the log record for `command`, dated `at_ms`, or now if that is zero.
   [[nodiscard]] PersonalChanged record_of(PersonalCommand command, std::int64_t at_ms = 0) const {
     return {caller.account, at_ms != 0 ? at_ms : now_ms, {std::move(command), change_id}};
   }
@@ -39,7 +38,7 @@ struct ImportedPart {
 
 std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
                                              const ImportedPart& part) {
-  // The marks go into `event.imported`. A record needs a command, so it gets one without effect.
+  // A log record needs a command, so the imported ratings and plays travel with a no-op one.
   auto event = part.record_of(RemoveFavourite{}, at_ms);
   for (std::size_t i = 0; i < part.ids.size(); ++i) {
     const auto& item = wanted.described[i];
@@ -96,7 +95,7 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
   if (const auto origin = origin_in(wanted);
       (wanted.offset != 0 || origin == PlaylistOrigin::read_only) &&
       origin_of(part.view, *playlist) == origin) {
-    command.origin = origin;  // The append then does not count as the user's edit.
+    command.origin = origin;  // Flags the append as part of the import, not as the user's edit.
   }
   return part.record_of(std::move(command));
 }
@@ -116,7 +115,7 @@ std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const Im
   command.index = std::min(wanted.index, static_cast<std::uint32_t>(command.items.size() - 1));
   command.position_ms = wanted.position_ms;
   auto event = part.record_of(std::move(command));
-  // Keep the export's time even if it is zero, as the import's next request is recognised by it.
+  // Keep the export's time even if zero: an equal time identifies the next chunk of this queue.
   event.at_ms = wanted.changed_at_ms;
   return event;
 }
@@ -170,7 +169,7 @@ bool is_from_elsewhere(const Item& imported) {
 }
 
 /// Builds the placeholder for another program's item that matched no file. Its id is specific to
-/// `account`. An ambiguous item loses its tags, so that the next scan does not pick a file for it.
+/// `account`. An ambiguous item keeps no tag but its title, so that no scan picks a file for it.
 CatalogueEntry entry_from_elsewhere(const Item& imported, const AccountId& account,
                                     bool is_ambiguous) {
   CatalogueEntry entry;
@@ -233,7 +232,7 @@ void match_file(const PersonalChange& wanted, std::size_t at, const LibraryItems
   imported.unmatched.items.back().title = entry.item.title;
   imported.unmatched.items.back().versions.clear();
   imported.unmatched.items.back().context.child_count = match.rivals;
-  // Unmatched items get placeholders that the user can replace. Ambiguous items' marks are dropped.
+  // An unmatched item gets a placeholder, unless it is ambiguous and only has ratings or plays.
   if (match.rivals == 0 || !wanted.is<ImportMarks>()) {
     imported.ids[at] = imported.unknown.at(imported.unknown.put(entry)).id;
   }

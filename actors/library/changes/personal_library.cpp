@@ -82,8 +82,9 @@ Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& 
   return std::optional(RecordDecision{std::move(event), std::move(unhiding)});
 }
 
-/// `missing` holds placeholders for imported items that match no file. Returns those that `event`
-/// refers to (not in a queue) and `known` lacks. Storing others would let them escape the quota.
+/// `missing` holds placeholders for imported items that match no file. Returns those to be saved:
+/// the ones that are not yet in `known` and that `event` refers to, other than in a play queue.
+/// Saving the rest would let them escape the account's storage quota.
 std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
                                const CatalogueStore& known) {
   std::set<Slot> slots;
@@ -286,7 +287,6 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
   return {};
 }
 
-/// Applies `event`, and reports the affected items to the tracker, the relinker and the index.
 void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItems& items,
                                  const PersonalStep& step) {
   const auto& change = event.change;

@@ -33,7 +33,7 @@ class PersonalLibrary {
   /// Returns the running hash of all log appends, which tells whether a saved index is current. It
   /// is nullopt before `begin`, and while changes to the known items remain unwritten.
   [[nodiscard]] std::optional<std::uint64_t> stamp() const;
-  /// Saves the known items and the recording index to a snapshot, or loads them before `recover`.
+  /// Saves item metadata and the file-matching index to a snapshot, or loads them before `recover`.
   void transfer_tracker(ImageStream& image);
   [[nodiscard]] LibraryView view_for(const LibraryCaller& caller,
                                      const CatalogueMachine& catalogue) const;
@@ -61,7 +61,7 @@ class PersonalLibrary {
   /// Saves the metadata of all items that personal data refers to, which earlier releases did not
   /// store. Call it before a scan can remove those items.
   void begin(const PersonalStep& step);
-  /// Must be called with each event of a scan, before the event is applied to `store`.
+  /// Notes deleted and returning files. Call it with each scan event before `store` applies it.
   void note(const CatalogueEvent& event, const CatalogueStore& store) {
     tracker_.note(event, store);
     relinker_.note(event, store, tracker_.known());
@@ -80,13 +80,13 @@ class PersonalLibrary {
   /// changed, it moves the account's ratings, plays and so on to replacement files in them.
   [[nodiscard]] bool meet(const LibraryCaller& caller, const PersonalStep& step,
                           WorkBudget& budget);
-  /// Whether `change` has left work for `advance`.
+  /// Whether item metadata is waiting to be saved or discarded, which `advance` does.
   [[nodiscard]] bool has_backlog() const { return !undescribed_.empty() || relinker_.has_unused(); }
   /// Builds the indexes that `change` needs for `wanted`, so that `change` itself is quick.
   [[nodiscard]] bool prepare(const PersonalChange& wanted, const LibraryCaller& caller,
                              const PersonalStep& step, WorkBudget& budget);
   /// Precomputes each account's storage usage and the index for finding replacement files, so that
-  /// the first change of a mark or deletion of a file does not have to wait for them.
+  /// the first new rating or deleted file does not have to wait for them.
   [[nodiscard]] bool warm(const PersonalStep& step, WorkBudget& budget);
 
  private:

@@ -16,8 +16,8 @@ namespace hearth::home {
 /// derived from it, and so encodes `origin` without a stored field.
 [[nodiscard]] ChangeId copy_change_id(const AccountId& account, const Playlist& playlist,
                                       PlaylistOrigin origin);
-/// Returns where `playlist` came from. An imported copy counts as `own` once the user has edited or
-/// shared it, or has given it a mark such as a favourite.
+/// Returns where `playlist` came from. An imported copy counts as `own` once the user has edited,
+/// shared, favourited or rated it.
 [[nodiscard]] PlaylistOrigin origin_of(const LibraryView& view, const Playlist& playlist);
 
 /// PlaylistOriginals finds the visible playlist file that an imported playlist is a copy of.

@@ -47,15 +47,15 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }
 
-/// Returns the tracked files that may belong to the series of `episode`: those below the series'
-/// folder, or else below the episode's own. It is empty if `episode` has no episode number.
+/// Returns the files with metadata in `known` that may belong to the series of `episode`: those
+/// below the series' folder, or else the episode's own. Empty if `episode` has no episode number.
 std::vector<Slot> known_beside(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto folder = episode.series.title.empty() ? split_path(episode.path).first
                                                    : std::string_view(episode.series.path);
   return episode.item.details.film.episode == 0 ? std::vector<Slot>() : known.below(folder);
 }
 
-/// Whether `episode` has the content of a tracked file of its series, but another episode number.
+/// Whether `episode` has the content of a file of its series in `known`, but another number.
 bool is_renumbered(const CatalogueEntry& episode, const CatalogueStore& known) {
   const auto& facts = episode.item.details.film;
   return episode.fingerprint != 0 &&
@@ -158,7 +158,7 @@ void RecordingTracker::track(const ItemId& id, const LibraryItems& items) {
 }
 
 void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
-  // Remember tracked files that reappear, and new episodes that may be retitled ones, for `review`.
+  // Remember an added file if its metadata was saved before, or if it may be a retitled episode.
   const auto* added = std::get_if<ItemAdded>(&event);
   if (added != nullptr && (known_.store().find(added->entry.item.id) != no_slot ||
                            !retitled_by(added->entry, known_.store()).empty())) {
@@ -345,7 +345,7 @@ void RecordingTracker::add_copy(Slot former, Slot copy, const LibraryItems& item
                                  .is_guess = is_mere_likeness(before, after) ||
                                              !is_upgrade(known.entry(former), store.entry(copy)),
                                  .is_on_other_album = before.album != after.album};
-  // An album's marks follow its song to a retagged copy of the album, but not to another album.
+  // An album's rating and favourite follow its song to a retagged copy, but not to another album.
   if (before.album == after.album ||
       (have_same_content(before, after) && before.track == after.track &&
        entry.is_compilation == store.at(copy).is_compilation)) {

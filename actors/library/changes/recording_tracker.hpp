@@ -28,9 +28,9 @@ class RecordingTracker {
 
   /// Saves the item's metadata, if not yet saved, so that it can be found again after a move.
   void track(const ItemId& id, const LibraryItems& items);
-  /// Must be called with each event of a scan, before the event is applied to `store`.
+  /// Notes returning files and moved folders. Call it with each scan event before it is applied.
   void note(const CatalogueEvent& event, const CatalogueStore& store);
-  /// Updates the paths of missing files whose folder moved, so that they stay in the same scopes.
+  /// Updates the saved paths of missing files whose folder moved, so the same accounts see them.
   void move_missing(const CatalogueStore& store);
   /// Updates the known metadata of `ids`. If a file was overwritten with another recording, the old
   /// recording gets a new id. The caller must apply the returned relinks to every account.

@@ -19,9 +19,9 @@ namespace hearth::home {
 
 namespace {
 
-/// With more changed slots than this, checking all items is as cheap as checking each change.
+/// If scans changed more entries than this, checking all items is as cheap as checking each change.
 constexpr std::size_t touched_max = 10'000;
-/// With more changed slots than this, missing files are sought in the index, not among those slots.
+/// If more entries than this changed, missing files are sought in the index, not among the changes.
 constexpr std::size_t compared_changes_max = 64;
 constexpr std::size_t ids_at_once = 128;
 constexpr std::size_t seeking_units = 20;
@@ -57,7 +57,7 @@ std::vector<ItemId> all_ids_in(const CatalogueStore& store) {
   return ids;
 }
 
-/// Removes from `ids` and returns those that the account's marks, playlists or recorded moves use.
+/// Removes from `ids` and returns those that the account's personal data refers to.
 std::set<ItemId> take_referenced(const PersonalData& data, std::set<ItemId>& ids) {
   std::set<ItemId> referenced;
   for (auto id = ids.begin(); id != ids.end();) {
@@ -215,7 +215,7 @@ void Relinker::watch(const AccountId& account, const std::vector<ItemId>& ids,
 }
 
 void Relinker::release(const std::vector<ItemId>& ids) {
-  // Ids beyond the limit are ignored. The next pass over all known items drops them if unused.
+  // Cap the list of items whose metadata may be unused. The next full pass finds those left out.
   if (released_.size() < touched_max) {
     append_ids(released_, ids);
   }
@@ -325,7 +325,7 @@ void Relinker::relink(const AccountId& account, Relinking relinking, const Relin
     if (const auto* before = recorded.find(former);
         before == nullptr || remoteness(succession) < remoteness(*before)) {
       formers.insert(former);
-      // First undo any earlier move away from the former file or from one of its heirs.
+      // If personal data was moved off the old file or its replacements before, move it back first.
       for (const auto& heir : succession.heirs) {
         relinking.returned.insert({former, heir.id});
       }

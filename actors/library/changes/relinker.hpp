@@ -26,7 +26,7 @@ struct RelinkStep {
 /// not see. After startup or a large scan it asks about all items.
 class Relinker {
  public:
-  /// Must be called with each event of a scan, before the event is applied to `store`.
+  /// Saves deleted songs' and videos' metadata. Call it with each scan event before it is applied.
   void note(const CatalogueEvent& event, const CatalogueStore& store, KnownItems& known);
   /// Protects a deleted file's metadata from `forget_unused` until newer deletions displace it.
   void keep_departed(const ItemId& id);
@@ -38,7 +38,7 @@ class Relinker {
   void meet(const AccountId& account, const LibraryScope& scope);
   /// Reports that the account may now refer to `ids`, so that later scans recheck them if needed.
   void watch(const AccountId& account, const std::vector<ItemId>& ids, const CatalogueStore& store);
-  /// Reports items whose saved metadata may be unused. It is kept until a scan, to allow an undo.
+  /// Reports items whose saved metadata may be unused. It normally stays until a scan, for an undo.
   void release(const std::vector<ItemId>& ids);
   void release_all(const CatalogueStore& known);
   /// Moves the account's ratings, plays and playlist entries to renamed, replacing or returned
@@ -47,9 +47,10 @@ class Relinker {
               bool takes_all = false);
   [[nodiscard]] bool has_unused() const { return !maybe_unused_.empty(); }
 
-  /// `advance`, `follow_all` and `forget_unused` return true when done, false if `budget` ran out.
+  /// Does the scheduled rechecks, and moves personal data to replacement files. Like the next two
+  /// functions, it returns true when done, and false if `budget` ran out.
   [[nodiscard]] bool advance(const RelinkStep& step, WorkBudget& budget);
-  /// Rechecks all items of an account to which `meet` gave a new scope, without waiting for a scan.
+  /// Seeks replacements for an account's items if its visible folders are new or have changed.
   [[nodiscard]] bool follow_all(const AccountId& account, const RelinkStep& step,
                                 WorkBudget& budget);
   [[nodiscard]] bool forget_unused(const RelinkStep& step, WorkBudget& budget);
@@ -62,25 +63,25 @@ class Relinker {
     std::set<ItemId> watched = {};
     std::vector<ItemId> queue = {};
     bool is_thorough = false;  ///< Seek missing files in the whole library, not just in changes.
-    bool is_new = false;       ///< The first check since the account got this scope is unfinished.
+    bool is_new = false;       ///< The first pass since the visible folders changed is unfinished.
   };
 
   [[nodiscard]] bool follow(const AccountId& account, const RelinkStep& step, WorkBudget& budget);
 
   std::map<AccountId, Follower> followers_{{AccountId{}, {LibraryScope::all()}}};
   bool is_settled_ = false;
-  /// The catalogue slots changed since `settle`. Nullopt, at startup or if too many, means all.
+  /// The entries that scans changed, awaiting a recheck. Nullopt (startup, or too many) means all.
   std::optional<std::vector<Slot>> touched_;
-  std::vector<ItemId> removed_;  ///< The ids in `KnownItems` that scans removed since `settle`.
+  std::vector<ItemId> removed_;  ///< Items with saved metadata that scans deleted, to be rechecked.
   std::vector<ItemId> released_;
   std::vector<Slot> changed_;  ///< Recently changed slots, among which missing files are sought.
   std::vector<ItemId> unreviewed_;
   std::vector<ItemId> maybe_unused_;
   /// The most recently deleted songs and videos. Their metadata is kept, because an offline phone
-  /// may still report a play of one that has no marks yet.
+  /// may still report the first play of one.
   std::set<ItemId> departed_;
-  std::deque<ItemId> departures_;      ///< The ids of `departed_`, oldest first.
-  std::size_t recent_departures_ = 0;  ///< The songs and videos deleted since `settle`.
+  std::deque<ItemId> departures_;      ///< The recently deleted songs and videos, oldest first.
+  std::size_t recent_departures_ = 0;  ///< The songs and videos that the current scan deleted.
 };
 
 }  // namespace hearth::home

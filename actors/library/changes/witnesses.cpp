@@ -47,11 +47,11 @@ std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryIt
 
 struct Witness {
   ItemId file = {};
-  std::uint32_t position = 0;      ///< The container's index in `holders_of(file)`.
+  std::uint32_t position = 0;      ///< Which of the file's artists, genres or folders is tracked.
   std::uint32_t replacements = 0;  ///< How often another file took over. Renames do not count.
 };
 
-// A container's saved metadata stores its `Witness` in the fields parent, track and disc.
+// Unpacks an album's or other container's representative file from fields of its saved metadata.
 
 Witness witness_of(const StoredEntry& described) {
   return {described.parent, described.track, described.disc};
@@ -119,7 +119,8 @@ ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, Kn
     return {};
   }
   const Ref ref(Ref::Table::groups, album);
-  if (holder_of_witness(before, items) == id) {  // It is the same album with a corrected year.
+  // The album still has the song that it is tracked by, so only its year was corrected.
+  if (holder_of_witness(before, items) == id) {
     choose_witness(ref, items, known);
     return {};
   }

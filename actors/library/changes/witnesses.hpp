@@ -7,7 +7,8 @@
 
 namespace hearth::home {
 
-/// Picks a representative file for `container`, and stores the metadata of both in `known`.
+/// Picks a file by which an album, artist or other `container` can be found again after a rename,
+/// and saves the metadata of both in `known`.
 void choose_witness(Ref container, const LibraryItems& items, KnownItems& known);
 
 /// Makes `relink.to` the representative file of every container that `relink.from` represented.

@@ -118,7 +118,7 @@ inline constexpr ItemId lone_folder_parent{{0xFF, 0xFF, 0xFF, 0xFF}};
 /// A `CatalogueEntry` as it is kept in memory. `CatalogueStore::text` resolves its text ids.
 struct StoredEntry : StoredFields {
   std::unique_ptr<char[]> own_texts;   ///< Name, title, keywords and tags. Null in a free slot.
-  std::unique_ptr<StoredLists> lists;  ///< Null if the entry has none of these details.
+  std::unique_ptr<StoredLists> lists;  ///< Rare details such as subtitles or chapters, or null.
 
   /// The last component of the path. It is empty for a media folder.
   [[nodiscard]] std::string_view name() const { return {own_texts.get(), name_bytes}; }
@@ -162,7 +162,7 @@ class EntryTable {
 
  private:
   static constexpr std::size_t page_size = (std::size_t{256} << 10U) / sizeof(StoredEntry);
-  /// The first pages are small, because the simulator holds thousands of tiny libraries.
+  /// The table's first blocks of entries are small, as the simulator holds thousands of libraries.
   static constexpr std::size_t small_page_size = 16;
   static constexpr std::size_t small_pages = 16;
   static constexpr std::size_t small_slots = small_pages * small_page_size;

@@ -53,7 +53,7 @@ std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& epis
   return {film_facts(episode).season - 1U, episode_rank(film_facts(episode))};
 }
 
-/// The texts that a series' id is hashed from. A database id separates series with equal titles.
+/// Returns what a series' id is hashed from: a database's name and id, or else the title and year.
 std::pair<std::string_view, std::string> series_name(const SeenSeries& series) {
   const auto& ids = series.ids;
   for (const auto& [database, id] :

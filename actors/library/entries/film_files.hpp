@@ -47,7 +47,7 @@ struct SeenSeries {
 /// The folder, relative to its media folder, of an episode's series if any, or else of `file`.
 [[nodiscard]] std::string_view filing_folder(const CatalogueStore& store, const StoredEntry& file);
 
-/// Series and season ids are hashed from names. If a new release or an online lookup changes them,
+/// Series and season ids are hashed from names. If a Hearth update or online lookup changes them,
 /// this saves the old ids in `after` for favourites and links. A move to another series drops them.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after);
 

@@ -26,12 +26,12 @@ enum class KeptPicture : std::uint8_t { cover, backdrop, series_poster, season_p
 void hide_kept_pictures(Item& video, bool has_own_cover);
 
 struct FoundPicture {
-  Item item;  ///< The picture, described as an image item.
+  Item item;  ///< A video's downloaded poster or backdrop, described as an image item.
   ItemId video;
-  std::string path;  ///< Relative to the folder in which the home stores these pictures.
+  std::string path;  ///< The image file, relative to the home's folder for downloaded artwork.
 };
 
-/// Finds the picture for a current or former `kept_picture_id`, if `scope` includes its video.
+/// Finds a downloaded poster or backdrop by a current or former id, if `scope` includes its video.
 [[nodiscard]] std::optional<FoundPicture> find_kept_picture(const CatalogueStore& store,
                                                             const LibraryScope& scope,
                                                             const ItemId& id);

@@ -82,8 +82,8 @@ struct RoleTags {
   std::string_view musicbrainz_ids = {};
   friend auto operator<=>(const RoleTags&, const RoleTags&) = default;
 };
-/// Collects a track's tags by role. `album_artist` is its album's artist, `tagged` is the track's
-/// own album artist tag, and `tag` looks up any other tag by name.
+/// Groups a track's artist tags by role, such as composer. `album_artist` is its album's artist,
+/// `tagged` is the track's own album artist tag, and `tag` looks up any other tag by name.
 [[nodiscard]] std::vector<RoleTags> role_tags(
     std::string_view artist, std::string_view album_artist, std::string_view tagged,
     const std::function<std::string_view(std::string_view)>& tag);
